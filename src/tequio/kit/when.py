@@ -17,6 +17,10 @@ _YEAR = re.compile(r"\d{4}")
 EARLIEST, LATEST = 1900, 2199
 
 
+class NoSuchDate(ValueError):
+    """It is written as a date, and no calendar has it."""
+
+
 @dataclass(frozen=True)
 class When:
     """The first day of what was said (the last one of a year that ends something), and how exact it was."""
@@ -39,18 +43,30 @@ def when(on: date | None, precision: str) -> When | None:
     return When(on, precision) if on else None
 
 
+def align(start: When | None, end: When | None) -> tuple[When | None, When | None]:
+    """Say a start and an end as exactly as the more exact of them; they cover the same days as before."""
+    if start is None or end is None or start.precision == end.precision:
+        return start, end
+    if Precision.DAY in (start.precision, end.precision):
+        return When(start.on, Precision.DAY), When(end.last, Precision.DAY)
+    return When(start.on, Precision.MONTH), When(end.on.replace(day=1), Precision.MONTH)
+
+
 def read(text: str, *, is_end: bool = False) -> When:
     """Read 31/12/2024, 12/2024, 2024, or the same in ISO; `is_end`: a year alone means its last day.
 
     Raises ValueError for anything else.
     """
-    said = _parse_date(text, is_end)
-    if not EARLIEST <= said.on.year <= LATEST:
+    try:
+        said = _parse_date(text, is_end)
+    except ValueError:
+        raise NoSuchDate(text) from None
+    if said is None or not EARLIEST <= said.on.year <= LATEST:
         raise ValueError(text)
     return said
 
 
-def _parse_date(text: str, is_end: bool) -> When:
+def _parse_date(text: str, is_end: bool) -> When | None:
     if match := _DAY.fullmatch(text):
         day, month, year = map(int, match.groups())
         return When(date(year, month, day), Precision.DAY)
@@ -65,4 +81,4 @@ def _parse_date(text: str, is_end: bool) -> When:
     if _YEAR.fullmatch(text):
         year = int(text)
         return When(date(year, 12, 31) if is_end else date(year, 1, 1), Precision.YEAR)
-    raise ValueError(text)
+    return None

@@ -13,10 +13,11 @@ from django.core.files.uploadedfile import UploadedFile
 from django.core.validators import URLValidator
 from django.utils.translation import gettext as _
 
-from tequio.kit import number, when
+from tequio.kit import number
 from tequio.kit import text as words
 from tequio.kit.month import Precision
 from tequio.kit.policy import Refused
+from tequio.planreader.typed import read_when
 from tequio.questionnaires.models import Question
 from tequio.questionnaires.vocab import (
     CHOICES,
@@ -116,7 +117,7 @@ def _read_number(question: Question, typed: str) -> Decimal:
 def _read_date(question: Question, typed: str) -> date:
     wanted = Precision.DAY if question.kind == Kind.DATE else Precision.MONTH
     try:
-        said = when.read(typed)
+        said = read_when(typed)
     except ValueError:
         said = None
     if said is None or said.precision != wanted:

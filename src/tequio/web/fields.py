@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import number, when
 from tequio.kit.when import When
+from tequio.planreader.typed import NoYear, read_when
 
 _ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
 
@@ -18,12 +19,16 @@ _ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
 class WhenField(forms.CharField):
     """A day, a month or a year, typed as people write them. `is_end`: a year alone means its last month."""
 
-    default_error_messages = {"unreadable": _("Write a date as 31/12/2024, a month as 12/2024, or a year as 2024.")}
+    default_error_messages = {
+        "unreadable": _("Write a date as 31/12/2024, a month as 12/2024, or a year as 2024."),
+        "impossible": _("The calendar has no such date. The day goes first, then the month: 31/12/2024."),
+        "yearless": _("The year is missing. Write it too, as in 31/12/2024 or 12/2024."),
+    }
 
     def __init__(self, *, is_end: bool = False, **kwargs: Any) -> None:
-        super().__init__(max_length=10, strip=True, **kwargs)
+        super().__init__(max_length=80, strip=True, **kwargs)
         self.is_end = is_end
-        self.widget.attrs |= {"inputmode": "numeric", "autocomplete": "off"}
+        self.widget.attrs |= {"class": "when-typed", "autocomplete": "off"}
 
     def prepare_value(self, value: Any) -> Any:
         return str(value) if isinstance(value, When) else value
@@ -33,9 +38,14 @@ class WhenField(forms.CharField):
         if not text:
             return None
         try:
-            return when.read(text, is_end=self.is_end)
+            return read_when(text, is_end=self.is_end)
+        except when.NoSuchDate:
+            code = "impossible"
+        except NoYear:
+            code = "yearless"
         except ValueError:
-            raise forms.ValidationError(self.error_messages["unreadable"], code="unreadable") from None
+            code = "unreadable"
+        raise forms.ValidationError(self.error_messages[code], code=code)
 
 
 class NumberField(forms.DecimalField):

@@ -11,6 +11,7 @@ from tequio.kit import month
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold
+from tequio.kit.when import align, when
 from tequio.planreader import draft as reader
 from tequio.planreader.findings import Finding
 from tequio.plans.actions._axis import write_axis_rows
@@ -54,9 +55,7 @@ def build_commitment(
         order=order,
         number=(words_of(draft.number) or str(order))[:12],
         title=words_of(draft.title) or words_of(draft.theme) or "—",
-        start=_read_day(draft.start),
-        end=_read_day(draft.end),
-        precision=_read_precision(draft.start or draft.end),
+        **read_span(draft.start, draft.end),
         no_nongovernment=any(one.field == "nongovernment" for one in draft.not_applicable),
         resources_assured=_read_code(draft.resources_assured),
         text=words_of(draft.text) or _short_term_text(draft),
@@ -288,9 +287,7 @@ def _write_milestone(
         order=order,
         label=words_of(row.label)[:12],
         title=words_of(row.text) or "—",
-        start=_read_day(row.start),
-        end=_read_day(row.end),
-        precision=_read_precision(row.end or row.start),
+        **read_span(row.start, row.end),
         target=row.target.number if row.target else None,
         unit=words_of(row.unit)[:80],
         stated={"not-started": "", "completed": "finished"}.get(status, status),
@@ -320,9 +317,7 @@ def _write_key_actions(commitment: Commitment, draft: reader.DraftCommitment, di
             title=words_of(row.title) or "—",
             objective=words_of(row.objective),
             weight=_read_weight(row.weight),
-            start=_read_day(row.start),
-            end=_read_day(row.end),
-            precision=_read_precision(row.end or row.start),
+            **read_span(row.start, row.end),
         )
         if row.indicator:
             Indicator.objects.create(
@@ -363,6 +358,17 @@ def _short_term_text(draft: reader.DraftCommitment) -> str:
 
 def _read_code(coded: reader.Coded | None) -> str:
     return coded.code or "" if coded else ""
+
+
+def read_span(first: reader.Day | None, last: reader.Day | None) -> dict[str, Any]:
+    """Return the columns of a start and an end, with their one precision."""
+    start, end = align(*(when(_read_day(day), _read_precision(day)) for day in (first, last)))
+    said = end or start
+    return {
+        "start": start and start.on,
+        "end": end and end.on,
+        "precision": said.precision if said else month.Precision.MONTH,
+    }
 
 
 def _read_day(day: reader.Day | None) -> date | None:

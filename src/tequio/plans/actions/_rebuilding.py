@@ -11,7 +11,7 @@ from django.db import models
 from tequio.kit import month
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused
-from tequio.kit.when import When
+from tequio.kit.when import When, align
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.actions._directory import Directory
 from tequio.plans.actions._roadmap import limit_depths
@@ -65,6 +65,9 @@ def rebuild_commitment(said: Contents, *, plan: ActionPlan, actor: Actor, at: da
 
 def _fill_columns(held: models.Model, values: Mapping[str, Any]) -> None:
     """Put values into the columns of a row; a date brings how exact it is."""
+    if values.get("start") and values.get("end"):
+        start, end = align(values["start"], values["end"])
+        values = {**values, "start": start, "end": end}
     for key, value in values.items():
         if isinstance(value, When):
             # The due day of an objective is the last one of its month; start and end are the first (Milestone.ends_on).

@@ -13,6 +13,7 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold
 from tequio.planreader.draft import DraftPhase, DraftRoadmap
 from tequio.plans import policies, queries
+from tequio.plans.actions._building import read_span
 from tequio.plans.actions._directory import words_of
 from tequio.plans.models import ActionPlan, Commitment, Deliverable, Phase, Template
 
@@ -70,16 +71,13 @@ def _open_commitment(route: DraftRoadmap, title: str, plan: ActionPlan) -> Commi
     if template is None:
         raise Refused(None, f"template {_TEMPLATE} is not loaded")
     order = plan.next_order
-    said = route.start or route.end
     return Commitment.objects.create(
         plan=plan,
         template=template,
         order=order,
         number=str(order),
         title=title or "—",
-        start=route.start.on if route.start else None,
-        end=route.end.on if route.end else None,
-        precision=said.precision if said and said.precision else "month",
+        **read_span(route.start, route.end),
     )
 
 

@@ -8,17 +8,13 @@ from django import forms
 from django.forms.utils import ErrorDict
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.when import align
 from tequio.web.forms import RefusableForm, reason_field
 
 
 def clean_dates(cleaned: dict[str, Any]) -> dict[str, Any]:
-    """Turn the two WhenFields `start` and `end` into columns: start, end and their one precision.
-
-    Raises ValidationError if they are not equally exact, so that nobody's day becomes a month.
-    """
-    start, end = cleaned.get("start"), cleaned.get("end")
-    if start and end and start.precision != end.precision:
-        raise forms.ValidationError({"end": _("Write both dates with the same exactness: two months, or two days.")})
+    """Turn the two WhenFields `start` and `end` into columns: start, end and their one precision."""
+    start, end = align(cleaned.get("start"), cleaned.get("end"))
     values: dict[str, Any] = {"start": start.on if start else None, "end": end.on if end else None}
     if said := start or end:
         values["precision"] = said.precision

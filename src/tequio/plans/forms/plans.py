@@ -31,7 +31,7 @@ class PlanForm(Plain):
         is_whole=True,
     )
     start = WhenField(label=_("Start"), help_text=_("As 2022, as 01/2022 or as 10/12/2019."))
-    end = WhenField(label=_("End"), is_end=True, help_text=_("With the same exactness as the start."))
+    end = WhenField(label=_("End"), is_end=True)
     forum = forms.CharField(
         label=_("Forum or coalition"),
         max_length=200,
@@ -203,6 +203,9 @@ class ConfirmForm(Plain):
 
 
 def _initial_values(plan: ActionPlan) -> dict[str, Any]:
-    values = {name: getattr(plan, name) for name in ("revision", "name", "ordinal", "forum", "version", "description")}
+    values = {
+        name: getattr(plan, name)
+        for name in ("revision", "name", "ordinal", "forum", "version", "description", "movers")
+    }
     values["predecessor"] = plan.predecessor_id
     return values | {name: when(getattr(plan, name), plan.precision) for name in ("start", "end")}

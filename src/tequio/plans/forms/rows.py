@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from typing import Any
@@ -216,6 +217,17 @@ class BaselineRow(Row):
     comparison = _number_field(_("Value to compare with"))
     comparison_text = _short_field(_("What that is"), 160, help_text=_("For example: national average."))
     direction = _choice_field(_("How to read it"), Direction.choices)
+
+    def clean_year(self) -> str:
+        """Take a date as its source writes it, or a time that names its year: “ciclo 2023-2024”."""
+        said: str = self.cleaned_data["year"]
+        try:
+            WhenField(required=False).clean(said)
+        except forms.ValidationError as error:
+            is_time = error.code == "unreadable" and re.search(r"\b(?:19|20)\d\d\b", said)
+            if "year" in self.changed_data and not is_time and not re.fullmatch(r"\d{4}[-/]\d\d", said):
+                raise
+        return said
 
     def clean(self) -> dict[str, Any]:
         values: dict[str, Any] = super().clean() or {}

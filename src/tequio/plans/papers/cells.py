@@ -14,10 +14,11 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from tequio.kit import number, when
+from tequio.kit import number
 from tequio.kit.text import fold, tidy
 from tequio.kit.when import When
 from tequio.people.queries import names_person
+from tequio.planreader.typed import read_when
 from tequio.plans.models import Term
 
 # Between the parts of a line such as "Secretaría de Cultura · unit: Dirección de Datos".
@@ -198,7 +199,7 @@ def _read_orders(column: Field, text: str) -> list[int]:
 
 def _read_date(column: Field, text: str) -> When:
     try:
-        return when.read(text, is_end=column.is_end)
+        return read_when(text, is_end=column.is_end)
     except ValueError:
         message = _("“%(words)s” is not a date. Write it as 30/06/2023, or 06/2023.")
         raise Unreadable(message % {"words": text}) from None

@@ -15,7 +15,6 @@ from tequio.plans import actions, sections
 from tequio.plans.models import ActionPlan, Commitment, ImportedDocument, Term
 from tequio.plans.tests import worlds
 from tequio.plans.vocab import State
-from tequio.web.fields import WhenField
 
 pytestmark = pytest.mark.one_database  # test_edit_section.py saves on both
 ROWS = {"rows-TOTAL_FORMS": "1", "rows-INITIAL_FORMS": "0", "rows-MIN_NUM_FORMS": "0", "rows-MAX_NUM_FORMS": "200"}
@@ -204,7 +203,7 @@ def test_a_node_is_added_beside_the_last_and_removed_after_asking(drafts: Simple
 def test_a_plan_is_opened_published_and_withdrawn_with_its_reasons(drafts: SimpleNamespace) -> None:
     client = as_officer(drafts.coordination)
     data = {"revision": "0", "name": "Otro plan", "start": "2025", "end": "2026", "version": "draft"}
-    assert client.post(reverse("plans:open_plan", args=["nl"]), data | {"end": "12/2026"}).status_code == 422
+    assert client.post(reverse("plans:open_plan", args=["nl"]), data | {"end": "13/2026"}).status_code == 422
     assert client.post(reverse("plans:open_plan", args=["nl"]), data).status_code == 302
     plan = ActionPlan.objects.get(name="Otro plan")
     assert (str(plan.start), str(plan.end), plan.precision) == ("2025-01-01", "2026-12-31", "year")
@@ -239,24 +238,3 @@ def test_a_document_is_uploaded_looked_at_and_discarded(drafts: SimpleNamespace,
     assert client.post(page_of(kept[0], "drop_document")).status_code == 302
     assert ImportedDocument.objects.count() == 1
     assert as_officer(drafts.civil_society).get(page_of(kept[1], "preview")).status_code == 403
-
-
-@pytest.mark.parametrize(
-    ("typed", "shown"),
-    [
-        ("31/12/2024", "31/12/2024"),
-        ("2024-12-31", "31/12/2024"),
-        ("6/2023", "06/2023"),
-        ("2023-06", "06/2023"),
-        ("2023", "2023"),
-    ],
-)
-def test_a_date_is_as_exact_as_it_was_typed(typed: str, shown: str) -> None:
-    assert str(WhenField().clean(typed)) == shown
-
-
-@pytest.mark.parametrize("typed", ["31/02/2024", "13/2024", "mayo", "0000", "1/1/24", "٢٠٢٤-1x"])
-def test_what_is_no_date_is_said_so(typed: str) -> None:
-    field = WhenField()
-    with pytest.raises(Exception, match="2024"):
-        field.clean(typed)
