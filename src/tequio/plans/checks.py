@@ -39,7 +39,7 @@ class Check:
 
 def check_commitment(commitment: Commitment) -> list[Check]:
     """Return every finding about a commitment, blocking ones first. Prefetch with queries.with_tree for speed."""
-    found = [*find_obstacles(commitment), *_check_dates(commitment), *_doubt_tree(commitment)]
+    found = [*find_obstacles(commitment), *find_warnings(commitment), *_doubt_tree(commitment)]
     return found + [*_check_titles(commitment), *_check_counts(commitment), *_check_foreign_names(commitment)]
 
 
@@ -47,6 +47,11 @@ def find_obstacles(commitment: Commitment) -> list[Check]:
     """Return what stands in the way of publishing a commitment; no query of its own after queries.with_sheet."""
     found = [*_check_form(commitment), *_check_limits(commitment)]
     return found + [*_check_weights(commitment), *_check_tree(commitment)]
+
+
+def find_warnings(commitment: Commitment) -> list[Check]:
+    """Return what is told on every way to the public; no query of its own after queries.with_sheet."""
+    return [*_check_dates(commitment), *_check_guesses(commitment)]
 
 
 def sibling_sets(commitment: Commitment) -> list[tuple[str, Sequence[Any]]]:
@@ -104,6 +109,14 @@ def _check_dates(commitment: Commitment) -> list[Check]:
     if end and end.last > plan.ends_on:
         found.append(_("It ends (%(day)s) after its plan does (%(plan)s).") % {"day": end, "plan": span})
     return [Check(False, "period", sentence) for sentence in found]
+
+
+def _check_guesses(commitment: Commitment) -> list[Check]:
+    """Doubt what an import made of a figure in prose: no document said whether more is better."""
+    rows = [] if commitment.is_published else [one for one in commitment.baselines.all() if one.is_guessed]
+    text = _("The import took these figures from the text and guessed how to read them. Check them: %(figures)s.")
+    figures = "; ".join(f"{one.value_text} ({one.get_direction_display().lower()})" for one in rows)
+    return [Check(False, "situation", text % {"figures": figures})] if rows else []
 
 
 def _check_limits(commitment: Commitment) -> list[Check]:

@@ -10,7 +10,6 @@ from typing import Any
 from tequio.kit import month
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused
-from tequio.kit.text import fold
 from tequio.kit.when import align, when
 from tequio.planreader import draft as reader
 from tequio.planreader.findings import Finding
@@ -36,6 +35,7 @@ from tequio.plans.models import (
     Term,
     ValueLink,
 )
+from tequio.plans.queries.unfit import match_terms
 from tequio.plans.vocab import CitationKind, Direction, RiskLevel, Scheme, Section
 
 _RISK_LEVELS = {"goal": RiskLevel.GOAL, "purpose": RiskLevel.PURPOSE, "goal-and-purpose": RiskLevel.BOTH}
@@ -150,6 +150,7 @@ def _write_baselines(commitment: Commitment, draft: reader.DraftCommitment) -> N
             comparison=row.comparison.number if row.comparison else None,
             comparison_text=words_of(row.comparison)[:160],
             direction={"higher-is-better": Direction.UP, "lower-is-better": Direction.DOWN}.get(row.direction, ""),
+            is_guessed=True,
         )
         for order, row in enumerate(draft.baselines, start=1)
     )
@@ -185,15 +186,8 @@ def _write_alignment(commitment: Commitment, draft: reader.DraftCommitment) -> N
 
 
 def _find_terms(scheme: str, words: Iterable[reader.Coded]) -> list[Term]:
-    """Find the terms that a document means, by code or by any of their names; the unknown were findings already."""
-    by_code: dict[str, Term] = {}
-    by_name: dict[str, Term] = {}
-    for term in Term.objects.in_scheme(scheme):
-        by_code[term.code] = term
-        for name in (term.name_es, term.name_en, *term.aliases):
-            by_name.setdefault(fold(name), term)
-    found = [by_code.get(word.code or "") or by_name.get(fold(word.text)) for word in words]
-    return [term for term in found if term is not None]
+    """Find the terms that a document means; the other words wait beside the draft."""
+    return [term for term in match_terms(scheme, words).values() if term]
 
 
 def _write_lists(commitment: Commitment, draft: reader.DraftCommitment) -> None:

@@ -18,7 +18,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
 from tequio.planreader import recognise
 from tequio.planreader.draft import Quote
-from tequio.plans import events, policies
+from tequio.plans import events, policies, queries
 from tequio.plans.actions._building import build_commitment
 from tequio.plans.actions._rebuilding import rebuild_commitment
 from tequio.plans.actions._roadmap import store_roadmap
@@ -163,6 +163,7 @@ def _describe_upload(body: bytes, name: str) -> dict[str, Any]:
     if own is not None:
         return {"template": own.kind, "commitments": len(own.contents), "error": len(own.faults)}
     counts = Counter(str(finding.severity) for finding in reading.findings)
+    counts["questions"] = queries.count_questions(reading)
     return {"template": reading.template or "", "commitments": len(reading.drafts) + bool(reading.roadmap), **counts}
 
 

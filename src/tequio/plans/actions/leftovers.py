@@ -20,11 +20,10 @@ from tequio.plans import events, policies, queries, sections
 from tequio.plans.actions.commitments import edit_section
 from tequio.plans.actions.tree import remove_milestone, save_milestone
 from tequio.plans.models import Commitment, Leftover, Milestone, Party
-from tequio.plans.vocab import LeftoverState, ResourceKind
+from tequio.plans.vocab import LONGEST_NAME, LeftoverState, ResourceKind
 from tequio.record.actions import audit
 
 NO_TITLE = "—"  # what the title of a draft is where its document has none
-LONGEST_NAME = 240  # characters of a party's name
 # What a row has from the words themselves and from where it stands; and what may stand below it.
 _PLACE = frozenset(
     {"id", "public_id", "commitment", "section", "order", "objective", "group", "institution", "precision"}

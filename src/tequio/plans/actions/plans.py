@@ -86,8 +86,10 @@ def change_plan(
 
 
 @transaction.atomic
-def publish_plan(*, plan: ActionPlan, reason: str = "", actor: Actor, at: datetime) -> ActionPlan:
-    """Make a plan public, its commitments each on its own day.
+def publish_plan(
+    *, plan: ActionPlan, reason: str = "", is_final: bool = False, actor: Actor, at: datetime
+) -> ActionPlan:
+    """Make a plan public, its commitments each on its own day. After a public review it `is_final` anyway.
 
     Raises Refused if it is public already, or without a reason when it was withdrawn before.
     """
@@ -97,7 +99,7 @@ def publish_plan(*, plan: ActionPlan, reason: str = "", actor: Actor, at: dateti
         raise Refused(None, _("This plan is public already."))
     if plan.state == State.WITHDRAWN:
         reason = take_reason(reason)
-    if close_reviews(plan, actor=actor, at=at):
+    if close_reviews(plan, actor=actor, at=at) or is_final:
         plan.version = Version.FINAL
     plan.state = State.PUBLISHED
     plan.revision += 1

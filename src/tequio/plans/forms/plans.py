@@ -148,7 +148,7 @@ class FilesField(forms.FileField):
 
     def clean(self, data: Any, initial: Any = None) -> Any:
         files = data if isinstance(data, list | tuple) else [data]
-        return [super(FilesField, self).clean(one, initial) for one in files]
+        return [super(FilesField, self).clean(one, initial) for one in files if one is not None]
 
 
 class UploadForm(Plain):
@@ -161,7 +161,30 @@ class UploadForm(Plain):
             "one .zip. You can choose or drop several. Nothing is written yet."
         ),
         widget=SeveralFiles(attrs={"accept": ".docx,.odt,.xlsx,.txt,.zip,text/plain"}),
+        required=False,
     )
+    pasted = forms.CharField(
+        label=_("Or paste the text, such as an e-mail"),
+        widget=forms.Textarea(attrs={"rows": 4}),
+        required=False,
+        strip=False,
+    )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for field in self.fields.values():
+            field.is_needed = True  # type: ignore[attr-defined]
+
+    def clean_pasted(self) -> str:
+        """Keep the TAB with which a table begins; nothing but spaces is nothing."""
+        text: str = self.cleaned_data["pasted"]
+        return text if text.strip() else ""
+
+    def clean(self) -> dict[str, Any]:
+        values: dict[str, Any] = super().clean() or {}
+        if not (values.get("documents") or values.get("pasted") or self.errors):
+            self.add_error("documents", _("Choose a file, or paste a text."))
+        return values
 
 
 class ConfirmForm(Plain):
@@ -174,8 +197,8 @@ class ConfirmForm(Plain):
         empty_label=_("Choose a plan"),
     )
 
-    def __init__(self, data: Any = None, *, plans: Any, may_open: bool) -> None:
-        super().__init__(data)
+    def __init__(self, data: Any = None, *, plans: Any, may_open: bool, chosen: ActionPlan | None = None) -> None:
+        super().__init__(data, initial={"plan": chosen})
         self.fields["plan"].queryset = plans  # type: ignore[attr-defined]
         if not may_open:
             self.fields["plan"].required = True
@@ -186,11 +209,13 @@ class ConfirmForm(Plain):
 
     def clean(self) -> dict[str, Any]:
         values: dict[str, Any] = super().clean() or {}
+        if values.get("plan") and values.get("name"):
+            raise forms.ValidationError({"name": _("You chose a plan and named a new one: leave only one of them.")})
         if values.get("plan") is None:
             if not values.get("name"):
                 raise forms.ValidationError({"plan": _("Choose a plan, or name a new one.")})
             for name in ("start", "end"):
-                if not values.get(name):
+                if not values.get(name) and name not in self.errors:
                     self.add_error(name, _("A plan needs its start and its end."))
             values |= clean_dates(values)
         return values

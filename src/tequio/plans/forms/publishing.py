@@ -19,12 +19,28 @@ class PublishPlanForm(ReasonForm):
         label=_("Publish with it"), required=False, widget=forms.CheckboxSelectMultiple
     )
 
-    def __init__(self, data: Any = None, *, is_needed: bool, ready: Sequence[Commitment]) -> None:
+    is_final_version = forms.BooleanField(
+        label=_("This is its final version"),
+        help_text=_("Otherwise its public page says “Draft for review”."),
+        required=False,
+        initial=True,
+    )
+
+    def __init__(
+        self, data: Any = None, *, is_needed: bool, ready: Sequence[Commitment], asks_version: bool = False
+    ) -> None:
         super().__init__(data, is_needed=is_needed)
         self._ready = ready
         self.fields["commitments"].choices = [(one.public_id, one.title) for one in ready]  # type: ignore[attr-defined]
         if not ready:
             del self.fields["commitments"]
+        if not asks_version:
+            del self.fields["is_final_version"]
+
+    @property
+    def is_final(self) -> bool:
+        """Whether somebody said that it is a draft no longer."""
+        return bool(self.cleaned_data.get("is_final_version"))
 
     @property
     def chosen(self) -> list[Commitment]:

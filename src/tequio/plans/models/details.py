@@ -77,6 +77,8 @@ class Baseline(models.Model):
     comparison = models.DecimalField(_("compared with"), max_digits=14, decimal_places=4, null=True, blank=True)
     comparison_text = models.CharField(_("what it is compared with"), max_length=160, blank=True)
     direction = models.CharField(max_length=4, choices=Direction.choices, blank=True)
+    # An import found it in prose, and nobody has saved its section since.
+    is_guessed = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["order", "pk"]

@@ -20,7 +20,7 @@ class ImportedDocument(models.Model):
     sha256 = models.CharField(max_length=64)
     body = models.BinaryField()
     office = models.CharField(max_length=160)
-    # What was understood of it: template, commitments, and how many findings of each severity.
+    # What was understood of it: template, commitments, findings of each severity, and the questions of its preview.
     account = models.JSONField(default=dict, blank=True)
     # The indicator formats that came with its axes: whoever follows them may use their questions (R043).
     formats = models.JSONField(default=list, blank=True)

@@ -30,6 +30,7 @@ from tequio.plans.queries.names import (
     institution_of,
 )
 from tequio.plans.queries.newcomers import newcomer_duties, newcomers_of
+from tequio.plans.queries.preview import count_questions, preview_context
 from tequio.plans.queries.readiness import Readiness, readiness_of
 from tequio.plans.queries.readings import pieces_by_draft
 from tequio.plans.queries.reviews import (

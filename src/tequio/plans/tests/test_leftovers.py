@@ -46,7 +46,7 @@ def test_what_no_field_took_is_kept_with_its_line_and_its_likeliest_section(worl
 
     pieces = list(Leftover.objects.filter(commitment=made))
 
-    assert [(one.line, one.likely) for one in pieces][0] == (71, "contribution")
+    assert next((one.line, one.likely) for one in pieces if one.likely != "additional") == (71, "contribution")
     assert pieces[-1].text == LOOSE
     assert {(one.document, one.state) for one in pieces} == {("ficha-revuelta.txt", "waiting")}
 

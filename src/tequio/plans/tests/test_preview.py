@@ -8,7 +8,7 @@ import pytest
 
 from tequio.planreader import recognise
 from tequio.planreader.tests.documents import HERE
-from tequio.plans.views.reading import ReadDraft, ReadField, preview_context
+from tequio.plans.queries.preview import ReadDraft, ReadField, preview_context
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("drafts")]
 

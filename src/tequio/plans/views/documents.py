@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils.http import urlencode
 from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext as _
 
@@ -21,7 +23,6 @@ from tequio.plans.forms.fields import Plain
 from tequio.plans.forms.plans import ConfirmForm, UploadForm
 from tequio.plans.models import Commitment, ImportedDocument
 from tequio.plans.papers.received import read_own_file
-from tequio.plans.views import reading as shown
 from tequio.web.forms import posted
 from tequio.web.page import page
 
@@ -29,29 +30,34 @@ from tequio.web.page import page
 def documents(request: Request) -> HttpResponse:
     """Take documents, and list those that wait."""
     require(policies.can_import(request.actor, request.jurisdiction))
+    place, into = request.jurisdiction, plan_query(request)
     form = UploadForm(posted(request), request.FILES or None)
     if form.is_valid():
         kept = _keep_files(request, form)
         if len(kept) == 1 and not form.errors:
-            return redirect("plans:preview", request.jurisdiction.slug, kept[0].public_id)
+            return redirect(reverse("plans:preview", args=[place.slug, kept[0].public_id]) + into)
         if kept:
             messages.success(request, _("The documents are kept, private: look at each before you confirm it."))
             form.error_title = _("Some could not be kept:")
         if not form.errors:
-            return redirect("plans:import_all", request.jurisdiction.slug)
+            return redirect(reverse("plans:import_all", args=[place.slug]) + into)
     return page(
-        request,
-        "plans/documents.html",
-        form=form,
-        waiting=queries.documents_waiting(request.jurisdiction, request.actor),
+        request, "plans/documents.html", form=form, waiting=queries.documents_waiting(place, request.actor), into=into
     )
+
+
+def plan_query(request: Request) -> str:
+    """Return the end of an address that remembers from which plan somebody came."""
+    return "?" + urlencode({"plan": request.GET["plan"]}) if request.GET.get("plan") else ""
 
 
 def form_to_confirm(request: Request) -> ConfirmForm:
     """Return what asks in which plan a document is written."""
     may_open = bool(policies.can_manage_plans(request.actor, request.jurisdiction))
     plans = queries.plans_of(request.jurisdiction, request.actor)
-    return ConfirmForm(posted(request), plans=plans, may_open=may_open)
+    came_from = request.GET.get("plan")
+    chosen = next((one for one in plans if one.public_id == came_from), None) if came_from else None
+    return ConfirmForm(posted(request), plans=plans, may_open=may_open, chosen=chosen)
 
 
 def preview(request: Request, public_id: str) -> HttpResponse:
@@ -76,7 +82,7 @@ def _show_reading(request: Request, document: ImportedDocument, form: ConfirmFor
     titles = [draft.title.text for draft in reading.drafts if draft.title]
     among = queries.commitments_of(request.jurisdiction, request.actor)
     known = queries.commitments_called(titles, among=among)
-    told = shown.preview_context(reading)
+    told = queries.preview_context(reading)
     return page(request, "plans/preview.html", document=document, form=form, known=known.items(), **told)
 
 
@@ -126,7 +132,9 @@ def _keep_files(request: Request, form: UploadForm) -> list[ImportedDocument]:
 
 
 def _unpack_files(form: UploadForm) -> Iterator[tuple[str, bytes | Unreadable]]:
-    """Yield each file of an upload, and each one of a zip of documents."""
+    """Yield each file of an upload, and each one of a zip of documents; what was pasted is a file too."""
+    if pasted := form.cleaned_data["pasted"]:
+        yield _("Pasted text") + ".txt", pasted.encode()
     for file in form.cleaned_data["documents"]:
         body = file.read()
         if folder.is_folder(body):

@@ -18,7 +18,7 @@ from tequio.people.queries import Request
 from tequio.plans import actions, policies, queries
 from tequio.plans.forms.plans import ConfirmForm
 from tequio.plans.models import ActionPlan, ImportedDocument
-from tequio.plans.views.documents import form_to_confirm
+from tequio.plans.views.documents import form_to_confirm, plan_query
 from tequio.web.page import page
 
 PER_PAGE = 100
@@ -52,7 +52,8 @@ class Line:
     @property
     def doubts(self) -> int:
         """How many doubts somebody has to look at."""
-        return sum(int(self.document.account.get(name, 0)) for name in ("error", "warning"))
+        account = self.document.account
+        return int(account.get("questions", account.get("error", 0) + account.get("warning", 0)))
 
 
 def import_all(request: Request) -> HttpResponse:
@@ -64,12 +65,14 @@ def import_all(request: Request) -> HttpResponse:
     if form.is_valid():
         _confirm_documents(request, list(waiting[:AT_ONCE]), form)
         if not form.errors:
-            return redirect("plans:import_all", request.jurisdiction.slug)
+            return redirect(request.path + plan_query(request))
     documents = found.select_related("plan__jurisdiction").order_by("-uploaded_at", "-pk")
     shown = Paginator(documents, PER_PAGE).get_page(request.GET.get("page"))
     lines = [Line(one) for one in shown]
     left = waiting.count()
-    return page(request, "plans/import_all.html", form=form, shown=shown, lines=lines, remaining=left)
+    return page(
+        request, "plans/import_all.html", form=form, shown=shown, lines=lines, remaining=left, into=plan_query(request)
+    )
 
 
 def _confirm_documents(request: Request, waiting: list[ImportedDocument], form: ConfirmForm) -> None:

@@ -23,8 +23,8 @@ from tequio.plans.forms.plans import AuthorForm, DraftForm, PlanForm
 from tequio.plans.forms.publishing import PublishPlanForm
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.views.asked import commitment_of, plan_of
-from tequio.plans.views.workshop import overview_url, review_url, section_url
-from tequio.plans.vocab import State
+from tequio.plans.views.workshop import link_warnings, overview_url, review_url, section_url
+from tequio.plans.vocab import State, Version
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
@@ -63,6 +63,9 @@ def edit_plan(request: Request, public_id: str) -> HttpResponse:
             return redirect("plans:edit_plan", request.jurisdiction.slug, public_id)
     commitments = queries.commitments_visible_to(request.actor).filter(plan=plan).order_by("order", "pk")
     context: dict[str, Any] = {"commitments": commitments, "review_url": review_url(plan)}
+    context["reviewed"] = set(
+        queries.public_reviews().filter(commitment__plan=plan).values_list("commitment", flat=True)
+    )
     context["may_delete"] = policies.can_delete_plan(request.actor, plan)
     return page(request, "plans/plan_edit.html", form=form, plan=plan, **context)
 
@@ -72,11 +75,14 @@ def publish_plan(request: Request, public_id: str) -> HttpResponse:
     plan = _manageable_plan(request, public_id)
     drafts = queries.readiness_of(plan)
     ready = [one.commitment for one in drafts if one.is_ready]
-    form = PublishPlanForm(posted(request), is_needed=plan.state == State.WITHDRAWN, ready=ready)
+    asks_version = plan.version == Version.DRAFT and queries.review_of(plan) is None
+    form = PublishPlanForm(
+        posted(request), is_needed=plan.state == State.WITHDRAWN, ready=ready, asks_version=asks_version
+    )
     if form.is_valid():
         by: dict[str, Any] = {"actor": request.actor, "at": now()}
         with form.showing_refusals():
-            actions.publish_plan(plan=plan, reason=form.cleaned_data.get("reason", ""), **by)
+            actions.publish_plan(plan=plan, reason=form.cleaned_data.get("reason", ""), is_final=form.is_final, **by)
             messages.success(request, _("The plan is public now."))
             for one in form.chosen:
                 with showing_refusals(request):
@@ -93,6 +99,9 @@ def _tell_before(request: Request, plan: ActionPlan, drafts: Sequence[queries.Re
         "gaps": queries.gaps_of(request.jurisdiction, written, now()),
         "since": queries.public_since(plan),
         "lacking": [one for one in drafts if not one.is_ready],
+        "warnings": [
+            (one.commitment, link) for one in drafts if one.is_ready for link in link_warnings(one.commitment)
+        ],
         "is_empty": not written,
     }
 

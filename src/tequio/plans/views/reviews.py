@@ -23,6 +23,7 @@ from tequio.plans.forms.fields import ReasonForm
 from tequio.plans.forms.reviews import OpeningForm, ReviewForm, ReviewRulesForm
 from tequio.plans.models import ActionPlan, Commitment, PublicReview
 from tequio.plans.views.asked import plan_of, sheet_of
+from tequio.plans.views.workshop import link_warnings
 from tequio.record import queries as record
 from tequio.web.forms import posted
 from tequio.web.page import page
@@ -146,7 +147,7 @@ def _opening_page(request: Request, thing: ActionPlan | Commitment) -> HttpRespo
             "Anybody reads it as it stands now and comments without an account. Each comment is answered in public, "
             "and only then can the final version be published. That it was opened is a fact of the public record."
         ),
-        warnings=_warn_of_empty_sections(thing),
+        warnings=[*_warn_of_empty_sections(thing), *link_warnings(thing)] if isinstance(thing, Commitment) else [],
         links=[rules],
         button=_("Open it"),
         back=Link(thing, _workshop_url(thing)),
@@ -155,10 +156,8 @@ def _opening_page(request: Request, thing: ActionPlan | Commitment) -> HttpRespo
     )
 
 
-def _warn_of_empty_sections(thing: ActionPlan | Commitment) -> list[Link]:
+def _warn_of_empty_sections(thing: Commitment) -> list[Link]:
     """Say before a draft is shown which of its sections nobody has written."""
-    if isinstance(thing, ActionPlan):
-        return []
     parts = queries.parts_of(thing)
     empty = [f"{part.number}. {part.label}" for part in parts if part.is_empty]
     if not empty:

@@ -44,6 +44,9 @@ def edit_commitment(request: Request, public_id: str) -> HttpResponse:
         review_url=review_url(found),
         may_accept=policies.can_accept_limit(request.actor, found),
         beside=pieces_beside(found),
+        documents=queries.documents_open_to(request.actor, request.jurisdiction)
+        .filter(commitments=found)
+        .defer("body"),
     )
 
 
@@ -146,6 +149,11 @@ def node_url(commitment: Commitment, check: checks.Check) -> str:
         return section_url(commitment, check.key)
     place = [commitment.plan.jurisdiction.slug, commitment.public_id]
     return reverse("plans:edit_node", args=[*place, "hito", check.milestone.pk])
+
+
+def link_warnings(commitment: Commitment) -> list[Link]:
+    """Return what is told before a draft becomes public, each with the place where it is mended."""
+    return [Link(one.sentence, section_url(commitment, one.key)) for one in checks.find_warnings(commitment)]
 
 
 def review_url(thing: ActionPlan | Commitment) -> str:

@@ -12,9 +12,10 @@ from django.utils.translation import gettext_lazy as _
 from tequio.planreader.draft import DraftCommitment, DraftPhase, DraftRoadmap
 from tequio.planreader.findings import Finding
 from tequio.planreader.recognise import Reading
-from tequio.plans import queries, sections
+from tequio.plans import sections
 from tequio.plans.queries.contents_read import Content, format_day, read_content
-from tequio.plans.queries.readings import Piece, drafts_of, find_owner, section_of_finding
+from tequio.plans.queries.readings import Piece, drafts_of, find_owner, pieces_by_draft, section_of_finding
+from tequio.plans.queries.texts import templates
 
 BADGES = {"error": "late", "warning": "draft", "info": ""}
 WORDS = {"error": _("Error"), "warning": _("Doubt"), "info": _("Note")}
@@ -124,13 +125,24 @@ def preview_context(reading: Reading) -> dict[str, Any]:
     return {
         "reading": reading,
         "doubts": doubts,
-        "questions": sum(not one.is_note for one in [*rest, *(doubt for draft in drafts for doubt in draft.doubts)])
-        + sum(one.questions for draft in drafts for one in draft.fields),
+        "questions": _sum_questions(drafts, rest),
         "about_file": rest,
         "lines": lines_of(reading, doubts),
         "drafts": drafts,
         "steps": [_("Choose the file"), _("Look at what was read"), _("Confirm")],
     }
+
+
+def count_questions(reading: Reading) -> int:
+    """Count the things that the preview asks to look at."""
+    return _sum_questions(*_read_drafts(reading, number_doubts(reading)))
+
+
+def _sum_questions(drafts: list[ReadDraft], about_file: list[Doubt]) -> int:
+    """All that no field of a draft took counts as one."""
+    loose = [*about_file, *(doubt for draft in drafts for doubt in draft.doubts)]
+    in_fields = sum(one.questions for draft in drafts for one in draft.fields)
+    return sum(not one.is_note for one in loose) + in_fields + sum(bool(draft.pieces) for draft in drafts)
 
 
 def number_doubts(reading: Reading) -> list[Doubt]:
@@ -156,14 +168,14 @@ def lines_of(reading: Reading, doubts: list[Doubt]) -> list[ShownLine]:
 def _read_drafts(reading: Reading, doubts: Iterable[Doubt]) -> tuple[list[ReadDraft], list[Doubt]]:
     """Return each draft with the doubts about it, and those that are about the whole file."""
     found, rest = drafts_of(reading), []
-    forms = {form.code: form.sections for form in queries.templates()}
+    forms = {form.code: form.sections for form in templates()}
     shown = [
         ReadDraft(
             title=draft.title.text if draft.title else "",
             fields=_read_phases(draft) if isinstance(draft, DraftRoadmap) else _read_fields(draft, forms, number),
             pieces=pieces,
         )
-        for number, (draft, pieces) in enumerate(zip(found, queries.pieces_by_draft(reading), strict=True), start=1)
+        for number, (draft, pieces) in enumerate(zip(found, pieces_by_draft(reading), strict=True), start=1)
     ]
     about_file = ABOUT_FILE | {remark.code for remark in reading.document.remarks}
     for doubt in doubts:
