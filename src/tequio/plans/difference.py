@@ -5,12 +5,16 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 from difflib import SequenceMatcher
 from typing import Any
 
 from django.utils.translation import gettext as _
 
+from tequio.kit.month import Precision
+from tequio.kit.when import When
 from tequio.plans import sections
+from tequio.plans.models import Term
 from tequio.plans.vocab import (
     Assured,
     ChannelKind,
@@ -46,6 +50,8 @@ _UNSAID = frozenset(
         "milestone",
     }
 )
+_FIRST = frozenset({"instrument", "label", "name", "title"})
+_DATES = ("start", "end", "due", "published_on")
 _WORDS: Mapping[str, Any] = {
     "role": PartyRole,
     "direction": Direction,
@@ -121,13 +127,18 @@ def section_text(document: Mapping[str, Any], key: str) -> str:
         return "\n".join(_share_text(row) for row in document.get(key, []))
     if key in ("milestones", "key_actions", "objectives", "groups"):
         return _tree_text(document, key)
+    if key == "period":
+        return _span_text(document)
     section = sections.SECTIONS.get(key, sections.Section())
-    lines = [_value_text(column, document.get(column)) for column in section.columns if column != "precision"]
+    lines = [_value_text(column, document.get(column)) for column in section.columns]
     for listed in section.lists:
         rows = document.get(listed.related, [])
         if listed.scheme and listed.related == "classifications":
             rows = [row for row in rows if row["scheme"] == listed.scheme]
         rows = [row for row in rows if all(row.get(name, value) == value for name, value in listed.fixed.items())]
+        if rows and listed is sections.VALUES:
+            names = {term.code: term.name for term in Term.objects.in_scheme(listed.scheme)}
+            rows = [{**row, "value": names.get(row["value"], row["value"])} for row in rows]
         lines += [_row_text(row) for row in rows]
     return "\n".join(line for line in lines if line)
 
@@ -160,9 +171,17 @@ def _row_text(row: Mapping[str, Any]) -> str:
         return str(row["name"])
     if row.get("value_text"):
         row = {key: value for key, value in row.items() if key not in ("value", "unit", "out_of")}
-    said = (_value_text(key, value) for key, value in row.items() if key not in _UNSAID and isinstance(value, str))
+    if "goal" in row and not row["target"]:
+        row = {**row, "target": str(row["goal"])}
+    keys = sorted(row.keys() - _UNSAID - set(_DATES), key=lambda key: (key not in _FIRST, key))
+    said = (_value_text(key, row[key]) for key in keys if isinstance(row[key], str))
     posts = ", ".join(row.get("posts", []))
-    return " · ".join(text for text in (*said, posts) if text)
+    return " · ".join(text for text in (*said, posts, _span_text(row)) if text)
+
+
+def _span_text(row: Mapping[str, Any]) -> str:
+    days = (date.fromisoformat(row[key]) for key in _DATES if row.get(key))
+    return " – ".join(str(When(day, row.get("precision") or Precision.DAY)) for day in days)
 
 
 def _share_text(row: Mapping[str, Any]) -> str:

@@ -39,6 +39,7 @@ from tequio.plans.queries.reviews import (
     resolve_urns,
     review_address,
     review_days,
+    review_form,
     review_of,
     review_text,
     review_title,

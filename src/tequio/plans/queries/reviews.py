@@ -16,6 +16,8 @@ from tequio.people.models import Jurisdiction
 from tequio.plans import difference, sections
 from tequio.plans.models import ActionPlan, Commitment, Publication, PublicReview, ReviewRules
 from tequio.plans.queries import visible
+from tequio.plans.queries.frozen import parts_of_text
+from tequio.plans.queries.sheet import Part
 from tequio.plans.vocab import State
 from tequio.record.queries import Resolved
 
@@ -60,7 +62,13 @@ def review_text(review: PublicReview) -> list[Said]:
     """Return the reviewed text section by section, as it was shown and whatever the draft says now."""
     body = json.loads(review.publication.document)
     if review.commitment is None:
-        return [Said("", "", [str(body[name]) for name in ("description", "forum") if body[name]])]
+        return [
+            Said(
+                "",
+                "",
+                [one for one in (body["description"], difference.section_text(body, "period"), body["forum"]) if one],
+            )
+        ]
     found = []
     for section in review.commitment.template.sections:
         lines = difference.section_text(body, section["key"]).split("\n")
@@ -68,6 +76,14 @@ def review_text(review: PublicReview) -> list[Said]:
             Said(section["number"], sections.pick_translation(section["label"]), [line for line in lines if line])
         )
     return found
+
+
+def review_form(review: PublicReview) -> tuple[list[str], list[Part]]:
+    """Return what introduces a reviewed text and, of a commitment, its form as it was shown."""
+    if review.commitment is None:
+        return review_text(review)[0].lines, []
+    body = json.loads(review.publication.document)
+    return [body["lede"]] if body["lede"] else [], parts_of_text(body, review.commitment.template)
 
 
 def review_title(review: PublicReview) -> str:

@@ -47,6 +47,12 @@ class LeafLine:
     parties: list[str]
     status: str
 
+    @property
+    def target(self) -> str:
+        """How much is promised, where it is counted."""
+        leaf = self.milestone
+        return "" if leaf.target is None else f"{format_number(leaf.target)} {leaf.unit}".strip()
+
 
 @dataclass(frozen=True)
 class Heading:
@@ -177,7 +183,7 @@ _ANSWERS: Mapping[str, Callable[[Commitment], list[str]]] = {
 
 def _leaf_lines(leaves: Sequence[Milestone]) -> list[LeafLine]:
     states: dict[int, str] = {}
-    for answer in leaf_states.ask([leaf.pk for leaf in leaves]):
+    for answer in leaf_states.ask([leaf.pk for leaf in leaves if not leaf._state.adding]):
         states |= answer
     return [
         LeafLine(

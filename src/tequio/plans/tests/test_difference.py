@@ -61,3 +61,20 @@ def test_a_milestone_says_its_means_and_parties_and_no_urn(drafts: SimpleNamespa
     assert "Convenios con aliadas" in said
     assert "Vecinas por los Datos" in said
     assert "urn:" not in said
+
+
+def test_dates_values_and_goals_are_told_as_people_read_them(drafts: SimpleNamespace) -> None:
+    body = {
+        "start": "2025-01-01",
+        "end": "2026-12-01",
+        "precision": "month",
+        "values": [{"value": "transparency", "why": "Abre datos."}],
+        "sdgs": [{"goal": 16, "target": "", "text": ""}],
+        "milestones": [{"end": "2025-03-09", "precision": "day", "start": "2025-02-01", "title": "Abrir"}],
+    }
+    assert [difference.section_text(body, key) for key in ("period", "values", "sdgs", "milestones")] == [
+        "01/2025 – 12/2026",
+        "Transparencia · Abre datos.",
+        "16",
+        "Abrir · 01/02/2025 – 09/03/2025",
+    ]

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import pytest
+from django.template.loader import render_to_string
 from django.test import Client
 from django.urls import reverse
 
 from tequio.planreader.tests.documents import HERE
-from tequio.plans import actions, checks
+from tequio.plans import actions, checks, queries
 from tequio.plans.models import Baseline, Commitment, ImportedDocument
 from tequio.plans.tests import worlds
 from tequio.plans.tests.test_writing import as_officer, page_of
@@ -112,3 +113,18 @@ def test_the_list_of_a_plan_says_which_draft_everybody_reads(drafts, at):
         .text.count("Borrador en revisión pública")
         == 1
     )
+
+
+@pytest.mark.parametrize("name", ["ficha-agua", "ficha-revuelta", "hoja-archivos", "eje-parque"])
+def test_a_draft_under_review_reads_as_its_form_did_on_that_day(drafts, at, name):
+    made = bring(drafts, at, (HERE / f"{name}.txt").read_text())
+    form = render_to_string("plans/_sheet.html", {"parts": queries.parts_of(made), "is_proposed": True})
+    review = actions.open_review(thing=made, actor=drafts.coordination, at=at)
+
+    made.milestones.update(title="Aún privado")
+    made.parties.update(name="Aún privado")
+    worlds.section(made, "title", drafts.coordination, at, title="Aún privado")
+
+    public = Client().get(queries.review_address(review)).text
+    assert " ".join(form.split()) in " ".join(public.split())
+    assert "Aún privado" not in public

@@ -116,15 +116,16 @@ def _review_page(request: Request, wanted: dict[str, Any]) -> HttpResponse:
     thing, address = found.thing, queries.review_address(found)
     if request.path != address:
         return redirect(address, permanent=True)
-    is_open = found.is_open(on=clock.today(request.jurisdiction.time_zone))
+    lines, parts = queries.review_form(found)
     return page(
         request,
         "plans/review.html",
         review=found,
         thing=thing,
         title=queries.review_title(found),
-        parts=queries.review_text(found),
-        is_open=is_open,
+        lines=lines,
+        parts=parts,
+        is_open=found.is_open(on=clock.today(request.jurisdiction.time_zone)),
         is_final=policies.is_public(thing),
         annex=contributed.annex_of(thing.urn),
         comment_url=thread_url(request.jurisdiction, thing.urn, purpose=Purpose.REVIEW),
