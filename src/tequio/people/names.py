@@ -23,6 +23,10 @@ _SMALL = frozenset(["de", "del", "la", "las", "los", "el", "y", "en", "para", "p
 _FORMS = re.compile(r"\b(?:a\. ?c|s\. ?c|asociacion civil)$")
 # What stands apart in a name, such as “Juana Pérez, Regidora de Cultura”.
 _APART = re.compile(r"[,;:()\n]|\s[-–—]\s")
+_POST = re.compile(
+    r"(?:(?:el|la) )?(?:persona )?(?:(?:sub)?(?:director|coordinador|contralor)a?|(?:sub)?secretario|jef[ea]|titular"
+    r"|president[ea]|(?:encargad|tesorer|sindic|comisionad)[oa]|regidora?|responsable|analista|enlace de)\b"
+)
 # From here on, two names are worth somebody's look.
 ALIKE = 0.82
 
@@ -62,6 +66,12 @@ def names_person(text: str) -> bool:
     A school or a hospital that is called after somebody is no person.
     """
     return is_name(text) or any(is_name(part) or names_holder(part) or _has_titled(part) for part in _APART.split(text))
+
+
+def names_post(text: str) -> bool:
+    """Tell whether a text begins as the title of a post does: “Jefa de Archivo”, and not “Jefatura de Archivo”."""
+    plain = fold(text).strip(" .")
+    return bool(_POST.match(plain)) and not _FORMS.search(plain)
 
 
 def _has_titled(text: str) -> bool:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from datetime import date
+from functools import cached_property
 from typing import Any
 
 from django.db.models import CASCADE, ForeignKey, Model, Prefetch, Q, QuerySet
@@ -16,6 +18,7 @@ from tequio.people.models import Contact, Institution, Jurisdiction, Office, Pos
 from tequio.web.ways import Link
 
 MOST_USES = 20  # of each kind; one is enough to keep a thing
+_JOINT = re.compile(r"[,;(]|\s(?:[-–—]|del?|en)\s", re.IGNORECASE)  # between a post and its institution
 
 
 def institutions_of(
@@ -46,6 +49,7 @@ class InstitutionNames:
     def __init__(self, jurisdiction: Jurisdiction) -> None:
         rows = Institution.objects.with_unlisted().filter(jurisdiction=jurisdiction)
         self._rows = list(rows.select_related("merged_into").order_by("pk"))
+        self._jurisdiction = jurisdiction
         self._by_key: dict[str, Institution] = {}
         for one in self._rows:
             for name in one.names:
@@ -55,6 +59,36 @@ class InstitutionNames:
     def titles(self) -> list[str]:
         """The name of each, as the directory writes it."""
         return sorted(one.name for one in self._rows if one.merged_into is None)
+
+    @property
+    def suggestions(self) -> list[str]:
+        """Whom somebody may name as who answers: each institution, then each post with its institution."""
+        return self.titles + sorted(map(str, self._posts))
+
+    @cached_property
+    def _posts(self) -> list[Post]:
+        rows = Post.objects.with_unlisted().filter(institution__jurisdiction=self._jurisdiction, merged_into=None)
+        return list(rows.exclude(title="").select_related("institution__merged_into"))
+
+    @cached_property
+    def _posts_by_key(self) -> dict[str, list[Post]]:
+        found: dict[str, list[Post]] = {}
+        for post in self._posts:
+            for key in {names.key(name) for name in (post.title, post.label, *post.aliases)}:
+                found.setdefault(key, []).append(post)
+        return found
+
+    def find_posts(self, title: str, of: Institution | None = None) -> list[Post]:
+        """Return the posts that have a title, in one institution or in any."""
+        return [one for one in self._posts_by_key.get(names.key(title), ()) if of in (None, one.institution.current)]
+
+    def split_post(self, name: str) -> tuple[str, Institution] | None:
+        """Return the title and the institution of “Jefa de Archivo, Secretaría de Cultura”; None if it is no post."""
+        for joint in _JOINT.finditer(name):
+            title, body = name[: joint.start()].strip(), self.find(name[joint.end() :])
+            if body and (names.names_post(title) or self.find_posts(title, body)):
+                return None if names.names_person(title) else (title, body)
+        return None
 
     def find(self, name: str) -> Institution | None:
         """Return the one that a name means, however it is written.

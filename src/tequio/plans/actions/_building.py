@@ -13,6 +13,7 @@ from tequio.kit.policy import Refused
 from tequio.kit.when import align, when
 from tequio.planreader import draft as reader
 from tequio.planreader.findings import Finding
+from tequio.plans.actions._answering import write_parties, write_responsible
 from tequio.plans.actions._axis import write_axis_rows
 from tequio.plans.actions._directory import Directory, words_of
 from tequio.plans.models import (
@@ -27,7 +28,6 @@ from tequio.plans.models import (
     Milestone,
     MilestoneGroup,
     Objective,
-    Party,
     Resource,
     Risk,
     SdgLink,
@@ -75,63 +75,13 @@ def build_commitment(
     )
     write_axis_rows(commitment, draft)
     directory = Directory(plan, actor, at)
-    _write_parties(commitment, draft, directory)
+    write_parties(commitment, draft, directory)
     _write_baselines(commitment, draft)
     _write_alignment(commitment, draft)
     _write_lists(commitment, draft)
     _link_overlaps(_write_objectives(commitment, draft, directory), findings)
     _write_key_actions(commitment, draft, directory)
     return commitment
-
-
-def _write_parties(commitment: Commitment, draft: reader.DraftCommitment, directory: Directory) -> None:
-    for order, row in enumerate(draft.parties, start=1):
-        name = words_of(row.institution)
-        institution = directory.find_or_add_institution(name, row.section, row.acronym)
-        party = Party.objects.create(
-            commitment=commitment,
-            section=row.section,
-            order=order,
-            name=name[:240] or "—",
-            institution=institution,
-            unit=words_of(row.unit)[:200],
-            level=words_of(row.level)[:60],
-            role=_read_code(row.role),
-        )
-        post = directory.place_person(institution, words_of(row.unit)[:200], row.person) if row.person else None
-        if post:
-            party.posts.add(post)
-    Party.objects.bulk_create(
-        Party(
-            commitment=commitment,
-            section=Section.OTHER,
-            order=len(draft.parties) + n,
-            name=words_of(actor.text)[:240],
-            level=words_of(actor.sector)[:60],
-        )
-        for n, actor in enumerate(draft.other_actors, start=1)
-    )
-
-
-def _write_responsible(
-    rows: Iterable[reader.DraftResponsible], directory: Directory, commitment: Commitment, section: str, **owner: Any
-) -> None:
-    for order, row in enumerate(rows, start=1):
-        name, unit = words_of(row.agency), words_of(row.unit)[:200]
-        institution = directory.find_or_add_institution(name, section, row.acronym) if name else None
-        party = Party.objects.create(
-            commitment=commitment,
-            section=section,
-            order=order,
-            label=words_of(row.label)[:12],
-            name=(name or unit or "—")[:240],
-            institution=institution,
-            unit=unit,
-            **owner,
-        )
-        posts = [post for person in row.people if (post := directory.place_person(institution, unit, person))]
-        if posts:
-            party.posts.set(posts)
 
 
 def _write_baselines(commitment: Commitment, draft: reader.DraftCommitment) -> None:
@@ -187,7 +137,7 @@ def _write_alignment(commitment: Commitment, draft: reader.DraftCommitment) -> N
 
 def _find_terms(scheme: str, words: Iterable[reader.Coded]) -> list[Term]:
     """Find the terms that a document means; the other words wait beside the draft."""
-    return [term for term in match_terms(scheme, words).values() if term]
+    return [term for term in match_terms(Term.objects.in_scheme(scheme), words).values() if term]
 
 
 def _write_lists(commitment: Commitment, draft: reader.DraftCommitment) -> None:
@@ -288,7 +238,7 @@ def _write_milestone(
         **place,
     )
     _write_means(commitment, row.means, milestone=leaf)
-    _write_responsible(row.responsible, directory, commitment, Section.MILESTONE, milestone=leaf)
+    write_responsible(row.responsible, directory, commitment, Section.MILESTONE, milestone=leaf)
     return leaf
 
 
@@ -323,7 +273,7 @@ def _write_key_actions(commitment: Commitment, draft: reader.DraftCommitment, di
                 is_binary=row.indicator.is_binary,
             )
         _write_means(commitment, row.means, key_action=action)
-        _write_responsible(row.responsible, directory, commitment, Section.KEY_ACTION, key_action=action)
+        write_responsible(row.responsible, directory, commitment, Section.KEY_ACTION, key_action=action)
         for activity in row.activities:
             leaves += 1
             leaf = Milestone.objects.create(

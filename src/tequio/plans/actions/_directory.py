@@ -17,19 +17,31 @@ from tequio.people.models import Institution, Post
 from tequio.people.vocab import Sector
 from tequio.planreader import draft as reader
 from tequio.plans.models import ActionPlan, Commitment, Party, Share
-from tequio.plans.vocab import Section
+from tequio.plans.vocab import LONGEST_UNIT, Section
 
-# Words that tell the sector of an organisation that no directory knows yet; coordination can correct it.
+# What tells the sector of an organisation that no directory knows yet: its legal form, or how its name begins. A later
+# word only says what it is about. Coordination can correct it.
 _SECTORS = (
-    (Sector.OVERSIGHT, r"transparencia, acceso|organismo garante|\binai\b|\binfo ?nl\b"),
+    (Sector.CIVIL_SOCIETY, r"\b(?:a\.? ?c|i\.? ?a\.? ?p)\.?$|asociacion civil$"),
+    (Sector.PRIVATE, r"\bs\.? ?a\.?(?: de c\.? ?v\.?)?$|^camara (?:nacional|de comercio|de la industria)"),
+    (Sector.OVERSIGHT, r"^(?:instituto|comision)\b.*transparencia|^(?:organismo garante|inai|info ?nl)\b"),
+    (Sector.INTERNATIONAL, r"alianza para el gobierno abierto|^unidad de apoyo$|naciones unidas"),
+    (
+        Sector.ACADEMIA,
+        r"^(?:el |la )?(?:universidad|colegio|academia|cide|escuela|facultad|(?:instituto )?tecnologico)\b",
+    ),
     (
         Sector.GOVERNMENT,
-        r"^(?:secretaria|direccion|subsecretaria|municipio|gobierno|ayuntamiento|contraloria|congreso)",
+        r"^(?:el |la |h\. )?(?:(?:sub)?(?:secretaria|direccion)|municipio|gobierno|ayuntamiento|contraloria"
+        r"|congreso|poder|procuraduria|oficialia"
+        r"|coordinacion|jefatura|unidad|departamento|tesoreria|fiscalia|archivo general)\b"
+        r"|^(?:instituto|comision|archivo|sistema)\b.*\b(?:estatal|municipal|nacional|del estado)\b",
     ),
-    (Sector.ACADEMIA, r"universidad|colegio|academia|\bcide\b|escuela|facultad"),
-    (Sector.CITIZENS, r"ciudadan"),
-    (Sector.CIVIL_SOCIETY, r"sociedad civil|asociacion|\ba\.? ?c\.?$|organizacion|red de|vecin"),
-    (Sector.INTERNATIONAL, r"alianza para el gobierno abierto|unidad de apoyo|naciones unidas"),
+    (Sector.CITIZENS, r"^(?:\w+ )?ciudadan"),
+    (
+        Sector.CIVIL_SOCIETY,
+        r"^(?:sociedad civil|asociacion|organizacion|colectiv|fundacion|red de|(?:\w+ (?:de )?)?vecin)",
+    ),
 )
 
 
@@ -37,7 +49,7 @@ class Directory:
     """Institutions and posts that a document or a form names: found by any of their names, or added by who may.
 
     Whatever is added waits for the publication of the draft: until then only those who work in the place know of it.
-    The name of a person is never added.
+    The name of a person is never added, nor a post as an institution.
     """
 
     def __init__(self, plan: ActionPlan, actor: Actor, at: datetime) -> None:
@@ -56,7 +68,8 @@ class Directory:
         key = fold(name)
         if key not in self._known:
             found = self.find_institution(name) or self.find_institution(acronym)
-            if found is None and self.may_add and key and not people_queries.names_person(name):
+            is_somebody = people_queries.names_person(name) or people_queries.names_post(name)
+            if found is None and self.may_add and key and not is_somebody:
                 found = people.add_institution(
                     jurisdiction=self.jurisdiction,
                     name=tidy(name)[:200],
@@ -80,6 +93,22 @@ class Directory:
             people.keep_contacts(post=post, contacts=contacts, actor=self.actor, at=self.at)
         return post
 
+    def split_post(self, name: str, commitment: Commitment) -> tuple[str, Institution] | None:
+        """Return the title and institution of a post: it names the institution, or one party of a commitment has it."""
+        if self.find_institution(name) or not people_queries.names_post(name):
+            return None
+        posts = Post.objects.with_unlisted().filter(institution__in=commitment.parties.values("institution"))
+        own = {one.institution for one in posts if fold(one.title) == fold(name)}
+        return (name, own.pop()) if len(own) == 1 else self._names.split_post(name)
+
+    def name_post(self, party: Party, title: str) -> list[Post]:
+        """Return the post of a party's institution with a title; where none may be added, the unit keeps the words."""
+        found = self._names.find_posts(title, party.institution) if party.institution else []
+        post = found[0] if len(found) == 1 else self.find_or_add_post(party.institution, "", title[:LONGEST_UNIT])
+        if post is None:
+            keep_title(party, title)
+        return [post] if post else []
+
     def find_or_add_post(self, institution: Institution | None, unit: str, title: str) -> Post | None:
         """Return a post by its title; None where it is unknown and may not be added."""
         if institution is None or not (title or unit):
@@ -89,7 +118,14 @@ class Directory:
             post = people.add_post(
                 institution=institution, unit=unit, title=title, is_listed=False, actor=self.actor, at=self.at
             )
+            self._names = people_queries.InstitutionNames(self.jurisdiction)
         return post
+
+
+def keep_title(party: Party, title: str) -> None:
+    """Write beside a party's unit the title of a post that the directory does not have."""
+    if title and title not in party.unit and not people_queries.names_person(title):
+        party.unit = ", ".join(part for part in (party.unit, title) if part)[:LONGEST_UNIT]
 
 
 def _guess_sector(name: str, section: str) -> str:

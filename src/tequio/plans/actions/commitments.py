@@ -243,7 +243,8 @@ def _apply_values(commitment: Commitment, section: sections.Section, values: Map
             setattr(commitment, column, words.tidy(value) if isinstance(value, str) else value)
     if not commitment.title:
         raise Refused("title", _("Write a title: a few words that say what is promised."))
-    _check_dates(commitment.start, commitment.end)
+    if "end" in section.columns:  # dates that a document reversed hold back no other section
+        _check_dates(commitment.start, commitment.end)
 
 
 def _check_author(plan: ActionPlan, author: Institution | None) -> None:

@@ -82,7 +82,7 @@ def replace_parties(
         party = kept.get(row.get("pk") or 0) or Party(commitment=commitment, section=section, **part)
         before, party.order = party.name, len(said) + 1
         for key, value in row.items():
-            if key not in ("pk", "posts", "new_posts"):
+            if key not in ("pk", "posts", "new_posts", "typed_post"):
                 setattr(party, key, value)
         party.name = tidy(party.name)
         if "institution" not in row and party.name != before:
@@ -90,12 +90,15 @@ def replace_parties(
             party.name = party.institution.name if party.institution else party.name
         posts = row["posts"] if "posts" in row else list(party.posts.all()) if party.pk else []
         posts = [*posts, *_add_posts(directory, party, row.get("new_posts", ()))]
+        if row.get("typed_post"):
+            posts = [one for one in posts if one.institution_id == party.institution_id]
+            posts += directory.name_post(party, row["typed_post"])
         if (what := _describe_party(party, posts)) in said:
             continue
         said.add(what)
         kept.pop(party.pk, None)
         party.save()
-        if "posts" in row:
+        if "posts" in row or "typed_post" in row:
             party.posts.set(posts)
     for gone in kept.values():
         gone.delete()

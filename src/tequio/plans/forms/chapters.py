@@ -137,7 +137,7 @@ class ChapterForm:
         ]
         self.main = next(part for part in self.parts if part.key == key)
         has_parties = any(listed.related == "parties" for part in self.parts for listed in part.form.section.lists)
-        self.names = directory.titles if directory and has_parties else []
+        self.names = directory.suggestions if directory and has_parties else []
 
     @property
     def has_errors(self) -> bool:

@@ -2,25 +2,19 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
-from decimal import Decimal
 from typing import Any
 
 from django import forms
 from django.forms.formsets import BaseFormSet, formset_factory
 from django.utils.translation import gettext_lazy as _
 
-from tequio.evidence.vocab import EvidenceKind
-from tequio.kit import number
 from tequio.kit.text import fold
-from tequio.kit.when import When
 from tequio.people.models import Institution, Post
-from tequio.people.queries import InstitutionNames, names_person
+from tequio.people.queries import InstitutionNames, names_person, names_post
 from tequio.plans.forms.fields import Plain
 from tequio.plans.models import Party
-from tequio.plans.vocab import SDG_TARGETS, CitationKind, Direction, PartyRole, ResourceKind, RiskLevel
-from tequio.web.fields import NumberField, WhenField
+from tequio.plans.vocab import PartyRole
 from tequio.web.forms import add_blank_rows
 
 # More than any real form has: a page of this many rows is still a page.
@@ -33,23 +27,15 @@ AS_TYPED = "as-typed"
 _PLACE = ("ORDER", "DELETE")
 
 
-def _short_field(label: Any, length: int, **more: Any) -> forms.CharField:
+def short_field(label: Any, length: int, **more: Any) -> forms.CharField:
+    """Ask for a line, optional unless it is `required`."""
     return forms.CharField(label=label, max_length=length, required=more.pop("required", False), **more)
 
 
-def _long_field(label: Any, rows: int = 2, **more: Any) -> forms.CharField:
-    return forms.CharField(
-        label=label, widget=forms.Textarea(attrs={"rows": rows}), required=more.pop("required", False), **more
-    )
-
-
-def _choice_field(label: Any, choices: Any, **more: Any) -> forms.ChoiceField:
+def choice_field(label: Any, choices: Any, **more: Any) -> forms.ChoiceField:
+    """Ask for one of some choices, or for none."""
     options = [("", _("Not stated")), *[(value, text) for value, text in choices if value]]
     return forms.ChoiceField(label=label, choices=options, required=more.pop("required", False), **more)
-
-
-def _number_field(label: Any, digits: int = 14, places: int = 4, **more: Any) -> NumberField:
-    return NumberField(label=label, max_digits=digits, decimal_places=places, required=False, **more)
 
 
 class Row(Plain):
@@ -84,7 +70,7 @@ class Row(Plain):
 class NamedRow(Row):
     """A row that names an institution: the name finds it in the directory by any of its names."""
 
-    name = _short_field(
+    name = short_field(
         _("Institution or organisation"),
         240,
         required=True,
@@ -113,26 +99,45 @@ class NamedRow(Row):
             self.cleaned_data["name"] = found.name
         if found or not is_new:
             return found
-        near = {one.public_id: one for one in self.directory.find_alike(name)[:MOST_ALIKE]}
-        meant = self.data.get(self.add_prefix("meant"))
-        if meant in near:
-            self.cleaned_data["name"] = near[meant].name
-            return near[meant]
-        if meant != AS_TYPED and (near or names_person(name)):
-            self._ask_which(near)
-        return None
+        return self._find_meant(name, self.directory)
 
-    def _ask_which(self, near: Mapping[str, Institution]) -> None:
-        other = _("None of these: it is a new one") if near else _("It is no person: keep it")
-        choices = [*((key, one.name) for key, one in near.items()), (AS_TYPED, other)]
+    def _find_meant(self, name: str, directory: InstitutionNames) -> Institution | None:
+        """Take a post that comes with its institution, or what somebody chose; else ask."""
+        post = directory.split_post(name)
+        alike: list[Post | Institution] = [*directory.find_posts(name), *directory.find_alike(name)]
+        near = {one.public_id: one for one in alike[:MOST_ALIKE]}
+        answer = self.data.get(self.add_prefix("meant"), "")
+        meant = near.get(answer)
+        if isinstance(meant, Post):
+            self.cleaned_data["typed_post"], meant = meant.label, meant.institution.current
+        if post:
+            self.cleaned_data["typed_post"], meant = post
+        if meant:
+            self.cleaned_data["name"] = meant.name
+        elif answer != AS_TYPED and (near or names_person(name) or names_post(name)):
+            self._ask_which(name, near)
+        return meant
+
+    def _ask_which(self, name: str, near: Mapping[str, Post | Institution]) -> None:
+        if names_post(name) and not names_person(name):
+            text = _("This is a post. Say of which institution: write it after a comma, as the directory has it.")
+            other = _("Keep it in words, without an institution")
+        elif near:
+            text = _("The directory has one that is written nearly so. Choose it, or say that it is another.")
+            other = _("None of these: it is a new one")
+        else:
+            text = _("This reads like the name of a person, and everybody will see it. Write the institution instead.")
+            other = _("It is no person: keep it")
+        choices = [
+            *((key, str(one) if isinstance(one, Post) else one.name) for key, one in near.items()),
+            (AS_TYPED, other),
+        ]
         label = _("Which one do you mean?")
         names = list(self.fields)
         names.insert(names.index("name") + 1, "meant")
         self.fields["meant"] = forms.ChoiceField(label=label, choices=choices, widget=forms.RadioSelect)
         self.order_fields(names)
-        text = _("The directory has one that is written nearly so. Choose it, or say that it is another.")
-        person = _("This reads like the name of a person, and everybody will see it. Write the institution instead.")
-        self.add_error("meant", text if near else person)
+        self.add_error("meant", text)
 
 
 class PartyRow(NamedRow):
@@ -141,10 +146,10 @@ class PartyRow(NamedRow):
     folded: tuple[str, ...] = ("unit", "level", "post_names")
 
     pk = forms.IntegerField(required=False, widget=forms.HiddenInput)
-    unit = _short_field(_("Unit"), 200)
-    level = _short_field(_("Level of government"), 60)
-    role = _choice_field(_("Role"), PartyRole.choices)
-    post_names = _short_field(
+    unit = short_field(_("Unit"), 200)
+    level = short_field(_("Level of government"), 60)
+    role = choice_field(_("Role"), PartyRole.choices)
+    post_names = short_field(
         _("Posts that answer"),
         400,
         help_text=_("As the directory writes them, separated by semicolons. Never the name of a person."),
@@ -195,123 +200,6 @@ class LeafPartyRow(PartyRow):
 
     level = None  # type: ignore[assignment]
     role = None  # type: ignore[assignment]
-
-
-class BaselineRow(Row):
-    """A starting figure with its source."""
-
-    folded = ("value", "unit", "out_of", "population", "comparison", "comparison_text", "direction")
-
-    name = _long_field(_("What is measured"), required=True)
-    value_text = _short_field(
-        _("Value, as the source writes it"), 120, required=True, help_text=_("For example: 46.7 %")
-    )
-    value = _number_field(
-        _("The same as a number"), help_text=_("Leave it empty if the value above begins with the number.")
-    )
-    unit = _short_field(_("Unit"), 40)
-    out_of = _number_field(_("Out of how many"), help_text=_("For a rank: 27 out of 32."))
-    population = _short_field(_("Population"), 160)
-    year = _short_field(_("Date"), 20)
-    source = _long_field(_("Source"))
-    comparison = _number_field(_("Value to compare with"))
-    comparison_text = _short_field(_("What that is"), 160, help_text=_("For example: national average."))
-    direction = _choice_field(_("How to read it"), Direction.choices)
-
-    def clean_year(self) -> str:
-        """Take a date as its source writes it, or a time that names its year: “ciclo 2023-2024”."""
-        said: str = self.cleaned_data["year"]
-        try:
-            WhenField(required=False).clean(said)
-        except forms.ValidationError as error:
-            is_time = error.code == "unreadable" and re.search(r"\b(?:19|20)\d\d\b", said)
-            if "year" in self.changed_data and not is_time and not re.fullmatch(r"\d{4}[-/]\d\d", said):
-                raise
-        return said
-
-    def clean(self) -> dict[str, Any]:
-        values: dict[str, Any] = super().clean() or {}
-        if values.get("value") is None:
-            values["value"] = _leading_number(values.get("value_text", ""))
-        return values
-
-
-class CitationRow(Row):
-    """A plan or law."""
-
-    folded = ("period", "axis", "code", "article", "fraction", "published_on")
-
-    kind = forms.ChoiceField(label=_("Plan or law?"), choices=CitationKind.choices, initial=CitationKind.PLAN)
-    instrument = _long_field(_("Name of the plan or law"), required=True)
-    period = _short_field(_("Period"), 40)
-    axis = _short_field(_("Axis"), 240)
-    code = _short_field(_("Code"), 40, help_text=_("Of the objective, strategy or line: 3.1.5"))
-    text = _long_field(_("Text"))
-    article = _short_field(_("Article"), 80)
-    fraction = _short_field(_("Fraction"), 80)
-    published_on = WhenField(label=_("Published on"), required=False, help_text=_("dd/mm/yyyy"))
-
-    def clean_published_on(self) -> Any:
-        said: When | None = self.cleaned_data["published_on"]
-        return said.on if said else None
-
-
-class ResourceRow(Row):
-    """Something that is needed."""
-
-    kind = forms.ChoiceField(label=_("Kind"), choices=ResourceKind.choices, initial=ResourceKind.STAFF)
-    text = _long_field(_("Description"), required=True)
-    count = _number_field(_("How many"), places=2)
-    unit = _short_field(_("Unit"), 120)
-
-
-class RiskRow(Row):
-    """An assumption that may fail."""
-
-    label = _short_field(_("Letter or number"), 8)
-    text = _long_field(_("Assumption"), required=True)
-    level = _choice_field(_("Level"), RiskLevel.choices)
-    probability = _short_field(_("Probability"), 40)
-    mitigation = _long_field(_("What is done about it"))
-    status = _short_field(_("State"), 80)
-
-
-class SdgRow(Row):
-    """A goal (16) or a target of it (16.10)."""
-
-    code = _short_field(_("Goal or target"), 6, required=True, help_text=_("For example: 16, 16.10, 5.b"))
-    text = _long_field(_("Text"))
-
-    def clean(self) -> dict[str, Any]:
-        values: dict[str, Any] = super().clean() or {}
-        code = values.pop("code", "").strip().lower()
-        if code in SDG_TARGETS:
-            return {"goal": int(code.split(".")[0]), "target": code, **values}
-        if code.isdecimal() and 1 <= int(code) <= 17:
-            return {"goal": int(code), "target": "", **values}
-        if code:
-            self.add_error("code", _("The 2030 Agenda has no goal or target with this code."))
-        return values
-
-
-class MeansRow(Row):
-    """How it will be shown that something was done."""
-
-    text = _long_field(_("Means of verification"), required=True)
-    kind = forms.ChoiceField(
-        label=_("Kind of evidence that it announces"),
-        choices=[("", _("None in particular")), *EvidenceKind.choices],
-        required=False,
-    )
-
-
-class IndicatorRow(Row):
-    """How compliance is measured; it may be a number and a yes-or-no at once."""
-
-    name = _long_field(_("Indicator"), required=True)
-    is_numeric = forms.BooleanField(label=_("It is a number"), required=False)
-    is_binary = forms.BooleanField(label=_("It is a yes or no"), required=False)
-    unit = _short_field(_("Unit"), 80)
 
 
 class Rows(BaseFormSet[Any]):
@@ -374,11 +262,3 @@ def build_rows(
 def join_posts(party: Party) -> str:
     """Write the posts of a party as its row takes them back."""
     return "; ".join(post.title or post.label for post in party.posts.all())
-
-
-def _leading_number(text: str) -> Decimal | None:
-    try:
-        value, _end = number.read_leading(text)
-    except ValueError:
-        return None
-    return value if abs(value) < 10**10 else None

@@ -18,19 +18,9 @@ from tequio.kit.when import when
 from tequio.people.queries import InstitutionNames
 from tequio.plans import queries, sections
 from tequio.plans.forms.axis import ChannelRow, GoalRow, MechanismRow, ProposalRow, ResultRow
+from tequio.plans.forms.details import BaselineRow, CitationRow, ResourceRow, RiskRow, SdgRow
 from tequio.plans.forms.fields import Plain, clean_dates
-from tequio.plans.forms.rows import (
-    MORE,
-    BaselineRow,
-    CitationRow,
-    PartyRow,
-    ResourceRow,
-    RiskRow,
-    Row,
-    SdgRow,
-    build_rows,
-    join_posts,
-)
+from tequio.plans.forms.rows import MORE, PartyRow, Row, build_rows, join_posts
 from tequio.plans.models import Commitment
 from tequio.plans.queries.tables import format_number
 from tequio.plans.vocab import TEXTS, Assured, Schedule

@@ -67,7 +67,7 @@ class StepRow(NamedRow):
         """What its action is given of the row."""
         said = self.cleaned_data
         columns = ("title", "start", "end", "precision", "key_action")
-        party = {name: said[name] for name in ("name", "institution") if said.get(name)}
+        party = {name: said[name] for name in ("name", "institution", "typed_post") if said.get(name)}
         return {
             "values": {name: said[name] for name in columns if name in said},
             "means": [{"text": said["means"]}] if said["means"] else [],

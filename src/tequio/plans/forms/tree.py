@@ -15,8 +15,9 @@ from tequio.kit.event import json_value
 from tequio.kit.policy import Refused
 from tequio.kit.when import when
 from tequio.people.queries import InstitutionNames
+from tequio.plans.forms.details import IndicatorRow, MeansRow
 from tequio.plans.forms.fields import Plain, clean_dates
-from tequio.plans.forms.rows import IndicatorRow, LeafPartyRow, MeansRow, Row, build_rows, join_posts
+from tequio.plans.forms.rows import LeafPartyRow, Row, build_rows, join_posts
 from tequio.plans.models import Commitment, KeyAction, Milestone, MilestoneGroup, Objective, Party
 from tequio.plans.queries.tables import format_number
 from tequio.plans.vocab import FROZEN, Horizon, State

@@ -41,7 +41,6 @@ from tequio.plans.queries.reviews import (
     review_days,
     review_form,
     review_of,
-    review_text,
     review_title,
 )
 from tequio.plans.queries.shares import answering, answering_bodies, joiners

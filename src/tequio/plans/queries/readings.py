@@ -11,6 +11,7 @@ from tequio.planreader.findings import Finding
 from tequio.planreader.national import TEMPLATE as NATIONAL
 from tequio.planreader.recognise import Reading
 from tequio.planreader.tree import leaves
+from tequio.plans.models import Term
 from tequio.plans.queries.unfit import find_unfit
 from tequio.plans.vocab import Section
 
@@ -81,8 +82,9 @@ def pieces_by_draft(reading: Reading) -> list[list[Piece]]:
         above = [(line, section_of_finding(drafts[owner], one)) for line, one in headings if line <= left.place.last]
         likely = max([_find_section(drafts[owner], left.place), *above])[1]
         found[owner].append(Piece(left.place.first, _join_cells(left.text), likely))
+    terms = list(Term.objects.all())
     for draft, pieces in zip(reading.drafts, found, strict=False):
-        pieces += [Piece(one.place.first, visible(one.text), "additional") for one in find_unfit(draft)]
+        pieces += [Piece(one.place.first, visible(one.text), "additional") for one in find_unfit(draft, terms)]
     return [sorted(pieces, key=lambda one: one.line) for pieces in found]
 
 

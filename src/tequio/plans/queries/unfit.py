@@ -15,31 +15,31 @@ from tequio.plans.vocab import LONGEST_NAME, LONGEST_UNIT, Scheme
 _Asked = Iterator[tuple[str, Quote]]
 
 
-def match_terms(scheme: str, words: Iterable[Coded]) -> dict[Coded, Term | None]:
+def match_terms(terms: Iterable[Term], words: Iterable[Coded]) -> dict[Coded, Term | None]:
     """Find the term that each word means, by its code or by any of its names."""
-    words = list(words)
     by_code: dict[str, Term] = {}
     by_name: dict[str, Term] = {}
-    for term in Term.objects.in_scheme(scheme) if words else ():
+    for term in terms:
         by_code[term.code] = term
         for name in (term.name_es, term.name_en, *term.aliases):
             by_name.setdefault(fold(name), term)
     return {word: by_code.get(word.code or "") or by_name.get(fold(word.text)) for word in words}
 
 
-def find_unfit(draft: DraftCommitment) -> list[Quote]:
+def find_unfit(draft: DraftCommitment, terms: Iterable[Term]) -> list[Quote]:
     """Return each such answer behind its question, so that it can be read by itself."""
-    found = [*_find_unlisted(draft), *_find_undated(draft, ""), *_find_in_parties(draft), *_find_in_tree(draft)]
+    found = [*_find_unlisted(draft, terms), *_find_undated(draft, ""), *_find_in_parties(draft), *_find_in_tree(draft)]
     return [Quote(f"{question}: {said.text}", said.place) for question, said in found]
 
 
-def _find_unlisted(draft: DraftCommitment) -> _Asked:
+def _find_unlisted(draft: DraftCommitment, terms: Iterable[Term]) -> _Asked:
     for scheme, words in (
         (Scheme.POLICY_AREA, draft.policy_areas),
         (Scheme.THEMATIC_AREA, draft.thematic_areas),
         (Scheme.VULNERABLE_GROUP, draft.vulnerable_groups),
     ):
-        yield from ((str(scheme.label), word) for word, term in match_terms(scheme, words).items() if term is None)
+        meant = match_terms((one for one in terms if one.scheme == scheme), words)
+        yield from ((str(scheme.label), word) for word, term in meant.items() if term is None)
     assured = draft.resources_assured
     if assured and (assured.code is None or " " in assured.text):  # its field holds one word, and no reason
         yield str(FIELDS["resources_assured"]), assured

@@ -74,7 +74,7 @@ def test_dates_values_and_goals_are_told_as_people_read_them(drafts: SimpleNames
     }
     assert [difference.section_text(body, key) for key in ("period", "values", "sdgs", "milestones")] == [
         "01/2025 – 12/2026",
-        "Transparencia · Abre datos.",
+        "Transparencia y Acceso a la información · Abre datos.",
         "16",
         "Abrir · 01/02/2025 – 09/03/2025",
     ]

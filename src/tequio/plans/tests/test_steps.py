@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tequio.plans.forms.rows import BaselineRow
+from tequio.plans.forms.details import BaselineRow
 from tequio.plans.forms.steps import read_table
 from tequio.plans.tests.test_writing import as_officer, page_of
 from tequio.plans.vocab import Section

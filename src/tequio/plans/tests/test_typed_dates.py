@@ -10,8 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tequio.plans import actions
+from tequio.plans.forms.details import BaselineRow
 from tequio.plans.forms.plans import PlanForm
-from tequio.plans.forms.rows import BaselineRow
 from tequio.web.fields import WhenField
 
 

@@ -148,13 +148,17 @@ def _opening_page(request: Request, thing: ActionPlan | Commitment) -> HttpRespo
             "Anybody reads it as it stands now and comments without an account. Each comment is answered in public, "
             "and only then can the final version be published. That it was opened is a fact of the public record."
         ),
-        warnings=[*_warn_of_empty_sections(thing), *link_warnings(thing)] if isinstance(thing, Commitment) else [],
+        warnings=_list_warnings(thing),
         links=[rules],
         button=_("Open it"),
         back=Link(thing, _workshop_url(thing)),
         done=_("Everybody can read this draft and comment on it now."),
         then=lambda review: redirect(queries.review_address(review)),
     )
+
+
+def _list_warnings(thing: ActionPlan | Commitment) -> list[Link]:
+    return [*_warn_of_empty_sections(thing), *link_warnings(thing)] if isinstance(thing, Commitment) else []
 
 
 def _warn_of_empty_sections(thing: Commitment) -> list[Link]:

@@ -51,7 +51,7 @@ def tree(request: Request, public_id: str) -> HttpResponse:
         return redirect(_following_url(request, found) if "next" in request.POST else request.path)
     if request.method == "POST":
         found = editable_commitment(request, public_id)
-    return _tree_page(request, found, tables, directory.titles)
+    return _tree_page(request, found, tables, directory.suggestions)
 
 
 def _tree_page(request: Request, found: Commitment, tables: Sequence[StepTable], names: Sequence[str]) -> HttpResponse:
@@ -165,7 +165,7 @@ def _node_page(request: Request, found: Commitment, kind: str, node: Any) -> Htt
     elif saved := _save_node(request, form, kind, lists):
         messages.success(request, _("It was saved."))
         return redirect(_next_url(request, found, kind, saved))
-    names = directory.titles if directory else ()
+    names = directory.suggestions if directory else ()
     context = {"commitment": found, "form": form, "lists": lists, "kind": kind, "node": node, "names": names}
     status = 409 if form.is_conflict else 422 if _has_wrong_rows(lists, more) else 200
     return page(request, "plans/node.html", status=status, **context)
