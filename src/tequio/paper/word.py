@@ -42,6 +42,8 @@ _ABREAST = 3  # signatures
 # Characters that XML cannot hold.
 _UNWRITABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 _DEEPEST = 9
+# In a cell: a wide letter, the margins on both sides, and the letters from which a word is rather an address.
+_LETTER, _PADDING, _LONGEST_WORD = Pt(5), Pt(12), 20
 
 
 def write_docx(paper: Paper, letterhead: bytes | None = None) -> bytes:
@@ -55,7 +57,9 @@ def write_docx(paper: Paper, letterhead: bytes | None = None) -> bytes:
     document = template.docx
     _set_properties(document, paper)
     _add_opening(document, paper)
-    for block in paper.blocks:
+    for before, block in zip((None, *paper.blocks), paper.blocks, strict=False):
+        if isinstance(before, Table) and not isinstance(block, Heading):
+            document.add_paragraph()  # two tables would be one without it
         _add_block(document, block)
     held = BytesIO()
     document.save(held)
@@ -76,6 +80,9 @@ def _plain_letterhead() -> bytes:
         style = document.styles[name]
         style.font.size, style.font.color.rgb = Pt(size), colour
         _set_font(style, _TEXT if name in ("Normal", "List Bullet") else _TITLES)
+        style.paragraph_format.space_before = Pt(0 if name in ("Normal", "List Bullet") else size * 0.8)
+        style.paragraph_format.space_after, style.paragraph_format.line_spacing = Pt(4), 1.05
+    document.styles["Title"].font.bold = True
     for rule in list(document.styles["Title"].element.iter(qn("w:pBdr"))):
         rule.getparent().remove(rule)  # Word draws a line below its titles
     held = BytesIO()
@@ -143,8 +150,7 @@ def _add_grid(document: Any, shares: Sequence[float], rule: str) -> Sequence[Any
 
 def _set_widths(document: Any, table: Any, shares: Sequence[float]) -> None:
     """Give each column its share of the line; some programs read the columns, others the cells."""
-    section = document.sections[0]
-    whole = section.page_width - section.left_margin - section.right_margin
+    whole = _measure_line(document)
     for column, share in zip(table.columns, shares, strict=True):
         column.width = int(whole * share)
         for cell in column.cells:
@@ -225,6 +231,7 @@ def _add_block(document: Any, block: Block) -> None:
 
 def _add_signatures(document: Any, block: Signatures) -> None:
     """Leave room above a line for each who signs, three side by side, all on one page."""
+    document.paragraphs[-1].paragraph_format.keep_with_next = True  # what is signed
     shares = [0.3, 0.05] * (_ABREAST - 1) + [0.3]
     made = document.add_table(rows=0, cols=len(shares))
     made.autofit = False
@@ -237,8 +244,12 @@ def _add_signatures(document: Any, block: Signatures) -> None:
     _set_widths(document, made, shares)
     for row in made.rows:
         _mark_row(row, "cantSplit")
-        for cell in row.cells:
-            cell.paragraphs[0].paragraph_format.keep_with_next = True
+        _keep_with_next(row)
+
+
+def _keep_with_next(row: Any) -> None:
+    for cell in row.cells:
+        cell.paragraphs[0].paragraph_format.keep_with_next = True
 
 
 def _add_table(document: Any, table: Table) -> None:
@@ -251,8 +262,25 @@ def _add_table(document: Any, table: Table) -> None:
         _fill_cells(added.cells, row)
         if not is_tall(row, table.shares):
             _mark_row(added, "cantSplit")
-    _set_widths(document, made, [share / sum(table.shares) for share in table.shares])
-    document.add_paragraph()
+    _set_widths(document, made, _fit_words(table, _measure_line(document)))
+
+
+def _fit_words(table: Table, line: int) -> list[float]:
+    """Return the share of each column, widened to its longest word at the cost of those that have room."""
+    asked = [share / sum(table.shares) for share in table.shares]
+    longest = (
+        max(map(len, " ".join(cells).split()), default=0) for cells in zip(table.columns, *table.rows, strict=True)
+    )
+    least = [(min(letters, _LONGEST_WORD) * _LETTER + _PADDING) / line for letters in longest]
+    if sum(least) >= 1:
+        return [one / sum(least) for one in least]
+    spare = [max(0, one - needed) for one, needed in zip(asked, least, strict=True)]
+    return [needed + one * (1 - sum(least)) / sum(spare) for needed, one in zip(least, spare, strict=True)]
+
+
+def _measure_line(document: Any) -> int:
+    section = document.sections[0]
+    return int(section.page_width - section.left_margin - section.right_margin)
 
 
 def _mark_row(row: Any, mark: str) -> None:

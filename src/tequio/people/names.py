@@ -25,7 +25,8 @@ _FORMS = re.compile(r"\b(?:a\. ?c|s\. ?c|asociacion civil)$")
 _APART = re.compile(r"[,;:()\n]|\s[-–—]\s")
 _POST = re.compile(
     r"(?:(?:el|la) )?(?:persona )?(?:(?:sub)?(?:director|coordinador|contralor)a?|(?:sub)?secretario|jef[ea]|titular"
-    r"|president[ea]|(?:encargad|tesorer|sindic|comisionad)[oa]|regidora?|responsable|analista|enlace de)\b"
+    r"|president[ea]|(?:encargad|tesorer|sindic|comisionad)[oa]|regidora?|responsable|analista|enlace de"
+    r"|(?:sub)?gerent[ea]|(?:delegad|consejer|diputad)[oa]|(?:asesor|auditor|rector|supervisor)a?|alcalde(?:sa)?)\b"
 )
 # From here on, two names are worth somebody's look.
 ALIKE = 0.82

@@ -14,9 +14,9 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.event import json_value
 from tequio.kit.slot import Slot
-from tequio.kit.when import when
+from tequio.kit.when import When, when
 from tequio.plans import doubts, sections
-from tequio.plans.models import Commitment, KeyAction, Milestone, Party
+from tequio.plans.models import ActionPlan, Commitment, KeyAction, Milestone, Party
 from tequio.plans.vocab import TEXTS, Section, State
 
 FULL = Decimal(100)
@@ -51,7 +51,9 @@ def find_obstacles(commitment: Commitment) -> list[Check]:
 
 def find_warnings(commitment: Commitment) -> list[Check]:
     """Return what is told on every way to the public; no query of its own after queries.with_sheet."""
-    return [*_check_dates(commitment), *_check_guesses(commitment)]
+    leaves = commitment.milestones.all()
+    outside = [Check(False, "milestones", said, leaf) for leaf in leaves for said in _doubt_days(leaf, commitment)]
+    return [*_check_dates(commitment), *outside, *_check_guesses(commitment)]
 
 
 def sibling_sets(commitment: Commitment) -> list[tuple[str, Sequence[Any]]]:
@@ -99,16 +101,19 @@ def _check_form(commitment: Commitment) -> list[Check]:
 
 
 def _check_dates(commitment: Commitment) -> list[Check]:
-    """Doubt a commitment that does not lie within its plan: somebody mistyped a year, or chose another plan."""
-    plan = commitment.plan
     start, end = (when(day, commitment.precision) for day in (commitment.start, commitment.end))
+    return [Check(False, "period", sentence) for sentence in doubt_period(commitment.plan, start, end)]
+
+
+def doubt_period(plan: ActionPlan, start: When | None, end: When | None) -> list[str]:
+    """Doubt a commitment that does not lie within its plan: somebody mistyped a year, or chose another plan."""
     span = f"{when(plan.start, plan.precision)} – {when(plan.end, plan.precision)}"
     found = []
     if start and start.on < plan.start:
         found.append(_("It begins (%(day)s) before its plan does (%(plan)s).") % {"day": start, "plan": span})
     if end and end.last > plan.ends_on:
         found.append(_("It ends (%(day)s) after its plan does (%(plan)s).") % {"day": end, "plan": span})
-    return [Check(False, "period", sentence) for sentence in found]
+    return found
 
 
 def _check_guesses(commitment: Commitment) -> list[Check]:
@@ -170,7 +175,7 @@ def _doubt_tree(commitment: Commitment) -> list[Check]:
     nobodys = {key for answer in unanswered.ask(leaves) for key in answer}
     for leaf in leaves:
         said = [_("nobody answers for it")] if leaf.pk in nobodys else []
-        said += [*_find_doubts(leaf, bool(actions)), *_doubt_days(leaf, commitment)]
+        said += _find_doubts(leaf, bool(actions))
         found += [Check(False, "milestones", sentence, leaf) for sentence in said]
     return found
 

@@ -30,7 +30,7 @@ from tequio.plans.vocab import (
     ShareRole,
 )
 
-_TOKEN = re.compile(r"\s+|\w+|[^\w\s]")
+_TOKEN = re.compile(r"\s+|\d+(?:/\d+)+|\w+|[^\w\s]")
 # Above this many words a change is shown by lines: comparing word by word would take seconds.
 _MOST_WORDS = 6000
 # A run of more lines than these that did not change is left out.

@@ -48,6 +48,7 @@ urlpatterns: list[URLPattern] = [
     _public_path("compromisos", "/ficha/", sheet.sheet, "sheet"),
     _public_path("compromisos", r"/ficha\.pdf", papers.form_pdf, "form_pdf"),
     _public_path("compromisos", r"/ficha\.docx", papers.form_docx, "form_docx"),
+    _public_path("compromisos", r"/ficha-para-firma\.docx", papers.signing_docx, "signing_docx"),
     _public_path("compromisos", r"/resumen\.pdf", papers.summary_pdf, "summary_pdf"),
     _public_path("planes", r"/plan\.pdf", papers.plan_pdf, "plan_pdf"),
     _public_path("planes", r"/plan\.xlsx", papers.plan_xlsx, "plan_xlsx"),

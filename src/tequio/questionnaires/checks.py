@@ -17,7 +17,7 @@ from tequio.kit import number
 from tequio.kit import text as words
 from tequio.kit.month import Precision
 from tequio.kit.policy import Refused
-from tequio.planreader.typed import read_when
+from tequio.planreader.single_date import read_when
 from tequio.questionnaires.models import Question
 from tequio.questionnaires.vocab import (
     CHOICES,

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import number, when
 from tequio.kit.when import When
-from tequio.planreader.typed import NoYear, read_when
+from tequio.planreader.single_date import NoYear, read_when
 
 _ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
 

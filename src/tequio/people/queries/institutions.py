@@ -18,7 +18,8 @@ from tequio.people.models import Contact, Institution, Jurisdiction, Office, Pos
 from tequio.web.ways import Link
 
 MOST_USES = 20  # of each kind; one is enough to keep a thing
-_JOINT = re.compile(r"[,;(]|\s(?:[-–—]|del?|en)\s", re.IGNORECASE)  # between a post and its institution
+# Between a post and its institution.
+_MARK, _OF = re.compile(r"[,;(]|\s[-–—]\s"), re.compile(r"\s(?:del?|en)\s", re.IGNORECASE)
 
 
 def institutions_of(
@@ -84,11 +85,23 @@ class InstitutionNames:
 
     def split_post(self, name: str) -> tuple[str, Institution] | None:
         """Return the title and the institution of “Jefa de Archivo, Secretaría de Cultura”; None if it is no post."""
-        for joint in _JOINT.finditer(name):
-            title, body = name[: joint.start()].strip(), self.find(name[joint.end() :])
-            if body and (names.names_post(title) or self.find_posts(title, body)):
-                return None if names.names_person(title) else (title, body)
-        return None
+        splits = self.split_name(name)
+        return next(
+            ((title, body) for title, body in splits if names.names_post(title) or self.find_posts(title, body)), None
+        )
+
+    def split_name(self, name: str) -> list[tuple[str, Institution]]:
+        """Return each way in which a name is some words beside an institution, but for a person or another of them."""
+        found = []
+        for mark in _MARK.finditer(name):
+            left, right = name[: mark.start()].strip(), name[mark.end() :].strip(" )" if mark[0] == "(" else " ")
+            found += [(words, body) for words, other in ((left, right), (right, left)) if (body := self.find(other))]
+        for of in _OF.finditer(name):
+            # Only its whole name: a “Regidora de Cultura” is not of the ministry that is called “Cultura” for short.
+            body = self.find(name[of.end() :])
+            if body and names.names_post(name) and names.key(body.name) == names.key(name[of.end() :]):
+                found.append((name[: of.start()], body))
+        return [(words, body) for words, body in found if words and not (self.find(words) or names.names_person(words))]
 
     def find(self, name: str) -> Institution | None:
         """Return the one that a name means, however it is written.

@@ -69,7 +69,7 @@ class Directory:
         if key not in self._known:
             found = self.find_institution(name) or self.find_institution(acronym)
             is_somebody = people_queries.names_person(name) or people_queries.names_post(name)
-            if found is None and self.may_add and key and not is_somebody:
+            if found is None and self.may_add and key and not is_somebody and not self._names.split_post(name):
                 found = people.add_institution(
                     jurisdiction=self.jurisdiction,
                     name=tidy(name)[:200],
@@ -95,7 +95,7 @@ class Directory:
 
     def split_post(self, name: str, commitment: Commitment) -> tuple[str, Institution] | None:
         """Return the title and institution of a post: it names the institution, or one party of a commitment has it."""
-        if self.find_institution(name) or not people_queries.names_post(name):
+        if self.find_institution(name):
             return None
         posts = Post.objects.with_unlisted().filter(institution__in=commitment.parties.values("institution"))
         own = {one.institution for one in posts if fold(one.title) == fold(name)}

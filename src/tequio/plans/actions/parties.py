@@ -89,16 +89,17 @@ def replace_parties(
             party.institution = _find_institution(directory, party)
             party.name = party.institution.name if party.institution else party.name
         posts = row["posts"] if "posts" in row else list(party.posts.all()) if party.pk else []
+        if party.name != before and "posts" not in row:  # no post follows its row into another institution
+            posts = [one for one in posts if one.institution.current == party.institution]
         posts = [*posts, *_add_posts(directory, party, row.get("new_posts", ()))]
         if row.get("typed_post"):
-            posts = [one for one in posts if one.institution_id == party.institution_id]
             posts += directory.name_post(party, row["typed_post"])
         if (what := _describe_party(party, posts)) in said:
             continue
         said.add(what)
         kept.pop(party.pk, None)
         party.save()
-        if "posts" in row or "typed_post" in row:
+        if "posts" in row or "typed_post" in row or before not in ("", party.name):
             party.posts.set(posts)
     for gone in kept.values():
         gone.delete()

@@ -16,6 +16,9 @@ from tequio.plans.forms.rows import Row, choice_field, short_field
 from tequio.plans.vocab import SDG_TARGETS, CitationKind, Direction, ResourceKind, RiskLevel
 from tequio.web.fields import NumberField, WhenField
 
+# Two years in short, or that the source has no date.
+_AS_IT_STANDS = re.compile(r"\d{4}[-/]\d\d|[sn][/.] ?[fda]\.?|sin (?:fecha|dato)", re.IGNORECASE)
+
 
 def _long_field(label: Any, rows: int = 2, **more: Any) -> forms.CharField:
     return forms.CharField(
@@ -55,7 +58,7 @@ class BaselineRow(Row):
             WhenField(required=False).clean(said)
         except forms.ValidationError as error:
             is_time = error.code == "unreadable" and re.search(r"\b(?:19|20)\d\d\b", said)
-            if "year" in self.changed_data and not is_time and not re.fullmatch(r"\d{4}[-/]\d\d", said):
+            if "year" in self.changed_data and not is_time and not _AS_IT_STANDS.fullmatch(said):
                 raise
         return said
 

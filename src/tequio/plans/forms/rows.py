@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.text import fold
 from tequio.people.models import Institution, Post
 from tequio.people.queries import InstitutionNames, names_person, names_post
+from tequio.planreader.contacts import EMAIL, PHONE
 from tequio.plans.forms.fields import Plain
 from tequio.plans.models import Party
 from tequio.plans.vocab import PartyRole
@@ -22,7 +23,7 @@ MOST_ROWS = 200
 MORE = 3
 # How many institutions with a similar name are offered, and the answer that it is none of them.
 MOST_ALIKE = 5
-AS_TYPED = "as-typed"
+AS_TYPED, AS_POST = "as-typed", "as-post"
 # Where a row stands in its list, and whether it leaves it.
 _PLACE = ("ORDER", "DELETE")
 
@@ -84,6 +85,9 @@ class NamedRow(Row):
     def clean(self) -> dict[str, Any]:
         """Say the institution that the name means; where there is none yet, the action looks further."""
         values: dict[str, Any] = super().clean() or {}
+        for name in {"name", "unit", "post_names"}.intersection(self.changed_data, values):
+            if EMAIL.search(values[name]) or PHONE.search(values[name]):
+                self.add_error(name, _("Everybody will see this: leave out the e-mail or telephone."))
         institution = self._find_institution(values.get("name", ""))
         if institution:
             values["institution"] = institution
@@ -103,23 +107,31 @@ class NamedRow(Row):
 
     def _find_meant(self, name: str, directory: InstitutionNames) -> Institution | None:
         """Take a post that comes with its institution, or what somebody chose; else ask."""
-        post = directory.split_post(name)
+        answer = self.data.get(self.add_prefix("meant"), "")
+        sure = directory.split_post(name)
+        post = (sure[0], sure[1].name) if sure else _guess_post(name, directory)
+        if post and (sure or answer == AS_POST):
+            self.cleaned_data["typed_post"], self.cleaned_data["name"] = post
+            return directory.find(post[1])
         alike: list[Post | Institution] = [*directory.find_posts(name), *directory.find_alike(name)]
         near = {one.public_id: one for one in alike[:MOST_ALIKE]}
-        answer = self.data.get(self.add_prefix("meant"), "")
         meant = near.get(answer)
         if isinstance(meant, Post):
             self.cleaned_data["typed_post"], meant = meant.label, meant.institution.current
-        if post:
-            self.cleaned_data["typed_post"], meant = post
         if meant:
             self.cleaned_data["name"] = meant.name
-        elif answer != AS_TYPED and (near or names_person(name) or names_post(name)):
-            self._ask_which(name, near)
+        elif answer != AS_TYPED and (post or near or names_person(name) or names_post(name)):
+            self._ask_which(name, near, post)
         return meant
 
-    def _ask_which(self, name: str, near: Mapping[str, Post | Institution]) -> None:
-        if names_post(name) and not names_person(name):
+    def _ask_which(self, name: str, near: Mapping[str, Post | Institution], post: tuple[str, str] | None) -> None:
+        choices: list[tuple[str, Any]] = [
+            (key, str(one) if isinstance(one, Post) else one.name) for key, one in near.items()
+        ]
+        if post:
+            choices.insert(0, (AS_POST, _("The post “%(post)s” of “%(body)s”") % {"post": post[0], "body": post[1]}))
+            text, other = _("This may be a post with its institution. Say what it is."), _("All of it is one name")
+        elif names_post(name) and not names_person(name):
             text = _("This is a post. Say of which institution: write it after a comma, as the directory has it.")
             other = _("Keep it in words, without an institution")
         elif near:
@@ -128,16 +140,22 @@ class NamedRow(Row):
         else:
             text = _("This reads like the name of a person, and everybody will see it. Write the institution instead.")
             other = _("It is no person: keep it")
-        choices = [
-            *((key, str(one) if isinstance(one, Post) else one.name) for key, one in near.items()),
-            (AS_TYPED, other),
-        ]
+        choices.append((AS_TYPED, other))
         label = _("Which one do you mean?")
         names = list(self.fields)
         names.insert(names.index("name") + 1, "meant")
         self.fields["meant"] = forms.ChoiceField(label=label, choices=choices, widget=forms.RadioSelect)
         self.order_fields(names)
         self.add_error("meant", text)
+
+
+def _guess_post(name: str, directory: InstitutionNames) -> tuple[str, str] | None:
+    """Return a post and its institution where only one of the two is known for what it is."""
+    if splits := directory.split_name(name):
+        return splits[0][0], splits[0][1].name
+    left, _comma, right = (part.strip() for part in name.partition(","))
+    pairs = [(title, body) for title, body in ((left, right), (right, left)) if body and names_post(title)]
+    return pairs[0] if pairs and not names_person(name) else None
 
 
 class PartyRow(NamedRow):

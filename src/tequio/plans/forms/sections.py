@@ -16,7 +16,7 @@ from django.utils.translation import ngettext
 from tequio.kit.policy import Refused
 from tequio.kit.when import when
 from tequio.people.queries import InstitutionNames
-from tequio.plans import queries, sections
+from tequio.plans import checks, queries, sections
 from tequio.plans.forms.axis import ChannelRow, GoalRow, MechanismRow, ProposalRow, ResultRow
 from tequio.plans.forms.details import BaselineRow, CitationRow, ResourceRow, RiskRow, SdgRow
 from tequio.plans.forms.fields import Plain, clean_dates
@@ -79,6 +79,10 @@ class SectionForm(Plain):
         for listed in self.section.lists:
             if listed.scheme:
                 self._add_choices(listed, on)
+        if self.key == "situation" and any(one.is_guessed for one in commitment.baselines.all()):
+            # To tick it is to write in the section, and so its rows are saved as somebody's own.
+            label = _("I checked the figures below, which the import took from the text")
+            self.fields["is_checked"] = forms.BooleanField(label=label, required=False)
         for name, field in self.fields.items():
             # What publishing waits for is not optional, though a draft may be saved without it.
             field.is_needed = name not in _EXTRAS and bool(asked.get("required") or asked.get("on_publishing"))  # type: ignore[attr-defined]
@@ -91,6 +95,7 @@ class SectionForm(Plain):
     def clean(self) -> dict[str, Any]:
         values: dict[str, Any] = super().clean() or {}
         if self.key == "period":
+            self._ask_about_period(values)
             values |= clean_dates(values)
         chosen, most = values.get("terms"), self.asked.get("choose")
         if chosen is not None and most and len(chosen) != most and chosen:
@@ -121,6 +126,15 @@ class SectionForm(Plain):
         self.fields["end"] = WhenField(label=_("End"), help_text=help_text, required=False, is_end=True)
         for name in ("start", "end"):
             self.initial[name] = when(getattr(self.commitment, name), self.commitment.precision)
+
+    def _ask_about_period(self, values: Mapping[str, Any]) -> None:
+        """Ask once more before a correction, which is public at once, leaves the dates of the plan."""
+        moved = [None if values.get(name) == self.initial[name] else values.get(name) for name in ("start", "end")]
+        doubts = checks.doubt_period(self.commitment.plan, *moved) if self.commitment.is_published else []
+        if doubts:
+            self.fields["is_meant"] = forms.BooleanField(label=_("These dates are right"), required=False)
+            if not self.data.get(self.add_prefix("is_meant")):
+                self.add_error("is_meant", " ".join(doubts))
 
     def _column_field(self, column: str) -> forms.Field:
         if column == "no_nongovernment":

@@ -51,6 +51,10 @@ class StepRow(NamedRow):
         for name in ("start", "end", "name", "means"):
             # A draft does without them; whoever follows the milestone does not.
             self.fields[name].is_needed = True  # type: ignore[attr-defined]
+        # A row that was saved while others came back is remembered by its key, so that they can stand before it.
+        key = str(self.data.get(self.add_prefix("saved"), ""))
+        self.saved_as = int(key) if key.isdecimal() and len(key) < 19 else 0
+        self.is_saved = bool(self.saved_as)
         if not actions:
             del self.fields["key_action"]
             return
@@ -177,7 +181,9 @@ def _add_pasted(data: QueryDict, kind: str, rows: Sequence[Mapping[str, str]]) -
     whole = data.copy()
     told = str(data.get(f"{kind}-TOTAL_FORMS", ""))
     total = min(int(told), MOST_ROWS) if told.isdecimal() and len(told) < 6 else 0
-    first = max((n + 1 for n in range(total) if any(data.get(f"{kind}-{n}-{name}") for name in _COLUMNS)), default=0)
+    first = max(
+        (n + 1 for n in range(total) if any(data.get(f"{kind}-{n}-{name}") for name in (*_COLUMNS, "saved"))), default=0
+    )
     for number, row in enumerate(rows, start=first):
         for name, value in row.items():
             whole[f"{kind}-{number}-{name}"] = value

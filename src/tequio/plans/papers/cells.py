@@ -18,7 +18,7 @@ from tequio.kit import number
 from tequio.kit.text import fold, tidy
 from tequio.kit.when import When
 from tequio.people.queries import names_person
-from tequio.planreader.typed import read_when
+from tequio.planreader.single_date import read_when
 from tequio.plans.models import Term
 
 # Between the parts of a line such as "Secretaría de Cultura · unit: Dirección de Datos".

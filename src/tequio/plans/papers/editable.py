@@ -33,7 +33,7 @@ def build_form(commitment: Commitment, *, dated: str, comments: Sequence[Block] 
         language=get_language() or "es-mx",
         dated=dated,
         header=" · ".join(part for part in (plan.jurisdiction.name, plan.name, commitment.number) if part),
-        footer=issuing.find_address(commitment) or commitment.urn,
+        footer=issuing.find_address(commitment) or _("Draft, not published"),
         subject=_("Official form of the commitment"),
         keywords=(*KEYWORDS, said.template),
         is_landscape=True,

@@ -24,6 +24,7 @@ from tequio.plans.vocab import Section
 _PICTURES = frozenset({"image/png", "image/jpeg"})
 # A form that comes back from Word is read up to here.
 SIGNATURES = gettext_lazy("Signatures")
+SIGNED = gettext_lazy("Whoever signs answers for “%(title)s”. %(version)s.")
 
 
 def build_letterhead(thing: ActionPlan | Commitment, *, dated: str) -> Letterhead:
@@ -51,7 +52,7 @@ def build_signatures(commitment: Commitment) -> list[Block]:
     """Return a line for each post that answers for a commitment, the government's first; nothing where nobody does."""
     signers = tuple(dict.fromkeys(_find_signers(commitment)))
     said = {"title": commitment.title, "version": _describe_version(commitment)}
-    what = Paragraph(_("Whoever signs answers for “%(title)s”. %(version)s.") % said)
+    what = Paragraph(str(SIGNED) % said)
     return [Heading(str(SIGNATURES)), what, Signatures(signers)] if signers else []
 
 

@@ -109,8 +109,8 @@ def _build_paper(
 
 
 def _find_footer(thing: ActionPlan | Commitment) -> Iterator[str]:
-    """Say where the same stands on the web; a draft has only its name."""
-    yield issuing.find_address(thing) or thing.urn
+    """Say where the same stands on the web; a draft stands nowhere."""
+    yield issuing.find_address(thing) or _("Draft, not published")
 
 
 def _shorten_title(title: str) -> str:
@@ -164,7 +164,15 @@ def _milestone_table(lines: Sequence[LeafLine]) -> Block:
     rows = [
         (
             line.milestone.label,
-            "\n".join(words for words in (line.milestone.title, line.milestone.purpose) if words),
+            "\n".join(
+                words
+                for words in (
+                    line.milestone.title,
+                    line.milestone.purpose,
+                    line.target and _("Target") + f": {line.target}",
+                )
+                if words
+            ),
             line.start,
             line.end,
             "\n".join(line.means),

@@ -23,6 +23,7 @@ from tequio.plans.vocab import TEXTS
 ENOUGH = 0.6
 _QUESTION, _ANSWER = gettext_lazy("Question"), gettext_lazy("Answer")
 _OBJECTIVE_NO = gettext_lazy("Objective no.")
+_EMPTY = gettext_lazy("Left empty.")
 _SHARES = gettext_lazy("Who joins in, and with how much")
 
 
@@ -64,6 +65,17 @@ def template_of(document: Document) -> Template | None:
         if share >= most:
             best, most = template, share
     return best
+
+
+def is_editable(document: Document) -> bool:
+    """Tell whether a document asks and answers in tables, as the form to edit does: others only copy its headings."""
+    return any(_is_answer_table(grid) for grid in _find_grids(list(_split_pieces(document))))
+
+
+def is_printed(document: Document) -> bool:
+    """Tell whether a document has the sentences of our paper to sign."""
+    beginnings = tuple(one.partition("%")[0] for said in (issuing.SIGNED, _EMPTY) for one in label_translations(said))
+    return any(fold(line.text).startswith(beginnings) for line in document.lines)
 
 
 def read_form(document: Document, template: Template) -> Read:

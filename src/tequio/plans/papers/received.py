@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from django.utils.translation import gettext as _
+
 from tequio.paper import reading as documents
 from tequio.paper import workbook as office
 from tequio.paper.package import Unreadable
@@ -36,5 +38,10 @@ def read_own_file(data: bytes) -> Received | None:
         return None
     if template is None:
         return None
+    if not reading.is_editable(document):
+        fault = Fault(
+            _("Word, to sign"), _("This file does not hold every value. Bring the Word file to edit instead.")
+        )
+        return Received("form", (), (fault,)) if reading.is_printed(document) else None
     form = reading.read_form(document, template)
     return Received("form", (form.contents,), tuple(form.faults))

@@ -40,7 +40,9 @@ from tequio.plans.queries.reviews import (
     review_address,
     review_days,
     review_form,
+    review_lede,
     review_of,
+    review_text,
     review_title,
 )
 from tequio.plans.queries.shares import answering, answering_bodies, joiners

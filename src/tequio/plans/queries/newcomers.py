@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -11,7 +12,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from tequio.kit.duty import Duty
-from tequio.people.models import Institution
+from tequio.people.models import Institution, Post
 from tequio.people.queries import Officer, names_person
 from tequio.people.vocab import COORDINATION, Sector
 from tequio.plans.models import Commitment, Party, Share
@@ -20,20 +21,27 @@ from tequio.plans.vocab import Section, State
 
 @dataclass(frozen=True)
 class Newcomers:
-    """Institutions that become public with a commitment, and names that stay words until the directory has them."""
+    """Institutions and posts that become public with a commitment, and names that the directory does not have."""
 
     institutions: list[Institution]
     names: list[str]
+    posts: Sequence[Post] = ()
     sectors = Sector.choices
 
 
 def newcomers_of(*commitments: Commitment) -> Newcomers:
     """Return whom some commitments name that nobody outside knows of yet."""
-    parties, shares = (kind.objects.filter(commitment__in=commitments) for kind in (Party, Share))
+    parties = Party.objects.filter(commitment__in=commitments)
+    shares = Share.objects.filter(commitment__in=commitments)
     named = Q(pk__in=parties.values("institution")) | Q(pk__in=shares.values("institution"))
     unlisted = Institution.objects.with_unlisted().filter(named, is_listed=False, merged_into=None)
     unknown = [name for _key, name in _find_unknown(Q(commitment__in=commitments))]
-    return Newcomers(list(unlisted.select_related("jurisdiction")), list(dict.fromkeys(unknown)))
+    posts = Post.objects.with_unlisted().filter(pk__in=parties.values("posts"), is_listed=False, merged_into=None)
+    return Newcomers(
+        list(unlisted.select_related("jurisdiction")),
+        list(dict.fromkeys(unknown)),
+        list(posts.select_related("institution")),
+    )
 
 
 def newcomer_duties(actor: Officer, at: datetime) -> list[Duty]:

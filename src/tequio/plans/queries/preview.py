@@ -71,6 +71,7 @@ class ReadField:
     content: Content
     is_required: bool = False
     doubts: list[Doubt] = field(default_factory=list)
+    lacks_choices: bool = False  # it has not as many words of its list as the form asks
 
     @property
     def is_empty(self) -> bool:
@@ -115,7 +116,7 @@ class ReadDraft:
     @property
     def missed(self) -> list[ReadField]:
         """The fields that the document lacks, and publishing asks for."""
-        return [one for one in self.fields if one.is_missed]
+        return [one for one in self.fields if one.is_missed or one.lacks_choices]
 
 
 def preview_context(reading: Reading) -> dict[str, Any]:
@@ -198,11 +199,17 @@ def _read_fields(draft: DraftCommitment, forms: dict[str, Any], number: int) -> 
             label=sections.pick_translation(section["label"]),
             content=read_content(draft, section["key"]),
             is_required=bool(section.get("required")),
+            lacks_choices=_lacks_choices(draft, section),
         )
         for section in forms.get(draft.template, ())
     ]
     beside = [ReadField(f"campo-{number}-{key}", "", str(label), read_content(draft, key)) for key, label in BESIDE]
     return [*fields, *(one for one in beside if not one.is_empty)]
+
+
+def _lacks_choices(draft: DraftCommitment, section: dict[str, Any]) -> bool:
+    words = getattr(draft, section["key"], ()) if section.get("choose") else ()
+    return bool(words) and len({one.code for one in words if one.code}) != section["choose"]
 
 
 def _read_phases(route: DraftRoadmap) -> list[ReadField]:

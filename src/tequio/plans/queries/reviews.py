@@ -78,12 +78,16 @@ def review_text(review: PublicReview) -> list[Said]:
     return found
 
 
-def review_form(review: PublicReview) -> tuple[list[str], list[Part]]:
-    """Return what introduces a reviewed text and, of a commitment, its form as it was shown."""
-    if review.commitment is None:
-        return review_text(review)[0].lines, []
-    body = json.loads(review.publication.document)
-    return [body["lede"]] if body["lede"] else [], parts_of_text(body, review.commitment.template)
+def review_form(review: PublicReview) -> list[Part]:
+    """Return the form of a commitment as it was shown; a plan has none."""
+    return (
+        parts_of_text(json.loads(review.publication.document), review.commitment.template) if review.commitment else []
+    )
+
+
+def review_lede(review: PublicReview) -> list[str]:
+    """Return the lines that said the promise for anybody."""
+    return str(json.loads(review.publication.document).get("lede", "")).splitlines()
 
 
 def review_title(review: PublicReview) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -76,12 +77,17 @@ def _baseline_table(rows: Sequence[Any]) -> Table:
             b.population,
             b.year,
             b.source,
-            " ".join(part for part in (format_number(b.comparison), b.comparison_text) if part),
+            _comparison_text(format_number(b.comparison), b.comparison_text),
             b.get_direction_display() if b.direction else "",
         ]
         for b in rows
     )
     return build_table(columns, cells)
+
+
+def _comparison_text(figure: str, words: str) -> str:
+    """Say the figure once: an import keeps it in the words too."""
+    return words if figure in re.findall(r"\d+(?:\.\d+)?", words) else f"{figure} {words}".strip()
 
 
 def _citation_table(rows: Sequence[Any]) -> Table:

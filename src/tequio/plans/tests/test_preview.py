@@ -86,3 +86,12 @@ def test_no_doubt_is_lost(path: Path) -> None:
     ]
 
     assert sorted(one.number for one in [*beside, *told["about_file"]]) == [one.number for one in told["doubts"]]
+
+
+def test_a_field_whose_words_are_not_in_its_list_is_lacking() -> None:
+    text = "Título: Agua\nCompromiso: Medirla.\nPeriodo: 2025\nÁreas temáticas: Datos abiertos; Astronomía"
+
+    [draft] = preview_context(recognise.read(text.encode(), "correo.txt"))["drafts"]
+
+    assert not find(draft, "thematic_areas").is_empty
+    assert find(draft, "thematic_areas") in draft.missed

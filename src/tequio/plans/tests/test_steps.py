@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from types import SimpleNamespace
 
 import pytest
@@ -107,3 +108,13 @@ def test_the_value_of_a_baseline_is_the_whole_number_with_which_it_begins() -> N
     rows = [BaselineRow({"name": "Expedientes", "value_text": text}) for text in ("1 500 expedientes", "12 a 15")]
 
     assert [row.is_valid() and row.cleaned_data["value"] for row in rows] == [1500, None]
+
+
+def test_a_row_that_is_mended_later_stands_where_it_was_typed(drafts: SimpleNamespace) -> None:
+    client, address = as_officer(drafts.liaison), page_of(drafts.lab, "tree")
+    typed = {"hito-0-title": "Uno", "hito-1-title": "Dos", "hito-1-end": "pronto", "hito-2-title": "Tres"}
+    saved = dict(re.findall(r'name="(hito-\d-saved)" value="(\d+)"', client.post(address, ROWS | typed).text))
+
+    client.post(address, ROWS | saved | {"hito-1-title": "Dos"})
+
+    assert list(drafts.lab.milestones.values_list("title", flat=True))[-3:] == ["Uno", "Dos", "Tres"]

@@ -12,6 +12,8 @@ from hypothesis import strategies as st
 from tequio.plans import actions
 from tequio.plans.forms.details import BaselineRow
 from tequio.plans.forms.plans import PlanForm
+from tequio.plans.tests.test_writing import as_officer
+from tequio.plans.views.workshop import section_url
 from tequio.web.fields import WhenField
 
 
@@ -42,7 +44,7 @@ def test_an_end_is_the_end_of_its_quarter():
     ("code", "texts"),
     [
         ("impossible", ["31/02/2024", "13/2024", "30 de febrero de 2024", "12/31/2024", "12/31/24", "0000"]),
-        ("yearless", ["mayo", "31/02", "5 de mayo"]),
+        ("yearless", ["mayo", "31/02", "5 de mayo", "enero 15", "dic 31", "1/1/99"]),
         ("unreadable", ["٢٠٢٤-1x", "pronto", "01/01/3024", "enero a marzo de 2025", "mediados de 2025"]),
     ],
 )
@@ -93,11 +95,23 @@ def test_the_date_of_a_baseline_names_a_year():
     def is_taken(year, before=""):
         return BaselineRow({"name": "Pozos", "value_text": "3", "year": year}, initial={"year": before}).is_valid()
 
-    assert all(map(is_taken, ["", "2021", "mar-21", "2019-2020", "2023-24", "ciclo 2023-2024"]))
+    assert all(map(is_taken, ["", "2021", "mar-21", "2019-2020", "2023-24", "s/f", "N/D", "ciclo 2023-2024"]))
     assert not any(map(is_taken, ["ayer", "31/02/2021", "marzo", "20211"]))
-    assert is_taken("sin fecha", before="sin fecha")
+    assert is_taken("hoy", before="hoy")
 
 
 def test_the_form_of_a_plan_keeps_who_may_move_its_dates(drafts):
     drafts.plan.movers = "responsible"
     assert PlanForm(jurisdiction=drafts.jurisdiction, plan=drafts.plan)["movers"].value() == "responsible"
+
+
+def test_a_correction_that_leaves_its_plan_is_asked_about_first(world):
+    client, address = as_officer(world.coordination), section_url(world.lab, "period")
+    shown = {name: str(value) for name, value in client.get(address).context["form"].initial.items()}
+    typed = shown | {"end": "12/2039", "reason": "Se amplía."}
+
+    assert "(12/2039)" in client.post(address, typed).text
+    assert client.post(address, typed | {"is_meant": "on"}).status_code == 302
+
+    world.lab.refresh_from_db()
+    assert world.lab.end == date(2039, 12, 1)

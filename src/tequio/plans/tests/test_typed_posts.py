@@ -7,6 +7,7 @@ import pytest
 from tequio.people import actions as people
 from tequio.people.models import Institution
 from tequio.plans.actions._directory import Directory
+from tequio.plans.tests import worlds
 from tequio.plans.tests.test_import_to_public import MAIL, bring
 from tequio.plans.tests.test_steps import ROWS
 from tequio.plans.tests.test_typed_names import party_of, type_party
@@ -38,7 +39,13 @@ def who_answers(commitment):
 
 
 @pytest.mark.parametrize(
-    "name", ["{post}", "jefa de archivo (Secretaría de Cultura)", "Jefa de Archivo de la Secretaría de Cultura"]
+    "name",
+    [
+        "{post}",
+        "Secretaría de Cultura, Jefa de Archivo",
+        "jefa de archivo (Secretaría de Cultura)",
+        "Jefa de Archivo de la Secretaría de Cultura",
+    ],
 )
 def test_a_post_with_its_institution_is_found(drafts, post, name):
     assert str(post) in as_officer(drafts.liaison).get(page_of(drafts.lab, "tree")).context["names"]
@@ -87,3 +94,39 @@ def test_a_sector_follows_from_what_something_is_and_not_from_what_it_is_about(d
     directory = Directory(drafts.plan, drafts.coordination, at)
 
     assert {name: directory.find_or_add_institution(name, "coresponsible").sector for name in sectors} == sectors
+
+
+def test_the_subject_of_a_post_is_not_its_institution(drafts, at, post):
+    Institution.objects.with_unlisted().filter(pk=post.institution_id).update(short_name="Cultura")
+
+    assert "Esto es un puesto" in type_step(drafts, drafts.coordination, "Regidora de Cultura").text
+    party = bring(drafts, at, f"{MAIL}Hitos:\n1. Abrir. Responsable: Regidora de Cultura\n").parties.get()
+    assert (party.name, party.institution) == ("Regidora de Cultura", None)
+
+
+@pytest.mark.parametrize(
+    ("title", "body"), [("Secretaria Técnica", "Secretaría de Cultura"), ("Gerente de Acervos", "Instituto del Libro")]
+)
+def test_half_a_known_pair_is_asked_about_and_told_before_it_is_public(drafts, title, body):
+    assert f"El puesto «{title}» de «{body}»" in type_step(drafts, drafts.coordination, f"{title}, {body}").text
+
+    type_step(drafts, drafts.coordination, f"{title}, {body}", meant="as-post")
+
+    institution, _unit, posts = who_answers(drafts.lab)
+    assert (institution.name, posts) == (body, [title])
+    for name in ("open_review", "publish_commitment"):
+        assert f"{title}, {institution}" in as_officer(drafts.coordination).get(page_of(drafts.lab, name)).text
+
+
+@pytest.mark.parametrize("name", ["Jefa de Sala (sala@cultura.example), Secretaría de Cultura", "Museo, 81 1234 5678"])
+def test_no_contact_becomes_part_of_a_name(drafts, post, name):
+    assert "quita el correo" in type_step(drafts, drafts.coordination, name, meant="as-typed").text
+
+
+def test_no_post_follows_its_row_into_another_institution(drafts, at, post):
+    type_party(as_officer(drafts.coordination), drafts.lab, str(post))
+    row = {"pk": party_of(drafts.lab).pk, "name": "Secretaría de Participación"}
+
+    worlds.section(drafts.lab, "coresponsible", drafts.coordination, at, rows=[[row]])
+
+    assert not party_of(drafts.lab).posts.exists()

@@ -51,11 +51,13 @@ def summary_pdf(request: Request, public_id: str, slug: str) -> HttpResponse:
 @require_safe
 def form_docx(request: Request, public_id: str, slug: str) -> HttpResponse:
     """Hand over the official form as a Word file that can be edited and brought back."""
-    found = sheet_of(request, public_id)
-    if moved := canonical(request, found, slug):
-        return moved
-    paper = editable.build_form(found, dated=_today(request), comments=comments.annex(found))
-    return _file_response(word.write_docx(paper), WORD, f"ficha-{found.public_id}.docx")
+    return _word_response(request, public_id, slug, editable.build_form, "ficha")
+
+
+@require_safe
+def signing_docx(request: Request, public_id: str, slug: str) -> HttpResponse:
+    """Hand over the paper of the PDF as a Word file."""
+    return _word_response(request, public_id, slug, printed.build_form, "ficha-para-firma")
 
 
 @require_safe
@@ -94,6 +96,14 @@ def _pdf_response(
     if moved := canonical(request, found, slug):
         return moved
     return _file_response(typeset.pdf(make(found, _today(request))), PDF, f"{name}-{found.public_id}.pdf")
+
+
+def _word_response(request: Request, public_id: str, slug: str, make: Callable[..., Paper], name: str) -> HttpResponse:
+    found = sheet_of(request, public_id)
+    if moved := canonical(request, found, slug):
+        return moved
+    paper = make(found, dated=_today(request), comments=comments.annex(found))
+    return _file_response(word.write_docx(paper), WORD, f"{name}-{found.public_id}.docx")
 
 
 def _today(request: Request) -> str:

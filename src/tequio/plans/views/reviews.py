@@ -116,15 +116,14 @@ def _review_page(request: Request, wanted: dict[str, Any]) -> HttpResponse:
     thing, address = found.thing, queries.review_address(found)
     if request.path != address:
         return redirect(address, permanent=True)
-    lines, parts = queries.review_form(found)
     return page(
         request,
         "plans/review.html",
         review=found,
         thing=thing,
         title=queries.review_title(found),
-        lines=lines,
-        parts=parts,
+        lines=queries.review_lede(found) if found.commitment else queries.review_text(found)[0].lines,
+        parts=queries.review_form(found),
         is_open=found.is_open(on=clock.today(request.jurisdiction.time_zone)),
         is_final=policies.is_public(thing),
         annex=contributed.annex_of(thing.urn),
@@ -158,7 +157,12 @@ def _opening_page(request: Request, thing: ActionPlan | Commitment) -> HttpRespo
 
 
 def _list_warnings(thing: ActionPlan | Commitment) -> list[Link]:
-    return [*_warn_of_empty_sections(thing), *link_warnings(thing)] if isinstance(thing, Commitment) else []
+    if isinstance(thing, ActionPlan):
+        return []
+    new = queries.newcomers_of(thing)
+    names = "; ".join([*(one.name for one in new.institutions), *map(str, new.posts)])
+    listed = [Link(_("With it, everybody will see these in the directory: %(names)s.") % {"names": names}, "")]
+    return [*_warn_of_empty_sections(thing), *link_warnings(thing), *(listed if names else [])]
 
 
 def _warn_of_empty_sections(thing: Commitment) -> list[Link]:

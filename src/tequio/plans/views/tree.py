@@ -87,12 +87,25 @@ def _save_steps(request: Request, found: Commitment, tables: Sequence[StepTable]
             if not row.is_valid() or row.cleaned_data.get("DELETE"):
                 continue
             with row.showing_refusals():
-                save(commitment=found, revision=None, actor=request.actor, at=clock.now(), **row.arguments)
-                row.is_saved = True
+                made = save(commitment=found, revision=None, actor=request.actor, at=clock.now(), **row.arguments)
+                row.is_saved, row.saved_as = True, made.pk
                 saved += 1
+        _keep_typed_order(request, found, table)
     if saved:
         messages.success(request, ngettext("%(n)s was saved.", "%(n)s were saved.", saved) % {"n": saved})
     return all(row.is_saved or row.is_valid() for table in tables for row in table.typed)
+
+
+def _keep_typed_order(request: Request, found: Commitment, table: StepTable) -> None:
+    """Put a row that was mended later where it was typed among the others."""
+    typed = list(dict.fromkeys(row.saved_as for row in table.rows if row.saved_as))
+    if typed == sorted(typed):
+        return
+    held: dict[int, Any] = {one.pk: one for one in MODELS[table.kind]._default_manager.filter(commitment=found)}
+    in_order = (held[key] for key in typed if key in held)
+    rows = [next(in_order) if key in typed else one for key, one in held.items()]
+    with showing_refusals(request):
+        actions.reorder_tree(commitment=found, rows=rows, revision=None, actor=request.actor, at=clock.now())
 
 
 def _list_quick_kinds(found: Commitment) -> list[str]:

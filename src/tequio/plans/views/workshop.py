@@ -153,7 +153,10 @@ def node_url(commitment: Commitment, check: checks.Check) -> str:
 
 def link_warnings(commitment: Commitment) -> list[Link]:
     """Return what is told before a draft becomes public, each with the place where it is mended."""
-    return [Link(one.sentence, section_url(commitment, one.key)) for one in checks.find_warnings(commitment)]
+    return [
+        Link(f"{one.milestone.short}: {one.sentence}" if one.milestone else one.sentence, node_url(commitment, one))
+        for one in checks.find_warnings(commitment)
+    ]
 
 
 def review_url(thing: ActionPlan | Commitment) -> str:

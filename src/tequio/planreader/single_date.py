@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+import re
+
 from tequio.kit import when
 from tequio.paper.text import Line, Passage
 from tequio.planreader.dates import is_date, read_time
 from tequio.planreader.notes import Notes
+
+# "enero 15" is as likely a day as a year, and 99 is not 2099.
+_UNSURE_YEAR = re.compile(r"^[a-z]+\.?,?\s+(?:[012]?\d|3[01])$|(?<!\d)[5-9]\d$", re.IGNORECASE)
 
 
 class NoYear(ValueError):
@@ -27,7 +32,7 @@ def read_when(text: str, *, is_end: bool = False) -> when.When:
     if start and end and start.text != end.text:
         raise ValueError(text)
     doubts = {one.code for one in notes.findings}
-    if "date-without-year" in doubts:
+    if "date-without-year" in doubts or (end and _UNSURE_YEAR.search(text)):
         raise NoYear(text)
     if doubts & {"date-unreadable", "date-month-first"}:
         raise when.NoSuchDate(text)
