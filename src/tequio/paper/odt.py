@@ -37,6 +37,8 @@ _UNSEEN = ("display", "text-line-through-style", "text-line-through-type")  # wh
 _MOST_BASED = 20  # styles, each based on the next
 _OUTLINE = "\0outline"
 
+Styles = Mapping[str, tuple[str, dict[str, bool]]]
+
 
 def read(package: Package) -> Content:
     """Read the text with its notes and comments, and the headers and footers of its pages."""
@@ -55,7 +57,7 @@ def read(package: Package) -> Content:
             elif local_name(each) == "outline-style":
                 levels[_OUTLINE] = _read_levels(each)
     content = Content()
-    reader = _Reader(content, Counters(levels), _listed_styles(styles, root), _read_unseen(styles, root))
+    reader = _Reader(content, Counters(levels), _listed_styles(styles, root), read_unseen(styles, root))
     content.flow = list(reader.read_blocks(body))
     for each in styles.iter() if styles is not None else ():
         if local_name(each) in _HEADERS and local_name(each.getparent()) == "master-page":
@@ -63,6 +65,12 @@ def read(package: Package) -> Content:
     if any(name.startswith(("Basic/", "Scripts/")) for name in package.names):
         content.remark("macros-ignored")
     return content
+
+
+def read_cell_words(cell: Element, styles: Styles, style: str) -> str:
+    """Return the words that can be seen in a cell of a spreadsheet, which has this style."""
+    reader = _Reader(Content(), Counters({}), {}, styles)
+    return "\n".join(reader.read_seen(each, style) for each in cell if local_name(each) == "p").strip()
 
 
 def _listed_styles(*parts: Element | None) -> dict[str, str]:
@@ -75,7 +83,7 @@ def _listed_styles(*parts: Element | None) -> dict[str, str]:
     return found
 
 
-def _read_unseen(*parts: Element | None) -> dict[str, tuple[str, dict[str, bool]]]:
+def read_unseen(*parts: Element | None) -> dict[str, tuple[str, dict[str, bool]]]:
     """Return for each style the one it is based on, and whether it hides words or crosses them out, if it says so."""
     found: dict[str, tuple[str, dict[str, bool]]] = {}
     for part in parts:
@@ -113,7 +121,7 @@ class _Reader:
     content: Content
     counters: Counters
     list_of: Mapping[str, str]
-    styles: Mapping[str, tuple[str, dict[str, bool]]]
+    styles: Styles
 
     def read_blocks(self, parent: Element, listed: str = "", depth: int = -1) -> Iterator[Block]:
         """Yield the paragraphs and tables of a text, a cell, a list or a box, whatever wraps them."""
@@ -131,6 +139,13 @@ class _Reader:
                 self._read_deletions(each)
             elif name not in _IGNORED:
                 yield from self._read_container(each, listed, depth)
+
+    def read_seen(self, paragraph: Element, cell_style: str) -> str:
+        """Return the words of a paragraph that neither their style nor that of their cell hides."""
+        run = _Run(unseen=self._follow_style(f"table-cell {cell_style}"))
+        run.write(paragraph.text or "")
+        self._read_runs(paragraph, run)
+        return "".join(run.pieces)
 
     def _read_container(self, element: Element, listed: str, depth: int) -> Iterator[Block]:
         """Read what stands between paragraphs: sections, indexes, frames, shapes."""
@@ -200,8 +215,10 @@ class _Reader:
 
     def _find_unseen(self, family: str, element: Element) -> dict[str, bool]:
         """Return what the style of a paragraph or of words says of hiding them; the nearest that says it counts."""
+        return self._follow_style(f"{family} {attribute(element, 'style-name')}")
+
+    def _follow_style(self, style: str) -> dict[str, bool]:
         found: dict[str, bool] = {}
-        style = f"{family} {attribute(element, 'style-name')}"
         for _ in range(_MOST_BASED):
             if style not in self.styles:
                 break

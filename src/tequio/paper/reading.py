@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from tequio.paper import blocks, docx, odt, text, workbook
+from tequio.paper import blocks, docx, ods, odt, text, workbook
 from tequio.paper.blocks import Content, Grid, Words
 from tequio.paper.package import Package, Unreadable
 from tequio.paper.text import Document, Remark, Span
@@ -27,10 +27,12 @@ def read(data: bytes) -> Document:
     package = Package(data)
     kind = kind_of(package)
     if kind == "xlsx":
-        return _of_workbook(workbook.of_package(package))
+        return _of_workbook(workbook.of_package(package), kind)
     if kind == "unknown":
         raise Unreadable("unknown")
     try:
+        if kind == "ods":
+            return _of_workbook(ods.read(package), kind)
         content = docx.read(package) if kind == "docx" else odt.read(package)
         document = blocks.document(content, kind)
     except RecursionError as error:
@@ -41,17 +43,19 @@ def read(data: bytes) -> Document:
 
 
 def kind_of(package: Package) -> str:
-    """Return docx, odt, xlsx or unknown, by the parts that a package has."""
+    """Return docx, odt, ods, xlsx or unknown, by the parts that a package has."""
     names = package.names
     if package.has("content.xml"):
         kind = package.read("mimetype").strip() if package.has("mimetype") else b""
+        if kind.startswith(b"application/vnd.oasis.opendocument.spreadsheet"):
+            return "ods"
         return "odt" if kind.startswith(b"application/vnd.oasis.opendocument.text") or not kind else "unknown"
     if any(re.fullmatch(r"xl/workbook\d*\.xml", name) for name in names):
         return "xlsx"
     return "docx" if any(re.fullmatch(r"word/document\d*\.xml", name) for name in names) else "unknown"
 
 
-def _of_workbook(book: workbook.Workbook) -> Document:
+def _of_workbook(book: workbook.Workbook, kind: str) -> Document:
     """Write each sheet as its name and a table; what nobody sees in it stands aside."""
     content = Content()
     for sheet in book.sheets:
@@ -67,7 +71,7 @@ def _of_workbook(book: workbook.Workbook) -> Document:
             content.aside.append(("hidden", [Words(words) for words in unseen]))
     if book.has_macros:
         content.remark("macros-ignored")
-    return blocks.document(content, "xlsx")
+    return blocks.document(content, kind)
 
 
 def _read_sheet(sheet: workbook.Sheet, content: Content) -> tuple[Grid, list[str]]:
@@ -84,6 +88,8 @@ def _read_sheet(sheet: workbook.Sheet, content: Content) -> tuple[Grid, list[str
             is_hidden = row.is_hidden or cell.column in sheet.hidden_columns
             shown[cell.column] = "" if is_hidden else cell.text if cell.uncrossed is None else cell.uncrossed
             unseen += [cell.text] if shown[cell.column] != cell.text else []
+            if cell.is_month:
+                shown[cell.column] = shown[cell.column][: len("2031-01")]
             if cell.error or (cell.formula and cell.value is None):
                 content.remark("cell-not-read")
         if not row.is_hidden:

@@ -31,7 +31,7 @@ class Cell:
 
     A date with no hour is a `date`. `formula` is its text, never executed; `error` the sign shown (#REF!…),
     and the value is then None. Written text keeps its breaks as "\\n". `uncrossed` is what remains of the words where
-    some are crossed out.
+    some are crossed out. `is_month`: the first day of a month, shown without its day, as "ene-26" is kept.
     """
 
     row: int
@@ -40,6 +40,7 @@ class Cell:
     formula: str = ""
     error: str = ""
     uncrossed: str | None = None
+    is_month: bool = False
 
     @property
     def place(self) -> str:
@@ -131,6 +132,7 @@ class _Reader:
             raise Unreadable("unknown")
         self.strings, self.uncrossed = self._read_strings()
         self.dated: list[bool] = []
+        self.monthly: set[int] = set()
         self.crossed: list[bool] = []
         self._read_styles()
         self.epoch = CALENDAR_WINDOWS_1900
@@ -176,7 +178,9 @@ class _Reader:
             elif local_name(part) == "fonts":
                 fonts = [_is_crossed(each) for each in part]
             elif local_name(part) == "cellXfs":
-                self.dated = [_is_date(formats.get(whole_number(attribute(each, "numFmtId")), "")) for each in part]
+                codes = [formats.get(whole_number(attribute(each, "numFmtId")), "") for each in part]
+                self.dated = [_is_date(code) for code in codes]
+                self.monthly = {at for at, code in enumerate(codes) if self.dated[at] and _has_no_day(code)}
                 used = [whole_number(attribute(each, "fontId")) for each in part]
                 self.crossed = [0 <= font < len(fonts) and fonts[font] for font in used]
 
@@ -251,7 +255,8 @@ class _Reader:
             uncrossed = ""
         elif kind == "s":
             uncrossed = self.uncrossed.get(whole_number(written, -1))
-        return Cell(row, column, value, formula, uncrossed=None if uncrossed == value else uncrossed)
+        is_month = style in self.monthly and isinstance(value, date) and value.day == 1
+        return Cell(row, column, value, formula, uncrossed=None if uncrossed == value else uncrossed, is_month=is_month)
 
     def _read_value(self, kind: str, written: str, inline: str | None, style: int) -> Value:
         if kind == "s":
@@ -304,6 +309,10 @@ def _read_iso_date(written: str) -> Value:
 def _is_date(code: str | None) -> bool:
     """Say whether a format shows a date. A code as long as no one writes would only make the check slow."""
     return bool(code) and len(code or "") <= 255 and bool(is_date_format(code))
+
+
+def _has_no_day(code: str) -> bool:
+    return "d" not in re.sub(r'"[^"]*"|\[[^]]*\]|\\.', "", code).lower()
 
 
 def _is_crossed(element: Element) -> bool:
