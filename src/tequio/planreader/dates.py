@@ -30,6 +30,11 @@ _MONTH = {name: number for number, name in enumerate(_MONTHS, 1)} | {
     **{name[:3]: number for number, name in enumerate(_MONTHS, 1)},
     "setiembre": 9,
     "sept": 9,
+    # As a spreadsheet in English writes them.
+    "jan": 1,
+    "apr": 4,
+    "aug": 8,
+    "dec": 12,
 }
 _ROMANS = ("i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x", "xi", "xii")
 _PARTS = {"bi": 2, "tri": 3, "cuatri": 4, "se": 6, "t": 3, "q": 3}  # by the months of each
@@ -57,6 +62,7 @@ _POINT = re.compile(
     r"|(?P<me>\d{1,2})\s?[/-]\s?(?P<ye>\d{4})(?!\d)"
     r"|(?P<yf>\d{4})[/-](?P<mf>0?[1-9]|1[0-2])(?!\d)"
     r"|(?P<dg>\d{1,2})/(?P<mg>\d{1,2})(?![\d/])"
+    rf"|(?P<nl>{_NAME})\s(?P<dl>\d{{1,2}}){_TH}(?:,|\sdel?)?\s(?P<yl>(?:19|20)\d\d)(?!\d)"
     rf"|(?P<nh>{_NAME})(?:{_OF}(?P<yh>{_YEAR}))?"
     rf"|(?P<oi>{_COUNTED}){_TH}\s?(?:(?P<pi>{_OF_YEAR})m(?:estre\b|\b\.?)|(?P<ph>[tq])\b)(?:{_OF}(?P<yi>{_YEAR}))?"
     rf"|(?:(?P<pj>{_OF_YEAR})mestre|(?P<pk>[tq]))\s?(?P<oj>{_COUNTED})\b(?:{_OF}(?P<yj>{_YEAR}))?"
@@ -66,7 +72,7 @@ _POINT = re.compile(
 # What may stand around a date in its cell and says nothing else.
 _AROUND = frozenset(
     "a al ano antes de del desde dia durante e el en entre fecha hasta inicio la mas mes para partir tardar termino y "  # noqa: SIM905
-    "lunes martes miercoles jueves viernes sabado domingo".split()
+    "ejercicio fiscal todo lunes martes miercoles jueves viernes sabado domingo".split()
 )
 # Words beside a date that make it less exact than it looks.
 _VAGUE = re.compile(r"\b(?:principios?|inicios|comienzos|mediados|finales|fines|fin|quincena|semana)\s(?:del?\b|\d)")
@@ -91,6 +97,7 @@ class _Point:
     day: int | None
     months: int = 1
     is_swapped: bool = False
+    may_swap: bool = False
 
     def find_days(self) -> tuple[date, date] | None:
         """Return the first and the last day that it covers; None if no calendar has them."""
@@ -203,7 +210,7 @@ def _read_point(match: re.Match[str]) -> _Point:
         return _Point(*match.span(), 2000 + month, day, None)  # 03/26
     if day and month and month > 12 >= day:
         return _Point(*match.span(), year, day, month, is_swapped=True)
-    return _Point(*match.span(), year, month, day)
+    return _Point(*match.span(), year, month, day, may_swap=bool(match["db"]) and (day or 0) <= 12)
 
 
 def _find_first(cell: Passage | None) -> _Point | None:
@@ -220,6 +227,8 @@ def _complete_points(
     start: _Point | None, end: _Point | None, within: Within | None
 ) -> tuple[_Point | None, _Point | None]:
     """Give each date what only the other says, or the one year in which both lie `within` a time."""
+    if start and end and (start.is_swapped or end.is_swapped):
+        start, end = _put_month_first(start), _put_month_first(end)
     if start and end and start.month is None:
         start = replace(start, month=end.month)
     turn = int(bool(start and end and (start.month or 0) > (end.month or 0)))  # from November to February
@@ -233,6 +242,11 @@ def _complete_points(
     if years and end and end.year is None:
         end = replace(end, year=years[0] + turn)
     return start, end
+
+
+def _put_month_first(point: _Point) -> _Point:
+    """Read 04/01/2025 as its neighbour 12/31/2025 must be read."""
+    return replace(point, month=point.day, day=point.month) if point.may_swap else point
 
 
 def _is_within(point: _Point | None, year: int, within: Within) -> bool:
@@ -250,7 +264,7 @@ def _draft_day(cell: Passage | None, point: _Point | None, notes: Notes, is_end:
         code = "date-without-year" if point and point.year is None else "date-unreadable"
         notes.doubt(code, said.place, said=said.text)
         return Day(said.text, said.place, said.raw)
-    if _VAGUE.search(cell.flat if cell else ""):
+    if cell and (_VAGUE.search(cell.flat) or (point.months == 12 and not is_date(cell))):
         notes.doubt("date-vague", said.place, said=said.text)
     if point.is_swapped:
         notes.doubt("date-month-first", said.place, said=said.text)

@@ -192,3 +192,19 @@ def test_any_words_are_read_or_doubted_and_never_lost(pieces: list[str]) -> None
         assert found is None or found.text
     period(passage, Notes())
     is_date(passage)
+
+
+@pytest.mark.parametrize(
+    ("start", "end"),
+    [("04/02/2025", "12/31/2025"), ("abril 2, 2025", "diciembre 31 de 2025"), ("2-Apr-25", "31-Dec-2025")],
+)
+def test_dates_in_the_manner_of_a_computer_in_english(start: str, end: str) -> None:
+    assert span(*read_days(cell(start), cell(end), Notes())) == ("2025-04-02", "2025-12-31")
+
+
+def test_a_year_beside_a_misspelled_month_is_doubted() -> None:
+    notes = Notes()
+
+    read_days(cell("ejercicio fiscal 2025"), cell("mrzo 2026"), notes)
+
+    assert [(each.code, each.params["said"]) for each in notes.findings] == [("date-vague", "mrzo 2026")]
