@@ -28,6 +28,7 @@ _BREAK = re.compile(
     r"\s[–—-]{1,2}\s|[;|\n()]|,\s|\.:?\s|(?<=\d):\s"
     r"|:\s(?=(?:del?\s)?(?:\d|(?:ene|feb|mar|abr|may|jun|jul|ago|sep|oct|nov|dic)[a-z]{0,7}\b))"
 )
+_WRAPPED = re.compile(r"\b(?:del?|la|el|los|las|al?|y|en|para) ?\n(?![^\n]{0,40}:)|\w ?\n(?= {0,9}(?:del?|al?|y)\s)")
 # What only goes on with the words before it, unless it says a date or has its own label.
 _SOFT = (",", ".")
 _EDGES = " .,:;\n"
@@ -113,7 +114,7 @@ def _read_cells(passage: Passage, notes: Notes) -> dict[str, Passage]:
     passage = passage.cut(sign.end() if sign else 0).strip()
     parts: list[tuple[str, int, int]] = []
     start, before, waiting = 0, "", ""
-    for mark in [*_BREAK.finditer(passage.flat), None]:
+    for mark in [*_BREAK.finditer(_unwrap(passage)), None]:
         end = mark.start() if mark else len(passage.text)
         words = passage.cut(start, end)
         label = _LABEL.match(words.flat)
@@ -144,11 +145,25 @@ def _read_cells(passage: Passage, notes: Notes) -> dict[str, Passage]:
     for name, start, end in parts:
         begin = end - len(passage.text[start:end].lstrip(_EDGES))
         is_bracket = passage.text[end : end + 1] == ")" and "(" in passage.text[begin:end]
-        pieces.setdefault(name, []).append(passage.cut(begin, end + is_bracket).strip())
+        part = passage.cut(begin, end + is_bracket).strip()
+        pieces.setdefault(name, []).append(_join_name(part, notes) if name == "responsible" else part)
     found = {name: join(said) for name, said in pieces.items()}
     if "text" in found and not {"when", "start", "end"} & found.keys() and (when := find_time(found["text"])):
         found["when"] = when
     return found
+
+
+def _unwrap(passage: Passage) -> str:
+    """Return the flat words with a space for each break in the middle of a phrase, as mail programs make them."""
+    return flat(_WRAPPED.sub(lambda found: found[0].replace("\n", " "), passage.text))
+
+
+def _join_name(part: Passage, notes: Notes) -> Passage:
+    """Return a part in which a name that was broken stands on one line."""
+    if len(part.lines) == 1 or "\n" in _unwrap(part):
+        return part
+    notes.heading(part)
+    return Passage((Line(part.lines[0].number, " ".join(part.text.split())),))
 
 
 def _name_part(words: Passage, before: str, last: str) -> str:

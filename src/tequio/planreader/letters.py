@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterator, Sequence
+from dataclasses import replace
 from itertools import groupby, takewhile
 
 from tequio.paper.text import Line, flat
@@ -22,7 +23,9 @@ _FAREWELL = re.compile(
     r"\s*(?:(?:reciban? )?(?:un |muchos |mis )?(?:cordial(?:es)? )?saludos?(?: cordial(?:es)?| afectuosos?)?|"
     r"(?:muy )?atentamente|atte|cordialmente|respetuosamente|(?:muchas )?gracias(?: (?:por su|por tu|y) [^.]{0,40})?|"
     r"sin (?:otro|mas) (?:particular|por el momento)[^.]{0,80}|"
-    r"quedo (?:atent[oa]|al pendiente|a sus? ordenes?)[^.]{0,40})"
+    r"a t e n t a m e n t e|--|enviado desde mi [^.]{1,30}|obtener outlook para \w+|"
+    r"(?:(?:para |ante )?cualquier (?:duda|aclaracion|comentario)[^.]{0,30})?"
+    r"qued(?:o|amos) (?:atent[oa]|(?:al )?pendiente|a [st]us? ordenes?)[^.]{0,40})"
     r"[\s.,:!]*$"
 )
 _EARLIER = re.compile(
@@ -33,7 +36,7 @@ _EARLIER = re.compile(
 _SIGNERS = re.compile(
     r"[\s*_]*(?:elaboro|reviso|autorizo|aprobo|valido|vo\.?\s?bo\.?|visto bueno|nombre y firma|firmas?)\s*(?:[:\t]|$)"
 )
-_QUOTED = re.compile(r"\s*>")
+_QUOTED = re.compile(r"^\s*> ?")
 _LISTED = re.compile(r"\s*(?:[-*•·]|\d+[.)])")
 _SIGNED = re.compile(r"[:?]|[-–—]\s")
 # "Problema público ........ 3", as a table of contents has it.
@@ -41,10 +44,12 @@ _PAGED = re.compile(r"(.{3,200}?)[\s.…·_]{1,200}\d{1,3}\s*$")
 _FEWEST_PAGED = 3
 _LONGEST = 120
 _SEVERAL = 2
+_MOST_FORWARDED = 5
 
 
 def split_letter(lines: Sequence[Line]) -> tuple[list[Line], list[Line]]:
     """Return the lines of what is said, and those of headers, greeting and signature; what is quoted is in neither."""
+    lines = _unquote(lines)
     written = [line for line in lines if not (line.is_row or "\t" in line.text or line.is_blank)]
     contents = {line.number for line in _find_contents(lines)}
     written = [line for line in written if line.number not in contents]
@@ -65,6 +70,19 @@ def split_letter(lines: Sequence[Line]) -> tuple[list[Line], list[Line]]:
         [line for line in lines if line.number not in around | apart],
         [line for line in lines if line.number in around - apart],
     )
+
+
+def _unquote(lines: Sequence[Line]) -> Sequence[Line]:
+    """Take the signs off a quoted message where the one around it only passes it on."""
+    for _ in range(_MOST_FORWARDED):
+        own = [line for line in lines if not _QUOTED.match(line.text)]
+        if (
+            len(own) == len(lines)
+            or sum(read_words(line.text.strip().partition("\t")[0]) is not None for line in own) >= _SEVERAL
+        ):
+            break
+        lines = [replace(line, text=_QUOTED.sub("", line.text)) for line in lines]
+    return lines
 
 
 def _is_short(line: Line) -> bool:

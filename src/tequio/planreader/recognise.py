@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from tequio.paper import reading, text
+from tequio.paper import mail, reading, text
 from tequio.paper.package import Unreadable
 from tequio.paper.text import Document, Line, Passage
 from tequio.planreader import axis, checks, form21, national, roadmap
@@ -44,7 +44,7 @@ class Reading:
 def read(data: bytes, name: str) -> Reading:
     """Read a file; whatever it holds, nothing is raised, and nothing is lost that can be seen in it."""
     try:
-        whole = reading.read(data).visible
+        whole = mail.read_mail(data) if mail.is_saved_mail(data) else reading.read(data).visible
     except Unreadable as no:
         nothing = Finding("file-unreadable", Place(1, 1), {"reason": no.reason})
         return Reading(name, text.read(b""), None, 0.0, (), (nothing,), (), ())
