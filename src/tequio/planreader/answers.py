@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import takewhile
 
@@ -13,6 +14,8 @@ from tequio.planreader.rows import Row
 
 _PROMISES = ("title", "text")
 _SEVERAL = 3
+_ASKS = re.compile(r"\s*(?:campo|concepto|rubro|pregunta|apartado|elemento)s?\s*")
+_REMARKS = re.compile(r"\s*(?:instrucci|indicaci|guia|ayuda|ejemplo|observaci|comentario|notas?\b|revisi)")
 
 Cells = Mapping[int, Passage]
 
@@ -24,6 +27,23 @@ class _Record:
     first: int = 0
     titles: list[Row] = field(default_factory=list)
     rows: list[Cells] = field(default_factory=list)
+
+
+def without_remarks(rows: Iterable[Row]) -> Iterator[Row]:
+    """Leave over the columns that explain or review a form: Campo | Instrucciones | Respuesta | Observaciones."""
+    apart: set[int] = set()
+    for row in rows:
+        cells = row.by_column({}) if row.is_table else {}
+        if len(row.filled_cells) >= _SEVERAL and any(_ASKS.fullmatch(cell.flat) for cell in cells.values()):
+            apart = {at for at, cell in cells.items() if _REMARKS.match(cell.flat)}
+        elif apart and (not cells or sum(bool(name_column(cell.text)) for cell in row.pieces) >= _SEVERAL):
+            apart = set()
+        kept = {id(cell) for at, cell in cells.items() if at not in apart}
+        yield (
+            replace(row, pieces=tuple(one if id(one) in kept else one.cut(0, 0) for one in row.pieces))
+            if apart
+            else row
+        )
 
 
 def put_beside(rows: Sequence[Row]) -> list[Row]:

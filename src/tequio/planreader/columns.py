@@ -59,7 +59,7 @@ _WORDS = frozenset(
     "rol se secretaria secretarias sector seguimiento sera servidor servidora siglas status sujeto tarea "
     "tareas tel telefono telefonos tentativa termina terminacion termino tiempo tiempos titular titulares "
     "titulo trabajo trimestre trimestres u unidad url vencimiento verificable verificables verificacion "
-    "vigencia web y".split()
+    "vigencia web y ente funcionaria funcionario osc representante".split()
 )
 _ASIDE = re.compile(r"\([^()]{0,80}\)|^\s*\d{1,2}\s?[.):-]{1,2}(?=\s)")
 _LONGEST = 120

@@ -21,7 +21,11 @@ _ITS = r"(?:del compromiso|del proyecto|de la propuesta|de la iniciativa)"
 
 # Field, its number in the form, its names. Of two fields that fit the first is meant: what says more stands first.
 _PHRASES = (
-    ("resources_assured", 19, ("… asegurad[oa]s? …", "suficiencia presupuestal …")),
+    (
+        "resources_assured",
+        19,
+        ("… asegurad[oa]s? …", "suficiencia presupuestal …", "se cuenta con (?:los |el )?(?:recursos|presupuesto) …"),
+    ),
     (
         "ogp_values",
         17,
@@ -68,6 +72,7 @@ _PHRASES = (
         (
             "responsables?",
             "dependencia",
+            "institucion",
             f"responsables? (?:de la implementacion|del cumplimiento|{_ITS})",
             f"{_OFFICES} … {_LEADS} …",
             "quien(?:es)? … responsables? …",
@@ -143,8 +148,8 @@ _PHRASES = (
         (
             "compromiso",
             "descripcion",
-            f"(?:texto|redaccion|enunciado|descripcion) {_ITS}",
-            "cual es el compromiso",
+            f"(?:texto|redaccion|enunciado|descripcion|objetivo) {_ITS}",
+            "(?:cual es|en que consiste) el compromiso",
             "compromiso …",
         ),
     ),

@@ -16,6 +16,7 @@ from tequio.planreader.dates import period, read_days
 from tequio.planreader.draft import DraftCommitment, Place
 from tequio.planreader.fields import NUMBERS
 from tequio.planreader.headings import read_words
+from tequio.planreader.labelled import read_labelled
 from tequio.planreader.letters import split_letter
 from tequio.planreader.notes import Notes, is_not_applicable
 from tequio.planreader.resources import resources
@@ -70,6 +71,7 @@ def _name_sections(form: Form, notes: Notes) -> dict[str, Section]:
     """Return each field's section; of one that comes again, the second is left over unless one of the two is blank."""
     found: dict[str, Section] = {}
     has_title = any(section.name == "title" for section in form.sections)
+    has_title = has_title or bool(form.theme and _NUMBERED.match(form.theme.flat))
     for section in form.sections:
         if not section.name:
             continue
@@ -135,7 +137,7 @@ def _draft_form(sections: Mapping[str, Section], theme: Passage | None, place: P
             notes.doubt("section-blank", section.heading, field=name)
         elif name in _TABLES:
             values.setdefault("parties", [])
-            by_heading = parties.read_parties(section.rows, name, notes)
+            by_heading = read_labelled(section.rows, name, notes) or parties.read_parties(section.rows, name, notes)
             values["parties"] += by_heading or parties.table(_as_table(section), name, notes)
         elif is_not_applicable(section.content):
             notes.is_absent(section.content, name)
@@ -189,7 +191,7 @@ def _read_vulnerability(section: Section, content: Passage, notes: Notes) -> dic
 
 
 def _read_targets(section: Section, content: Passage, notes: Notes) -> dict[str, Any]:
-    goals, targets = sdg.alignment([content], notes)
+    goals, targets = sdg.alignment([content], notes, is_field=True)
     return {"goals": goals, "targets": targets}
 
 

@@ -15,10 +15,12 @@ from itertools import takewhile
 from tequio.paper.text import Passage, flat
 from tequio.planreader.columns import name_column
 from tequio.planreader.fields import NUMBERS, find_field
+from tequio.planreader.labelled import name_party_label
 from tequio.planreader.rows import Row
 
+PARTIES = frozenset({"government", "nongovernment", "coresponsible"})
 # Fields that are tables or lists: rows of two cells and lines "Word: …" below their heading are theirs.
-LISTS = frozenset({"government", "nongovernment", "coresponsible", "targets", "ogp_values", "resources", "milestones"})
+LISTS = PARTIES | {"targets", "ogp_values", "resources", "milestones"}
 # What is also said of each milestone, in a column or a line of its own.
 _OF_MILESTONES = frozenset({"government", "coresponsible", "start", "end", "period", "resources", "text", "situation"})
 # Names that also stand alone in lists of areas and actors.
@@ -28,10 +30,12 @@ _TIMES = frozenset({"when", "start", "end"})
 _SEVERAL = 3
 _MANY = 4
 _NEAR = 2
+_MOST_LABELS = 20
 _LONGEST = 300
 _START = re.compile(
     r"[\s*_#·•●▪◦-]*(?:(?:campo|seccion|punto|apartado|inciso)\s)?"
-    r"(?:(?P<number>\d{1,2})(?![\d,/]|\.\d)\s?[.):–-]{0,2}\s*)?[\s*_¿\"“]*(?=[a-z])"
+    r"(?:(?P<number>\d{1,2})(?![\d,/]|\.\d)\s?[.):–-]{0,2}\s*|(?:[ivx]{1,5}|[a-z])[.)]-?\s)?"
+    r"[\s*_¿\"“]*(?=[a-z])"
 )
 _SIGN = re.compile(r"[:?(]|$")
 _DASH = re.compile(r"\s?\.\s?[-–—]+\s|\s[-–—]\s")
@@ -41,6 +45,7 @@ _NUMBER = re.compile(
     r"[\s*_]*(?:(?:Campo|Sección|Punto|Apartado)\s)?(\d{1,2})(?:\s?[.):-]+(?!\d)|\s*$|\s+(?=[A-ZÁÉÍÓÚ¿]))",
     re.IGNORECASE,
 )
+_LETTER = re.compile(r"\s*(?:[IVX]{1,5}[.)]?|[A-Za-z][.)])\s*")
 _ROW = ("beside", False, False)
 
 
@@ -50,6 +55,7 @@ class Heading:
 
     Shape: line, cell (alone in its row), beside (the next cell answers it) or columns (of the table of milestones).
     The words begin at `start`, and what they are followed by at `end`.
+    `has_table`: the titles of a table of parties follow.
     """
 
     row: int
@@ -62,6 +68,7 @@ class Heading:
     start: int
     end: int
     is_answered: bool = False
+    has_table: bool = False
 
     @property
     def dress(self) -> tuple[str, bool, bool]:
@@ -71,8 +78,33 @@ class Heading:
 
 def find_headings(rows: Sequence[Row]) -> list[Heading]:
     """Return the headings that name a field, in order."""
-    named = [heading for at, row in enumerate(rows) for heading in _read_row(at, row)]
+    named: list[Heading] = []
+    for at, row in enumerate(rows):
+        above = named[-1] if named and named[-1].field in PARTIES else None
+        if above and not above.is_answered and at - above.row <= _NEAR and _titles_parties(row):
+            named[-1] = replace(above, has_table=above.is_whole)
+        elif not (above and _tells_more(rows, at, above)):
+            named += _read_row(at, row)
     return _without_contents(_choose(list(_without_listed(rows, named))))
+
+
+def _titles_parties(row: Row) -> bool:
+    return 2 * sum(bool(name_party_label(cell.text)) for cell in row.filled_cells) > max(len(row.filled_cells), 2)
+
+
+def _tells_more(rows: Sequence[Row], at: int, above: Heading) -> bool:
+    """Say whether a row goes on with the party above, label by label: "Responsable: …" below "Dependencia: …"."""
+    if not above.is_whole or at - above.row > _MOST_LABELS or rows[at].is_blank:
+        return False
+    named = {heading.field for heading in _read_row(at, rows[at])}
+    if named != {"government"} or (above.is_answered and above.field != "government"):
+        return False
+    first, *labels = (
+        name_party_label(row.filled_cells[0].text) for row in rows[above.row : at + 1] if not row.is_blank
+    )
+    is_answered = len(rows[at].filled_cells) > 1 or bool(rows[at].text.partition(":")[2].strip())
+    is_other = above.field != "government" and "responsable" in rows[at].flat
+    return is_answered and all(labels) and not is_other and (labels[-1] != first or not above.is_answered)
 
 
 def _read_row(at: int, row: Row) -> Iterator[Heading]:
@@ -112,7 +144,7 @@ def first_cell(row: Row) -> tuple[int, int | None]:
     """Return the first cell of a row that says more than a number (-1: none does), and the number that stands first."""
     number = None
     for place, cell in enumerate(row.pieces):
-        if cell.is_blank:
+        if cell.is_blank or (row.is_table and _LETTER.fullmatch(cell.text)):
             continue
         start = _NUMBER.match(cell.lines[0].text)
         number = int(start[1]) if start and number is None else number
@@ -218,6 +250,7 @@ def _choose(named: Sequence[Heading]) -> list[Heading]:
     looks |= {dress: fields for dress, fields in likes.items() if len(fields) > _MANY}
     alike = {heading: len(looks[heading.dress] - {heading.field}) for heading in named}
     titles = {heading for heading, after in zip(named, named[1:], strict=False) if _is_title_of(heading, after)}
+    titles |= {heading for heading in named if heading.has_table}
     sure = [heading for heading in named if heading in titles or _is_sure(heading, alike[heading])]
     best: dict[str, int] = {}
     for heading in sure:
@@ -272,6 +305,8 @@ def _is_content(heading: Heading, above: Heading) -> bool:
 def _parts_of_milestones(headings: Sequence[Heading], at: int) -> set[Heading]:
     """Return the headings below the milestones that are lines of theirs: said before, or again for the next one."""
     below = list(takewhile(lambda each: each.field in _OF_MILESTONES and each.number is None, headings[at + 1 :]))
+    if below and below[0].is_answered:
+        below = list(takewhile(lambda each: each.is_answered or each.dress == below[0].dress, below))
     again = Counter(heading.field for heading in below)
     if any(count > 1 for count in again.values()):
         return set(below)

@@ -22,6 +22,7 @@ _COLUMNS = (
         "contact",
         re.compile(
             r"persona responsable|nombres? del? (?:contacto|la persona|titular|responsable|enlace)|persona de contacto|"
+            r"(?:nombre del? (?:la )?)?(?:persona )?(?:servidora?|funcionari[oa]|representante)(?: public[oa])?\W*$|"
             r"nombres? (?:completo|y \w+\W*$)|(?:nombres?|contacto|responsable|titular|enlace|persona)\W*$"
         ),
     ),
@@ -35,7 +36,8 @@ _COLUMNS = (
         "institution",
         re.compile(
             r"oficina|nombre de la (?:organizacion|institucion|dependencia|entidad)|institucion|organizacion|"
-            r"(?:dependencia|entidad|organismo|instancia|sujeto obligado)(?: [ouy] \w+)?(?: responsable)?\W*$"
+            r"(?:dependencia|entidad|organismo|instancia|sujeto obligado|ente(?: publico)?|secretaria|osc)"
+            r"(?:(?: [ouy] | ?/ ?)\w+)?(?: responsable)?\W*$"
         ),
     ),
     # What tables of parties have besides: no field of the form. "Dirección" alone may be where somebody lives.
@@ -58,12 +60,13 @@ _SAYS: Mapping[str, Callable[[Passage], object]] = {
 }
 _LABEL = re.compile(r"\b(nombre|cargo|puesto|institucion|organizacion|correo|e-?mail|telefono)\s*:")
 _LABELS = {"puesto": "cargo", "organizacion": "institucion", "email": "correo", "e-mail": "correo"}
+_MARK = re.compile(r"(?:[-–*·•▪◦●]|[a-z][.)](?=\s))\s*")
 _ACRONYM = re.compile(r"\(([A-ZÁÉÍÓÚÑ@][\wÁÉÍÓÚÑ@-]{1,14})\)\s*$")
 
 
 def read_parties(rows: Sequence[Row], section: str, notes: Notes) -> tuple[DraftParty, ...]:
     """Read a table by the headings of its columns, in any order; nothing where it has no headings, or is no table."""
-    columns, headings = Columns(_name_title), Notes()
+    columns, headings = Columns(name_party_column), Notes()
     found: list[dict[str, Passage]] = []
     for row in (one for one in rows if not one.is_blank):
         by_column = columns.place_cells(row, headings)
@@ -72,7 +75,7 @@ def read_parties(rows: Sequence[Row], section: str, notes: Notes) -> tuple[Draft
         if columns.names and by_column:
             found += _split_people(by_column, columns.names)
     notes.headings += headings.headings if found else []
-    return tuple(party for row in found for party in _read_row(row, section, notes))
+    return tuple(party for row in found for party in read_party_row(row, section, notes))
 
 
 def _runs_on(by_column: Mapping[int, Passage], columns: Mapping[int, str], *, is_heading: bool) -> bool:
@@ -89,7 +92,8 @@ def _runs_on(by_column: Mapping[int, Passage], columns: Mapping[int, str], *, is
     )
 
 
-def _name_title(words: str) -> str:
+def name_party_column(words: str) -> str:
+    """Return what the title of a column says of a party, such as "post"; nothing for any other words."""
     heading = flat(words).strip() if read_heading(words) else ""
     return next((name for name, pattern in _COLUMNS if pattern.match(heading)), "") if heading else ""
 
@@ -115,10 +119,11 @@ def table(cells: Sequence[Passage], section: str, notes: Notes) -> tuple[DraftPa
     columns, body = _read_header(cells, notes)
     beside = _split_lines(cells) if not columns else []
     rows = [_guess_cells(row, notes) for row in beside] or _split_rows(body, columns or _USUAL[section], notes)
-    return tuple(party for row in rows for party in _read_row(row, section, notes))
+    return tuple(party for row in rows for party in read_party_row(row, section, notes))
 
 
-def _read_row(row: Mapping[str, Passage], section: str, notes: Notes) -> list[DraftParty]:
+def read_party_row(row: Mapping[str, Passage], section: str, notes: Notes) -> list[DraftParty]:
+    """Read cells by the names of their columns; "No Aplica" throughout is no party."""
     if not all(is_not_applicable(cell) or cell.is_blank for cell in row.values()):
         return [_read_party(row, section, notes)]
     for name, cell in row.items():
@@ -157,6 +162,9 @@ def _read_list(cell: Passage, section: str, notes: Notes) -> Iterator[DraftParty
     for sign in [*re.finditer(r"[;\n]", cell.text), None]:
         piece = cell.cut(start, sign.start() if sign else None).strip()
         start = sign.end() if sign else 0
+        if mark := _MARK.match(piece.text):
+            notes.heading(piece.cut(0, mark.end()))
+            piece = piece.cut(mark.end())
         if find_person(piece.text):
             notes.doubt("person-named", piece)
         for one in responsible(piece, notes) if not piece.is_blank else ():

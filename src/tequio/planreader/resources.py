@@ -26,6 +26,8 @@ _KINDS = (
     ("staff", re.compile(r"\s*personal\b|\b(?:personas?|integrantes?|funcionari\w+)\b")),
     ("time", re.compile(r"\s*tiempo\b|\bmes(?:es)?\b|\banos?\b")),
 )
+_ANSWERED = re.compile(r"[^(\n]{0,200}(?:\d|: ?\w)")
+_LISTED = re.compile(r"\s*[-*·•]")
 _MONTHS = re.compile(r"(\d{1,3}|" + "|".join(lexicon.NUMBERS) + r")\s+mes(?:es)?\b")
 
 
@@ -34,12 +36,14 @@ def resources(cells: Sequence[Passage], notes: Notes) -> tuple[DraftResource, ..
     columns: list[str] = []
     for cell in cells:
         name = next((name for name, words in _COLUMNS if words.match(cell.flat)), None)
-        if name is None or name in columns:
+        if name is None or name in columns or len(cells) == 1 or _ANSWERED.match(cell.text):
             break
         columns.append(name)
         notes.heading(cell)
     rest = cells[len(columns) :]
-    if not columns and len(rest) < len(_COLUMNS):
+    if not columns and (
+        len(rest) < len(_COLUMNS) or all(_LISTED.match(cell.text) or ":" in cell.text for cell in rest)
+    ):
         return tuple(_read_list(rest, notes))
     columns = columns or [name for name, _ in _COLUMNS]
     if len(rest) % len(columns):

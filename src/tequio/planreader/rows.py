@@ -73,11 +73,11 @@ def rows_of(document: Document, lines: Sequence[Line]) -> Iterator[Row]:
             row = Row(cells, is_table=True, spans=spans)
             for line in (line for cell in cells for line in cell.lines):
                 row_at.setdefault(line.number, row)
-    last: Row | None = None
+    seen: set[int] = set()
     for line in lines:
         found = row_at.get(line.number)
         if found is None:
             yield Row(tuple(Passage((Line(line.number, text),)) for text in line.text.split("\t")))
-        elif found is not last:
+        elif id(found) not in seen:
+            seen.add(id(found))
             yield found
-        last = found

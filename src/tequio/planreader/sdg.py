@@ -17,6 +17,13 @@ _MARK = re.compile(
     r"|^[^\S\n]*[·•*-]?[^\S\n]*(?P<b>\d{1,2}\.(?:\d{1,2}|[a-d]))\b[.:]?",
     re.MULTILINE,
 )
+# In the field of the goals a number needs no word before it: "3 y 16", "ODS 5, 10 y 16".
+_BARE = re.compile(
+    r"(?:^|(?<=[,;(])|(?<=\b[ye]\s)|\b(?:metas|objetivos)\s)[ ·•*-]{0,4}"
+    r"(?:(?P<c>\d{1,2}\.(?:\d{1,2}|[a-d]))|(?P<bare>1[0-7]|[1-9]))(?= ?(?:$|[;(]|\)\W{0,3}$|,(?!\d{3})|\.$|[ye]\s))",
+    re.MULTILINE,
+)
+_ANY = re.compile(f"{_MARK.pattern}|{_BARE.pattern}", re.MULTILINE)
 # Last numbered target and last letter of each goal, as the United Nations' list of 169 has them.
 _TARGETS = ["5b", "5c", "9d", "7c", "6c", "6b", "3b", "10b", "5c", "7c", "7c", "8c", "3b", "7c", "9c", "10b", "19-"]
 
@@ -30,12 +37,14 @@ def is_target(code: str) -> bool:
     return 1 <= int(step) <= int(last[:-1]) if step.isdecimal() else "a" <= step <= last[-1]
 
 
-def alignment(passages: Iterable[Passage], notes: Notes) -> tuple[tuple[DraftGoal, ...], tuple[DraftTarget, ...]]:
-    """Return goals and targets, each once, in the document's order."""
+def alignment(
+    passages: Iterable[Passage], notes: Notes, *, is_field: bool = False
+) -> tuple[tuple[DraftGoal, ...], tuple[DraftTarget, ...]]:
+    """Return goals and targets, each once, in the document's order; `is_field`: the words tell nothing else."""
     goals: dict[int, DraftGoal] = {}
     targets: dict[str, DraftTarget] = {}
     for passage in passages:
-        marks = list(_MARK.finditer(passage.flat))
+        marks = list((_ANY if is_field else _MARK).finditer(passage.flat))
         for mark, after in zip_longest(marks, marks[1:]):
             whole = passage.cut(mark.start(), after.start() if after else None)
             text = passage.cut(mark.end(), after.start() if after else None)
@@ -51,18 +60,21 @@ def _keep_mark(
     targets: dict[str, DraftTarget],
     notes: Notes,
 ) -> None:
+    if text.text.strip() in ("y", "e", "(", ")"):
+        notes.heading(text)
+        text, whole = text.cut(0, 0), whole.cut(0, len(mark[0]))
     said = notes.words(text, whole) if re.search(r"\w", text.text) else notes.words(whole)
     if said is None:
         return
     said = replace(said, text=said.text.strip("·•-;, "))
-    if mark["goal"]:
-        number = int(mark["goal"])
+    code = mark[mark.lastgroup or 0]
+    if code.isdecimal():
+        number = int(code)
         known = goals.get(number)
         goals[number] = replace(known, repeats=(*known.repeats, said)) if known else DraftGoal(number, said)
         if not 1 <= number <= len(_TARGETS):
-            notes.doubt("target-unknown", said.place, code=mark["goal"])
+            notes.doubt("target-unknown", said.place, code=code)
         return
-    code = mark["a"] or mark["b"]
     if code in targets:
         first = targets[code]
         targets[code] = replace(first, repeats=(*first.repeats, said))

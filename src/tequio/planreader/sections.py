@@ -8,12 +8,14 @@ from dataclasses import dataclass, replace
 from itertools import dropwhile, pairwise
 
 from tequio.paper.text import Document, Line, Passage, cells, join
-from tequio.planreader.answers import put_beside
-from tequio.planreader.headings import Heading, find_headings, first_cell
+from tequio.planreader.answers import put_beside, without_remarks
+from tequio.planreader.headings import Heading, find_headings, first_cell, names_field
 from tequio.planreader.rows import Row, rows_of
 from tequio.planreader.unnamed import find_unnamed
 
 _OPENING = re.compile(r"\s*compromiso\b(?!\s*$)")
+# Fields that one cell answers: what stands further right is a remark, and is left over.
+_PROSE = ("title", "text", "problem", "situation", "action", "contribution", "vision")
 
 
 @dataclass(frozen=True)
@@ -70,15 +72,17 @@ def _split_lines(lines: Iterable[Line]) -> list[Passage]:
 def find_forms(document: Document, lines: Sequence[Line]) -> Iterator[Form]:
     """Yield each form that these lines of a document hold, with its sections."""
     written = {line.number: line for line in lines}
-    rows = put_beside(list(rows_of(document, lines)))
+    rows = put_beside(list(without_remarks(rows_of(document, lines))))
     starts = [0, *(at for at, row in enumerate(rows) if row.is_opening), len(rows)]
     for start, end in pairwise(starts):
         yield from _find_forms(document, rows[start:end], written)
 
 
 def _find_forms(document: Document, rows: Sequence[Row], written: Mapping[int, Line]) -> Iterator[Form]:
-    named = find_headings(rows)
-    unnamed = {(each.row, each.cell): each for each in (*_find_sheets(document, rows), *find_unnamed(rows, named))}
+    sheets = list(_find_sheets(document, rows))
+    tabs = {sheet.row for sheet in sheets}
+    named = find_headings([_without_tab(row) if at in tabs else row for at, row in enumerate(rows)])
+    unnamed = {(each.row, each.cell): each for each in (*sheets, *find_unnamed(rows, named))}
     at = {(each.row, each.cell): each for each in named}
     headings = [heading for _, heading in sorted((unnamed | at).items())]
     forms = list(_split_forms(headings))
@@ -92,9 +96,14 @@ def _find_forms(document: Document, rows: Sequence[Row], written: Mapping[int, L
 
 def _find_sheets(document: Document, rows: Sequence[Row]) -> Iterator[Heading]:
     """Yield the names of a workbook's sheets: no field goes on from one to the next."""
-    for at, row in enumerate(rows if document.kind == "xlsx" else ()):
+    for at, row in enumerate(rows if document.kind in ("xlsx", "ods") else ()):
         if not row.is_table:
             yield Heading(at, 0, "line", "", False, None, "", 0, 0)
+
+
+def _without_tab(row: Row) -> Row:
+    """Return the name of a sheet, blank where it names the whole form: "Compromiso" is no field there."""
+    return Row((row.passage.cut(0, 0),)) if names_field(row.passage) == "text" else row
 
 
 def _split_forms(headings: Sequence[Heading]) -> Iterator[list[Heading]]:
@@ -142,6 +151,8 @@ def _read_section(rows: Sequence[Row], written: Mapping[int, Line], heading: Hea
         number = row.pieces[: heading.cell] if first_cell(row)[0] == heading.cell else ()
         said, answer = join([*number, cell.cut(0, heading.end)]), cell.cut(heading.end)
         first = Row(row.pieces[heading.cell + 1 : until if stop == heading.row else None], is_table=True)
+        if heading.field in _PROSE and row.is_table and len(first.filled_cells) > 1:
+            first = Row(first.filled_cells[:1], is_table=True)
     below = [_without_margin(one, heading) for one in rows[heading.row + 1 : stop]]
     lines = [*dropwhile(lambda line: line.is_blank, answer.lines), *_as_cells(first)]
     for one in below:

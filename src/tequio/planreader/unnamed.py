@@ -6,15 +6,27 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import zip_longest
+from itertools import pairwise, zip_longest
+from string import ascii_letters
 
 from tequio.paper.text import flat
-from tequio.planreader.headings import LISTS, Heading, first_cell
+from tequio.planreader.headings import LISTS, PARTIES, Heading, first_cell
+from tequio.planreader.labelled import name_party_label
 from tequio.planreader.rows import Row
 
 _SEVERAL = 3
 _LABEL = re.compile(r"[^\W\d_][\w/]*(?:\s[\w/]+){0,6}\s?:(?:[\s*_]|$)")
 _MOST_WORDS = 12
+_FEW_WORDS = 6
+_FOREIGN = re.compile(
+    r"(?:(?:\d{1,2}|[ivx]{1,5}|[a-z])[.)]-?\s)?"
+    r"(?:observaciones|notas|anexos|riesgos|indicadores|antecedentes|justificacion|beneficiarios)(?: generales)?:?"
+)
+_COUNTED = re.compile(r"\s*([IVX]{1,5}|[A-Za-z])[.)]-?\s")
+_ROMANS = [
+    "X" * tens + ones for tens in range(3) for ones in ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
+]
+_NEXT = {*pairwise(_ROMANS), *pairwise(ascii_letters)}
 # What tables and lists say of their own items.
 _OF_LISTS = re.compile(
     r"transparencia|participacion|rendicion|innovacion|acceso|tel|correo|e-?mail|cargo|puesto|nombre|personal|tiempo|"
@@ -26,8 +38,16 @@ def find_unnamed(rows: Sequence[Row], named: Sequence[Heading]) -> Iterator[Head
     """Yield what is dressed like the headings above it, where several are dressed so."""
     dresses = Counter(heading.dress for heading in named)
     for heading, after in zip_longest(named, named[1:]):
+        yield from _find_foreign(rows, heading, after)
         if dresses[heading.dress] >= _SEVERAL:
             yield from _find_below(rows, heading, after)
+
+
+def _find_foreign(rows: Sequence[Row], heading: Heading, after: Heading | None) -> Iterator[Heading]:
+    """Yield the lines that end a list because they name what other forms ask for: "Observaciones", "Anexos"."""
+    for at in range(heading.row + 2, after.row if after else len(rows)) if heading.field in LISTS else ():
+        if not rows[at].is_table and _FOREIGN.fullmatch(rows[at].flat.rstrip()):
+            yield Heading(at, 0, "line", "", False, None, "", 0, 0)
 
 
 def _find_below(rows: Sequence[Row], heading: Heading, after: Heading | None) -> Iterator[Heading]:
@@ -37,6 +57,8 @@ def _find_below(rows: Sequence[Row], heading: Heading, after: Heading | None) ->
         place, number = first_cell(rows[at])
         if place < 0 or (place and number is None and not rows[at].is_table):
             continue
+        if last.field in PARTIES and name_party_label(rows[at].pieces[place].text):
+            continue
         if last.shape == "beside":
             is_alike = last.is_answered and _ends_answer(rows, at, place, last)
         elif last.number is not None and number is not None:
@@ -45,11 +67,18 @@ def _find_below(rows: Sequence[Row], heading: Heading, after: Heading | None) ->
             item = 0 if is_alike else number
         elif last.number is None or last.sign == ":":
             is_alike = _is_label(rows, at, place, last) and _has_place(rows, at, last, stop)
+            is_alike = is_alike or _is_next_letter(rows[at], rows[last.row])
         else:
             is_alike = False
         if is_alike:
             last = replace(last, row=at, cell=place, field="", number=number)
             yield last
+
+
+def _is_next_letter(row: Row, heading: Row) -> bool:
+    """Say whether a line counts on from a heading: "d)" after "c)", "IV." after "III."."""
+    counted, last = _COUNTED.match(row.text), _COUNTED.match(heading.text)
+    return counted is not None and last is not None and (last[1], counted[1]) in _NEXT
 
 
 def _ends_answer(rows: Sequence[Row], at: int, place: int, last: Heading) -> bool:
@@ -102,7 +131,17 @@ def _has_place(rows: Sequence[Row], at: int, last: Heading, stop: int) -> bool:
         return False
     if last.shape == "line":
         is_apart = rows[at - 1].is_blank and at + 1 < stop and not rows[at + 1].is_blank
-        return is_apart or (last.sign == ":" and last.is_answered)
+        return is_apart or (last.sign == ":" and last.is_answered) or _opens_paragraph(rows, at, last, stop)
     if len(rows[last.row].pieces[last.cell].lines) > 1:
         return any(len(cell.lines) > 1 for cell in row.pieces)
     return at > last.row + 1 and at + 1 < stop
+
+
+def _opens_paragraph(rows: Sequence[Row], at: int, last: Heading, stop: int) -> bool:
+    """Say whether a few words stand between two paragraphs, in a document without blank lines before its headings."""
+    if last.field in LISTS or not last.row + 1 < at < stop - 1 or (last.row and rows[last.row - 1].is_blank):
+        return False
+    before, words, after = (row.text.strip() for row in rows[at - 1 : at + 2])
+    is_closed = before.endswith(".") or last.field in ("title", "period")
+    is_short = len(words.split()) <= _FEW_WORDS and (last.sign == ":" or ":" not in words)
+    return is_closed and is_short and after[:1].isupper() and after.endswith(".")

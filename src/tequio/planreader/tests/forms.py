@@ -95,10 +95,10 @@ def write_value(name: str, mark: str, dice: Random) -> str:
 Rows = Sequence[Sequence[str]]
 
 
-def as_workbook(rows: Rows) -> bytes:
+def as_workbook(rows: Rows, name: str = "Ficha") -> bytes:
     """Return a workbook whose only sheet holds these rows, below its titles."""
     book = openpyxl.Workbook()
-    book.active.title = "Ficha"
+    book.active.title = name
     for row in (("GOBIERNO DEL ESTADO",), ("Plan de Acción 2031-2033",), (), *rows):
         book.active.append(row)
     held = BytesIO()

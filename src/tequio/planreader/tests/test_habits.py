@@ -16,11 +16,29 @@ from tequio.planreader.ticks import pick_ticked
 
 def test_a_workbook_with_a_commitment_in_each_row() -> None:
     rows = [
-        ("No.", "Compromiso", "Problema que atiende", "Dependencia responsable", "Correo", "Inicio", "Término"),
+        (
+            "No.",
+            "Compromiso",
+            "Problema que atiende",
+            "Dependencia responsable",
+            "Correo",
+            "Inicio",
+            "Término",
+            "Folio",
+        ),
         ("EJE 1. CUENTAS",),
-        (1, "Gasto en una página", "Nadie lo entiende", "Tesorería Municipal", "a@muni.example", "02/2031", "03/2031"),
+        (
+            1,
+            "Gasto en una página",
+            "Nadie lo entiende",
+            "Tesorería Municipal",
+            "a@muni.example",
+            "02/2031",
+            "03/2031",
+            "F7",
+        ),
         ("EJE 2. CALLES",),
-        (2, "Mapa de luminarias", "Calles a oscuras", "Obras Públicas", "b@muni.example", "04/2031", "05/2031"),
+        (2, "Mapa de luminarias", "Calles a oscuras", "Obras Públicas", "b@muni.example", "04/2031", "05/2031", "F8"),
         ("Elaboró: Unidad de Transparencia",),
     ]
 
@@ -46,9 +64,11 @@ def test_a_workbook_with_a_commitment_in_each_row() -> None:
         },
     ]
     first, second = reading.leftovers
-    assert "a@muni.example" in first.text
-    assert "b@muni.example" in second.text
-    assert "b@muni.example" not in first.text
+    mails = [[each.text for person in draft.people for each in person.contacts] for draft in reading.drafts]
+    assert mails == [["a@muni.example"], ["b@muni.example"]]
+    assert "F7" in first.text
+    assert "F8" in second.text
+    assert "F8" not in first.text
     assert "Nadie lo entiende" not in first.text
 
 

@@ -1,0 +1,131 @@
+"""What ministries send is read as they meant it: their headings, their parties, their mails and their dates."""
+
+from __future__ import annotations
+
+import pytest
+
+from tequio.paper.tests import papers
+from tequio.planreader.recognise import Reading, read
+from tequio.planreader.tests import forms
+from tequio.planreader.tests.test_forms import left, only, told
+
+TOLD = {"title": "Agua a la vista", "text": "Medir la red.", "problem": "Nadie sabe cuánta hay."}
+ROWS = [["Título", TOLD["title"]], ["Compromiso", TOLD["text"]], ["Problema", TOLD["problem"]]]
+LINES = "".join(f"{name}: {value}\n" for name, value in ROWS)
+AGENCY, NAME, POST, MAIL = "Secretaría del Agua", "Lic. Fulana Ejemplo", "Directora de Datos", "f@agua.example"
+
+
+def read_text(text: str) -> Reading:
+    return read(text.encode(), "ficha")
+
+
+def list_parties(reading: Reading) -> list[list[str]]:
+    found = []
+    for party in only(reading).parties:
+        person = (party.person.post, *party.person.contacts) if party.person else ()
+        found.append([each.text for each in (party.institution, party.unit, *person) if each])
+    return found
+
+
+@pytest.mark.parametrize("marks", ["I. II. III. IV.", "a) b) c) d)", "A.- B.- C.- D.-"])
+def test_headings_are_counted_by_letters_too(marks: str) -> None:
+    rows = [*ROWS, ["Supuestos", "Que llueva"]]
+    reading = read_text("".join(f"{mark} {a}\n{b}\n" for mark, (a, b) in zip(marks.split(), rows, strict=True)))
+
+    assert told(only(reading)) == TOLD
+    assert left(reading)[-1] == "Que llueva"
+
+
+def test_an_unknown_heading_ends_a_field_without_a_blank_line_before_it() -> None:
+    reading = read_text(LINES.replace(": ", "\n") + "Opinión del área jurídica\nFalta validar.")
+
+    assert told(only(reading)) == TOLD
+    assert left(reading) == ["Opinión del área jurídica", "Falta validar."]
+
+
+def test_what_is_attached_is_no_milestone() -> None:
+    reading = read_text(LINES + "Hitos:\n- Medir (2031)\nAnexos:\n- Minuta")
+
+    assert told(only(reading)) == TOLD | {"milestones": "Medir"}
+    assert left(reading) == ["Anexos:", "- Minuta"]
+
+
+def test_the_line_that_numbers_a_commitment_is_its_title() -> None:
+    text = LINES.replace("Compromiso:", "¿En qué consiste el compromiso?").replace("Título", "Compromiso 3")
+
+    assert told(only(read_text(text + f"Institución: {AGENCY}"))) == TOLD | {"government": AGENCY}
+
+
+def test_instructions_and_remarks_beside_an_answer_are_left_over() -> None:
+    guided = [["Campo", "Instrucciones", "Respuesta"], *([name, "Sea breve", value] for name, value in ROWS)]
+    for rows in (guided, [[*row, "Sea breve"] for row in ROWS]):
+        reading = read(forms.as_workbook(rows), "ficha")
+
+        assert told(only(reading)) == TOLD
+        assert left(reading).count("Sea breve") == 3
+
+
+def test_the_name_of_a_sheet_promises_nothing() -> None:
+    rows = [["GOBIERNO DEL ESTADO"], ROWS[0], ROWS[2], ["Responsable", AGENCY]]
+
+    assert only(read(forms.as_workbook(rows, "Compromiso"), "ficha")).text is None
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        f"Dependencia: {AGENCY}\nResponsable: {NAME}\nCargo: {POST}\nCorreo: {MAIL}",
+        f"Responsable: {NAME}\nCargo: {POST}\nDependencia: {AGENCY}\nCorreo: {MAIL}",
+        f"Responsables:\nNombre: {NAME}\nInstitución: {AGENCY}\nPuesto: {POST}\nE-mail: {MAIL}",
+    ],
+)
+def test_a_party_is_told_label_by_label(lines: str) -> None:
+    assert list_parties(read_text(LINES + lines)) == [[AGENCY, POST, NAME, MAIL]]
+
+
+def test_a_label_in_a_cell_is_no_institution() -> None:
+    rows = [["Dependencia:", AGENCY, "Nombre del enlace:", NAME], ["Cargo:", POST, "Correo:", MAIL]]
+
+    assert list_parties(read(papers.as_docx([ROWS, rows]), "ficha")) == [[AGENCY, POST, NAME, MAIL]]
+
+
+def test_the_marks_of_a_list_are_no_part_of_a_name() -> None:
+    assert list_parties(read_text(f"{LINES}Corresponsables:\na) {AGENCY}\n• Red del Río")) == [
+        [AGENCY],
+        ["Red del Río"],
+    ]
+
+
+def test_a_table_of_parties_stands_inside_a_cell() -> None:
+    def write(rows: list[list[str]]) -> str:
+        cells = ("".join(f"<table:table-cell><text:p>{one}</text:p></table:table-cell>" for one in row) for row in rows)
+        return (
+            "<table:table>" + "".join(f"<table:table-row>{row}</table:table-row>" for row in cells) + "</table:table>"
+        )
+
+    inner = write([["Servidor público", "Ente público", "Cargo"], [NAME, AGENCY, POST]])
+    data = papers.raw_odt(write([*ROWS, ["Dependencia responsable", f"</text:p>{inner}<text:p>"]]))
+
+    assert list_parties(read(data, "ficha")) == [[AGENCY, POST, NAME]]
+
+
+@pytest.mark.parametrize("said", ["3 y 16 (meta 16.10)", "ODS 3, 16; metas 16.10", "Objetivos 3 y 16 (16.10)"])
+def test_goals_are_told_by_their_numbers_alone(said: str) -> None:
+    draft = only(read_text(f"{LINES}ODS: {said}"))
+
+    assert ([goal.number for goal in draft.goals], [target.code for target in draft.targets]) == ([3, 16], ["16.10"])
+
+
+@pytest.mark.parametrize("lines", [["Presupuesto propio"], ["Presupuesto: $500", "Personal: dos personas"]])
+def test_a_resource_that_begins_like_the_title_of_a_column_is_kept(lines: list[str]) -> None:
+    draft = only(read(papers.as_docx([[*ROWS, ["Recursos", "\n".join(lines)]]]), "ficha"))
+
+    assert [each.text.text for each in draft.resources] == lines
+
+
+def test_a_field_goes_on_below_milestones_with_labels() -> None:
+    steps = "".join(f"Hito {n}: Medir\nResponsable: {AGENCY}\n" for n in (1, 2))
+
+    draft = only(read_text(LINES.replace(": ", "\n") + f"Hitos\n{steps}Presupuesto\n$500"))
+
+    assert ([each.text.text for each in draft.resources], len(draft.milestones)) == (["$500"], 2)
