@@ -57,10 +57,20 @@ def _read_values(piece: Passage, notes: Notes) -> Iterator[DraftValue]:
     """Yield the values that a line names: one and its reason, or several with a comma between them."""
     colon = piece.text.find(":")
     parts = [piece.cut(0, colon)] if colon > 0 else _split_names(piece, lexicon.VALUES)
+    parts = [each for part in parts for each in _split_pair(part, notes)]
     if all(lexicon.code_of(lexicon.VALUES, part.flat) for part in parts):
         why = notes.prose(piece.cut(colon + 1)) if colon > 0 else None
         said = (notes.read_code(part, lexicon.VALUES, "ogp_values") for part in parts)
         yield from (DraftValue(value, why) for value in said if value)
+
+
+def _split_pair(part: Passage, notes: Notes) -> list[Passage]:
+    """Split two values with "y" between them, unless both are the name of one."""
+    sign = None if lexicon.code_of(lexicon.VALUES, part.flat) else re.search(r"\s[ye]\s", part.flat)
+    if sign is None:
+        return [part]
+    notes.heading(part.cut(*sign.span()))
+    return [part.cut(0, sign.start()), part.cut(sign.end())]
 
 
 def _split_names(piece: Passage, words: Mapping[str, str]) -> list[Passage]:

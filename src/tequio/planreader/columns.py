@@ -21,6 +21,7 @@ _COLUMNS = tuple(
         ("end", rf"\b(?:{_ENDS})\b|\bfecha (?:de )?(?:cumplimiento|compromiso)"),
         ("status", r"\b(?:estatus|status|estado)\b"),
         ("means", r"\b(?:verificacion|verificables?|evidencias?|entregables?|productos?|comprobantes?|medios?)\b"),
+        ("text", r"^hitos?\b"),
         ("target", r"\b(?:metas?|cantidad)\b"),
         ("email", r"\b(?:correos?|e?mail)\b"),
         ("phone", r"\b(?:telefonos?|tel|celular|extension)\b"),
@@ -59,7 +60,7 @@ _WORDS = frozenset(
     "rol se secretaria secretarias sector seguimiento sera servidor servidora siglas status sujeto tarea "
     "tareas tel telefono telefonos tentativa termina terminacion termino tiempo tiempos titular titulares "
     "titulo trabajo trimestre trimestres u unidad url vencimiento verificable verificables verificacion "
-    "vigencia web y ente funcionaria funcionario osc representante".split()
+    "vigencia web y ente funcionaria funcionario osc representante f intermedia intermedias".split()
 )
 _ASIDE = re.compile(r"\([^()]{0,80}\)|^\s*\d{1,2}\s?[.):-]{1,2}(?=\s)")
 _LONGEST = 120

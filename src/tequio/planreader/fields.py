@@ -53,7 +53,11 @@ _PHRASES = (
     (
         "nongovernment",
         5,
-        ("sociedad civil", "… no.?gubernamental(?:es)? …", "(?:organizaci\\w+|actores) de (?:la )?sociedad civil …"),
+        (
+            "sociedad civil",
+            "… no.?gubernamental(?:es)? …",
+            "(?:organizaci\\w+|actores|contrapartes?|aliad[ao]s) de (?:la )?sociedad civil …",
+        ),
     ),
     (
         "coresponsible",
@@ -109,8 +113,12 @@ _PHRASES = (
             "(?:planteamiento del |descripcion del |cual es (?:el|la) |que |el |la )?problem(?:a|atica) …",
         ),
     ),
-    ("situation", 8, ("(?:situacion|estado) actual …", "situacion …", "diagnostico …", "linea (?:de )?base …")),
-    ("title", 1, ("titulo", "titulo corto", f"(?:titulo|nombre)(?: corto)? {_ITS} …", "titulo …")),
+    (
+        "situation",
+        8,
+        ("(?:situacion|estado) actual …", "situacion …", "diagnostico …", "status? quo …", "linea (?:de )?base …"),
+    ),
+    ("title", 1, ("titulo", "titulo corto", f"(?:titulo|nombre|denominacion)(?: corto)? {_ITS} …", "titulo …")),
     (
         "resources",
         18,
@@ -125,6 +133,8 @@ _PHRASES = (
             "accion(?:es)? (?:a|por) (?:implementar|realizar|desarrollar|emprender)",
             "accion …",
             "lineas? de accion",
+            "solucion(?: propuesta)?",
+            "propuesta de solucion",
             "que (?:se )?(?:va a|vamos a|hara|haremos) …",
         ),
     ),
@@ -138,7 +148,8 @@ _PHRASES = (
             "actividades",
             "(?:(?:principales|cronograma de|calendario de|programa de) )?(?:hitos|actividades) …",
             "cronograma …",
-            "plan de trabajo",
+            "(?:plan|programa|calendario) de trabajo",
+            "ruta critica",
         ),
     ),
     ("additional_information", 20, ("(?:informacion|comentarios|datos|notas) adicional(?:es)? …",)),

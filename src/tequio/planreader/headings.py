@@ -34,10 +34,13 @@ _MOST_LABELS = 20
 _LONGEST = 300
 _START = re.compile(
     r"[\s*_#·•●▪◦-]*(?:(?:campo|seccion|punto|apartado|inciso)\s)?"
-    r"(?:(?P<number>\d{1,2})(?![\d,/]|\.\d)\s?[.):–-]{0,2}\s*|(?:[ivx]{1,5}|[a-z])[.)]-?\s)?"
+    r"(?:(?P<number>\d{1,2})(?![\d,/]|\.\d)\s?[.):–-]{0,2}\s*"
+    r"|(?P<counted>(?:[ivx]{1,5}|[a-z])[.)]-?|\d{1,2}\.\d{1,2}\.?)\s)?"
     r"[\s*_¿\"“]*(?=[a-z])"
 )
-_SIGN = re.compile(r"[:?(]|$")
+_SIGN = re.compile(r"[:?]|\((?!e?s\))|$")
+_PLURAL = re.compile(r"\(e?s\)")
+_ITEM = re.compile(r"\s*(?:[-*·•●▪◦]|[a-z][.)]|\d{1,2}\.\d{1,2}\.?)\s")
 _DASH = re.compile(r"\s?\.\s?[-–—]+\s|\s[-–—]\s")
 _BRACKET = re.compile(r"[()]")
 _HELP = re.compile(r"[\s(]*¿[^?]*\?[\s).]*$")
@@ -83,9 +86,15 @@ def find_headings(rows: Sequence[Row]) -> list[Heading]:
         above = named[-1] if named and named[-1].field in PARTIES else None
         if above and not above.is_answered and at - above.row <= _NEAR and _titles_parties(row):
             named[-1] = replace(above, has_table=above.is_whole)
-        elif not (above and _tells_more(rows, at, above)):
+        elif not (above and _tells_more(rows, at, above)) and not (named and _is_item(rows, at, named[-1])):
             named += _read_row(at, row)
     return _without_contents(_choose(list(_without_listed(rows, named))))
+
+
+def _is_item(rows: Sequence[Row], at: int, above: Heading) -> bool:
+    """Say whether a line is a point of the list above, whatever it is called: "- Diagnóstico (marzo de 2031)"."""
+    is_list = above.field == "milestones" and not above.is_answered and not _ITEM.match(rows[above.row].text)
+    return is_list and above.shape != "columns" and _ITEM.match(rows[at].text) is not None
 
 
 def _titles_parties(row: Row) -> bool:
@@ -135,7 +144,12 @@ def _find_steps(row: Row, said: Sequence[Heading], filled: Sequence[int]) -> Hea
     if steps and len(named) > 1:
         return steps
     names = [name_column(row.pieces[at].text) for at in filled]
-    if len(names) < _SEVERAL or not all(names) or "text" not in names or _TIMES.isdisjoint(names):
+    if (
+        len(names) < _SEVERAL
+        or 2 * sum(map(bool, names)) <= len(names) + 1
+        or "text" not in names
+        or _TIMES.isdisjoint(names)
+    ):
         return None
     return Heading(0, filled[names.index("text")], "", "milestones", True, None, "", 0, 0)
 
@@ -182,9 +196,9 @@ def _read_until(signs: re.Pattern[str], text: str, words: str, start: re.Match[s
     """Return the heading that ends at one of these signs, with the place where its answer begins."""
     number = int(start["number"]) if start["number"] else None
     sign = signs.search(words, start.end())
-    said = " ".join(words[start.end() : sign.start()].split()).strip(' .*_-–"”') if sign else ""
+    said = " ".join(_PLURAL.sub("", words[start.end() : sign.start()]).split()).strip(' .*_-–"”') if sign else ""
     found = find_field(said, number) if said else None
-    if found is None or sign is None:
+    if found is None or sign is None or (not found[1] and (start["counted"] or " ")[0].isdecimal()):
         return None
     mark, end = _skip_help(text, sign.start())
     is_prose = text[end:].strip() or (not found[1] and text.rstrip()[-1] in ".;,")

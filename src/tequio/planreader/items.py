@@ -25,7 +25,7 @@ _CHARGED = re.compile(
     r"\s{0,9}(?:a cargo|bajo la responsabilidad|por parte|resp(?:onsable)?)\b\.?\s{0,4}(?:del?\s)?(?:l[ao]s?\s|el\s)?"
 )
 _BREAK = re.compile(
-    r"\s[–—-]{1,2}\s|[;|\n()]|,\s|\.:?\s|(?<=\d):\s"
+    r"\s[–—/-]{1,2}\s|[;|\n()]|,\s|\.:?\s|(?<=\d):\s"
     r"|:\s(?=(?:del?\s)?(?:\d|(?:ene|feb|mar|abr|may|jun|jul|ago|sep|oct|nov|dic)[a-z]{0,7}\b))"
 )
 _WRAPPED = re.compile(r"\b(?:del?|la|el|los|las|al?|y|en|para) ?\n(?![^\n]{0,40}:)|\w ?\n(?= {0,9}(?:del?|al?|y)\s)")
@@ -172,9 +172,14 @@ def _name_part(words: Passage, before: str, last: str) -> str:
         return "when"
     if not last or (before in _SOFT and last not in ("text", "when")):
         return last or "text"
-    if _names_party(words) or (last == "when" and before == "," and words.text.strip()[:1].isupper()):
+    if _names_party(words) or (last == "when" and _follows_date(words.text.strip(), before)):
         return "responsible"
     return "text"
+
+
+def _follows_date(text: str, before: str) -> bool:
+    """Say whether words behind a date name a party: an acronym, or any name after a comma."""
+    return (text.isupper() and " " not in text) or (before == "," and text[:1].isupper())
 
 
 def _names_party(words: Passage) -> bool:

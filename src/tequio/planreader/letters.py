@@ -13,6 +13,7 @@ from tequio.planreader.columns import name_column
 from tequio.planreader.contacts import EMAIL, PHONE
 from tequio.planreader.headings import read_words
 from tequio.planreader.persons import find_person
+from tequio.planreader.typed import is_rule, tidy_lines
 
 _HEADER = re.compile(r"[\s*_]*(?:de|para|asunto|enviado(?: el)?|fecha|cco?|from|to|subject|sent|date)\s*:")
 _GREETING = re.compile(
@@ -21,8 +22,9 @@ _GREETING = re.compile(
 )
 _FAREWELL = re.compile(
     r"\s*(?:(?:reciban? )?(?:un |muchos |mis )?(?:cordial(?:es)? )?saludos?(?: cordial(?:es)?| afectuosos?)?|"
-    r"(?:muy )?atentamente|atte|cordialmente|respetuosamente|(?:muchas )?gracias(?: (?:por su|por tu|y) [^.]{0,40})?|"
-    r"sin (?:otro|mas) (?:particular|por el momento)[^.]{0,80}|"
+    r"(?:muy )?atentamente|atte\b.{0,50}|cordialmente|respetuosamente|"
+    r"(?:muchas )?gracias(?: (?:por su|por tu|y) [^.]{0,40})?|"
+    r"sin (?:otro|mas) (?:particular|por el momento|asunto)[^.]{0,200}|"
     r"a t e n t a m e n t e|--|enviado desde mi [^.]{1,30}|obtener outlook para \w+|"
     r"(?:(?:para |ante )?cualquier (?:duda|aclaracion|comentario)[^.]{0,30})?"
     r"qued(?:o|amos) (?:atent[oa]|(?:al )?pendiente|a [st]us? ordenes?)[^.]{0,40})"
@@ -65,10 +67,11 @@ def split_letter(lines: Sequence[Line]) -> tuple[list[Line], list[Line]]:
     apart |= {line.number for line in _find_signatures(lines)} - around
     if around:
         around |= {line.number for line in _last_paragraph(lines, apart | around)}
-    around |= contents
+    around |= contents | {line.number for line in lines if is_rule(line)}
+    unsaid, around = around | apart, around - apart
     return (
-        [line for line in lines if line.number not in around | apart],
-        [line for line in lines if line.number in around - apart],
+        list(tidy_lines(line for line in lines if line.number not in unsaid)),
+        [line for line in lines if line.number in around],
     )
 
 
@@ -117,7 +120,7 @@ def _find_signatures(lines: Sequence[Line]) -> Iterator[Line]:
         if is_over:
             is_over = not _goes_on(line)
         else:
-            is_over = _is_short(line) and (_SIGNERS.match(said) or _FAREWELL.match(said)) is not None
+            is_over = len(said) <= 2 * _LONGEST and (_SIGNERS.match(said) or _FAREWELL.match(said)) is not None
         if is_over:
             yield line
 

@@ -94,7 +94,7 @@ def _runs_on(by_column: Mapping[int, Passage], columns: Mapping[int, str], *, is
 
 def name_party_column(words: str) -> str:
     """Return what the title of a column says of a party, such as "post"; nothing for any other words."""
-    heading = flat(words).strip() if read_heading(words) else ""
+    heading = re.sub(r"\((?:e?s|a)\)", "", flat(words)).strip() if read_heading(words) else ""
     return next((name for name, pattern in _COLUMNS if pattern.match(heading)), "") if heading else ""
 
 

@@ -43,6 +43,7 @@ from tequio.planreader.rows import Row
 Values = Mapping[str, Sequence[Passage]]
 
 _TITLE = re.compile(r"\s*(?:etapa|fase|eje|componente|objetivo|linea|bloque|seccion|(?:corto|mediano|largo) plazo)\b")
+_FOOT = re.compile(r"[\s*]*(?:total(?:es)?|notas?|fuente|observaciones) ?(?:[:\t]|$)")
 _FEWEST_TITLES = 3
 _MOST = Decimal(10**12)  # more than any target
 # Where no heading says which column is the milestone itself: the first of these that there is.
@@ -147,7 +148,7 @@ class _Reader:
         return draft_objectives(self.horizons, self.notes)
 
     def _take_cells(self, row: Row) -> None:
-        if self._take_months(row):
+        if self._take_months(row) or (self.columns.names and _FOOT.match(row.flat)):
             return
         by_column = self.columns.place_cells(row, self.notes)
         if not by_column:

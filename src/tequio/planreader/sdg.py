@@ -20,7 +20,10 @@ _MARK = re.compile(
 # In the field of the goals a number needs no word before it: "3 y 16", "ODS 5, 10 y 16".
 _BARE = re.compile(
     r"(?:^|(?<=[,;(])|(?<=\b[ye]\s)|\b(?:metas|objetivos)\s)[ ·•*-]{0,4}"
-    r"(?:(?P<c>\d{1,2}\.(?:\d{1,2}|[a-d]))|(?P<bare>1[0-7]|[1-9]))(?= ?(?:$|[;(]|\)\W{0,3}$|,(?!\d{3})|\.$|[ye]\s))",
+    r"(?:(?P<c>\d{1,2}\.(?:\d{1,2}|[a-d]))|(?P<bare>1[0-7]|[1-9]))(?= ?(?:$|[;(]|\)\W{0,3}$|,(?!\d{3})|\.$|[ye]\s))"
+    r"|(?:^|(?<=[,;])) ?(?P<named>1[0-7]|[1-9])[.:]? "
+    r"(?=(?:fin de|hambre|salud|educ|igualdad|agua|energia|trabajo|industria|reduccion|"
+    r"ciudades|produccion|accion por|vida|paz|alianzas))",
     re.MULTILINE,
 )
 _ANY = re.compile(f"{_MARK.pattern}|{_BARE.pattern}", re.MULTILINE)

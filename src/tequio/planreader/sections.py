@@ -156,7 +156,7 @@ def _read_section(rows: Sequence[Row], written: Mapping[int, Line], heading: Hea
     below = [_without_margin(one, heading) for one in rows[heading.row + 1 : stop]]
     lines = [*dropwhile(lambda line: line.is_blank, answer.lines), *_as_cells(first)]
     for one in below:
-        lines += _as_cells(one) if one.is_table else [written[one.first]]
+        lines += _as_cells(one) if one.is_table else [replace(written[one.first], text=one.text)]
     return Section(
         heading.field, said, tuple(one for one in (Row((answer,)), first, *below) if one.pieces), tuple(lines)
     )

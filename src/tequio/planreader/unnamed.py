@@ -23,6 +23,7 @@ _FOREIGN = re.compile(
     r"(?:observaciones|notas|anexos|riesgos|indicadores|antecedentes|justificacion|beneficiarios)(?: generales)?:?"
 )
 _COUNTED = re.compile(r"\s*([IVX]{1,5}|[A-Za-z])[.)]-?\s")
+_PART = re.compile(r"\s*(\d{1,2})\.(?:(\d{1,2})\.?)?\s")
 _ROMANS = [
     "X" * tens + ones for tens in range(3) for ones in ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
 ]
@@ -67,7 +68,11 @@ def _find_below(rows: Sequence[Row], heading: Heading, after: Heading | None) ->
             item = 0 if is_alike else number
         elif last.number is None or last.sign == ":":
             is_alike = _is_label(rows, at, place, last) and _has_place(rows, at, last, stop)
-            is_alike = is_alike or _is_next_letter(rows[at], rows[last.row])
+            is_alike = (
+                is_alike
+                or _is_next_letter(rows[at], rows[last.row])
+                or (last.field != "milestones" and _is_next_part(rows[at], rows[last.row]))
+            )
         else:
             is_alike = False
         if is_alike:
@@ -79,6 +84,16 @@ def _is_next_letter(row: Row, heading: Row) -> bool:
     """Say whether a line counts on from a heading: "d)" after "c)", "IV." after "III."."""
     counted, last = _COUNTED.match(row.text), _COUNTED.match(heading.text)
     return counted is not None and last is not None and (last[1], counted[1]) in _NEXT
+
+
+def _is_next_part(row: Row, heading: Row) -> bool:
+    """Say whether a line counts on from a heading such as "1.3": with "1.4", or with the title of chapter 2."""
+    part, last = _PART.match(row.text), _PART.match(heading.text)
+    if not (part and last and last[2]):
+        return False
+    if part[2]:
+        return part[1] == last[1] and int(part[2]) == int(last[2]) + 1
+    return int(part[1]) == int(last[1]) + 1 and len(row.text.split()) <= _FEW_WORDS
 
 
 def _ends_answer(rows: Sequence[Row], at: int, place: int, last: Heading) -> bool:

@@ -129,3 +129,62 @@ def test_a_field_goes_on_below_milestones_with_labels() -> None:
     draft = only(read_text(LINES.replace(": ", "\n") + f"Hitos\n{steps}Presupuesto\n$500"))
 
     assert ([each.text.text for each in draft.resources], len(draft.milestones)) == (["$500"], 2)
+
+
+def list_steps(reading: Reading) -> list[str]:
+    return [
+        f"{step.text and step.text.text}|{step.end and step.end.on}|{party.agency and party.agency.text}"
+        for step in only(reading).milestones
+        for party in step.responsible
+    ]
+
+
+def test_headings_are_counted_inside_chapters() -> None:
+    text = "1. Datos\n1.1 {}\n2. Contenido\n2.1 {}\n2.2 {}\n".format(*LINES.splitlines())
+    farewell = "Sin otro particular, le envío un saludo" + " y le reitero mi más distinguida consideración" * 2
+
+    assert told(only(read_text(f"{text}{farewell}.\n{NAME}"))) == TOLD
+
+
+def test_fields_run_on_in_one_paragraph() -> None:
+    text = LINES.replace("\n", " ") + "\nInicio: marzo 2031  Término: ago32"
+
+    assert told(only(read_text(text))) == TOLD | {"start": "03/2031", "end": "08/2032"}
+
+
+def test_a_rule_below_a_heading_is_no_answer() -> None:
+    assert told(only(read_text(LINES.replace(": ", "\n-----\n")))) == TOLD
+
+
+@pytest.mark.parametrize(
+    "steps",
+    [
+        "1.\tDiagnóstico / feb-31 a may-31 / SEDAG",
+        "- Diagnóstico: mayo de 2031, SEDAG",
+        "| Responsable | Hito o meta | Fin |\n|---|---|---|\n| SEDAG | Diagnóstico | may31 |",
+    ],
+)
+def test_milestones_are_typed_with_any_signs(steps: str) -> None:
+    assert list_steps(read_text(f"{LINES}Hitos:\n{steps}")) == ["Diagnóstico|2031-05-01|SEDAG"]
+
+
+def test_a_table_of_milestones_has_an_unknown_column_and_a_total() -> None:
+    steps = [["Actividad", "Avance", "F. término", "Responsable"], ["Medir", "Poco", "may-31", "SEDAG"], ["Total: 1"]]
+
+    reading = read(forms.as_workbook([*ROWS, *steps]), "ficha")
+
+    assert list_steps(reading) == ["Medir|2031-05-01|SEDAG"]
+    assert left(reading)[-2:] == ["Poco", "Total: 1"]
+
+
+def test_a_heading_may_offer_its_plural() -> None:
+    table = [["Nombre(s) y apellidos", "Dependencia / Entidad"], [NAME, AGENCY]]
+
+    assert list_parties(read(papers.as_docx([ROWS, "Área(s) responsable(s)", table]), "ficha")) == [[AGENCY, NAME]]
+
+
+def test_goals_and_values_are_named_in_a_line() -> None:
+    draft = only(read_text(f"{LINES}ODS: 6. Agua limpia; 16 Paz y justicia\nValores: Transparencia y participación"))
+
+    assert [goal.number for goal in draft.goals] == [6, 16]
+    assert [each.value.code for each in draft.ogp_values] == ["transparency", "participation"]
