@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
 from tequio.paper.text import Line, Passage, join
 from tequio.planreader.columns import name_column
-from tequio.planreader.headings import names_field
+from tequio.planreader.headings import LISTS, first_cell, names_field
 from tequio.planreader.rows import Row
 
 _PROMISES = ("title", "text")
@@ -44,6 +44,17 @@ def without_remarks(rows: Iterable[Row]) -> Iterator[Row]:
             if apart
             else row
         )
+
+
+def without_chapters(rows: Sequence[Row]) -> list[Row]:
+    """Leave over a first cell that only groups the fields beside it: Datos generales | Título | Agua."""
+    found = list(rows)
+    for at, (row, below) in enumerate(pairwise(rows)):
+        if row.is_table and len(row.filled_cells) == len(below.pieces) == _SEVERAL and below.pieces[0].is_blank:
+            fields = {names_field(row.pieces[1]), names_field(below.pieces[1])} - {""}
+            if len(fields) > 1 and first_cell(row) == (0, None) and names_field(row.pieces[0]) not in LISTS:
+                found[at] = replace(row, pieces=(row.pieces[0].cut(0, 0), *row.pieces[1:]))
+    return found
 
 
 def put_beside(rows: Sequence[Row]) -> list[Row]:

@@ -64,6 +64,8 @@ _WORDS = frozenset(
 )
 _ASIDE = re.compile(r"\([^()]{0,80}\)|^\s*\d{1,2}\s?[.):-]{1,2}(?=\s)")
 _LONGEST = 120
+_MOST_WORDS = 8
+_GUESSED = ("institution", "contact", "post", "email", "phone", "start", "end", "responsible", "text")
 
 
 @dataclass
@@ -80,12 +82,24 @@ class Columns:
         cells = row.by_column(self._above)
         own = set(map(id, row.filled_cells))
         names = {at: self.name(cell.text) for at, cell in cells.items() if id(cell) in own}
+        if not self.names and not re.search(r"\d\d|@", row.text):
+            for at in [at for at, name in names.items() if not name]:
+                name = self._guess_name(cells[at].text)
+                names[at] = "" if name in names.values() else name
         is_heading = len({name for name in names.values() if name}) > 1
         if is_heading:
             self.names = (self.names if self._is_below_heading else dict.fromkeys(cells, "")) | names
             notes.heading(*(cells[at] for at, name in names.items() if name))
         self._above, self._is_below_heading = cells, is_heading
         return {} if is_heading else cells
+
+    def _guess_name(self, words: str) -> str:
+        """Name a heading that has words of its own, "Cargo que desempeña"; the name of a thing has capitals."""
+        said = words.split()
+        if len(said) > _MOST_WORDS or ":" in words or not read_heading(said[0]) or any(map(str.istitle, said[1:])):
+            return ""
+        name = self.name(" ".join(filter(read_heading, said))) or self.name(said[0])
+        return name if name in _GUESSED else ""
 
 
 def name_column(words: str) -> str:

@@ -143,6 +143,7 @@ _PHRASES = (
         21,
         (
             "hitos? …",
+            "l[oa]s (?:hitos|actividades)(?: propuest[oa]s)? (?:son|serian|seran)(?: l[oa]s siguientes)?",
             "acciones",
             "acciones clave …",
             "actividades",
@@ -161,6 +162,7 @@ _PHRASES = (
             "descripcion",
             f"(?:texto|redaccion|enunciado|descripcion|objetivo) {_ITS}",
             "(?:cual es|en que consiste) el compromiso",
+            "(?:nos comprometemos|se comprometen?) a",
             "compromiso …",
         ),
     ),

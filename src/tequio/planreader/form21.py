@@ -35,6 +35,7 @@ _PROMPT = re.compile(
 )
 _SENTENCE = re.compile(r"(?<=\w)\s+(?=[A-ZÁÉÍÓÚÑ])")
 _NUMBERED = re.compile(r"\s*compromiso\s(?:n[uo]m?(?:ero)?\.?\s|#\s?)?\d{1,2}\s?[.:)–—-]{1,3}\s*(?=[^\W\d])")
+_QUOTED = re.compile(r'\s*["“«]([^"“”«»]+)["”»]\.?\s*')
 _TABLES = ("government", "nongovernment", "coresponsible")
 _PARTS = ("start", "end")
 FIELDS = tuple(sorted((name for name in NUMBERS if name not in _PARTS), key=lambda name: NUMBERS[name]))
@@ -168,7 +169,8 @@ def _read_prose(section: Section, content: Passage, notes: Notes) -> dict[str, A
 
 
 def _read_title(section: Section, content: Passage, notes: Notes) -> dict[str, Any]:
-    return {"title": notes.words(content)}
+    quoted = _QUOTED.fullmatch(content.text)
+    return {"title": notes.words(content.cut(*quoted.span(1)) if quoted else content)}
 
 
 def _read_period(section: Section, content: Passage, notes: Notes) -> dict[str, Any]:

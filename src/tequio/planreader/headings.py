@@ -25,6 +25,9 @@ LISTS = PARTIES | {"targets", "ogp_values", "resources", "milestones"}
 _OF_MILESTONES = frozenset({"government", "coresponsible", "start", "end", "period", "resources", "text", "situation"})
 # Names that also stand alone in lists of areas and actors.
 _ITEMS = LISTS - {"milestones"} | {"gender_impact", "vulnerability"}
+# Prose that may count its own points: a), b).
+_ARGUED = frozenset({"problem", "situation", "action", "contribution"})
+_FIRST_STEP = re.compile(r"[\s*·•-]*(?:hito|actividad) 1 ?[:.)–-]")
 # A table of milestones has one of these columns.
 _TIMES = frozenset({"when", "start", "end"})
 _SEVERAL = 3
@@ -86,15 +89,22 @@ def find_headings(rows: Sequence[Row]) -> list[Heading]:
         above = named[-1] if named and named[-1].field in PARTIES else None
         if above and not above.is_answered and at - above.row <= _NEAR and _titles_parties(row):
             named[-1] = replace(above, has_table=above.is_whole)
-        elif not (above and _tells_more(rows, at, above)) and not (named and _is_item(rows, at, named[-1])):
+        elif not (above and _tells_more(rows, at, above)) and not (named and _is_item(rows, at, named)):
             named += _read_row(at, row)
+    if all(heading.field != "milestones" for heading in named):  # "Hito 1: …" needs no heading above it.
+        starts = (at for at, row in enumerate(rows) if not row.is_table and _FIRST_STEP.match(row.flat))
+        named += [Heading(at, 0, "columns", "milestones", True, None, "", 0, 0) for at in starts]
     return _without_contents(_choose(list(_without_listed(rows, named))))
 
 
-def _is_item(rows: Sequence[Row], at: int, above: Heading) -> bool:
+def _is_item(rows: Sequence[Row], at: int, named: Sequence[Heading]) -> bool:
     """Say whether a line is a point of the list above, whatever it is called: "- Diagnóstico (marzo de 2031)"."""
-    is_list = above.field == "milestones" and not above.is_answered and not _ITEM.match(rows[above.row].text)
-    return is_list and above.shape != "columns" and _ITEM.match(rows[at].text) is not None
+    above, text = named[-1], rows[at].text
+    if _ITEM.match(rows[above.row].text) or above.shape == "columns":
+        return False
+    if above.field != "milestones" or above.is_answered:
+        return above.field in _ARGUED and re.match(r"\s*[a-z][.)]\s", text) is not None
+    return bool(_ITEM.match(text) or (_NUMBER.match(text) and all(each.number is None for each in named[-_MANY:])))
 
 
 def _titles_parties(row: Row) -> bool:

@@ -25,7 +25,7 @@ _CHARGED = re.compile(
     r"\s{0,9}(?:a cargo|bajo la responsabilidad|por parte|resp(?:onsable)?)\b\.?\s{0,4}(?:del?\s)?(?:l[ao]s?\s|el\s)?"
 )
 _BREAK = re.compile(
-    r"\s[–—/-]{1,2}\s|[;|\n()]|,\s|\.:?\s|(?<=\d):\s"
+    r"\s[–—-]{1,2}\s|(?<!\d)\s/\s|\s/\s(?!\d)|[;|\n()]|,\s|\.:?\s|(?<=\d):\s"
     r"|:\s(?=(?:del?\s)?(?:\d|(?:ene|feb|mar|abr|may|jun|jul|ago|sep|oct|nov|dic)[a-z]{0,7}\b))"
 )
 _WRAPPED = re.compile(r"\b(?:del?|la|el|los|las|al?|y|en|para) ?\n(?![^\n]{0,40}:)|\w ?\n(?= {0,9}(?:del?|al?|y)\s)")

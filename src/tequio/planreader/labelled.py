@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from tequio.paper.text import Passage
 from tequio.planreader import lexicon
-from tequio.planreader.draft import DraftParty
+from tequio.planreader.columns import read_heading
+from tequio.planreader.draft import DraftParty, DraftPerson
 from tequio.planreader.notes import Notes
 from tequio.planreader.parties import name_party_column, read_party_row, table
-from tequio.planreader.persons import is_person
 from tequio.planreader.rows import Row
 
 
@@ -23,12 +24,16 @@ def read_labelled(rows: Sequence[Row], section: str, notes: Notes) -> tuple[Draf
     """Read the parties; the next begins where a label comes again. Nothing where they are told otherwise."""
     labels = Notes()
     pairs = [pair for row in rows for pair in _split_pairs(row, labels)]
-    if not labels.headings or any(name and name_party_label(value.text) for name, value in pairs):
+    if not labels.headings or any(map(_has_columns, rows)):
+        return ()
+    if any(name and name_party_label(value.text) for name, value in pairs):
         return ()
     found: list[dict[str, Passage]] = [{}]
     for label, value in pairs:
-        name = _name_value(label, value)
-        if name in found[-1]:
+        name = _name_responsible(value) if label == "contact" else label
+        if name == "institution" and "" in found[-1] and _name_responsible(found[-1][""]) not in found[-1]:
+            found[-1] = {key or _name_responsible(said): said for key, said in found[-1].items()}
+        if name in found[-1] or (not name and found[-1]):
             is_colleague = name == "contact" and next(iter(found[-1])) == "institution"
             found.append({"institution": found[-1]["institution"]} if is_colleague else {})
         found[-1][name] = value
@@ -36,24 +41,33 @@ def read_labelled(rows: Sequence[Row], section: str, notes: Notes) -> tuple[Draf
     return tuple(party for row in found for party in _read_values(row, section, notes))
 
 
-def _read_values(row: dict[str, Passage], section: str, notes: Notes) -> Iterator[DraftParty]:
-    """Read one party and, before it, those that are only listed with its institution."""
-    named = row.get("institution")
-    if named and (end := named.text.rstrip("; ").rfind(";")) > 0:
-        yield from table([named.cut(0, end)], section, notes)
-        row = row | {"institution": named.cut(end + 1)}
-    yield from (
-        table([row["institution"]], section, notes) if named and len(row) == 1 else read_party_row(row, section, notes)
-    )
+def _has_columns(row: Row) -> bool:
+    cells = row.filled_cells
+    if len(cells) < 2 or ":" in row.text:
+        return False
+    return len(cells) > 2 or len(read_heading(cells[1].text).split()) == 1
 
 
-def _name_value(label: str, value: Passage) -> str:
-    """Say what a value is: whoever is "responsible" may be a person, a unit or an institution."""
-    if not label:
-        return "contact" if is_person(value.text) else "institution"
-    if label == "contact" and lexicon.ORGANISATION.match(value.flat.strip()):
-        return "unit" if lexicon.UNIT.match(value.flat.strip()) else "institution"
-    return label
+def _read_values(row: dict[str, Passage], section: str, notes: Notes) -> list[DraftParty]:
+    """Read what has no label as a list of parties; the labels below it tell more of the last one."""
+    listed = table([row[""]], section, notes) if "" in row else ()
+    told = read_party_row({name: value for name, value in row.items() if name}, section, notes)
+    if not listed or not told or told[0].institution:
+        return [*listed, *told]
+    last, more = listed[-1], told[0]
+    people = [person for person in (more.person, last.person) if person]
+    post = next((person.post for person in people if person.post), None)
+    contacts = tuple(each for person in reversed(people) for each in person.contacts)
+    person = DraftPerson(post, contacts, last.institution) if people else None
+    return [*listed[:-1], replace(last, unit=last.unit or more.unit, level=more.level, role=more.role, person=person)]
+
+
+def _name_responsible(value: Passage) -> str:
+    """Say whether whoever is "responsible" is a unit, an institution or, when in doubt, a person."""
+    words = value.flat.strip()
+    if not lexicon.ORGANISATION.match(words) or (lexicon.POST.match(words) and "secretaría" not in value.text.lower()):
+        return "contact"
+    return "unit" if lexicon.UNIT.match(words) else "institution"
 
 
 def _split_pairs(row: Row, labels: Notes) -> Iterator[tuple[str, Passage]]:
@@ -61,6 +75,8 @@ def _split_pairs(row: Row, labels: Notes) -> Iterator[tuple[str, Passage]]:
     waiting: Passage | None = None
     for piece in (Passage((line,)) for cell in row.pieces for line in cell.lines if not line.is_blank):
         before, colon, after = piece.text.partition(":")
+        if "," in before or before.count("(") > before.count(")"):
+            colon = ""
         is_label = bool(colon) or (waiting is None and bool(name_party_label(before)))
         if is_label and not after.strip(" *_"):
             waiting = piece

@@ -25,6 +25,7 @@ _FAREWELL = re.compile(
     r"(?:muy )?atentamente|atte\b.{0,50}|cordialmente|respetuosamente|"
     r"(?:muchas )?gracias(?: (?:por su|por tu|y) [^.]{0,40})?|"
     r"sin (?:otro|mas) (?:particular|por el momento|asunto)[^.]{0,200}|"
+    r"(?:le |te )?agradezco (?:de antemano|[st]u)\b[^.]{0,60}|"
     r"a t e n t a m e n t e|--|enviado desde mi [^.]{1,30}|obtener outlook para \w+|"
     r"(?:(?:para |ante )?cualquier (?:duda|aclaracion|comentario)[^.]{0,30})?"
     r"qued(?:o|amos) (?:atent[oa]|(?:al )?pendiente|a [st]us? ordenes?)[^.]{0,40})"
@@ -33,6 +34,10 @@ _FAREWELL = re.compile(
 _EARLIER = re.compile(
     r"[\s*_-]*(?:mensaje original|original message|mensaje reenviado|forwarded message|"
     r"el .{4,80} escribio\s*:|on .{4,80} wrote\s*:)[\s*_-]*$"
+)
+_NOTICE = re.compile(
+    r"\s*(?:aviso de confidencialidad|antes de imprimir|"
+    r"(?:la informacion (?:contenida en|de) )?este (?:correo|mensaje)\b.{0,200}(?:confidencial|destinatari))"
 )
 # Above the names of those who sign, in a line or in columns.
 _SIGNERS = re.compile(
@@ -117,7 +122,7 @@ def _find_signatures(lines: Sequence[Line]) -> Iterator[Line]:
     is_over = False
     for line in (line for line in lines if not line.is_blank):
         said = flat(line.text)
-        if is_over:
+        if is_over or _NOTICE.match(said):
             is_over = not _goes_on(line)
         else:
             is_over = len(said) <= 2 * _LONGEST and (_SIGNERS.match(said) or _FAREWELL.match(said)) is not None

@@ -31,7 +31,7 @@ STATUSES = {
     "incompleto": "incomplete",
 }
 
-ASSURED = {"si": "yes", "no": "no", "parcialmente": "partly"}
+ASSURED = {"si": "yes", "no": "no", "parcialmente": "partly", "parcial": "partly"}
 
 VALUES = {
     "transparencia y acceso a la informacion": "transparency",
@@ -187,7 +187,8 @@ _UNITS = r"direccion|subsecretaria|coordinacion|unidad|departamento|jefatura|are
 _AGENCIES = (
     r"secretaria|instituto|ayuntamiento|municipio|universidad|organismo|comision|consejo|ministerio|gobierno|congreso|"
     r"tribunal|fiscalia|asociacion|fundacion|colegio|centro|red\b|agencia|alcaldia|contraloria|sociedad|academia|"
-    r"representacion|colectivo|camara|sistema\b|biblioteca|archivo"
+    r"representacion|colectivo|camara|sistema\b|biblioteca|archivo|auditoria superior|tesoreria|procuraduria|"
+    r"oficialia|defensoria|sindicatura|consejeria|observatorio|poder (?:judicial|legislativo|ejecutivo)"
 )
 _POSTS = (
     r"director|coordinador|subsecretari[oa]\b|secretari[oa] (?!de [a-z]+\b.*,)|titular|jef[ea]\b|enlace|encargad|"

@@ -55,7 +55,7 @@ _SAYS: Mapping[str, Callable[[Passage], object]] = {
     "role": lambda cell: lexicon.code_of(lexicon.ROLES, cell.flat),
     "level": lambda cell: lexicon.code_of(lexicon.LEVELS, cell.flat),
     "contact": lambda cell: (person := find_person(cell.text)) and not cell.text[: person.start()].strip(),
-    "post": lambda cell: lexicon.POST.match(cell.flat.strip()),
+    "post": lambda cell: lexicon.POST.match(cell.flat.strip()) and "secretaría" not in cell.text.lower(),
     "unit": lambda cell: lexicon.UNIT.match(cell.flat.strip()),
 }
 _LABEL = re.compile(r"\b(nombre|cargo|puesto|institucion|organizacion|correo|e-?mail|telefono)\s*:")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import zip_longest
 
@@ -47,12 +47,21 @@ def alignment(
     goals: dict[int, DraftGoal] = {}
     targets: dict[str, DraftTarget] = {}
     for passage in passages:
-        marks = list((_ANY if is_field else _MARK).finditer(passage.flat))
+        marks = list(_find_marks(passage) if is_field else _MARK.finditer(passage.flat))
         for mark, after in zip_longest(marks, marks[1:]):
             whole = passage.cut(mark.start(), after.start() if after else None)
             text = passage.cut(mark.end(), after.start() if after else None)
             _keep_mark(mark, text, whole, goals, targets, notes)
     return tuple(goals.values()), tuple(targets.values())
+
+
+def _find_marks(passage: Passage) -> Iterator[re.Match[str]]:
+    """Yield what names a goal or a target; a number alone does only at the start, or right behind another."""
+    end = 0
+    for mark in _ANY.finditer(passage.flat):
+        if mark.lastgroup not in ("bare", "c") or not re.search(r"\w\w", passage.flat[end : mark.start()]):
+            yield mark
+            end = mark.end()
 
 
 def _keep_mark(

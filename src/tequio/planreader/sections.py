@@ -8,12 +8,13 @@ from dataclasses import dataclass, replace
 from itertools import dropwhile, pairwise
 
 from tequio.paper.text import Document, Line, Passage, cells, join
-from tequio.planreader.answers import put_beside, without_remarks
+from tequio.planreader.answers import put_beside, without_chapters, without_remarks
 from tequio.planreader.headings import Heading, find_headings, first_cell, names_field
 from tequio.planreader.rows import Row, rows_of
 from tequio.planreader.unnamed import find_unnamed
 
 _OPENING = re.compile(r"\s*compromiso\b(?!\s*$)")
+_NO_ANSWER = re.compile(r"[\W\d]+|\([^()]*\)")
 # Fields that one cell answers: what stands further right is a remark, and is left over.
 _PROSE = ("title", "text", "problem", "situation", "action", "contribution", "vision")
 
@@ -72,7 +73,7 @@ def _split_lines(lines: Iterable[Line]) -> list[Passage]:
 def find_forms(document: Document, lines: Sequence[Line]) -> Iterator[Form]:
     """Yield each form that these lines of a document hold, with its sections."""
     written = {line.number: line for line in lines}
-    rows = put_beside(list(without_remarks(rows_of(document, lines))))
+    rows = put_beside(without_chapters(list(without_remarks(rows_of(document, lines)))))
     starts = [0, *(at for at, row in enumerate(rows) if row.is_opening), len(rows)]
     for start, end in pairwise(starts):
         yield from _find_forms(document, rows[start:end], written)
@@ -152,7 +153,8 @@ def _read_section(rows: Sequence[Row], written: Mapping[int, Line], heading: Hea
         said, answer = join([*number, cell.cut(0, heading.end)]), cell.cut(heading.end)
         first = Row(row.pieces[heading.cell + 1 : until if stop == heading.row else None], is_table=True)
         if heading.field in _PROSE and row.is_table and len(first.filled_cells) > 1:
-            first = Row(first.filled_cells[:1], is_table=True)
+            answers = [one for one in first.filled_cells if not _NO_ANSWER.fullmatch(one.text.strip())]
+            first = Row(tuple(answers[:1]), is_table=True)
     below = [_without_margin(one, heading) for one in rows[heading.row + 1 : stop]]
     lines = [*dropwhile(lambda line: line.is_blank, answer.lines), *_as_cells(first)]
     for one in below:

@@ -24,6 +24,7 @@ _FOREIGN = re.compile(
 )
 _COUNTED = re.compile(r"\s*([IVX]{1,5}|[A-Za-z])[.)]-?\s")
 _PART = re.compile(r"\s*(\d{1,2})\.(?:(\d{1,2})\.?)?\s")
+_DATED_ITEM = re.compile(r"\s*(?:hito \d|(?:[-*·•]|\d{1,2}[.)])\s.*\b20\d\d\b)")
 _ROMANS = [
     "X" * tens + ones for tens in range(3) for ones in ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
 ]
@@ -46,7 +47,10 @@ def find_unnamed(rows: Sequence[Row], named: Sequence[Heading]) -> Iterator[Head
 
 def _find_foreign(rows: Sequence[Row], heading: Heading, after: Heading | None) -> Iterator[Heading]:
     """Yield the lines that end a list because they name what other forms ask for: "Observaciones", "Anexos"."""
-    for at in range(heading.row + 2, after.row if after else len(rows)) if heading.field in LISTS else ():
+    stop = after.row if after else len(rows)
+    for at in reversed(range(heading.row + 2, stop)) if heading.field in LISTS else ():
+        if heading.field == "milestones" and _DATED_ITEM.match(rows[at].flat):
+            return  # Above a milestone, such a line tells of the one before.
         if not rows[at].is_table and _FOREIGN.fullmatch(rows[at].flat.rstrip()):
             yield Heading(at, 0, "line", "", False, None, "", 0, 0)
 
@@ -158,5 +162,5 @@ def _opens_paragraph(rows: Sequence[Row], at: int, last: Heading, stop: int) -> 
         return False
     before, words, after = (row.text.strip() for row in rows[at - 1 : at + 2])
     is_closed = before.endswith(".") or last.field in ("title", "period")
-    is_short = len(words.split()) <= _FEW_WORDS and (last.sign == ":" or ":" not in words)
+    is_short = len(words.split()) <= _FEW_WORDS and ":" not in words
     return is_closed and is_short and after[:1].isupper() and after.endswith(".")

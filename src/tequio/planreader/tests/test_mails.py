@@ -21,7 +21,16 @@ def test_a_quoted_message_is_read_where_it_is_only_passed_on(sign: str) -> None:
     assert told(only(read((BODY + quoted.replace("Agua", "Luz")).encode(), "correo"))) == TOLD
 
 
-@pytest.mark.parametrize("end", ["Enviado desde mi iPhone", "-- \nFulana", "Cualquier duda, quedo a tus órdenes."])
+@pytest.mark.parametrize(
+    "end",
+    [
+        "Enviado desde mi iPhone",
+        "-- \nFulana",
+        "Agradezco su atención.\nFulana",
+        "Este correo es confidencial.",
+        "Cualquier duda, quedo a tus órdenes.",
+    ],
+)
 def test_what_closes_a_message_is_in_no_field(end: str) -> None:
     assert told(only(read(f"{BODY}\n{end}".encode(), "correo"))) == TOLD
 

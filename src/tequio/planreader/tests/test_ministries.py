@@ -76,6 +76,7 @@ def test_the_name_of_a_sheet_promises_nothing() -> None:
     [
         f"Dependencia: {AGENCY}\nResponsable: {NAME}\nCargo: {POST}\nCorreo: {MAIL}",
         f"Responsable: {NAME}\nCargo: {POST}\nDependencia: {AGENCY}\nCorreo: {MAIL}",
+        f"Responsable: {NAME}, {POST}, {AGENCY}\nCorreo: {MAIL}",
         f"Responsables:\nNombre: {NAME}\nInstitución: {AGENCY}\nPuesto: {POST}\nE-mail: {MAIL}",
     ],
 )
@@ -109,7 +110,15 @@ def test_a_table_of_parties_stands_inside_a_cell() -> None:
     assert list_parties(read(data, "ficha")) == [[AGENCY, POST, NAME]]
 
 
-@pytest.mark.parametrize("said", ["3 y 16 (meta 16.10)", "ODS 3, 16; metas 16.10", "Objetivos 3 y 16 (16.10)"])
+@pytest.mark.parametrize(
+    "said",
+    [
+        "3 y 16 (meta 16.10)",
+        "ODS 3, 16; metas 16.10",
+        "Objetivos 3 y 16 (16.10)",
+        "3 y 16 (artículos 6, 7 y 8), meta 16.10",
+    ],
+)
 def test_goals_are_told_by_their_numbers_alone(said: str) -> None:
     draft = only(read_text(f"{LINES}ODS: {said}"))
 
@@ -160,6 +169,8 @@ def test_a_rule_below_a_heading_is_no_answer() -> None:
     "steps",
     [
         "1.\tDiagnóstico / feb-31 a may-31 / SEDAG",
+        "1. Diagnóstico\n• Responsable: SEDAG\n• Fechas: mayo 2031",
+        "- Diagnóstico (01 / 05 / 2031), SEDAG",
         "- Diagnóstico: mayo de 2031, SEDAG",
         "| Responsable | Hito o meta | Fin |\n|---|---|---|\n| SEDAG | Diagnóstico | may31 |",
     ],
@@ -188,3 +199,47 @@ def test_goals_and_values_are_named_in_a_line() -> None:
 
     assert [goal.number for goal in draft.goals] == [6, 16]
     assert [each.value.code for each in draft.ogp_values] == ["transparency", "participation"]
+
+
+@pytest.mark.parametrize("lead", ["Hito 1: ", "Los hitos son los siguientes:\n1. "])
+def test_milestones_come_without_their_heading(lead: str) -> None:
+    assert list_steps(read_text(f"{LINES}{lead}Medir (mayo 2031), SEDAG")) == ["Medir|2031-05-01|SEDAG"]
+
+
+def test_a_remark_between_milestones_does_not_end_them() -> None:
+    reading = read_text(f"{LINES}Hitos:\n- Medir (2031)\nObservaciones:\nNinguna\n- Abrir (2032)")
+
+    assert told(only(reading))["milestones"] == "Medir; Abrir"
+
+
+@pytest.mark.parametrize("said", ["Va mal.\na) Recursos: pocos.", "Va mal.\nLas causas son:\nFalta gente."])
+def test_prose_keeps_its_own_points(said: str) -> None:
+    assert told(only(read_text(f"{LINES}Situación actual:\n{said}"))) == TOLD | {"situation": said}
+
+
+@pytest.mark.parametrize(
+    "titles",
+    [
+        ["Institución", "Siglas", "Nombre", "Cargo"],
+        ["Institución a la que pertenece", "Clave", "Nombre de quien atiende", "Cargo que desempeña"],
+    ],
+)
+def test_the_columns_of_parties_have_words_of_their_own(titles: list[str]) -> None:
+    data = papers.as_docx([ROWS, "4. Responsables", [titles, [AGENCY, "SA", NAME, POST]]])
+
+    assert list_parties(read(data, "ficha")) == [[AGENCY, POST, NAME]]
+
+
+def test_a_chapter_or_a_hint_has_a_column_of_its_own() -> None:
+    chapters = [["Datos", *ROWS[0]], ["", *ROWS[1]], ["", *ROWS[2]]]
+    for rows in (chapters, [[name, "(sea breve)", value] for name, value in ROWS]):
+        assert told(only(read(papers.as_docx([rows]), "ficha"))) == TOLD
+
+
+def test_a_title_leaves_its_quotation_marks() -> None:
+    assert told(only(read_text(LINES.replace("Agua a la vista", "“Agua a la vista”")))) == TOLD
+
+
+@pytest.mark.parametrize("agency", ["Auditoría Superior del Estado", "Tesorería Municipal", "Poder Judicial"])
+def test_not_only_ministries_answer_for_a_milestone(agency: str) -> None:
+    assert list_steps(read_text(f"{LINES}Hitos:\n- Medir (mayo 2031) - {agency}")) == [f"Medir|2031-05-01|{agency}"]
