@@ -95,6 +95,7 @@ _PHRASES = (
             f"{_SPAN}(?: de (?:tiempo|ejecucion|implementacion|cumplimiento|realizacion))?(?: {_ITS})?",
             f"{_SPAN} …",
             "fechas",
+            "cuando se (?:realizara|hara|cumplira|llevara a cabo) …",
             f"(?:fechas? de )?inicio (?:y|/|a|-|–) (?:(?:la )?fecha )?(?:de )?{_END} …",
         ),
     ),
@@ -116,9 +117,25 @@ _PHRASES = (
     (
         "situation",
         8,
-        ("(?:situacion|estado) actual …", "situacion …", "diagnostico …", "status? quo …", "linea (?:de )?base …"),
+        (
+            "(?:cual es (?:el|la) )?(?:situacion|estado) actual …",
+            "situacion …",
+            "diagnostico …",
+            "status? quo …",
+            "linea (?:de )?base …",
+        ),
     ),
-    ("title", 1, ("titulo", "titulo corto", f"(?:titulo|nombre|denominacion)(?: corto)? {_ITS} …", "titulo …")),
+    (
+        "title",
+        1,
+        (
+            "titulo",
+            "titulo corto",
+            "como se llama(?: el compromiso)?",
+            f"(?:titulo|nombre|denominacion)(?: corto)? {_ITS} …",
+            "titulo …",
+        ),
+    ),
     (
         "resources",
         18,

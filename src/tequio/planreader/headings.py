@@ -139,12 +139,18 @@ def _read_row(at: int, row: Row) -> Iterator[Heading]:
     whole = {heading.cell for heading in said if heading.is_whole}
     if len(filled) == 1:
         yield from (replace(heading, shape="cell" if row.is_table else "line") for heading in said)
+    elif row.is_table and whole == set(filled) and all(_holds_answer(row, heading) for heading in said):
+        yield from (replace(heading, shape="cell") for heading in said)
     elif steps := _find_steps(row, said, filled):
         yield replace(steps, row=at, shape="columns")
     elif filled[0] in whole and {heading.cell for heading in said} >= set(filled[::2]) and len(filled) > 2:
         yield from (replace(each, shape="beside", is_answered=True) for each in said if each.cell in filled[::2])
     elif said and said[0].cell == filled[0]:
         yield replace(said[0], shape="beside", is_answered=True)
+
+
+def _holds_answer(row: Row, heading: Heading) -> bool:
+    return heading.sign == ":" and not row.pieces[heading.cell].cut(heading.end).is_blank
 
 
 def _find_steps(row: Row, said: Sequence[Heading], filled: Sequence[int]) -> Heading | None:
@@ -154,6 +160,8 @@ def _find_steps(row: Row, said: Sequence[Heading], filled: Sequence[int]) -> Hea
     if steps and len(named) > 1:
         return steps
     names = [name_column(row.pieces[at].text) for at in filled]
+    if "text" not in names and names[0] == "means" and all(names):  # a table of what will be delivered
+        names[0] = "text"
     if (
         len(names) < _SEVERAL
         or 2 * sum(map(bool, names)) <= len(names) + 1

@@ -31,6 +31,7 @@ _BREAK = re.compile(
 _WRAPPED = re.compile(r"\b(?:del?|la|el|los|las|al?|y|en|para) ?\n(?![^\n]{0,40}:)|\w ?\n(?= {0,9}(?:del?|al?|y)\s)")
 # What only goes on with the words before it, unless it says a date or has its own label.
 _SOFT = (",", ".")
+_JOINING = ("de", "del", "la", "las", "los", "el", "y", "e", "para")
 _EDGES = " .,:;\n"
 
 
@@ -135,7 +136,7 @@ def _read_cells(passage: Passage, notes: Notes) -> dict[str, Passage]:
             notes.heading(words.cut(0, begin))
             parts.append((name, start + begin, end))
         elif not words.is_blank:
-            name = _name_part(words, before, parts[-1][0] if parts else "")
+            name = _name_part(words, before, [part[0] for part in parts])
             if parts and parts[-1][0] == name:
                 parts[-1] = (name, parts[-1][1], end)
             else:
@@ -166,19 +167,23 @@ def _join_name(part: Passage, notes: Notes) -> Passage:
     return Passage((Line(part.lines[0].number, " ".join(part.text.split())),))
 
 
-def _name_part(words: Passage, before: str, last: str) -> str:
-    """Say what a part without a label tells, by itself and by the sign and the part `before` it."""
+def _name_part(words: Passage, before: str, named: Sequence[str]) -> str:
+    """Say what a part without a label tells, by itself and by the sign `before` it and the parts so far."""
+    last = named[-1] if named else ""
     if is_date(words):
         return "when"
     if not last or (before in _SOFT and last not in ("text", "when")):
         return last or "text"
-    if _names_party(words) or (last == "when" and _follows_date(words.text.strip(), before)):
+    if _names_party(words) or (last == "when" and "text" in named and _follows_date(words.text.strip(), before)):
         return "responsible"
     return "text"
 
 
 def _follows_date(text: str, before: str) -> bool:
-    """Say whether words behind a date name a party: an acronym, or any name after a comma."""
+    """Say whether words behind a date name a party: an acronym, a name in capitals, or any after a comma."""
+    words = [word for word in text.split() if word not in _JOINING]
+    if len(words) > 1 and all(map(str.istitle, words)):
+        return True
     return (text.isupper() and " " not in text) or (before == "," and text[:1].isupper())
 
 

@@ -29,7 +29,7 @@ _FAREWELL = re.compile(
     r"a t e n t a m e n t e|--|enviado desde mi [^.]{1,30}|obtener outlook para \w+|"
     r"(?:(?:para |ante )?cualquier (?:duda|aclaracion|comentario)[^.]{0,30})?"
     r"qued(?:o|amos) (?:atent[oa]|(?:al )?pendiente|a [st]us? ordenes?)[^.]{0,40})"
-    r"[\s.,:!]*$"
+    r"(?:[.,!]\s{1,3}(?:saludos|(?:muchas )?gracias|quedo)\b[^.]{0,40}){0,2}[\s.,:!]*$"
 )
 _EARLIER = re.compile(
     r"[\s*_-]*(?:mensaje original|original message|mensaje reenviado|forwarded message|"

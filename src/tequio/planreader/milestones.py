@@ -32,7 +32,8 @@ _HEADER = re.compile(
 )
 _LABEL = re.compile(
     r"\s*(?P<thing>(?:hito|actividad|accion|etapa|paso|tarea)\s(?:n[uo]m?(?:ero)?\.?\s|#\s?)?)?"
-    r"(?P<number>\d{1,3}(?:\.\d{1,2}){0,2}(?:\s?[.)-]+|(?(thing)(?=\s?:)|(?!)))|[a-z]\))\s?:?\s+"
+    r"(?P<number>\d{1,3}(?:\.\d{1,2}){0,2}(?:\s?[.)-]+|(?(thing)(?=\s?:)|(?!)))|[a-z]\)|"
+    r"\d{1,2}\.\d{1,2}(?=\s+[a-z]{1,20}[aei]r\b))\s?:?\s+"
 )
 _MEANS = re.compile(
     r"\s\+\s|\n\s?[-*]\s|[·•▪◦●]|\n(?=[A-ZÁÉÍÓÚÑ])|(?<=\w\w)\.\s+(?=[A-ZÁÉÍÓÚÑ])|(?<=\w)\s(?=Número\sde\s)"

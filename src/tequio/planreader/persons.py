@@ -10,7 +10,7 @@ from tequio.tables.mexico.names import is_name
 
 _TITLES = (
     r"lic(?:da)?|licenciad[oa]|ing|ingenier[oa]|mtr[oa]|maestr[oa]|dra?|doctora?|arq|arquitect[oa]|prof(?:a|r|ra)?|"
-    r"profesora?|psic|sra?|srta|c\.\s?p|c(?=\.)"
+    r"profesora?|psic|bi[oó]l|qu[ií]m|antrop|mvz|dip|mgd[oa]|sra?|srta|c\.\s?p|c(?=\.)"
 )
 _NAME = r"[A-ZÁÉÍÓÚÜÑ][\w'’-]+"
 _PERSON = re.compile(

@@ -16,7 +16,7 @@ from tequio.planreader.unnamed import find_unnamed
 _OPENING = re.compile(r"\s*compromiso\b(?!\s*$)")
 _NO_ANSWER = re.compile(r"[\W\d]+|\([^()]*\)")
 # Fields that one cell answers: what stands further right is a remark, and is left over.
-_PROSE = ("title", "text", "problem", "situation", "action", "contribution", "vision")
+_PROSE = ("title", "text", "problem", "situation", "action", "contribution", "vision", "vulnerability", "gender_impact")
 
 
 @dataclass(frozen=True)

@@ -26,6 +26,7 @@ def test_a_quoted_message_is_read_where_it_is_only_passed_on(sign: str) -> None:
     [
         "Enviado desde mi iPhone",
         "-- \nFulana",
+        "Quedo atenta. Saludos.\nFulana",
         "Agradezco su atención.\nFulana",
         "Este correo es confidencial.",
         "Cualquier duda, quedo a tus órdenes.",

@@ -201,7 +201,7 @@ def test_goals_and_values_are_named_in_a_line() -> None:
     assert [each.value.code for each in draft.ogp_values] == ["transparency", "participation"]
 
 
-@pytest.mark.parametrize("lead", ["Hito 1: ", "Los hitos son los siguientes:\n1. "])
+@pytest.mark.parametrize("lead", ["Hito 1: ", "8. Hitos:\n8.1 ", "Los hitos son los siguientes:\n1. "])
 def test_milestones_come_without_their_heading(lead: str) -> None:
     assert list_steps(read_text(f"{LINES}{lead}Medir (mayo 2031), SEDAG")) == ["Medir|2031-05-01|SEDAG"]
 
@@ -240,6 +240,21 @@ def test_a_title_leaves_its_quotation_marks() -> None:
     assert told(only(read_text(LINES.replace("Agua a la vista", "“Agua a la vista”")))) == TOLD
 
 
-@pytest.mark.parametrize("agency", ["Auditoría Superior del Estado", "Tesorería Municipal", "Poder Judicial"])
+@pytest.mark.parametrize("agency", ["Auditoría Superior del Estado", "Tesorería Municipal", "Servicios de Salud"])
 def test_not_only_ministries_answer_for_a_milestone(agency: str) -> None:
     assert list_steps(read_text(f"{LINES}Hitos:\n- Medir (mayo 2031) - {agency}")) == [f"Medir|2031-05-01|{agency}"]
+
+
+def test_two_cells_of_a_row_hold_a_field_each() -> None:
+    cells = [f"{name}:\n{value}" for name, value in (*ROWS, ["Responsable", f"{AGENCY} (Biól. Zutana Ejemplo)"])]
+
+    assert told(only(read(papers.as_docx([[cells[:2], cells[2:]]]), "ficha"))) == TOLD | {"government": AGENCY}
+
+
+def test_a_form_asks_questions_and_lists_what_is_delivered() -> None:
+    rows = [["¿Cómo se llama?", TOLD["title"]], *ROWS[1:], ["¿Cuándo se hará?", "2031"]]
+    steps = [["Entregable", "Responsable", "Fin"], ["Mapa", "SEDAG", "may-31"]]
+
+    draft = only(read(papers.as_docx([rows, "", steps]), "ficha"))
+
+    assert told(draft) == TOLD | {"start": "01/2031", "end": "12/2031", "milestones": "Mapa"}
