@@ -157,10 +157,10 @@ class UploadForm(Plain):
     documents = FilesField(
         label=_("Documents"),
         help_text=_(
-            "Word (.docx), OpenDocument (.odt), Excel (.xlsx) or plain text (.txt), up to 5 MB each; or a folder as "
-            "one .zip. You can choose or drop several. Nothing is written yet."
+            "Word (.docx), Excel (.xlsx), LibreOffice (.odt, .ods), e-mail (.eml) or text (.txt), up to 5 MB each; or "
+            "a folder as one .zip. You can choose or drop several."
         ),
-        widget=SeveralFiles(attrs={"accept": ".docx,.odt,.xlsx,.txt,.zip,text/plain"}),
+        widget=SeveralFiles(attrs={"accept": ".docx,.odt,.xlsx,.ods,.eml,.txt,.zip,text/plain"}),
         required=False,
     )
     pasted = forms.CharField(
