@@ -25,10 +25,19 @@ from tequio.kit.policy import Refused
 from tequio.people import policies
 from tequio.people.queries import Officer
 from tequio.people.vocab import CHOSEN
-from tequio.sendings import storage
+from tequio.sendings import repeats, storage
 from tequio.sendings.models import Sending
 from tequio.sendings.sealing import Form, open_content, read_signed, sign_form
-from tequio.sendings.vocab import FIELD, MOST_BYTES, MOST_OF_STRANGERS, MOST_WAITING, PART, TWICE_WITHIN
+from tequio.sendings.vocab import (
+    AGAIN,
+    FIELD,
+    MOST_BYTES,
+    MOST_OF_STRANGERS,
+    MOST_WAITING,
+    PART,
+    TWICE_WITHIN,
+    VERSIONS,
+)
 from tequio.web.page import page
 from tequio.web.rate import DAY, answer_too_many, is_spent, visitor_key
 
@@ -65,6 +74,7 @@ class SendingMiddleware:
     def __call__(self, request: Any) -> HttpResponse:
         request.sign_form = lambda: _sign_form_for(request)
         request.form_at_work, request.is_resumed, request.end_renewal = None, False, lambda: None
+        request.typed, request.is_answer = "", False
         request.kept_name = name = _take_name(request)
         request.kept = storage.find_sending(name) if name and request.method == "GET" else None
         if request.kept is not None:
@@ -88,12 +98,15 @@ class SendingMiddleware:
         if request.method != "POST" or getattr(view, "csrf_exempt", False):
             return None
         form = _read_form(request)
+        if form is not None and _NAME.fullmatch(f"{PART}={request.POST.get(AGAIN, '')}"):
+            storage.confirm_request(request.POST[AGAIN], _name_reader(request))
+            return _lead_to_kept(request, request.POST[AGAIN])
         return None if form is None else _take_on(request, form)
 
 
 def _sign_form_for(request: Any) -> str:
     office = getattr(getattr(request, "actor", None), "office", None)
-    return sign_form(request.user.pk, office.public_id if office else "")
+    return sign_form(request.user.pk, office.public_id if office else "", is_on_answer=repeats.is_answer(request))
 
 
 def _read_form(request: HttpRequest) -> Form | None:
@@ -126,16 +139,18 @@ def _holds_secrets(request: HttpRequest) -> bool:
 def _take_on(request: Any, form: Form) -> HttpResponse | None:
     """Begin the work of a form, unless it is done, somebody is at it, or its owner has to enter first."""
     content = request.kept.content if request.is_resumed else storage.hash_content(form.name, request)
+    request.typed, request.is_answer = _hash_typed(request, form), True
     while True:
         found = storage.wait_for_sending(form.name)
         if found is not None and found.is_being_done(now()):
             if not _holds_secrets(request):
                 return _let_wait(request, form, content, _answer_meanwhile)
             return _answer_meanwhile(request, form.name) if found.content == content else None
-        if found is not None and found.content == content and found.is_done(now()):
-            answer = _answer_again(request, form, found)
-            if answer is not None:
-                return answer
+        done = found if found is not None and found.content == content and found.is_done(now()) else None
+        if first := repeats.find_repeated(request, form, done):
+            return _ask_if_meant(request, form, first)
+        if done is not None and (answer := _answer_again(request, form, done)) is not None:
+            return answer
         if _is_of_another(request, form) and not _holds_secrets(request):
             return _let_wait(request, form, content, _ask_to_enter)
         _act_for(request, form.office)
@@ -147,6 +162,21 @@ def _take_on(request: Any, form: Form) -> HttpResponse | None:
             request.form_at_work, request.end_renewal = form, storage.renew_work(form.name)
             request.session.pop(_GOES_ON_AT, None)
             return None
+
+
+def _hash_typed(request: Any, form: Form) -> str:
+    """Return what is alike in two forms in which an account typed the same; nothing if nobody is asked about that."""
+    if form.account is None or _is_of_another(request, form) or _holds_secrets(request) or not _is_navigation(request):
+        return ""
+    return storage.hash_content(f"{form.account} {form.office}", request, without=VERSIONS)
+
+
+def _ask_if_meant(request: Any, form: Form, first: str) -> HttpResponse:
+    """Let what was sent before wait as a new form, at an address that asks whether to do it again."""
+    request.POST = request.POST.copy()
+    request.POST[FIELD] = sign_form(form.account, form.office)
+    anew = _read_form(request) or form
+    return _let_wait(request, anew, storage.hash_content(anew.name, request), _lead_to_kept, first)
 
 
 def _act_for(request: Any, public_id: str) -> None:
@@ -200,6 +230,8 @@ def _keep_answer(request: Any, form: Form, response: HttpResponse) -> HttpRespon
         for name in names:
             storage.forget_sending(name)
         return response
+    if status < 400:
+        repeats.remember_work(request, form, response)
     if status < 500:
         storage.save_session(request)
     about = {
@@ -274,6 +306,9 @@ def _show_kept(request: Any, kept: Sending) -> HttpResponse | None:
     about, body = opened
     if about["whose"] != _name_reader(request):
         return None if about["whose"][0] is None else _ask_to_enter(request, request.kept_name)
+    if about.get("repeats"):
+        first = _write_address(request, about["repeats"])
+        return page(request, "sendings/sent_before.html", first=first, field=AGAIN, name=request.kept_name)
     if kept.is_waiting(now()):  # its files are gone
         return page(request, "sendings/without_files.html", status=410)
     if about["status"] == 422:
@@ -281,7 +316,9 @@ def _show_kept(request: Any, kept: Sending) -> HttpResponse | None:
     return _rebuild_answer(about, body)
 
 
-def _let_wait(request: Any, form: Form, content: str, answer: Callable[[Any, str], HttpResponse]) -> HttpResponse:
+def _let_wait(
+    request: Any, form: Form, content: str, answer: Callable[[Any, str], HttpResponse], first: str = ""
+) -> HttpResponse:
     """Keep all that was typed, beside whatever was done with this form before, and say from where it goes on."""
     if request.is_resumed:
         return answer(request, request.kept_name)
@@ -291,7 +328,7 @@ def _let_wait(request: Any, form: Form, content: str, answer: Callable[[Any, str
         return answer_too_many(request, seconds=DAY)
     name, whose = f"{form.name}-{content[:16]}", _name_reader(request) if is_strangers else [form.account, ""]
     try:
-        storage.keep_request(name, request, content, whose=whose, owner=owner)
+        storage.keep_request(name, request, content, whose=whose, owner=owner, repeats=first)
     except Refused as refusal:
         return page(request, "403.html", status=422, reason=refusal.reason)
     return answer(request, name)
@@ -330,7 +367,7 @@ def _ask_second_factor(request: Any, name: str) -> HttpResponse:
 def _resume_request(request: Any) -> None:
     """Turn the way back to a form that waits into the form itself, as it was sent, if its owner comes."""
     opened = open_content(request.kept_name, request.kept.sealed) if request.kept.is_waiting(now()) else None
-    if opened is None:
+    if opened is None or opened[0].get("repeats"):
         return
     about, _body = opened
     if about["whose"] == _name_reader(request) and about["address"] == request.get_full_path():

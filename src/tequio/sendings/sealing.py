@@ -16,6 +16,7 @@ from django.conf import settings
 from django.core.signing import BadSignature, Signer
 
 _SALT = "tequio.sendings"
+_ON_ANSWER = "answer-"
 
 
 @dataclass(frozen=True)
@@ -26,10 +27,16 @@ class Form:
     account: int | None = None
     office: str = ""
 
+    @property
+    def is_on_answer(self) -> bool:
+        """Tell whether it stood on the answer to another form: whoever sends it has seen what that one did."""
+        return self.name.startswith(_ON_ANSWER)
 
-def sign_form(account: int | None, office: str) -> str:
+
+def sign_form(account: int | None, office: str, *, is_on_answer: bool = False) -> str:
     """Give a form that is about to be shown its name, so that nobody else can make one."""
-    return Signer(salt=_SALT).sign(f"{secrets.token_urlsafe(12)}.{account or ''}.{office}")
+    name = (_ON_ANSWER if is_on_answer else "") + secrets.token_urlsafe(12)
+    return Signer(salt=_SALT).sign(f"{name}.{account or ''}.{office}")
 
 
 def read_signed(signed: str) -> Form | None:

@@ -24,18 +24,19 @@ from tequio.files.queries import find_held_upload
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.sendings.models import Sending
-from tequio.sendings.sealing import seal_content
+from tequio.sendings.sealing import open_content, seal_content
 from tequio.sendings.vocab import BEING_DONE, FIELD, PATIENCE, RENEWED_EVERY, WAITING
 
 _NOT_TYPED = ("csrfmiddlewaretoken", FIELD)
 
 
-def hash_content(name: str, request: HttpRequest) -> str:
-    """Return what tells one content of a form from another: its address, fields and files.
+def hash_content(name: str, request: HttpRequest, *, without: Sequence[str] = ()) -> str:
+    """Return what tells one content of a form from another: its address, files, and fields `without` some.
 
     A password may be among them: nobody can try one on the table without the form's name and the secret key.
     """
-    fields = [(name, values) for name, values in request.POST.lists() if name not in _NOT_TYPED]
+    left_out = (*_NOT_TYPED, *without)
+    fields = [(name, values) for name, values in request.POST.lists() if name.rpartition("-")[2] not in left_out]
     files = [(field, one.name, _hash_upload(one)) for field, one in _list_uploads(request)]
     content = json.dumps([request.get_full_path(), fields, files])
     return salted_hmac(f"tequio.sendings.content {name}", content, algorithm="sha256").hexdigest()
@@ -103,11 +104,17 @@ def count_waiting(owner: str) -> int:
     return Sending.objects.filter(owner=owner, status=WAITING).aggregate(n=Sum("size"))["n"] or 0
 
 
-def keep_request(name: str, request: HttpRequest, content: str, *, whose: list[Any], owner: str) -> None:
-    """Keep all that was typed, and its files, to be sent again. Raises Refused for a file that no form could keep."""
+def keep_request(
+    name: str, request: HttpRequest, content: str, *, whose: list[Any], owner: str, repeats: str = ""
+) -> None:
+    """Keep all that was typed, and its files, to be sent again. Raises Refused for a file that no form could keep.
+
+    If it `repeats` the form of that name, it goes on only after `confirm_request`.
+    """
     uploads = _list_uploads(request)
     about = {
         "whose": whose,
+        "repeats": repeats,
         "address": request.get_full_path(),
         "fields": request.POST.urlencode(),
         "files": [(field, hold_upload(upload=one, actor=SYSTEM, at=now())) for field, one in uploads],
@@ -116,6 +123,15 @@ def keep_request(name: str, request: HttpRequest, content: str, *, whose: list[A
     size = len(sealed) + sum(one.size or 0 for _field, one in uploads)
     row = {"content": content, "at": now(), "status": WAITING, "sealed": sealed, "owner": owner, "size": size}
     Sending.objects.update_or_create(pk=_hash_name(name), defaults=row)
+
+
+def confirm_request(name: str, whose: list[Any]) -> None:
+    """Let what repeats another form go on, if it waits for whoever says so."""
+    waiting = Sending.objects.filter(pk=_hash_name(name), status=WAITING)
+    found = waiting.first()
+    opened = open_content(name, found.sealed) if found else None
+    if opened and opened[0]["whose"] == whose:
+        waiting.update(sealed=seal_content(name, opened[0] | {"repeats": ""}))
 
 
 def open_files(about: dict[str, Any]) -> MultiValueDict[str, UploadedFile[bytes]] | None:

@@ -7,6 +7,9 @@ from datetime import timedelta
 # The hidden field of every form, and the part of an address that names what was kept of one.
 FIELD = "sent_once"
 PART = "envio"
+AGAIN = "sent_again"  # the button that says: do it once more
+# Hidden fields that say which state of a thing a form showed. Back brings newer ones beside the same words.
+VERSIONS = ("revision", "seen", "shown")
 
 KEPT_FOR = timedelta(days=1)
 # Two clicks lie so close together. Only so long does signing in or out count as done already.

@@ -148,3 +148,24 @@ def test_what_is_corrected_while_the_first_is_worked_on_is_done_after_it(
     page.wait_for_url("**/enviado/")
     names = set(Organisation.objects.values_list("name", flat=True))
     assert names == {"Red de Vecinas", "Red de Vecinas del Agua"}
+
+
+def test_back_and_save_again_asks_an_official_before_it_does_anything(world: SimpleNamespace, visit: Visit) -> None:
+    person = Client()
+    person.force_login(world.coordination.user)
+    page = visit(REGISTER, javascript=False, cookies={"sessionid": person.cookies["sessionid"].value})
+    page.fill("[name=name]", "Red de Vecinas")
+    page.check("[name=scope] >> nth=0")
+    page.fill("[name=topics]", "agua")
+    page.fill("[name=contact_email]", "red@organizacion.example")
+    page.click(SEND)
+    page.go_back()
+
+    page.click(SEND)
+    page.reload()
+    assert page.inner_text("h1") == "Ya habías enviado esto"
+    assert Organisation.objects.count() == 1
+
+    page.dblclick(SEND)
+    page.wait_for_url("**/enviado/")
+    assert Organisation.objects.count() == 2
