@@ -35,6 +35,8 @@ class Attachment:
     licence: str
     upload: UploadedFile[bytes] | None = None
     url: str = ""
+    dated_on: date | None = None
+    value: Decimal | None = None
 
 
 @dataclass(frozen=True)
@@ -122,6 +124,8 @@ def _attach(piece: Attachment, milestone: Milestone, *, actor: Actor, at: dateti
         "licence": piece.licence,
         "upload": piece.upload,
         "url": piece.url,
+        "dated_on": piece.dated_on,
+        "value": piece.value,
     }
     mended = queries.returned_to(actor).filter(milestone=milestone, kind=piece.kind).first()
     try:

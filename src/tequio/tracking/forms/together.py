@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
 from functools import cached_property
 from typing import Any
 
@@ -35,6 +37,20 @@ class AttachedForm(RefusableForm):
     upload = forms.FileField(label=_("File"), required=False)
     url = forms.URLField(label=_("Or its address on the web"), required=False, assume_scheme="https", max_length=500)
     title = forms.CharField(label=_("What it shows"), max_length=TITLE_LENGTH, required=False)
+    dated_on = forms.DateField(
+        label=_("Date of the document"),
+        help_text=_("Empty: the day that you write in this row."),
+        required=False,
+        widget=DayInput(),
+    )
+    value = NumberField(
+        label=_("Value that it proves"),
+        help_text=_("Empty: the value reached."),
+        required=False,
+        min_value=0,
+        decimal_places=2,
+        max_digits=14,
+    )
     held = forms.CharField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, data: Any, sent: Any, *, kind: str, row: queries.LeafRow, actor: Officer) -> None:
@@ -46,6 +62,8 @@ class AttachedForm(RefusableForm):
         self.fields["title"].widget.attrs["placeholder"] = title
         if kind:
             del self.fields["kind"]
+        if not progress.has_target(row.milestone.target):
+            del self.fields["value"]
         self.ticket = self["held"].data or "" if self.is_bound else ""
 
     @property
@@ -73,8 +91,10 @@ class AttachedForm(RefusableForm):
                 self.add_error("upload", _("Choose this file again: it was held for some hours, and has gone."))
         return said
 
-    def attachment(self, shared: Mapping[str, str]) -> Attachment:
-        """Return the piece as its action takes it."""
+    def attachment(
+        self, shared: Mapping[str, str], *, day: date | None = None, value: Decimal | None = None
+    ) -> Attachment:
+        """Return the piece as its action takes it: with the day and value of its row, unless it says its own."""
         said = self.cleaned_data
         return Attachment(
             name=self.name,
@@ -84,6 +104,8 @@ class AttachedForm(RefusableForm):
             licence=shared["licence"],
             upload=said["upload"],
             url=said["url"],
+            dated_on=said["dated_on"] or day,
+            value=value if said.get("value") is None else said["value"],
         )
 
 
@@ -189,14 +211,17 @@ class RowForm(forms.Form):
     def report(self, shared: Mapping[str, str]) -> Report:
         """Return what is said of the milestone."""
         said = self.cleaned_data
+        value = said.get("value") if "value" in self.changed_data else None
+        # A day that has not come is refused where it was typed, not in the evidence.
+        day = said["happened_on"] if said["happened_on"] and said["happened_on"] <= self.row.on else None
         return Report(
             milestone=self.row.milestone,
             status=said["status"] if self._says_something else "",
             seen=said["seen"],
-            value=said.get("value") if "value" in self.changed_data else None,
+            value=value,
             note=said["note"],
             happened_on=said["happened_on"],
-            evidence=[piece.attachment(shared) for piece in self.sent_pieces],
+            evidence=[piece.attachment(shared, day=day, value=value) for piece in self.sent_pieces],
         )
 
     @cached_property

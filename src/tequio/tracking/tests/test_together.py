@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from datetime import datetime
+from datetime import datetime, timedelta
+from decimal import Decimal
 from types import SimpleNamespace
 from typing import Any
 
@@ -144,6 +145,41 @@ def test_missing_evidence_is_attached_in_the_row_and_a_file_is_chosen_once(world
     assert worlds.standing(leaf).code == "claim"
     assert leaf.evidence.count() == len(kinds)
     assert leaf.evidence.get(file__isnull=False).file.name == "minuta.txt"
+
+
+PIECE = {"status": "in-progress", "any-kind": "report", "any-url": "https://nl.example/informe"}
+
+
+def test_evidence_has_the_day_and_value_of_its_row_unless_it_says_its_own(world, client_of: Enter, at) -> None:
+    leaves = [worlds.counted(one, "10") for one in worlds.add_steps(world.lab, 4)]
+    day, earlier = at.date() - timedelta(days=20), at.date() - timedelta(days=30)
+    row = PIECE | {"happened_on": f"{day}", "value": "3,5"}
+    rows = [row, row | {"any-dated_on": f"{earlier}", "any-value": "2,5"}, row | {"any-value": "0"}, PIECE]
+    browser = client_of(world.liaison)
+    page = browser.get(reverse(BULK)).content.decode()
+    assert page.count('-any-value"') == 3 * len(leaves)  # its label, name and id: only where there is a target
+    assert f'name="{leaves[0].public_id}-any-dated_on"' in page
+
+    browser.post(reverse(BULK), said(leaves, **{one.public_id: row for one, row in zip(leaves, rows, strict=True)}))
+
+    found = [one.evidence.values_list("dated_on", "value").get() for one in leaves]
+    assert found == [(day, Decimal("3.5")), (earlier, Decimal("2.5")), (day, 0), (None, None)]
+    assert (worlds.standing(leaves[1]).began_on, worlds.standing(leaves[1]).value) == (day, Decimal("3.5"))
+
+
+@pytest.mark.parametrize(
+    ("field", "wrong"), [("happened_on", (["happened_on"], [])), ("any-dated_on", ([], ["dated_on"]))]
+)
+def test_a_day_to_come_is_refused_where_it_was_typed(world, client_of: Enter, field: str, wrong: Any) -> None:
+    (leaf,) = worlds.add_steps(world.lab, 1)
+
+    answer = client_of(world.liaison).post(
+        reverse(BULK), said([leaf], **{leaf.public_id: PIECE | {field: "2999-01-01"}})
+    )
+
+    (form,) = answer.context["board"].forms
+    assert (list(form.errors), list(form.pieces[0].errors)) == wrong
+    assert not leaf.evidence.exists()
 
 
 def test_a_held_file_goes_to_nobody_else(world, at: datetime) -> None:
