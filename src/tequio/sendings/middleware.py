@@ -262,9 +262,13 @@ def _has_errors(response: Any) -> bool:
 
 
 def _is_navigation(request: HttpRequest) -> bool:
-    """Tell whether a browser opens a page with this. Over plain HTTP it only says that it could take HTTPS."""
-    mode = request.headers.get("Sec-Fetch-Mode")
-    return mode == "navigate" if mode else request.headers.get("Upgrade-Insecure-Requests") == "1"
+    """Tell whether a browser opens a page with this.
+
+    Over plain HTTP it only says that it could take HTTPS, and so does Firefox when the site's worker passes a form on.
+    """
+    return (
+        request.headers.get("Sec-Fetch-Mode") == "navigate" or request.headers.get("Upgrade-Insecure-Requests") == "1"
+    )
 
 
 def _has_kept_enough(request: Any) -> bool:

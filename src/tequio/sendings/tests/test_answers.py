@@ -62,6 +62,15 @@ def test_programs_get_the_page_itself(world: SimpleNamespace, enter: Enter) -> N
     assert stranger.post(REGISTER, sent, headers={"Upgrade-Insecure-Requests": "1"}).status_code == 303
 
 
+def test_a_form_that_the_worker_passes_on_in_firefox_gets_its_address_too(world: SimpleNamespace, enter: Enter) -> None:
+    stranger = enter(None)
+    headers = {"Sec-Fetch-Mode": "same-origin", "Sec-Fetch-Dest": "empty", "Upgrade-Insecure-Requests": "1"}
+
+    answer = stranger.post(REGISTER, WRONG | look_at(stranger, REGISTER), headers=headers)
+
+    assert (answer.status_code, answer["Location"].partition("=")[0]) == (303, f"{REGISTER}?envio")
+
+
 def test_a_refusal_at_an_address_that_only_takes_forms_can_be_reloaded(world: SimpleNamespace, enter: Enter) -> None:
     liaison = enter(world.liaison)
     path = "/nl/personas/invitaciones/abcdefghjk/retirar/"
