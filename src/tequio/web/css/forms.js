@@ -5,7 +5,8 @@ const TYPED = "textarea, select, input:not([type=hidden], [type=password], [type
 // The content policy of the site, for the pages that its worker shows.
 const POLICY = "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; object-src 'none'; "
   + "base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
-const { account, secret } = document.querySelector("script[data-forms]").dataset;
+const { account, secret, fetched } = document.querySelector("script[data-forms]").dataset;
+const [{ type, responseStatus }] = performance.getEntriesByType("navigation");
 const page = document.documentElement;
 const notes = document.getElementById("form-notes");
 // The answer to a form that leads nowhere, as with its errors, has an address of its own: the form's, and a name.
@@ -243,20 +244,21 @@ function sendNow({ form, button }, isAgain) {
 
 function onSubmit(event) {
   const form = event.target;
+  if (forms.size && !here.startsWith("/cuenta/")) delete sessionStorage.sent;
   if (event.defaultPrevented || form.method !== "post") return;
   if (form.matches('[action$="/logout/"]')) return forgetAll();
   form.querySelector("[data-note=refused]")?.remove();
   sent = { form, button: event.submitter };
   if (forms.has(form)) sessionStorage.sent = forms.get(form);
-  if (mayGo || navigator.onLine || !notes || !form.requestSubmit) return;
+  // In WebKit the worker passes no form on: try the line first.
+  if (mayGo || (navigator.onLine && !navigator.vendor.startsWith("Apple")) || !notes || !form.requestSubmit) return;
   event.preventDefault();
   sendWhenReached();
 }
 
-// The page after a form tells what became of it: one that was accepted leads on.
+// The page after a form tells what became of it: one that was accepted leads on. WebKit counts no redirects.
 function settleSent() {
   const key = sessionStorage.sent;
-  const [{ redirectCount, responseStatus }] = performance.getEntriesByType("navigation");
   // Another way in than the one that leads on with the form: nobody has accepted it.
   if (here.startsWith("/cuenta/login") && !location.search.includes("envio")) delete sessionStorage.sent;
   // A login may come between, or a page that asks for patience.
@@ -264,7 +266,7 @@ function settleSent() {
   if (!key || here.startsWith("/cuenta/") || isBeingDone) return;
   delete sessionStorage.sent;
   if (isAnswer) for (const [form, name] of forms) name === key && keepReturned(form);
-  else if (redirectCount && document.referrer) shelf.removeItem(key);
+  else if (fetched === "" && type === "navigate" && document.referrer.startsWith(origin)) shelf.removeItem(key);
 }
 
 // ---- Without a line -------------------------------------------------------------------------------------------------
@@ -280,6 +282,7 @@ async function keepPage(copy) {
     if ((headers.get("Kept") ?? Infinity) < Date.now() - WEEK) await cache.delete(request);
   }
   const headers = { "Content-Type": "text/html", "Content-Security-Policy": POLICY, Kept: copy.dataset.kept };
+  headers["Cross-Origin-Opener-Policy"] = "same-origin"; // or Firefox forgets what was sent
   await cache.put(here, new Response(`<!doctype html>${copy.outerHTML}`, { headers }));
   const used = performance.getEntriesByType("resource").map((one) => new URL(one.name).pathname);
   await cache.addAll(new Set(used.filter((path) => path.startsWith("/static/"))));
@@ -297,10 +300,14 @@ if (page.dataset.kept) {
   if (document.readyState === "complete") keepPage(copy);
   else addEventListener("load", () => keepPage(copy));
 }
-if (performance.getEntriesByType("navigation")[0].type === "back_forward") clearAccepted();
+if (type === "back_forward") clearAccepted();
 addEventListener("pageshow", ({ persisted }) => persisted && clearAccepted());
 for (const form of forms.keys()) offerKept(form);
 addEventListener("submit", onSubmit);
+// A link leads on too, and nothing was accepted.
+addEventListener("click", ({ target }) => {
+  if (target.closest("a") && !target.closest("[data-being-done]")) delete sessionStorage.sent;
+});
 addEventListener("input", ({ target }) => {
   if (forms.has(target.form) && target.matches(TYPED)) keep(target.form, target);
 });
