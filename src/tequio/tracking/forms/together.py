@@ -171,6 +171,11 @@ class RowForm(forms.Form):
         return self.is_bound and bool(self.sent_pieces or (self._says_something and not self._is_kept))
 
     @property
+    def is_repeated(self) -> bool:
+        """Tell whether all that was written is kept already."""
+        return self.is_bound and self._says_something and not self.is_changed
+
+    @property
     def seen_value(self) -> Any:
         """The last change that whoever saves next has seen: the newest one, once the row told of it."""
         return self.initial["seen"] if "seen" in self.errors else self["seen"].value()
@@ -216,7 +221,7 @@ class RowForm(forms.Form):
         day = said["happened_on"] if said["happened_on"] and said["happened_on"] <= self.row.on else None
         return Report(
             milestone=self.row.milestone,
-            status=said["status"] if self._says_something else "",
+            status=said["status"] if self._says_something and not self._is_kept else "",
             seen=said["seen"],
             value=value,
             note=said["note"],
@@ -230,15 +235,19 @@ class RowForm(forms.Form):
 
     @cached_property
     def _is_kept(self) -> bool:
-        """Tell whether the row was kept since it was shown: Back, or the same workbook, sends it again."""
-        said = self.cleaned_data if super().is_valid() else {}
-        now = self.row.standing
-        return (
-            said.get("seen", self.initial["seen"]) < self.initial["seen"]
-            and (said["status"], text.tidy(said["note"])) == (now.status, now.note)
-            and said.get("value") in (None, now.value)
-            and said["happened_on"] in (None, now.began_on, now.finished_on)
-        )
+        """Tell whether the row was kept since it was shown, or today: Back, or the same workbook, sends it again."""
+        said, now = self.cleaned_data if super().is_valid() else {}, self.row.standing
+        if not said or (said["status"], text.tidy(said["note"])) != (now.status, now.note):
+            return False
+        if said.get("value") not in (None, now.value):
+            return False
+        is_older = said["seen"] < self.initial["seen"]
+        if is_older and said["happened_on"] in (None, now.began_on, now.finished_on):
+            return True
+        last = queries.find_change(self.initial["seen"]) if now.is_confirmed else None
+        if last is None or last.happened_on != said["happened_on"]:
+            return False
+        return is_older or last.jurisdiction.day_of(last.at) == self.row.on
 
 
 @dataclass(frozen=True)

@@ -124,6 +124,11 @@ def last_changes(milestones: Iterable[int]) -> dict[int, int]:
     return {row["milestone"]: row["last"] for row in rows.annotate(last=Max("pk"))}
 
 
+def find_change(number: int) -> StatusChange | None:
+    """Return a change by the number that `last_changes` gave."""
+    return StatusChange.objects.select_related("jurisdiction").filter(pk=number).first()
+
+
 def own_commitments(actor: Officer) -> list[tuple[str, str, int]]:
     """Return the public commitments in which an office has something to say: id, title, and how many milestones."""
     rows = open_milestones_of(actor).order_by().values("commitment__public_id", "commitment__title")

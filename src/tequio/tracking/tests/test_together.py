@@ -123,6 +123,24 @@ def test_back_and_save_again_reports_nothing_twice(world, forty, client_of: Ente
     assert forty[0].status_changes.count() == 1
 
 
+def test_a_row_that_back_fills_in_again_is_named_and_on_another_day_it_is_a_report(world, client_of: Enter, at) -> None:
+    (leaf,) = worlds.add_steps(world.lab, 1)
+    row = {"status": "in-progress", "note": "Va bien", "happened_on": f"{at.date() - timedelta(days=3)}"}
+    browser = client_of(world.liaison)
+
+    def save(**more: str) -> str:
+        return browser.post(reverse(BULK), said([leaf], **{leaf.public_id: row | more}), follow=True).text
+
+    save()
+    assert "Esto ya estaba reportado y no se repitió: Paso 0." in save()
+    save(**PIECE)
+    assert (leaf.status_changes.count(), leaf.evidence.count()) == (1, 1)
+    with clock.frozen(at + timedelta(days=1)):
+        save()
+        save(happened_on=f"{at.date() - timedelta(days=4)}")
+    assert leaf.status_changes.count() == 3
+
+
 def test_missing_evidence_is_attached_in_the_row_and_a_file_is_chosen_once(world, client_of: Enter) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     kinds = queries.evidence_lacking(leaf)

@@ -56,15 +56,25 @@ def save_board(request: Request, *, then: Callable[[], HttpResponse]) -> HttpRes
         written.reports()
         return show_board(request, written, **told)
     is_changed = bool(written.changed_rows)
+    is_repeated = _tell_repeated(request, written)
     kept = _keep_rows(request, written, way="spreadsheet" if book else "page")
     if written.wrong_rows:
         return show_board(request, written.keep_wrong(), kept=kept, **told)
     if is_changed:
         messages.success(request, describe_kept(kept))
-    elif not book:
+    elif not book and not is_repeated:
         messages.info(request, _("You changed nothing, so there is nothing to save."))
         return show_board(request, written)
     return then()
+
+
+def _tell_repeated(request: Request, written: Board) -> bool:
+    """Name the rows that are not reported twice; tell whether there is one."""
+    names = [form.row.milestone.short for form in written.forms if form.is_repeated]
+    if names:
+        told = _("This was reported already, and was not repeated: %(what)s. To say it again, open the milestone.")
+        messages.info(request, told % {"what": "; ".join(names)})
+    return bool(names)
 
 
 def _keep_rows(request: Request, written: Board, *, way: str) -> int:
