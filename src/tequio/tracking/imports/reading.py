@@ -21,6 +21,7 @@ from tequio.tracking.imports.headings import MOST_ROWS, READ, known_headings, kn
 
 LONGEST_NOTE = 5000
 MOST_ABOVE = 40  # rows of titles above the headings
+_OF_CALC = b"application/vnd.oasis.opendocument.spreadsheet"  # its first part, never compressed
 
 
 @dataclass(frozen=True)
@@ -58,6 +59,10 @@ class Reading:
 
 def read_workbook(data: bytes) -> Reading:
     """Read a workbook that somebody filled in. Raises Refused for what is no such file, and nothing else."""
+    if _OF_CALC in data[:200]:
+        raise Refused(
+            "upload", _("This file is an .ods. In Calc choose “Save As”, then Excel (.xlsx), and upload that one.")
+        )
     try:
         book = workbook.read(data)
     except Unreadable as error:

@@ -327,3 +327,14 @@ def test_a_party_of_another_commitment_sees_only_its_own(world, client_of: Enter
 
     assert ids <= set(Milestone.objects.filter(commitment=world.sheet).values_list("public_id", flat=True))
     assert Party.objects.exists()
+
+
+def test_a_file_of_calc_is_not_called_damaged() -> None:
+    held = io.BytesIO()
+    with zipfile.ZipFile(held, "w") as package:
+        package.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+
+    with pytest.raises(Refused) as refused:
+        imports.read_workbook(held.getvalue())
+
+    assert re.search(r"\.ods.*Calc.*\.xlsx", str(refused.value.reason))
