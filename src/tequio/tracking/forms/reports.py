@@ -43,7 +43,7 @@ class QuickReportForm(RefusableForm):
     def __init__(self, *args: Any, milestone: Milestone, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if milestone.target:
-            unit = {"target": milestone.target.normalize(), "unit": milestone.unit}
+            unit = {"target": f"{milestone.target.normalize():,f}", "unit": milestone.unit}
             self.fields["value"].help_text = _("The target is %(target)s %(unit)s.") % unit
         else:
             del self.fields["value"]

@@ -161,6 +161,11 @@ class RowForm(forms.Form):
         self.is_refused = False
 
     @property
+    def target(self) -> str:
+        """The number to reach, without needless zeros."""
+        return f"{(self.row.milestone.target or Decimal(0)).normalize():,f}"
+
+    @property
     def sent_pieces(self) -> list[AttachedForm]:
         """The pieces of evidence that came with the row."""
         return [piece for piece in self.pieces if piece.is_sent]

@@ -257,3 +257,11 @@ def test_the_page_costs_the_same_for_three_and_for_forty(world, client_of: Enter
     Milestone.objects.bulk_create(Milestone(commitment=world.lab, title=f"Paso {n}", order=99) for n in range(40))
 
     assert cost() == few
+
+
+def test_a_round_target_is_written_as_people_write_it(world, client_of: Enter) -> None:
+    leaf = worlds.counted(worlds.add_steps(world.lab, 1)[0], "1500")
+    browser = client_of(world.liaison)
+
+    assert "/ 1,500 personas" in browser.get(reverse(BULK)).text
+    assert re.search("La meta es (de )?1,500 personas", browser.get(leaf.get_absolute_url()).text)
