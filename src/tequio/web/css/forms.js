@@ -6,7 +6,7 @@ const TYPED = "textarea, select, input:not([type=hidden], [type=password], [type
 const POLICY = "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; object-src 'none'; "
   + "base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 const { account, secret, fetched } = document.querySelector("script[data-forms]").dataset;
-const [{ type, responseStatus }] = performance.getEntriesByType("navigation");
+const [{ type, redirectCount, responseStatus }] = performance.getEntriesByType("navigation");
 const page = document.documentElement;
 const notes = document.getElementById("form-notes");
 // The answer to a form that leads nowhere, as with its errors, has an address of its own: the form's, and a name.
@@ -256,7 +256,7 @@ function onSubmit(event) {
   sendWhenReached();
 }
 
-// The page after a form tells what became of it: one that was accepted leads on. WebKit counts no redirects.
+// The page after a form tells what became of it: one that was accepted leads on.
 function settleSent() {
   const key = sessionStorage.sent;
   // Another way in than the one that leads on with the form: nobody has accepted it.
@@ -265,8 +265,9 @@ function settleSent() {
   const isBeingDone = responseStatus === 503 || document.querySelector("[data-being-done]");
   if (!key || here.startsWith("/cuenta/") || isBeingDone) return;
   delete sessionStorage.sent;
+  const isLedOn = redirectCount || (fetched === "" && type === "navigate"); // WebKit counts no redirects
   if (isAnswer) for (const [form, name] of forms) name === key && keepReturned(form);
-  else if (fetched === "" && type === "navigate" && document.referrer.startsWith(origin)) shelf.removeItem(key);
+  else if (isLedOn && document.referrer.startsWith(origin)) shelf.removeItem(key);
 }
 
 // ---- Without a line -------------------------------------------------------------------------------------------------
