@@ -93,13 +93,13 @@ def test_many_are_reported_with_their_evidence_without_javascript(
     row.locator("input[type=file]").first.set_input_files(
         {"name": "acta.txt", "mimeType": "text/plain", "buffer": "Acta de la sesión".encode()}
     )
-    row.locator("input[type=date]").fill("2999-01-01")
+    row.locator("[name$=happened_on]").fill("2999-01-01")
     page.locator(f'[name="{other.public_id}-value"]').fill("3,5")
     page.get_by_role("button", name="Guardar", exact=True).click()
 
     assert overflow(page) == 0
     assert worlds.standing(other).value == Decimal("3.5")
     assert "acta.txt" in page.locator("main").inner_text()
-    page.locator("input[type=date]").fill("")
+    page.locator("[name$=happened_on]").fill("")
     page.get_by_role("button", name="Guardar", exact=True).click()
     assert worlds.standing(leaf).code == "claim"
