@@ -204,7 +204,6 @@ async function isReached() {
   return fetch("/salud", how).then(({ status }) => status !== 502 && status !== 504, () => false);
 }
 
-// Wait until it is worth another try, or until somebody touches the note.
 function pause(note) {
   return new Promise((go) => {
     setTimeout(go, 5000);
@@ -284,8 +283,10 @@ async function keepPage(copy) {
   }
   const headers = { "Content-Type": "text/html", "Content-Security-Policy": POLICY, Kept: copy.dataset.kept };
   headers["Cross-Origin-Opener-Policy"] = "same-origin"; // or Firefox forgets what was sent
-  await cache.put(here, new Response(`<!doctype html>${copy.outerHTML}`, { headers }));
   const used = performance.getEntriesByType("resource").map((one) => new URL(one.name).pathname);
+  // WebKit puts nothing over what it has lost.
+  for (const path of [here, ...used]) if (!(await cache.match(path))) await cache.delete(path);
+  await cache.put(here, new Response(`<!doctype html>${copy.outerHTML}`, { headers }));
   await cache.addAll(new Set(used.filter((path) => path.startsWith("/static/"))));
 }
 
