@@ -32,6 +32,7 @@ class Cell:
     A date with no hour is a `date`. `formula` is its text, never executed; `error` the sign shown (#REF!…),
     and the value is then None. Written text keeps its breaks as "\\n". `uncrossed` is what remains of the words where
     some are crossed out. `is_month`: the first day of a month, shown without its day, as "ene-26" is kept.
+    `is_percent`: 0.5 is shown as 50%, and so is its text.
     """
 
     row: int
@@ -41,6 +42,7 @@ class Cell:
     error: str = ""
     uncrossed: str | None = None
     is_month: bool = False
+    is_percent: bool = False
 
     @property
     def place(self) -> str:
@@ -54,8 +56,8 @@ class Cell:
         if isinstance(value, bool):
             return "true" if value else "false"
         if isinstance(value, Decimal):
-            whole, dot, rest = format(value, "f").partition(".")
-            return (whole + dot + rest.rstrip("0")).rstrip(".")
+            whole, dot, rest = format(value * 100 if self.is_percent else value, "f").partition(".")
+            return (whole + dot + rest.rstrip("0")).rstrip(".") + "%" * self.is_percent
         if isinstance(value, datetime):
             return value.isoformat(" ", "minutes")
         return "" if value is None else str(value)
@@ -133,6 +135,7 @@ class _Reader:
         self.strings, self.uncrossed = self._read_strings()
         self.dated: list[bool] = []
         self.monthly: set[int] = set()
+        self.percents: set[int] = set()
         self.crossed: list[bool] = []
         self._read_styles()
         self.epoch = CALENDAR_WINDOWS_1900
@@ -180,7 +183,8 @@ class _Reader:
             elif local_name(part) == "cellXfs":
                 codes = [formats.get(whole_number(attribute(each, "numFmtId")), "") for each in part]
                 self.dated = [_is_date(code) for code in codes]
-                self.monthly = {at for at, code in enumerate(codes) if self.dated[at] and _has_no_day(code)}
+                self.monthly = {at for at, code in enumerate(codes) if self.dated[at] and "d" not in _list_signs(code)}
+                self.percents = {at for at, code in enumerate(codes) if "%" in _list_signs(code)}
                 used = [whole_number(attribute(each, "fontId")) for each in part]
                 self.crossed = [0 <= font < len(fonts) and fonts[font] for font in used]
 
@@ -256,7 +260,8 @@ class _Reader:
         elif kind == "s":
             uncrossed = self.uncrossed.get(whole_number(written, -1))
         is_month = style in self.monthly and isinstance(value, date) and value.day == 1
-        return Cell(row, column, value, formula, uncrossed=None if uncrossed == value else uncrossed, is_month=is_month)
+        uncrossed = None if uncrossed == value else uncrossed
+        return Cell(row, column, value, formula, "", uncrossed, is_month, is_percent=style in self.percents)
 
     def _read_value(self, kind: str, written: str, inline: str | None, style: int) -> Value:
         if kind == "s":
@@ -311,8 +316,9 @@ def _is_date(code: str | None) -> bool:
     return bool(code) and len(code or "") <= 255 and bool(is_date_format(code))
 
 
-def _has_no_day(code: str) -> bool:
-    return "d" not in re.sub(r'"[^"]*"|\[[^]]*\]|\\.', "", code).lower()
+def _list_signs(code: str | None) -> str:
+    """Return a format without what it only prints."""
+    return re.sub(r'"[^"]*"|\[[^]]*\]|\\.', "", (code or "")[:255]).lower()
 
 
 def _is_crossed(element: Element) -> bool:

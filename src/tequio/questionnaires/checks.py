@@ -108,9 +108,9 @@ def _read_number(question: Question, typed: str) -> Decimal:
         said = _("Write it with at most %(n)s decimals.") if decimals else _("Write a whole number, without decimals.")
         raise _refusal(question, said % {"n": decimals})
     if question.minimum is not None and value < question.minimum:
-        raise _refusal(question, _("Write %(least)s or more.") % {"least": question.minimum.normalize()})
+        raise _refusal(question, _("Write %(least)s or more.") % {"least": f"{question.minimum.normalize():f}"})
     if question.maximum is not None and value > question.maximum:
-        raise _refusal(question, _("Write %(most)s or less.") % {"most": question.maximum.normalize()})
+        raise _refusal(question, _("Write %(most)s or less.") % {"most": f"{question.maximum.normalize():f}"})
     return value
 
 

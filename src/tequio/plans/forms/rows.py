@@ -228,6 +228,10 @@ class Rows(BaseFormSet[Any]):
         form.fields["ORDER"].label = _("Place in the list")
         form.fields["ORDER"].widget = forms.TextInput(attrs={"inputmode": "numeric", "class": "place"})
         form.fields["DELETE"].label = _("Remove this row")
+        if form.initial:
+            # After Back another row may stand here: the browser must not give it the tick or the words of this one.
+            for field in form.fields.values():
+                field.widget.attrs["autocomplete"] = "off"
 
     def clear_errors(self) -> None:
         """Show what was typed in every row, with no errors."""

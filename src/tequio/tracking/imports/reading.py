@@ -10,13 +10,12 @@ from datetime import date, datetime
 from django.utils.translation import gettext as _
 from openpyxl.utils import get_column_letter
 
-from tequio.kit import when
 from tequio.kit.month import Precision
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold, tidy
 from tequio.paper import workbook
 from tequio.paper.package import Unreadable
-from tequio.planreader.dates import read_typed
+from tequio.planreader.single_date import read_when
 from tequio.tracking.imports.headings import MOST_ROWS, READ, known_headings, known_statuses
 
 LONGEST_NOTE = 5000
@@ -165,8 +164,7 @@ def _read_day(cell: workbook.Cell) -> date | None:
     if isinstance(cell.value, date):
         return cell.value
     try:
-        said = when.read(cell.text.strip())
+        said = read_when(cell.text.strip())
     except ValueError:
-        start, end = read_typed(cell.text) or (None, None)
-        return end.on if start and end and start.on == end.on and end.precision == Precision.DAY else None
+        return None
     return said.on if said.precision == Precision.DAY else None
