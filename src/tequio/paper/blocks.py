@@ -16,10 +16,11 @@ _FEWEST_ROWS = 2
 
 @dataclass
 class Words:
-    """A paragraph; breaks inside it are line breaks. `links` are (words, address)."""
+    """A paragraph; breaks inside it are line breaks. `links` are (words, address). Stressed: a title, or bold."""
 
     text: str
     links: list[tuple[str, str]] = field(default_factory=list)
+    is_stressed: bool = False
 
 
 @dataclass
@@ -67,7 +68,8 @@ def document(content: Content, kind: str) -> Document:
         aside |= dict.fromkeys(range(start + 1, len(writer.lines) + 1), name)
     remarks = [Remark(code, 1, {"count": count}) for code, count in sorted(content.remarks.items())]
     lines = tuple(writer.lines) or (Line(1, ""),)
-    return Document(lines, "utf-8", False, kind, tuple(remarks), aside, tuple(writer.links), tuple(writer.tables))
+    links, tables = tuple(writer.links), tuple(writer.tables)
+    return Document(lines, "utf-8", False, kind, tuple(remarks), aside, links, tables, frozenset(writer.stressed))
 
 
 def _join_columns(blocks: Iterable[Block]) -> Iterator[Block]:
@@ -120,6 +122,7 @@ class _Writer:
         self.lines: list[Line] = []
         self.links: list[Link] = []
         self.tables: list[Table] = []
+        self.stressed: set[int] = set()
         self.is_after_table = False
 
     def write_blocks(self, blocks: Sequence[Block]) -> None:
@@ -128,6 +131,7 @@ class _Writer:
                 self._write_grid(block)
                 self.is_after_table = True
             else:
+                self.stressed.update([len(self.lines) + 1] if block.is_stressed else ())
                 for text in clean(block.text).split("\n"):
                     self._write_line(text, is_loose=self.is_after_table)
                 self._write_links(block)
@@ -158,6 +162,7 @@ class _Writer:
                     else:
                         self.lines.append(Line(len(self.lines) + 1, text, is_row=True))
                     pieces.append(Line(self.lines[-1].number, text))
+                self.stressed.update([len(self.lines)] if block.is_stressed else ())
                 self._write_links(block)
             if not pieces:
                 self._extend_line("\t")

@@ -137,7 +137,7 @@ class _Reader:
         text = "".join(run.pieces)
         label = self._list_label(paragraph, run.style) if text.strip() else ""
         self.left_out += [(kind, "".join(words)) for kind, words in run.left_out.items() if "".join(words).strip()]
-        yield Words(label + text, run.links)
+        yield Words(label + text, run.links, _is_stressed(paragraph, run.style))
         yield from run.boxes
 
     def _read_runs(self, parent: Element, run: _Run, kind: str) -> None:
@@ -243,6 +243,13 @@ _INSIDE: Mapping[str, Callable[[_Reader, Element, _Run, str], None]] = {
     "pict": _Reader._read_drawing,
     "drawing": _Reader._read_drawing,
 }
+
+
+def _is_stressed(paragraph: Element, style: str) -> bool:
+    """Say whether a paragraph has the style of a title, or begins in bold."""
+    first = next((run for run in paragraph if any(local_name(each) == "t" for each in run)), paragraph)
+    marks = {local_name(each) for each in _properties(first, "rPr") if attribute(each, "val") not in _OFF}
+    return "b" in marks or style.startswith(("Heading", "Ttulo"))
 
 
 def _sign(element: Element, run: _Run) -> str:

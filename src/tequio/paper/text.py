@@ -152,6 +152,7 @@ class Document:
     """A file as lines, and how its bytes were read.
 
     Lines in `aside` (headers and footers of pages, notes, comments, deleted and hidden words) stand after the others.
+    `stressed` are the lines that have the style of a title, or begin in bold.
     """
 
     lines: tuple[Line, ...]
@@ -162,6 +163,7 @@ class Document:
     aside: Mapping[int, str] = field(default_factory=dict)
     links: tuple[Link, ...] = ()
     tables: tuple[Table, ...] = ()
+    stressed: frozenset[int] = frozenset()
 
     @property
     def visible(self) -> Document:

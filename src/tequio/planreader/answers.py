@@ -8,14 +8,20 @@ from dataclasses import dataclass, field, replace
 from itertools import pairwise, takewhile
 
 from tequio.paper.text import Line, Passage, join
-from tequio.planreader.columns import name_column
+from tequio.planreader import lexicon
+from tequio.planreader.columns import name_column, read_heading
+from tequio.planreader.dates import is_date
 from tequio.planreader.headings import LISTS, first_cell, names_field
+from tequio.planreader.persons import is_person
 from tequio.planreader.rows import Row
 
 _PROMISES = ("title", "text")
 _SEVERAL = 3
 _ASKS = re.compile(r"\s*(?:campo|concepto|rubro|pregunta|apartado|elemento)s?\s*")
 _REMARKS = re.compile(r"\s*(?:instrucci|indicaci|guia|ayuda|ejemplo|observaci|comentario|notas?\b|revisi)")
+_WORDS = re.compile(r"\s*(?![(\s]).{0,9}[\w$]\w")
+_REVIEW = re.compile(r"\s*(?:ok\b|pendiente|falta|ojo\b|(?:por )?(?:revis|valid|confirm|verific)a(?:r|d[oa])\b)")
+_OF_SEVERAL = LISTS | {"policy_areas", "thematic_areas", "period", "resources_assured"}
 
 Cells = Mapping[int, Passage]
 
@@ -36,7 +42,7 @@ def without_remarks(rows: Iterable[Row]) -> Iterator[Row]:
         cells = row.by_column({}) if row.is_table else {}
         if len(row.filled_cells) >= _SEVERAL and any(_ASKS.fullmatch(cell.flat) for cell in cells.values()):
             apart = {at for at, cell in cells.items() if _REMARKS.match(cell.flat)}
-        elif apart and (not cells or sum(bool(name_column(cell.text)) for cell in row.pieces) >= _SEVERAL):
+        elif apart and (not cells or sum(bool(read_heading(cell.text)) for cell in row.pieces) >= _SEVERAL):
             apart = set()
         kept = {id(cell) for at, cell in cells.items() if at not in apart}
         yield (
@@ -44,6 +50,38 @@ def without_remarks(rows: Iterable[Row]) -> Iterator[Row]:
             if apart
             else row
         )
+
+
+def without_margin_notes(rows: Sequence[Row]) -> list[Row]:
+    """Leave over remarks in a column without a title: the third of a form that answers its fields in the second."""
+    thirds: dict[int, int] = {}
+    pairs, is_sure = 0, False
+    for at, row in enumerate(rows):
+        place = first_cell(row)[0]
+        name = names_field(row.pieces[place]) if row.is_table and place >= 0 else ""
+        beside = row.pieces[place + 1 :] if row.is_table and place >= 0 else ()
+        pairs += bool(name and beside and _WORDS.match(beside[0].text))
+        if len(beside) == 2 and _may_be_remark(*beside) and (name or _is_reviewed(*beside)):
+            thirds[at] = place + 2
+            is_said = not beside[0].is_blank and (name not in _OF_SEVERAL or ";" in beside[0].text)
+            is_sure = is_sure or is_said or _REVIEW.match(beside[1].flat) is not None
+    found = list(rows)
+    for at, third in thirds.items() if is_sure and pairs >= _SEVERAL else ():
+        found[at] = replace(rows[at], pieces=rows[at].pieces[:third])
+    return found
+
+
+def _is_reviewed(answer: Passage, third: Passage) -> bool:
+    """Say whether a row of no known field ends in a reviewer's words, and not in the status of a milestone."""
+    return not is_date(answer) and " " in third.text and _REVIEW.match(third.flat) is not None
+
+
+def _may_be_remark(answer: Passage, third: Passage) -> bool:
+    """Say whether a cell is no part of the answer before it, as a date, a person or the title of a column is."""
+    if not _WORDS.match(third.text) or not (answer.is_blank or _WORDS.match(answer.text)):
+        return False
+    is_party = is_person(third.text) or lexicon.ORGANISATION.match(third.flat) or "@" in third.text
+    return not (is_party or is_date(third) or name_column(third.text) or name_column(answer.text) not in ("", "label"))
 
 
 def without_chapters(rows: Sequence[Row]) -> list[Row]:
@@ -64,7 +102,7 @@ def put_beside(rows: Sequence[Row]) -> list[Row]:
     while at < len(rows):
         titles = rows[at].by_column({}) if len(rows[at].filled_cells) > 1 and rows[at].is_table else {}
         names = {column: names_field(cell) for column, cell in titles.items()}
-        answers = _find_answers(rows, at, names)
+        answers = [] if _titles_steps(titles, names) else _find_answers(rows, at, names)
         if len(answers) == 1 and all(names.values()):
             found += [Row(pair, is_table=True) for pair in zip(rows[at].pieces, answers[0].pieces, strict=False)]
         elif answers:
@@ -74,6 +112,12 @@ def put_beside(rows: Sequence[Row]) -> list[Row]:
         is_below_list = len(answers) > 1
         at += 1 + len(answers)
     return found
+
+
+def _titles_steps(titles: Cells, names: Mapping[int, str]) -> bool:
+    """Say whether "Descripción" is that of milestones: no title beside it asks for what only a commitment has."""
+    fields = [name_column(cell.text) for at, cell in titles.items() if names[at]]
+    return all(fields) and "text" in fields and not any("del compromiso" in cell.flat for cell in titles.values())
 
 
 def _find_answers(rows: Sequence[Row], at: int, names: Mapping[int, str]) -> list[Row]:

@@ -10,17 +10,21 @@ from tequio.paper.text import Passage, flat
 from tequio.planreader.notes import Notes
 from tequio.planreader.rows import Row
 
-_ENDS = r"termin\w*|conclu\w*|fin|final|finaliza\w*|cierre|limite|vencimiento|entrega|hasta"
+_ENDS = r"termin\w*|conclu\w*|fin|final|finaliza\w*|cierre|limite|vencimiento|entrega|hasta|vence|acaba"
 # In this order: what is said more precisely stands first.
 _COLUMNS = tuple(
     (name, re.compile(words))
     for name, words in (
+        ("email", r"^direccion electronica"),
         ("label", r"^(?:no|num|numero|n|nro|id|clave|consecutivo|#)\b|^#"),
         ("when", rf"\binici\w*\b.*\b(?:{_ENDS})\b"),
-        ("start", r"\b(?:inicio|inicial|inicia|arranque|comienzo|comienza|desde)\b"),
-        ("end", rf"\b(?:{_ENDS})\b|\bfecha (?:de )?(?:cumplimiento|compromiso)"),
+        ("start", r"\b(?:inicio|inicial|inicia|arranque|comienzo|comienza|empieza|desde)\b|^del?$"),
+        ("end", rf"\b(?:{_ENDS})\b|\bfecha (?:de )?(?:cumplimiento|compromiso)|^al$"),
         ("status", r"\b(?:estatus|status|estado)\b"),
-        ("means", r"\b(?:verificacion|verificables?|evidencias?|entregables?|productos?|comprobantes?|medios?)\b"),
+        (
+            "means",
+            r"\b(?:verificacion|verificables?|evidencias?|entregables?|productos?|comprobantes?|probatorios?|medios?)\b",
+        ),
         ("text", r"^hitos?\b"),
         ("target", r"\b(?:metas?|cantidad)\b"),
         ("email", r"\b(?:correos?|e?mail)\b"),
@@ -32,7 +36,7 @@ _COLUMNS = tuple(
         ("responsible", r"^(?:responsables?|a cargo|quien|quienes|encargad[oa]s?|ejecutor\w*)\b"),
         ("unit", r"^(?:unidad|area|departamento|direccion)\b"),
         ("post", r"\b(?:cargos?|puestos?|nombramiento)\b"),
-        ("text", r"\b(?:hitos?|actividad(?:es)?|accion(?:es)?|tareas?|pasos?|descripcion)\b"),
+        ("text", r"\b(?:hitos?|actividad(?:es)?|accion(?:es)?|tareas?|pasos?|descripcion|concepto|que se hara)\b"),
         ("person", r"\b(?:personas?|nombres?|enlaces?|contactos?|titular(?:es)?|responsables?)\b"),
         (
             "when",
@@ -60,7 +64,8 @@ _WORDS = frozenset(
     "rol se secretaria secretarias sector seguimiento sera servidor servidora siglas status sujeto tarea "
     "tareas tel telefono telefonos tentativa termina terminacion termino tiempo tiempos titular titulares "
     "titulo trabajo trimestre trimestres u unidad url vencimiento verificable verificables verificacion "
-    "vigencia web y ente funcionaria funcionario osc representante f intermedia intermedias".split()
+    "vigencia web y ente funcionaria funcionario osc representante f intermedia intermedias "
+    "al empieza vence acaba documento documentos probatorio probatorios electronica concepto datos".split()
 )
 _ASIDE = re.compile(r"\([^()]{0,80}\)|^\s*\d{1,2}\s?[.):-]{1,2}(?=\s)")
 _LONGEST = 120

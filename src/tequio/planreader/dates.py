@@ -72,11 +72,12 @@ _POINT = re.compile(
 # What may stand around a date in its cell and says nothing else.
 _AROUND = frozenset(
     "a al ano antes de del desde dia durante e el en entre fecha hasta inicio la mas mes para partir tardar termino y "  # noqa: SIM905
+    "inicia empieza arranca comienza termina concluye vence "
     "ejercicio fiscal todo lunes martes miercoles jueves viernes sabado domingo".split()
 )
 # Words beside a date that make it less exact than it looks.
 _VAGUE = re.compile(r"\b(?:principios?|inicios|comienzos|mediados|finales|fines|fin|quincena|semana)\s(?:del?\b|\d)")
-_DEADLINE = re.compile(r"\s*(?:hasta|antes del?|a mas tardar|para)\b")
+_DEADLINE = re.compile(r"\s*(?:hasta|antes del?|a mas tardar|para|termina|concluye|vence)\b")
 _WHEN = re.compile(r"\b(?:en|durante|hasta|antes|para|desde|a mas tardar)\s(?:del?\s|en\s|el\s|la\s|mes\s|ano\s){0,4}$")
 _SERIAL = re.compile(r"\s*(\d{5})(?:\.\d{1,15})?\s*")
 _DAY_ZERO = date(1899, 12, 30)  # from here spreadsheets count
@@ -129,6 +130,21 @@ def is_date(passage: Passage) -> bool:
     return bool(points) and not set(re.findall(r"\w+", "".join(around))) - _AROUND
 
 
+def says_month(passage: Passage) -> bool:
+    """Say whether words hold a date that is more exact than a year."""
+    return any(point.months < 12 for point in _find_points(passage))
+
+
+def mask_dates(passage: Passage) -> str:
+    """Return the text with figures for the signs inside its dates, so that "ene. 2031" is cut nowhere."""
+    letters = list(passage.text)
+    for point in _find_points(passage):
+        said = passage.text[point.start : point.end]
+        if re.search(r"\d{4}$", said):
+            letters[point.start : point.end] = re.sub(r"[.,\n]", "0", said)
+    return "".join(letters)
+
+
 def read_typed(text: str) -> tuple[Day | None, Day | None] | None:
     """Return the start and the end that a typed or pasted cell says; None if it is more than a date, or none."""
     cell = Passage((Line(1, text),))
@@ -138,10 +154,11 @@ def read_typed(text: str) -> tuple[Day | None, Day | None] | None:
 def find_time(text: Passage) -> Passage | None:
     """Return the last words of a text that say when: a span of time, or a date after "en", "hasta" and the like."""
     points = _find_points(text)
-    if not points or not re.search(r"\d{4}", text.flat[points[-1].start : points[-1].end]):
+    if not points or not re.search(r"\d{4}|[a-z/-] ?\d\d$", text.flat[points[-1].start : points[-1].end]):
         return None
     start, end = points[-1].start, points[-1].end
-    if len(points) > 1 and not set(re.findall(r"\w+", text.flat[points[-2].end : start])) - _AROUND:
+    between = set(re.findall(r"\w+", text.flat[points[-2].end : start])) if len(points) > 1 else None
+    if between is not None and between <= _AROUND - {"para", "en", "durante", "antes", "tardar"}:
         start = points[-2].start
     before = _WHEN.search(text.flat, max(0, start - _LONGEST), start)
     is_sure = before or start < points[-1].start or text.flat[start - 1 : start] == "["

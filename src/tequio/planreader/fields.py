@@ -10,6 +10,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
+from tequio.planreader.keywords import infer_field
+
 _OFFICES = (
     r"(?:instituci\w+|dependencias?|secretarias?|entidad(?:es)?|organismos?|areas?|autoridad(?:es)?|instancias?|"
     r"unidad(?:es)?|direcci\w+|actor(?:es)?|sujetos? obligados?|oficinas?)"
@@ -17,7 +19,7 @@ _OFFICES = (
 _LEADS = r"(?:responsables?|lider(?:es)?|ejecutor\w*|encargad[ao]s?)"
 _SPAN = r"(?:periodo|plazo|duracion|vigencia|temporalidad)"
 _END = r"(?:termino|terminacion|conclusion|fin|finalizacion|cierre)"
-_ITS = r"(?:del compromiso|del proyecto|de la propuesta|de la iniciativa)"
+_ITS = r"(?:del compromiso|del proyecto|de la propuesta(?: de compromiso)?|de la iniciativa)"
 
 # Field, its number in the form, its names. Of two fields that fit the first is meant: what says more stands first.
 _PHRASES = (
@@ -74,10 +76,10 @@ _PHRASES = (
         "government",
         4,
         (
-            "responsables?",
+            "responsables?(?: institucional(?:es)?)?",
             "dependencia",
             "institucion",
-            f"responsables? (?:de la implementacion|del cumplimiento|{_ITS})",
+            f"responsables? (?:de la implementacion|del cumplimiento|(?:por parte )?del? gobierno|{_ITS})",
             f"{_OFFICES} … {_LEADS} …",
             "quien(?:es)? … responsables? …",
         ),
@@ -147,11 +149,12 @@ _PHRASES = (
         (
             "accion",
             "acciones",
-            "accion(?:es)? (?:a|por) (?:implementar|realizar|desarrollar|emprender)",
+            "accion(?:es)? (?:a|por) (?:implementar|realizar|desarrollar|emprender|seguir)",
             "accion …",
             "lineas? de accion",
             "solucion(?: propuesta)?",
             "propuesta de solucion",
+            "que (?:se va|vamos) a hacer",
             "que (?:se )?(?:va a|vamos a|hara|haremos) …",
         ),
     ),
@@ -212,6 +215,11 @@ FIELDS = tuple(
 NUMBERS = {field.name: field.number for field in FIELDS}
 
 
+def is_usual_name(words: str) -> bool:
+    """Say whether flat words are one of the phrases, and not only made of key words."""
+    return any(field.names.fullmatch(words) for field in FIELDS)
+
+
 @lru_cache(maxsize=2000)
 def find_field(words: str, number: int | None) -> tuple[str, bool] | None:
     """Return the field that a heading names, and whether it says nothing else; the number settles a tie."""
@@ -220,6 +228,8 @@ def find_field(words: str, number: int | None) -> tuple[str, bool] | None:
     found = [field for field in FIELDS if field.mentions.fullmatch(words)]
     whole = [field for field in found if field.names.fullmatch(words)]
     whole = whole or [field for field in found if field.names.fullmatch(_BELONGS.sub("", words))]
+    if not whole and (inferred := infer_field(words)):
+        return inferred, True
     if whole and number:
         return min(whole, key=lambda field: abs(field.number - number)).name, True
     return ((whole or found)[0].name, bool(whole)) if found else None

@@ -191,6 +191,7 @@ SENTENCES: Mapping[str, Promise] = {
     "responsible-missing": _("Nobody is responsible for this milestone: name an agency."),
     "row-ragged": _("This row of the table has cells missing or too many: check each column."),
     "section-blank": _("“%(field)s” is blank in the document and stays blank."),
+    "section-guessed": _("This heading was taken for “%(field)s”: check that it means that."),
     "section-missing": _("“%(field)s” was not found in the document: fill it in if it applies."),
     "section-repeated": _("“%(field)s” appears again: what follows it was kept apart, not merged."),
     "status-unknown": _("“%(said)s” is not a status of the form: choose one."),

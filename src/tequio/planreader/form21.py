@@ -22,6 +22,8 @@ from tequio.planreader.notes import Notes, is_not_applicable
 from tequio.planreader.resources import resources
 from tequio.planreader.schedule import read_milestones
 from tequio.planreader.sections import Form, Section, find_forms
+from tequio.planreader.tree import leaves
+from tequio.planreader.wrapped import find_absorbed, find_wrapped, unwrap_section
 
 TEMPLATE = "form-21"
 
@@ -61,11 +63,19 @@ def read(document: Document) -> Iterator[tuple[DraftCommitment, Notes]]:
     """Read every form of the document."""
     lines, around = split_letter(document.lines)
     forms = list(find_forms(document, lines))
+    wrapped = find_wrapped(document)
     for form, after in zip_longest(forms, forms[1:]):
         notes = Notes()
         notes.heading(*around)
         place = Place(form.first, after.first - 1 if after else document.lines[-1].number)
-        yield _draft_form(_name_sections(form, notes), form.theme, place, notes), notes
+        sections = _name_sections(form, notes)
+        for section in (each for each in sections.values() if each.is_guessed):
+            notes.doubt("section-guessed", section.heading, field=section.name)
+        for name in sections.keys() & {*_TABLES, "milestones"} if wrapped else ():
+            sections[name] = unwrap_section(sections[name], wrapped)
+        draft = _draft_form(sections, form.theme, place, notes)
+        notes.heading(*find_absorbed(wrapped.values(), [*leaves(draft), *notes.headings]))
+        yield draft, notes
 
 
 def _name_sections(form: Form, notes: Notes) -> dict[str, Section]:
@@ -206,7 +216,17 @@ def _read_values(section: Section, content: Passage, notes: Notes) -> dict[str, 
 
 
 def _read_resources(section: Section, content: Passage, notes: Notes) -> dict[str, Any]:
-    return {"resources": resources(section.cells, notes)}
+    return {"resources": resources(section.table or _restore_blanks(section), notes)}
+
+
+def _restore_blanks(section: Section) -> list[Passage]:
+    """Return the cells of a table that lost its frame: Word leaves a space of each TAB, also of a blank cell's."""
+    written = [line for line in section.lines if not line.is_blank and not line.text.lstrip().startswith("(")]
+    if not all(line.text.startswith(" ") for line in written):
+        return section.cells
+    first = written[0].number if written else 0
+    blanks = [Passage((line,)) for line in section.lines if line.text == " " and line.number > first]
+    return sorted([*section.cells, *blanks], key=lambda cell: cell.lines[0].number)
 
 
 def _read_assured(section: Section, content: Passage, notes: Notes) -> dict[str, Any]:

@@ -27,7 +27,7 @@ _OF_MILESTONES = frozenset({"government", "coresponsible", "start", "end", "peri
 _ITEMS = LISTS - {"milestones"} | {"gender_impact", "vulnerability"}
 # Prose that may count its own points: a), b).
 _ARGUED = frozenset({"problem", "situation", "action", "contribution"})
-_FIRST_STEP = re.compile(r"[\s*·•-]*(?:hito|actividad) 1 ?[:.)–-]")
+_FIRST_STEP = re.compile(r"[\s*·•-]*(?:hito|actividad) 1 ?[:.)\t–-]")
 # A table of milestones has one of these columns.
 _TIMES = frozenset({"when", "start", "end"})
 _SEVERAL = 3
@@ -36,7 +36,7 @@ _NEAR = 2
 _MOST_LABELS = 20
 _LONGEST = 300
 _START = re.compile(
-    r"[\s*_#·•●▪◦-]*(?:(?:campo|seccion|punto|apartado|inciso)\s)?"
+    r"[\s*_#·•●▪◦-]*(?:(?:campo|seccion|punto|apartado|inciso)\s(?!de ))?"
     r"(?:(?P<number>\d{1,2})(?![\d,/]|\.\d)\s?[.):–-]{0,2}\s*"
     r"|(?P<counted>(?:[ivx]{1,5}|[a-z])[.)]-?|\d{1,2}\.\d{1,2}\.?)\s)?"
     r"[\s*_¿\"“]*(?=[a-z])"
@@ -61,7 +61,7 @@ class Heading:
 
     Shape: line, cell (alone in its row), beside (the next cell answers it) or columns (of the table of milestones).
     The words begin at `start`, and what they are followed by at `end`.
-    `has_table`: the titles of a table of parties follow.
+    `has_table`: the titles of a table of parties follow. `is_guessed`: the importer is asked whether it is this field.
     """
 
     row: int
@@ -75,6 +75,7 @@ class Heading:
     end: int
     is_answered: bool = False
     has_table: bool = False
+    is_guessed: bool = False
 
     @property
     def dress(self) -> tuple[str, bool, bool]:
@@ -89,17 +90,27 @@ def find_headings(rows: Sequence[Row]) -> list[Heading]:
         above = named[-1] if named and named[-1].field in PARTIES else None
         if above and not above.is_answered and at - above.row <= _NEAR and _titles_parties(row):
             named[-1] = replace(above, has_table=above.is_whole)
+        elif _only_titles_parties(row):
+            continue
         elif not (above and _tells_more(rows, at, above)) and not (named and _is_item(rows, at, named)):
             named += _read_row(at, row)
     if all(heading.field != "milestones" for heading in named):  # "Hito 1: …" needs no heading above it.
-        starts = (at for at, row in enumerate(rows) if not row.is_table and _FIRST_STEP.match(row.flat))
+        starts = (at for at, row in enumerate(rows) if len(row.pieces) <= _NEAR and _FIRST_STEP.match(row.flat))
         named += [Heading(at, 0, "columns", "milestones", True, None, "", 0, 0) for at in starts]
-    return _without_contents(_choose(list(_without_listed(rows, named))))
+    return _without_contents(_choose(list(_without_listed(rows, _dress_questions(named)))))
+
+
+def _dress_questions(named: Sequence[Heading]) -> list[Heading]:
+    """Let a question mark stand for the colon, where most other headings have one."""
+    signs = Counter(heading.sign for heading in named)
+    return [replace(one, sign=":") if one.sign == "?" and signs[":"] > signs[""] else one for one in named]
 
 
 def _is_item(rows: Sequence[Row], at: int, named: Sequence[Heading]) -> bool:
     """Say whether a line is a point of the list above, whatever it is called: "- Diagnóstico (marzo de 2031)"."""
     above, text = named[-1], rows[at].text
+    if not rows[at].is_table and _goes_with_item(rows, at):
+        return True
     if _ITEM.match(rows[above.row].text) or above.shape == "columns":
         return False
     if above.field != "milestones" or above.is_answered:
@@ -107,8 +118,23 @@ def _is_item(rows: Sequence[Row], at: int, named: Sequence[Heading]) -> bool:
     return bool(_ITEM.match(text) or (_NUMBER.match(text) and all(each.number is None for each in named[-_MANY:])))
 
 
+def _goes_with_item(rows: Sequence[Row], at: int) -> bool:
+    """Say whether a line is indented below the point of a list that is no heading, and tells its date or its party."""
+    if not rows[at].text.startswith("  ") or not name_column(rows[at].text.partition(":")[0]):
+        return False
+    above = (row.text for row in reversed(rows[max(0, at - _MANY) : at]))
+    point = next((text for text in above if not text.startswith("  ")), "")
+    return bool(_ITEM.match(point) or _NUMBER.match(point)) and ":" not in point and not point.isupper()
+
+
 def _titles_parties(row: Row) -> bool:
     return 2 * sum(bool(name_party_label(cell.text)) for cell in row.filled_cells) > max(len(row.filled_cells), 2)
+
+
+def _only_titles_parties(row: Row) -> bool:
+    return len(row.filled_cells) >= _SEVERAL and all(
+        ":" not in cell.text and name_party_label(cell.text) for cell in row.filled_cells
+    )
 
 
 def _tells_more(rows: Sequence[Row], at: int, above: Heading) -> bool:
@@ -264,11 +290,20 @@ def _without_listed(rows: Sequence[Row], named: Sequence[Heading]) -> Iterator[H
             if number == last + 1 and (item == last or number != item + 1):
                 last = last + 1  # a heading whose name nobody knows
             item = number or item
-        elif heading.number == NUMBERS[heading.field] or heading.number != item + 1 or last == item:
+        elif (
+            heading.number == NUMBERS[heading.field]
+            or heading.number != item + 1
+            or last == item
+            or _is_paired(heading, row)
+        ):
             yield from at_row[at]
             last = item = heading.number
         else:
             item = heading.number
+
+
+def _is_paired(heading: Heading, row: Row) -> bool:
+    return heading.is_whole and heading.shape == "beside" and len(row.filled_cells) == _NEAR
 
 
 def _choose(named: Sequence[Heading]) -> list[Heading]:
@@ -331,6 +366,8 @@ def _without_contents(headings: Sequence[Heading]) -> list[Heading]:
 def _is_content(heading: Heading, above: Heading) -> bool:
     if heading.field == above.field:
         return heading.dress != above.dress
+    if heading.shape == above.shape == "line" and heading.number is None and heading.row == above.row + 1:
+        return not above.is_answered and heading.is_answered and not heading.is_whole
     return above.field in LISTS and not above.is_answered and not heading.is_whole and heading.dress == _ROW
 
 

@@ -9,28 +9,34 @@ from dataclasses import dataclass, field
 from tequio.paper.text import Line, Passage, flat, join
 from tequio.planreader import lexicon
 from tequio.planreader.columns import name_column
-from tequio.planreader.dates import find_time, is_date
+from tequio.planreader.dates import find_time, is_date, mask_dates
+from tequio.planreader.milestones import NUMBERED
 from tequio.planreader.notes import Notes
 from tequio.planreader.persons import is_person
 
 _SIGN = re.compile(r"\s{0,40}[-–—*·•▪◦●»→✓]\s{0,4}(?!\d{1,4}\s)")
 _COUNTED = re.compile(
     r"\s{0,40}(?:(?:hito|actividad|accion|etapa|paso|tarea)\s(?:n[uo]m?(?:ero)?\.?\s|#\s?)?\d{1,2}(?!\d)"
-    r"|\d{1,2}(?:\.\d{1,2}){0,2}\s?[.)–—-]{1,2}\s|[a-z]\)\s)"
+    r"|h?\d{1,2}(?:\.\d{1,2}){0,2}\s?[.)–—-]{1,2}\s|[a-z]\)\s)"
 )
 _INLINE = re.compile(r"(?<=[.;,])\s{1,4}(?:y\s)?(?=\d{1,2}\s?[.)][-–]?\s[a-z])")
+_OPENING = re.compile(r"([^:,.(\n]{2,80}):\s([A-ZÁÉÍÓÚ][^,;(]*|[a-záéíóúñ]+[aei]r\b)")
 _SEMICOLON = re.compile(r";\s{1,4}(?:y\s)?")
 _LABEL = re.compile(r"\s{0,40}(?:[-–—*·•▪◦●]\s{0,4})?(?P<words>[a-z¿#][a-z /¿?]{1,50}(?:\s\d{1,2})?)\s?:(?=\s|$)")
 _CHARGED = re.compile(
-    r"\s{0,9}(?:a cargo|bajo la responsabilidad|por parte|resp(?:onsable)?)\b\.?\s{0,4}(?:del?\s)?(?:l[ao]s?\s|el\s)?"
+    r"\s{0,9}(?:a cargo|bajo la responsabilidad|por parte|l[oa] (?:hace|hara|realiza|lleva|coordina)|se encarga|"
+    r"resp(?:onsable)?)\b\.?\s{0,4}(?:del?\s)?(?:l[ao]s?\s|el\s)?"
 )
 _BREAK = re.compile(
-    r"\s[–—-]{1,2}\s|(?<!\d)\s/\s|\s/\s(?!\d)|[;|\n()]|,\s|\.:?\s|(?<=\d):\s"
-    r"|:\s(?=(?:del?\s)?(?:\d|(?:ene|feb|mar|abr|may|jun|jul|ago|sep|oct|nov|dic)[a-z]{0,7}\b))"
+    r"\s(?:[–—-]{1,2}>?|=>|→)\s|(?<=[/.-]\d\d)\s/\s|(?<=\d{4})\s/\s|(?<!\d)\s/\s|\s/\s(?!\d)|[;|\n()]|\[(?=[^\]]{0,40}\d\])|(?<=\d)\]|"
+    r",\s|\.:?\s|(?<=\d):\s"
+    r"|:\s(?=(?:del?\s)?(?:\d|(?:ene(?:ro)?|feb(?:rero)?|mar(?:zo)?|abr(?:il)?|mayo?|ju[nl](?:io)?|ago(?:sto)?|"
+    r"sept?|oct(?:ubre)?|nov|dic|[a-z]{3,4}iembre)(?![a-z])))"
 )
 _WRAPPED = re.compile(r"\b(?:del?|la|el|los|las|al?|y|en|para) ?\n(?![^\n]{0,40}:)|\w ?\n(?= {0,9}(?:del?|al?|y)\s)")
 # What only goes on with the words before it, unless it says a date or has its own label.
 _SOFT = (",", ".")
+_DASHES = ("–", "—", "-", "/", "|")
 _JOINING = ("de", "del", "la", "las", "los", "el", "y", "e", "para")
 _EDGES = " .,:;\n"
 
@@ -94,7 +100,13 @@ def _split_lines(lines: Sequence[Line]) -> Iterator[tuple[Passage, bool]]:
 def _split_sentence(passage: Passage, notes: Notes) -> list[Passage]:
     """Split a list that is one sentence at its semicolons, unless they stand between the parts of one milestone."""
     pieces = _cut_at(passage, _SEMICOLON, notes)
-    if any(name_label(piece.text) not in ("", "text") or is_date(piece) or _names_party(piece) for piece in pieces):
+    if any(
+        _CHARGED.match(piece.flat)
+        or name_label(piece.text) not in ("", "text")
+        or is_date(piece)
+        or _names_party(piece)
+        for piece in pieces
+    ):
         return [passage]
     return pieces
 
@@ -113,6 +125,40 @@ def _read_cells(passage: Passage, notes: Notes) -> dict[str, Passage]:
     """Tell the parts of an item by their labels, or by what they say."""
     sign = _SIGN.match(passage.text)
     passage = passage.cut(sign.end() if sign else 0).strip()
+    opening, passage = _read_opening(passage, notes)
+    parts = _split_parts(passage, notes)
+    pieces = {name: [said] for name, said in opening.items()}
+    for name, start, end in parts:
+        begin = end - len(passage.text[start:end].lstrip(_EDGES))
+        is_bracket = passage.text[end : end + 1] == ")" and "(" in passage.text[begin:end]
+        part = passage.cut(begin, end + is_bracket).strip()
+        pieces.setdefault(name, []).append(_join_name(part, notes) if name == "responsible" else part)
+    found = {name: join(said) for name, said in pieces.items()}
+    if "text" in found and not {"when", "start", "end"} & found.keys() and (when := find_time(found["text"])):
+        found["when"] = when
+    return found
+
+
+def _read_opening(passage: Passage, notes: Notes) -> tuple[dict[str, Passage], Passage]:
+    """Return the number of an item and the party that stands before a colon, and the words behind them."""
+    found: dict[str, Passage] = {}
+    if (label := NUMBERED.match(passage.flat)) and not passage.cut(label.end()).is_blank:
+        notes.heading(passage.cut(0, label.start("number")))
+        found["label"], passage = passage.cut(*label.span("number")), passage.cut(label.end())
+    party = _OPENING.match(passage.text)
+    if (
+        party
+        and _names_party(passage.cut(*party.span(1)))
+        and _is_proper(party[1])
+        and not name_column(party[1])
+        and not is_date(passage.cut(*party.span(2)))
+    ):
+        found["responsible"], passage = passage.cut(*party.span(1)), passage.cut(party.start(2))
+    return found, passage
+
+
+def _split_parts(passage: Passage, notes: Notes) -> list[tuple[str, int, int]]:
+    """Return what each part of an item tells, and where it begins and ends."""
     parts: list[tuple[str, int, int]] = []
     start, before, waiting = 0, "", ""
     for mark in [*_BREAK.finditer(_unwrap(passage)), None]:
@@ -142,21 +188,12 @@ def _read_cells(passage: Passage, notes: Notes) -> dict[str, Passage]:
             else:
                 parts.append((name, start, end))
         start, before = (mark.end(), mark[0].strip()) if mark else (end, "")
-    pieces: dict[str, list[Passage]] = {}
-    for name, start, end in parts:
-        begin = end - len(passage.text[start:end].lstrip(_EDGES))
-        is_bracket = passage.text[end : end + 1] == ")" and "(" in passage.text[begin:end]
-        part = passage.cut(begin, end + is_bracket).strip()
-        pieces.setdefault(name, []).append(_join_name(part, notes) if name == "responsible" else part)
-    found = {name: join(said) for name, said in pieces.items()}
-    if "text" in found and not {"when", "start", "end"} & found.keys() and (when := find_time(found["text"])):
-        found["when"] = when
-    return found
+    return parts
 
 
 def _unwrap(passage: Passage) -> str:
     """Return the flat words with a space for each break in the middle of a phrase, as mail programs make them."""
-    return flat(_WRAPPED.sub(lambda found: found[0].replace("\n", " "), passage.text))
+    return flat(_WRAPPED.sub(lambda found: found[0].replace("\n", " "), mask_dates(passage)))
 
 
 def _join_name(part: Passage, notes: Notes) -> Passage:
@@ -174,7 +211,10 @@ def _name_part(words: Passage, before: str, named: Sequence[str]) -> str:
         return "when"
     if not last or (before in _SOFT and last not in ("text", "when")):
         return last or "text"
-    if _names_party(words) or (last == "when" and "text" in named and _follows_date(words.text.strip(), before)):
+    if "text" not in named:
+        return "responsible" if _names_party(words) and _is_proper(words.text) else "text"
+    is_apart = before in (*_DASHES, "(") and _is_proper(words.text)
+    if is_apart or _names_party(words) or (last == "when" and _follows_date(words.text.strip(), before)):
         return "responsible"
     return "text"
 
@@ -189,4 +229,19 @@ def _follows_date(text: str, before: str) -> bool:
 
 def _names_party(words: Passage) -> bool:
     text = words.text.strip()
-    return text[:1].isupper() and (bool(lexicon.ORGANISATION.match(flat(text))) or is_person(text))
+    return text[:1].isupper() and (
+        bool(lexicon.ORGANISATION.match(flat(text))) or is_person(text) or _is_ministry(text)
+    )
+
+
+def _is_ministry(text: str) -> bool:
+    """Tell the acronym of a ministry or an institute from that of a format or a system: SEDESOL, but not PDF."""
+    return re.fullmatch(r"(?:SE|I[NME]|CO[NMEFP])[A-Z]{1,9}", text) is not None
+
+
+def _is_proper(text: str) -> bool:
+    """Say whether words are written as a name is: an acronym, or several words with a capital each."""
+    words = [word for word in text.split() if word not in _JOINING]
+    return all(word[0].isupper() for word in words) and (
+        _is_ministry(text.strip()) or (len(words) > 1 and not text.isupper())
+    )

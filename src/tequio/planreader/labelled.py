@@ -11,6 +11,7 @@ from tequio.planreader.columns import read_heading
 from tequio.planreader.draft import DraftParty, DraftPerson
 from tequio.planreader.notes import Notes
 from tequio.planreader.parties import name_party_column, read_party_row, table
+from tequio.planreader.persons import is_person
 from tequio.planreader.rows import Row
 
 
@@ -75,7 +76,8 @@ def _split_pairs(row: Row, labels: Notes) -> Iterator[tuple[str, Passage]]:
     waiting: Passage | None = None
     for piece in (Passage((line,)) for cell in row.pieces for line in cell.lines if not line.is_blank):
         before, colon, after = piece.text.partition(":")
-        if "," in before or before.count("(") > before.count(")"):
+        is_party = lexicon.ORGANISATION.match(piece.flat.strip()) and not name_party_label(before)
+        if (is_party and is_person(after)) or "," in before or before.count("(") > before.count(")"):
             colon = ""
         is_label = bool(colon) or (waiting is None and bool(name_party_label(before)))
         if is_label and not after.strip(" *_"):

@@ -5,14 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
-from itertools import groupby, takewhile
+from itertools import dropwhile, groupby, takewhile
 
 from tequio.paper.text import Line, flat
 from tequio.planreader import lexicon
 from tequio.planreader.columns import name_column
 from tequio.planreader.contacts import EMAIL, PHONE
 from tequio.planreader.headings import read_words
-from tequio.planreader.persons import find_person
+from tequio.planreader.persons import find_person, is_person
 from tequio.planreader.typed import is_rule, tidy_lines
 
 _HEADER = re.compile(r"[\s*_]*(?:de|para|asunto|enviado(?: el)?|fecha|cco?|from|to|subject|sent|date)\s*:")
@@ -41,7 +41,8 @@ _NOTICE = re.compile(
 )
 # Above the names of those who sign, in a line or in columns.
 _SIGNERS = re.compile(
-    r"[\s*_]*(?:elaboro|reviso|autorizo|aprobo|valido|vo\.?\s?bo\.?|visto bueno|nombre y firma|firmas?)\s*(?:[:\t]|$)"
+    r"[\s*_•-]*(?:(?:\d{1,2}|[ivx]{1,5})[.)]-?\s)?"
+    r"(?:elaboro|reviso|autorizo|aprobo|valido|vo\.?\s?bo\.?|visto bueno|nombre y firma|firmas?)\s*(?:[:\t]|$)"
 )
 _QUOTED = re.compile(r"^\s*> ?")
 _LISTED = re.compile(r"\s*(?:[-*•·]|\d+[.)])")
@@ -72,6 +73,7 @@ def split_letter(lines: Sequence[Line]) -> tuple[list[Line], list[Line]]:
     apart |= {line.number for line in _find_signatures(lines)} - around
     if around:
         around |= {line.number for line in _last_paragraph(lines, apart | around)}
+    apart |= {line.number for line in _find_signer(lines, apart | around)}
     around |= contents | {line.number for line in lines if is_rule(line)}
     unsaid, around = around | apart, around - apart
     return (
@@ -132,7 +134,7 @@ def _find_signatures(lines: Sequence[Line]) -> Iterator[Line]:
 
 def _goes_on(line: Line) -> bool:
     cells = [cell for cell in line.text.split("\t") if cell.strip()]
-    heading = read_words(cells[0])
+    heading = read_words(cells[len(cells) > 1 and cells[0].strip(" .").isdecimal()])
     return (heading is not None and heading.is_whole) or "text" in map(name_column, cells)
 
 
@@ -174,6 +176,19 @@ def _is_signature(line: Line) -> bool:
         or any(each.match(words) for each in (_FAREWELL, lexicon.POST, lexicon.ORGANISATION))
         or find_person(line.text) is not None
     )
+
+
+def _find_signer(lines: Sequence[Line], known: Container[int]) -> list[Line]:
+    """Return a last paragraph in which somebody signs, after a farewell that no list knows or after none."""
+    said = list(dropwhile(lambda line: line.is_blank or line.number in known, reversed(lines)))
+    last = list(takewhile(lambda line: not line.is_blank and not line.is_row, said))[::-1]
+    above = next((line for line in said[len(last) :] if not line.is_blank), None)
+    if above is None or ((heading := read_words(above.text)) and not heading.is_answered and not above.is_row):
+        return []
+    if any(_LISTED.match(line.text) or "\t" in line.text or read_words(line.text) for line in last):
+        return []
+    is_signed = any(is_person(line.text) and "," not in line.text for line in last[:2])
+    return last if is_signed and all(map(_is_signature, last[1:])) else []
 
 
 def _last_paragraph(lines: Sequence[Line], known: Container[int]) -> list[Line]:

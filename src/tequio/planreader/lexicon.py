@@ -188,7 +188,9 @@ _AGENCIES = (
     r"secretaria|instituto|ayuntamiento|municipio|universidad|organismo|comision|consejo|ministerio|gobierno|congreso|"
     r"tribunal|fiscalia|asociacion|fundacion|colegio|centro|red\b|agencia|alcaldia|contraloria|sociedad|academia|"
     r"representacion|colectivo|camara|sistema\b|biblioteca|archivo|auditoria superior|tesoreria|procuraduria|"
-    r"oficialia|defensoria|sindicatura|consejeria|observatorio|poder (?:judicial|legislativo|ejecutivo)"
+    r"oficialia|defensoria|sindicatura|consejeria|observatorio|poder (?:judicial|legislativo|ejecutivo)|"
+    r"junta (?:de|local|estatal|municipal)\b|servicios (?:de salud|educativos)|proteccion civil|dif\b|fideicomiso|"
+    r"comite\b|organo\b|hospital\b|tecnologico\b"
 )
 _POSTS = (
     r"director|coordinador|subsecretari[oa]\b|secretari[oa] (?!de [a-z]+\b.*,)|titular|jef[ea]\b|enlace|encargad|"

@@ -30,8 +30,8 @@ _HEADER = re.compile(
     r"\s*(?:describa el hito|descripcion del hito|hito\b.{0,20}$|fecha de (?:inicio|conclusion|termino)|"
     r"medios? de verificacion|agencia y persona|(?:agencia|persona) responsable|responsables?\s*$|estatus)"
 )
-_LABEL = re.compile(
-    r"\s*(?P<thing>(?:hito|actividad|accion|etapa|paso|tarea)\s(?:n[uo]m?(?:ero)?\.?\s|#\s?)?)?"
+NUMBERED = re.compile(
+    r"\s*(?P<thing>(?:hito|actividad|accion|etapa|paso|tarea)\s(?:n[uo]m?(?:ero)?\.?\s|#\s?)?|h(?=\d))?"
     r"(?P<number>\d{1,3}(?:\.\d{1,2}){0,2}(?:\s?[.)-]+|(?(thing)(?=\s?:)|(?!)))|[a-z]\)|"
     r"\d{1,2}\.\d{1,2}(?=\s+[a-z]{1,20}[aei]r\b))\s?:?\s+"
 )
@@ -102,7 +102,7 @@ def means(passage: Passage | None, notes: Notes) -> tuple[DraftMeans, ...]:
 
 def split_label(passage: Passage, notes: Notes) -> tuple[Quote | None, Quote | None]:
     """Split "1. Text" into the number that is displayed and the text."""
-    label = _LABEL.match(passage.flat)
+    label = NUMBERED.match(passage.flat)
     if label is None:
         return None, notes.words(passage)
     notes.heading(passage.cut(0, label.start("number")))

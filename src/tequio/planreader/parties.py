@@ -13,7 +13,7 @@ from tequio.planreader.columns import Columns, read_heading
 from tequio.planreader.contacts import PHONE, contact, contacts_in, is_address
 from tequio.planreader.draft import Contact, DraftParty, DraftPerson, DraftResponsible, Quote
 from tequio.planreader.notes import Notes, is_not_applicable, place_of
-from tequio.planreader.persons import find_person, is_person
+from tequio.planreader.persons import end_before_person, find_named, find_person, is_person
 from tequio.planreader.responsible import responsible
 from tequio.planreader.rows import Row
 
@@ -26,7 +26,7 @@ _COLUMNS = (
             r"nombres? (?:completo|y \w+\W*$)|(?:nombres?|contacto|responsable|titular|enlace|persona)\W*$"
         ),
     ),
-    ("email", re.compile(r"e-?mail|correo")),
+    ("email", re.compile(r"e-?mail|correo|direccion electronica|(?:datos|medios?) de contacto")),
     ("phone", re.compile(r"(?:numero de )?tel(?:efono|\b)|celular\b|extension\W*$")),
     ("level", re.compile(r"(?:nivel|orden|ambito) de gobierno")),
     ("role", re.compile(r"rol\b|funcion en la")),
@@ -165,7 +165,7 @@ def _read_list(cell: Passage, section: str, notes: Notes) -> Iterator[DraftParty
         if mark := _MARK.match(piece.text):
             notes.heading(piece.cut(0, mark.end()))
             piece = piece.cut(mark.end())
-        if find_person(piece.text):
+        if find_named(piece.text):
             notes.doubt("person-named", piece)
         for one in responsible(piece, notes) if not piece.is_blank else ():
             person = one.people[0] if one.people else None
@@ -277,7 +277,7 @@ def _take_persons(cells: dict[str, Passage], notes: Notes) -> tuple[Contact, ...
     """Take persons out of the cells of institutions, posts and the like: their names are private contacts."""
     found = []
     for name, cell in list(cells.items()):
-        person = find_person(cell.text)
+        person = (find_named if name in ("institution", "unit") else find_person)(cell.text)
         if person is None:
             if name in ("institution", "unit") and is_person(cell.text):
                 found += contacts_in(cells.pop(name), "name", notes)
@@ -293,7 +293,7 @@ def _take_persons(cells: dict[str, Passage], notes: Notes) -> tuple[Contact, ...
         said = contact(cell.cut(person.start("name"), person.end("name")), "name", notes, cell)
         found += [said] if said else []
         before = cell.cut(0, person.start())
-        cells[name] = before.cut(0, len(before.text.rstrip(" (,;:–-")))
+        cells[name] = before.cut(0, end_before_person(before.text))
         if name != "contact":
             notes.doubt("person-named", cell)
     return tuple(found)

@@ -8,9 +8,12 @@ from dataclasses import dataclass, replace
 from itertools import dropwhile, pairwise
 
 from tequio.paper.text import Document, Line, Passage, cells, join
-from tequio.planreader.answers import put_beside, without_chapters, without_remarks
+from tequio.planreader.answers import put_beside, without_chapters, without_margin_notes, without_remarks
+from tequio.planreader.guesses import guess_headings
 from tequio.planreader.headings import Heading, find_headings, first_cell, names_field
+from tequio.planreader.lookalikes import without_lookalikes
 from tequio.planreader.rows import Row, rows_of
+from tequio.planreader.strangers import find_strangers
 from tequio.planreader.unnamed import find_unnamed
 
 _OPENING = re.compile(r"\s*compromiso\b(?!\s*$)")
@@ -27,6 +30,7 @@ class Section:
     heading: Passage
     rows: tuple[Row, ...]
     lines: tuple[Line, ...]
+    is_guessed: bool = False
 
     @property
     def content(self) -> Passage | None:
@@ -73,7 +77,7 @@ def _split_lines(lines: Iterable[Line]) -> list[Passage]:
 def find_forms(document: Document, lines: Sequence[Line]) -> Iterator[Form]:
     """Yield each form that these lines of a document hold, with its sections."""
     written = {line.number: line for line in lines}
-    rows = put_beside(without_chapters(list(without_remarks(rows_of(document, lines)))))
+    rows = put_beside(without_margin_notes(without_chapters(list(without_remarks(rows_of(document, lines))))))
     starts = [0, *(at for at, row in enumerate(rows) if row.is_opening), len(rows)]
     for start, end in pairwise(starts):
         yield from _find_forms(document, rows[start:end], written)
@@ -83,7 +87,10 @@ def _find_forms(document: Document, rows: Sequence[Row], written: Mapping[int, L
     sheets = list(_find_sheets(document, rows))
     tabs = {sheet.row for sheet in sheets}
     named = find_headings([_without_tab(row) if at in tabs else row for at, row in enumerate(rows)])
-    unnamed = {(each.row, each.cell): each for each in (*sheets, *find_unnamed(rows, named))}
+    named = without_lookalikes(rows, named, document.stressed)
+    labels = {each.row for each in _find_labels(document, rows, named)}
+    named = sorted([*named, *guess_headings(rows, named, labels)], key=lambda each: (each.row, each.cell))
+    unnamed = {(each.row, each.cell): each for each in (*sheets, *_find_labels(document, rows, named))}
     at = {(each.row, each.cell): each for each in named}
     headings = [heading for _, heading in sorted((unnamed | at).items())]
     forms = list(_split_forms(headings))
@@ -93,6 +100,10 @@ def _find_forms(document: Document, rows: Sequence[Row], written: Mapping[int, L
         ends: list[Heading | int] = [*form[1:], end]
         sections = [_read_section(rows, written, each, after) for each, after in zip(form, ends, strict=True)]
         yield Form(rows[start].first, theme, tuple(sections))
+
+
+def _find_labels(document: Document, rows: Sequence[Row], named: Sequence[Heading]) -> list[Heading]:
+    return [*find_strangers(rows, named, document.stressed), *find_unnamed(rows, named)]
 
 
 def _find_sheets(document: Document, rows: Sequence[Row]) -> Iterator[Heading]:
@@ -160,7 +171,11 @@ def _read_section(rows: Sequence[Row], written: Mapping[int, Line], heading: Hea
     for one in below:
         lines += _as_cells(one) if one.is_table else [replace(written[one.first], text=one.text)]
     return Section(
-        heading.field, said, tuple(one for one in (Row((answer,)), first, *below) if one.pieces), tuple(lines)
+        heading.field,
+        said,
+        tuple(one for one in (Row((answer,)), first, *below) if one.pieces),
+        tuple(lines),
+        heading.is_guessed,
     )
 
 

@@ -10,12 +10,16 @@ from itertools import pairwise, zip_longest
 from string import ascii_letters
 
 from tequio.paper.text import flat
+from tequio.planreader import lexicon
+from tequio.planreader.columns import name_column
 from tequio.planreader.headings import LISTS, PARTIES, Heading, first_cell
 from tequio.planreader.labelled import name_party_label
+from tequio.planreader.persons import is_person
 from tequio.planreader.rows import Row
 
 _SEVERAL = 3
 _LABEL = re.compile(r"[^\W\d_][\w/]*(?:\s[\w/]+){0,6}\s?:(?:[\s*_]|$)")
+_SENTENCE = re.compile(r"(?:El|La|Los|Las|Est[aeo]s?|Hay) [^:]+: [a-záéíóú]")
 _MOST_WORDS = 12
 _FEW_WORDS = 6
 _FOREIGN = re.compile(
@@ -31,8 +35,9 @@ _ROMANS = [
 _NEXT = {*pairwise(_ROMANS), *pairwise(ascii_letters)}
 # What tables and lists say of their own items.
 _OF_LISTS = re.compile(
-    r"transparencia|participacion|rendicion|innovacion|acceso|tel|correo|e-?mail|cargo|puesto|nombre|personal|tiempo|"
-    r"presupuesto|otr[oa]s?|objetivo|meta|ods|instituci|dependencia|contacto|rol|nivel"
+    r"transparencia|participacion|rendicion|innovacion|acceso|tel|correo|e-?mail|cargo|puesto|personal|tiempo|"
+    r"presupuesto|otr[oa]s?|objetivo|meta|ods|institucion\b|dependencia\b|contacto|rol|"
+    r"nivel(?! de (?!gob))|nombre(?! del? )"
 )
 
 
@@ -62,7 +67,7 @@ def _find_below(rows: Sequence[Row], heading: Heading, after: Heading | None) ->
         place, number = first_cell(rows[at])
         if place < 0 or (place and number is None and not rows[at].is_table):
             continue
-        if last.field in PARTIES and name_party_label(rows[at].pieces[place].text):
+        if last.field in PARTIES and _tells_party(rows[at].pieces[place].text):
             continue
         if last.shape == "beside":
             is_alike = last.is_answered and _ends_answer(rows, at, place, last)
@@ -82,6 +87,12 @@ def _find_below(rows: Sequence[Row], heading: Heading, after: Heading | None) ->
         if is_alike:
             last = replace(last, row=at, cell=place, field="", number=number)
             yield last
+
+
+def _tells_party(text: str) -> bool:
+    """Say whether a line goes on with a list of parties: with one of their labels, or as "Archivo: Ana Pérez"."""
+    is_party = lexicon.ORGANISATION.match(flat(text)) and is_person(text.partition(":")[2])
+    return bool(is_party or name_party_label(text))
 
 
 def _is_next_letter(row: Row, heading: Row) -> bool:
@@ -121,6 +132,8 @@ def _is_label(rows: Sequence[Row], at: int, place: int, last: Heading) -> bool:
     """Say whether a line could be a heading like the last one: as short, with its signs and its capitals."""
     text, model = rows[at].pieces[place].lines[0].text, rows[last.row].pieces[last.cell].lines[0].text
     words = text[len(_lead(text)) :]
+    if last.field == "milestones" and name_column(words.partition(":")[0]) in ("start", "end"):
+        return False
     if model.isupper():
         return text.isupper()
     if last.field in LISTS and (_OF_LISTS.match(flat(words[:20])) or not _may_end(rows, last)):
@@ -128,7 +141,7 @@ def _is_label(rows: Sequence[Row], at: int, place: int, last: Heading) -> bool:
     if "".join(_lead(text).split()) != "".join(_lead(model).split()):
         return False
     if last.sign == ":":
-        return _LABEL.match(words) is not None
+        return _LABEL.match(words) is not None and not _SENTENCE.match(words)
     return words[:1].strip('¿“"').isalpha() and words.rstrip()[-1] not in ".;," and len(words.split()) <= _MOST_WORDS
 
 

@@ -45,6 +45,7 @@ def test_our_documents_raise_every_doubt() -> None:
         b"acci\xf3n y raz\xf3n",
         b"%PDF-1.7",
         PHASES,
+        b"Titulo: Agua\nCompromiso: Medir.\nProblema: Falta.\nContexto regional: Llueve poco.",
         everything_in_word(),
         hidden_sheet(),
         tables_of_milestones(),
