@@ -24,6 +24,7 @@ from playwright.sync_api import Page, Response
 from tequio.evidence.vocab import EvidenceKind
 from tequio.kit import clock
 from tequio.kit.month import Precision
+from tequio.people.models import Invitation, Tenure
 from tequio.plans import actions as plans
 from tequio.plans.models import Commitment, Milestone
 from tequio.tracking import actions
@@ -191,6 +192,20 @@ def test_one_reason_explains_every_late_milestone_of_a_period(world: SimpleNames
 
     assert PeriodReason.objects.filter(text="Cambió la persona responsable.").count() >= 17
     assert (work.pages, work.texts) == (3, 1), work.urls
+
+
+def test_an_office_is_handed_over_with_one_form(world: SimpleNamespace, visit: Visit) -> None:
+    held = Tenure.objects.get(user=world.liaison.user)
+    work = begin(world, visit, "coordination", reverse("people:people", args=["nl"]))
+    work.press(f"a[href='{reverse('people:end-office', args=['nl', held.public_id])}']")
+    work.type("[name=reason]", "Cambio de puesto.")
+    work.type("[name=successor]", "sigue@nl.example")
+    work.press("main form button")
+
+    held.refresh_from_db()
+    assert held.cut_on is not None
+    assert Invitation.objects.get(email="sigue@nl.example").office == held.office
+    assert (work.pages, work.saves) == (3, 1), work.urls
 
 
 def test_a_workbook_is_filled_in_uploaded_and_saved(world: SimpleNamespace, visit: Visit, tmp_path: Path) -> None:

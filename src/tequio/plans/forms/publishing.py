@@ -20,8 +20,7 @@ class PublishPlanForm(ReasonForm):
     )
 
     is_final_version = forms.BooleanField(
-        label=_("This is its final version"),
-        help_text=_("Otherwise its public page says “Draft for review”."),
+        label=_("This is its final version: it will no longer say “Draft for review”"),
         required=False,
         initial=True,
     )
