@@ -169,6 +169,8 @@ def elsewhere(transactional_db: None, tmp_path: Path) -> Callable[[], None]:
     path = tmp_path / "record.sqlite3"
     with sqlite3.connect(path) as copy:
         connection.connection.backup(copy)
+        # As the file of an installation is: SQLite does not wait where several change the mode at once.
+        copy.execute("PRAGMA journal_mode=WAL")
     copy.close()
 
     def move() -> None:
