@@ -21,18 +21,36 @@ class Field:
     es: str
     en: str
     codes: Sequence[tuple[str, Any]] = ()  # the values that it may hold, each with its words
+    heading: tuple[str, str] | None = None  # what people read above it in a workbook: in Spanish, in English
+
+    @property
+    def title(self) -> str:
+        """Return its heading in the language of the page; without one, its name."""
+        return _choose_language(*self.heading) if self.heading else self.name
 
     @property
     def meaning(self) -> str:
         """Return what it means in the language of the page, with each of its codes."""
-        words = self.es if (get_language() or "es").startswith("es") else self.en
+        words = _choose_language(self.es, self.en)
         codes = "; ".join(f"{code} = {label}" for code, label in self.codes)
         return f"{words} ({codes})" if codes else words
 
 
-def column(name: str, type: str, es: str, en: str) -> Field:
+def _choose_language(es: str, en: str) -> str:
+    return es if (get_language() or "es").startswith("es") else en
+
+
+def column(
+    name: str,
+    type: str,
+    es: str,
+    en: str,
+    *,
+    heading: tuple[str, str] | None = None,
+    codes: Sequence[tuple[str, Any]] = (),
+) -> Field:
     """Describe a column of a file that is named elsewhere."""
-    return Field("", name, type, es, en)
+    return Field("", name, type, es, en, codes, heading)
 
 
 def in_files(where: str, columns: Iterable[Field]) -> list[Field]:

@@ -21,6 +21,7 @@ TYPES = {
     "json": "application/json; charset=utf-8",
     "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 }
+_KINDS = {"integer": "number", "decimal": "number", "date": "date"}
 Record = Mapping[str, Any]
 
 
@@ -89,18 +90,49 @@ def records_only(_fields: Sequence[Field], records: list[dict[str, Any]]) -> Any
 
 
 def as_xlsx(fields: Sequence[Field], records: Iterable[Record]) -> bytes:
-    """Write records as a workbook, with the meaning of each field on a second sheet."""
-    kinds = {"integer": "number", "decimal": "number", "date": "date"}
-    head = [spreadsheet.Column(one.name, kinds.get(one.type, "text")) for one in fields]
-    body = [[_workbook_cell(record[one.name]) for one in fields] for record in records]
+    """Write records as a workbook, with the meaning of each field on a second sheet.
+
+    A field with a heading is for people: it says yes or no, and the words of its codes, which stand beside them.
+    """
+    shown = [part for one in fields for part in _workbook_columns(one)]
+    body = [[_workbook_cell(say(record[one.name])) for one, _head, say in shown] for record in records]
     meanings = [
         spreadsheet.Column(_("Column")),
         spreadsheet.Column(_("Type")),
         spreadsheet.Column(_("Meaning"), width=60),
     ]
-    explained = [[one.name, one.type, one.meaning] for one in fields]
-    sheets = [spreadsheet.Sheet(_("Data"), head, body), spreadsheet.Sheet(_("Dictionary"), meanings, explained)]
-    return spreadsheet.xlsx(sheets, title="Tequio")
+    explained = [[one.title, one.type, one.meaning] for one in fields]
+    if any(one.heading for one in fields):
+        meanings.append(spreadsheet.Column(_("Name in the CSV file")))
+        explained = [[*line, one.name] for line, one in zip(explained, fields, strict=True)]
+    data = spreadsheet.Sheet(_("Data"), [head for _one, head, _say in shown], body)
+    return spreadsheet.xlsx([data, spreadsheet.Sheet(_("Dictionary"), meanings, explained)], title="Tequio")
+
+
+def _workbook_columns(field: Field) -> list[tuple[Field, spreadsheet.Column, Callable[[Any], Any]]]:
+    """Return the columns in which a field stands, each with the way to say its value."""
+    head = spreadsheet.Column(field.title, _KINDS.get(field.type, "text"))
+    if not field.heading:
+        return [(field, head, _as_it_is)]
+    if not field.codes:
+        return [(field, head, _say_yes_or_no)]
+    words = {code: str(label) for code, label in field.codes}
+
+    def say_words(value: Any) -> Any:
+        return "; ".join(
+            words.get(one, str(one)) for one in (value if isinstance(value, list | tuple) else [value or ""])
+        )
+
+    beside = spreadsheet.Column(_("%(heading)s (code)") % {"heading": field.title})
+    return [(field, head, say_words), (field, beside, _as_it_is)]
+
+
+def _as_it_is(value: Any) -> Any:
+    return value
+
+
+def _say_yes_or_no(value: Any) -> Any:
+    return (_("Yes") if value else _("No")) if isinstance(value, bool) else value
 
 
 def _workbook_cell(value: Any) -> spreadsheet.Value:
