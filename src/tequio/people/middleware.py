@@ -15,7 +15,7 @@ from tequio.kit import clock
 from tequio.kit.actor import Actor
 from tequio.kit.part import find_part, leads_on
 from tequio.people import policies, queries
-from tequio.people.models import Jurisdiction, Tenure, User
+from tequio.people.models import Jurisdiction, Tenure, User, place_at_hand
 from tequio.people.vocab import CHOSEN
 from tequio.record import queries as record
 from tequio.web.page import page
@@ -42,7 +42,10 @@ class WhoAndWhereMiddleware:
         actor = request.actor = actor_of(request)  # type: ignore[attr-defined]
         if policies.needs_second_factor(actor, request.path):
             return redirect(reverse("mfa_activate_totp"))
-        response = self.get_response(request)
+        try:
+            response = self.get_response(request)
+        finally:
+            place_at_hand.set(None)
         # What somebody sees with an account stays out of shared caches and of what the next person finds with "back".
         if queries.account_of(actor) is not None and not response.has_header("Cache-Control"):
             response["Cache-Control"] = "private, no-store"
@@ -57,6 +60,7 @@ class WhoAndWhereMiddleware:
                 raise Http404
             timezone.activate(ZoneInfo(place.time_zone))
             request.jurisdiction = place  # type: ignore[attr-defined]
+            place_at_hand.set(place)
             if not (_is_for_programs(request.path) or "token" in kwargs or leads_on(request.path)):
                 return _refuse_part(request, place)
         return None

@@ -14,4 +14,5 @@ from tequio.people.models.people import (
     TenureQuerySet,
     User,
     UserManager,
+    place_at_hand,
 )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextvars import ContextVar
 from datetime import date, datetime
 from typing import Any, ClassVar
 from zoneinfo import ZoneInfo
@@ -107,6 +108,10 @@ class Jurisdiction(models.Model):
         return day.isoweekday() in self.working_days and day.isoformat() not in self.holidays
 
 
+# The place of the page that is being made: the addresses of its own institutions need no further read of it.
+place_at_hand: ContextVar[Jurisdiction | None] = ContextVar("place_at_hand", default=None)
+
+
 class InstitutionQuerySet(models.QuerySet["Institution"]):
     """Whom a read is for: everybody, or whoever works in the place. Each read says it (tests/house/test_listed.py)."""
 
@@ -153,8 +158,15 @@ class Institution(models.Model):
         return self.short_name or self.name
 
     def get_absolute_url(self) -> str:
-        """Its public page; needs the jurisdiction at hand."""
-        return reverse("people:institution", args=[self.jurisdiction.slug, self.public_id, slugify(self.name)])
+        """Its public page; needs the jurisdiction at hand, but on the pages of its own place."""
+        here = place_at_hand.get()
+        place = here if here and here.pk == self.jurisdiction_id else self.jurisdiction
+        return reverse("people:institution", args=[place.slug, self.public_id, slugify(self.name)])
+
+    @property
+    def name_url(self) -> str:
+        """Where its name leads: to its page, or that of the one that it was merged into; nowhere while unlisted."""
+        return self.current.get_absolute_url() if self.current.is_listed else ""
 
     @property
     def urn(self) -> str:
@@ -290,6 +302,11 @@ class Office(models.Model):
     @property
     def urn(self) -> str:
         return record.urn("office", self.public_id)
+
+    @property
+    def name_url(self) -> str:
+        """Where its title leads: to the page of its institution, which must be at hand."""
+        return self.institution.name_url
 
     @property
     def full_title(self) -> str:

@@ -43,6 +43,11 @@ class Party(models.Model):
         return self.name
 
     @property
+    def name_url(self) -> str:
+        """Where its name leads: to the page of the institution that it means, which must be at hand."""
+        return self.institution.name_url if self.institution else ""
+
+    @property
     def edit_link(self) -> Link:
         """The page where it is written; needs the commitment, its place, and the milestone or key action at hand."""
         asked, address = self.commitment, "plans:edit_node"

@@ -38,6 +38,11 @@ class Share(models.Model):
         return self.name
 
     @property
+    def name_url(self) -> str:
+        """Where its name leads: to the page of the institution that it means, which must be at hand."""
+        return self.institution.name_url if self.institution else ""
+
+    @property
     def edit_link(self) -> Link:
         """The page where it is written; needs the commitment and its place at hand."""
         place = [self.commitment.plan.jurisdiction.slug, self.commitment.public_id]

@@ -64,7 +64,7 @@ def with_tree(commitments: QuerySet[Commitment]) -> QuerySet[Commitment]:
 
 def parties_with_posts() -> QuerySet[Party]:
     """Return parties with institution and posts, in order."""
-    return Party.objects.select_related("institution").prefetch_related("posts").order_by("order", "pk")
+    return Party.objects.select_related("institution__merged_into").prefetch_related("posts").order_by("order", "pk")
 
 
 def commitments_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Commitment]:

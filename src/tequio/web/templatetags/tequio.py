@@ -118,6 +118,16 @@ def title_link(thing: Any) -> SafeString:
     return _write_link(thing.title, thing.url) if thing else SafeString()
 
 
+@register.filter
+def name_link(named: Any, words: Any = None) -> SafeString:
+    """Write an institution, a party, a share or an office as the way to the institution's page, by `words` if given.
+
+    Whatever has no page stays words. Select the `institution__merged_into` of the rows, and its `jurisdiction` too
+    where they may be of another place than the page.
+    """
+    return _write_link(words or named, getattr(named, "name_url", "")) if named else SafeString()
+
+
 def _write_link(text: Any, url: str) -> SafeString:
     return format_html('<a href="{}">{}</a>', url, text) if url and leads_on(url) else conditional_escape(text)
 
