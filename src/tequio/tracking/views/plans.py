@@ -80,7 +80,8 @@ def plan_progress(request: Request, public_id: str, slug: str) -> HttpResponse:
     if moved := canonical(request, found, slug):
         return moved
     progress = queries.plan_progress(found)
-    return page(request, "tracking/plan_progress.html", plan=found, progress=progress, mark=record.about(found.urn))
+    more: dict[str, Any] = {"course": queries.course_of(found, at=clock.now()), "mark": record.about(found.urn)}
+    return page(request, "tracking/plan_progress.html", plan=found, progress=progress, **more)
 
 
 def alerts(request: Request, public_id: str, slug: str) -> HttpResponse:
