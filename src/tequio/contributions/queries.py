@@ -21,7 +21,7 @@ from tequio.contributions.models import (
     Rules,
     Thread,
 )
-from tequio.contributions.vocab import Kind, Origin, Purpose, State
+from tequio.contributions.vocab import VERDICTS, Kind, Origin, Purpose, State
 from tequio.kit import secret
 from tequio.kit.actor import Actor
 from tequio.kit.slot import Slot
@@ -58,6 +58,16 @@ class Said:
         """What it is about, where that is a part of something larger: a milestone, a piece of evidence."""
         thread = self.contribution.thread
         return self.thing if thread.thing != thread.subject else None
+
+
+@dataclass(frozen=True)
+class Dispute:
+    """Somebody's disagreement with a thing (an urn) of a subject."""
+
+    subject: str
+    thing: str
+    public_id: str
+    is_waiting: bool
 
 
 @dataclass(frozen=True)
@@ -253,6 +263,22 @@ def count_talk(subject: str, purpose: str = Purpose.TALK) -> tuple[int, int]:
     )
     counted = found.aggregate(all=Count("pk"), waiting=Count("pk", filter=Q(answered_at__isnull=True)))
     return counted["all"], counted["waiting"]
+
+
+def disputes_in(subjects: Collection[str]) -> list[Dispute]:
+    """Return the public disagreements with some subjects and all beneath them, the oldest first; one query.
+
+    One stands until each of its points is turned down, which whoever it disagrees with cannot do.
+    """
+    standing = Point.objects.filter(
+        contribution__thread__subject__in=subjects,
+        contribution__thread__purpose=Purpose.TALK,
+        contribution__kind=Kind.DISPUTE,
+        contribution__state=State.SHOWN,
+    ).exclude(ruling__in=VERDICTS)
+    columns = ("thread__subject", "thread__thing", "public_id", "answered_at")
+    rows = standing.order_by("contribution").values_list(*(f"contribution__{one}" for one in columns))
+    return [Dispute(subject, thing, key, at is None) for subject, thing, key, at in dict.fromkeys(rows)]
 
 
 def annex_of(name: str) -> list[Contribution]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.people.vocab import Sector
 from tequio.plans.vocab import PartyRole, Section, ShareRole
@@ -25,6 +26,23 @@ STANDING_WORDS = {**{one.value: one.label for one in Status}, CLAIM: _("Reported
 
 # What may not be reported without saying why.
 NEEDS_REASON = frozenset({Status.STUCK})
+
+
+class Outcome(models.TextChoices):
+    """Whether a commitment was kept, as its milestones tell it (verdict.py); the worst news first."""
+
+    FAILED = "failed", pgettext_lazy("commitment", "Not kept")
+    OVERDUE = "overdue", pgettext_lazy("commitment", "Past its date")
+    LATE = "late", pgettext_lazy("commitment", "Late")
+    STUCK = "stuck", pgettext_lazy("commitment", "Stuck")
+    SILENT = "silent", pgettext_lazy("commitment", "No news")
+    NO_STEPS = "no-steps", pgettext_lazy("commitment", "No steps")
+    POSTPONED = "postponed", pgettext_lazy("commitment", "Postponed")
+    UNDER_WAY = "under-way", pgettext_lazy("commitment", "Under way")
+    NOT_BEGUN = "not-begun", pgettext_lazy("commitment", "Not begun")
+    CLAIMED = "claimed", pgettext_lazy("commitment", "Under review")
+    KEPT_LATE = "kept-late", pgettext_lazy("commitment", "Kept late")
+    KEPT = "kept", pgettext_lazy("commitment", "Kept")
 
 
 class Cause(models.TextChoices):

@@ -93,6 +93,13 @@ def draw(rows: Sequence[Row], words: Mapping[str, str], *, compact: bool = False
     return f'<div class="loom {width}"><p class="unseen">{said}</p>{body}</div>'
 
 
+def draw_strip(threads: Sequence[Thread], words: Mapping[str, str]) -> str:
+    """Draw a commitment as one light row, for lists: a picture without links, whose glyphs the style sheet draws."""
+    cells = "".join(f'<i class="{escape(one.face)}{" late" * one.is_late}"></i>' for one in threads)
+    said = escape(summary([Row("", threads)], words))
+    return f'<span class="strip" role="img" aria-label="{said}">{cells}</span>' if threads else ""
+
+
 def _draw_row(row: Row, words: Mapping[str, str], compact: bool) -> str:
     cells = "".join(_draw_thread(thread, words, compact) for thread in row.threads)
     label = f'<p class="loom-label">{escape(row.label)}</p>' if row.label else ""

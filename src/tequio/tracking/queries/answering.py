@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
+from typing import NamedTuple
 
 from django.db.models import Case, F, OuterRef, Q, QuerySet, Value, When
 from django.db.models.functions import Coalesce
@@ -15,7 +16,7 @@ from tequio.people.queries import Officer, institution_and_merged, own_work
 from tequio.people.vocab import COORDINATION
 from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.plans.queries import milestones_visible_to, parties_with_posts
-from tequio.plans.vocab import Section
+from tequio.plans.vocab import PartyRole, Section
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.lists import public
 from tequio.tracking.queries.rules import Answerers, find_answerers
@@ -25,6 +26,15 @@ from tequio.tracking.vocab import Status
 Answerer = Party | Share
 # The keys of a milestone, of its commitment and of its key action.
 _Leaf = tuple[int, int, int | None]
+
+
+class Parties(NamedTuple):
+    """Who stands behind a milestone: whom it names, who answers and reports by the rule, who leads its commitment."""
+
+    named: Sequence[Answerer]
+    answerers: Sequence[Answerer]
+    leads: Sequence[Party]
+
 
 # The lists of a form whose organisations share the work with the government.
 SHARING = (Section.NONGOVERNMENT, Section.CORESPONSIBLE, Section.OTHER)
@@ -160,13 +170,18 @@ def bodies_of_milestone(milestone: Milestone) -> set[int]:
 
 
 def responsible_of(milestones: QuerySet[Milestone]) -> dict[int, Sequence[Answerer]]:
-    """Name who answers for some milestones, by the rule of their place; five queries, whatever their number."""
+    """Name who answers for some milestones, as name_parties() does; five queries, whatever their number."""
     keys = milestones.order_by().values_list("pk", "commitment_id", "key_action_id")
     return {leaf: answerers for leaf, (_named, answerers) in name_parties(list(keys)).items()}
 
 
 def name_parties(leaves: Sequence[_Leaf]) -> dict[int, tuple[Sequence[Answerer], Sequence[Answerer]]]:
-    """Return whom each milestone itself names, and who answers for it by the rule of its place; four queries.
+    """Return whom each milestone itself names, and who answers for it before the public; four queries."""
+    return {leaf: (one.named, one.answerers or one.leads) for leaf, one in find_parties(leaves).items()}
+
+
+def find_parties(leaves: Sequence[_Leaf]) -> dict[int, Parties]:
+    """Return who stands behind each milestone, by the rule of its place; four queries.
 
     Its own parties answer; where none of them does, those of its key action; else those of its commitment. Whoever
     joined a transversal commitment answers beside them for the milestones that it took.
@@ -176,19 +191,34 @@ def name_parties(leaves: Sequence[_Leaf]) -> dict[int, tuple[Sequence[Answerer],
     parties = parties_with_posts().filter(commitment__in=commitments).annotate(is_answering=is_answering)
     named: dict[_Leaf, list[Party]] = defaultdict(list)
     own: dict[int, list[Answerer]] = defaultdict(list)
+    listed: dict[int, list[Party]] = defaultdict(list)
     for party in parties.select_related("institution__merged_into"):
         if party.milestone_id:
             own[party.milestone_id].append(party)
+        elif not party.key_action_id:
+            listed[party.commitment_id].append(party)
         if party.is_answering:
             named[party.milestone_id or 0, party.commitment_id, party.key_action_id].append(party)
-    joined = _find_joined(rule, commitments)
-    return {one[0]: (own[one[0]], _add_joined(_nearest_parties(named, one), joined[one[0]])) for one in leaves}
+    joined, leads = _find_joined(rule, commitments), {key: choose_leads(listed[key]) for key in commitments}
+    return {
+        one[0]: Parties(own[one[0]], _add_joined(_nearest_parties(named, one), joined[one[0]]), leads[one[1]])
+        for one in leaves
+    }
+
+
+def choose_leads(parties: Sequence[Party]) -> list[Party]:
+    """Return who leads a commitment, of its parties: of the government if it names any; never who only supervises."""
+    working = [one for one in parties if one.role != PartyRole.SUPERVISION and not one.milestone_id]
+    whole = [one for one in working if not one.key_action_id]
+    government = [one for one in whole if one.section == Section.GOVERNMENT]
+    leading = [one for one in government or whole if one.role == PartyRole.LEAD]
+    return leading or government or [one for one in whole if one.section == Section.NONGOVERNMENT]
 
 
 def find_unanswered(milestones: Iterable[Milestone]) -> set[int]:
-    """Return the keys of those of some milestones for which nobody answers; four queries."""
-    found = name_parties([(one.pk, one.commitment_id, one.key_action_id) for one in milestones])
-    return {leaf for leaf, (_named, answerers) in found.items() if not answerers}
+    """Return the keys of those of some milestones on which no institution is told to report; four queries."""
+    found = find_parties([(one.pk, one.commitment_id, one.key_action_id) for one in milestones])
+    return {leaf for leaf, one in found.items() if not one.answerers}
 
 
 def _nearest_parties(named: Mapping[_Leaf, Sequence[Party]], leaf: _Leaf) -> Sequence[Party]:

@@ -18,7 +18,7 @@ from tequio.kit.share import whole_percent
 from tequio.plans.models import Commitment, Means, Milestone
 from tequio.tracking import progress
 from tequio.tracking.models import Evidence, Standing, StatusChange
-from tequio.tracking.queries.answering import Answerer, name_parties
+from tequio.tracking.queries.answering import Answerer, find_parties
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.vocab import SEVERITY, Alert, Cause, Severity, Status
 
@@ -50,6 +50,12 @@ class LeafRow(DatedRow):
     # Whom the milestone itself names, then who else answers for it; `answerers`: who does by the rule here.
     parties: tuple[Answerer, ...]
     answerers: tuple[Answerer, ...] = ()
+    leads: tuple[Answerer, ...] = ()
+
+    @property
+    def responsible(self) -> tuple[Answerer, ...]:
+        """Who answers before the public: where the rule names nobody, whoever leads the commitment."""
+        return self.answerers or self.leads
 
     @property
     def status(self) -> str:
@@ -201,7 +207,7 @@ def leaves(milestones: QuerySet[Milestone], *, at: datetime) -> list[LeafRow]:
     if milestones.query.is_sliced:  # ask for the few that were found, not four times which they are
         milestones = Milestone.objects.filter(pk__in=[one.pk for one in rows])
     kinds, pieces = announced_kinds(milestones), pieces_by_kind(milestones)
-    parties = name_parties([(one.pk, one.commitment_id, one.key_action_id) for one in rows])
+    parties = find_parties([(one.pk, one.commitment_id, one.key_action_id) for one in rows])
     return [
         LeafRow(
             milestone=one,
@@ -209,10 +215,12 @@ def leaves(milestones: QuerySet[Milestone], *, at: datetime) -> list[LeafRow]:
             on=one.commitment.plan.jurisdiction.day_of(at),
             announced=kinds.get(one.pk, ()),
             pieces=pieces.get(one.pk, Counter()),
-            parties=tuple(dict.fromkeys(chain(*parties[one.pk]))),
-            answerers=tuple(parties[one.pk][1]),
+            parties=tuple(dict.fromkeys(chain(named, answerers or leads))),
+            answerers=tuple(answerers),
+            leads=tuple(leads),
         )
         for one in rows
+        for named, answerers, leads in [parties[one.pk]]
     ]
 
 
@@ -336,7 +344,7 @@ def _find_alerts(row: LeafRow) -> Iterable[Alert]:
         Alert.NO_EVIDENCE: has_begun and not row.has_evidence,
         Alert.NO_REPORT: has_begun and not row.is_confirmed,
         Alert.NO_DATE: row.ends_on is None,
-        Alert.NO_RESPONSIBLE: not row.answerers,
+        Alert.NO_RESPONSIBLE: not row.responsible,
         Alert.NOT_MEASURED: not row.announced and not progress.has_target(leaf.target),
     }
     return [alert for alert, is_so in flags.items() if is_so]

@@ -34,7 +34,7 @@ def plan_workload(request: Request, public_id: str, slug: str) -> HttpResponse:
 
 def _show_workload(request: Request, thing: Any, milestones: Any, measured: Any) -> HttpResponse:
     rows = queries.leaves(milestones, at=clock.now())
-    loads = queries.workloads(rows, measured, {row.milestone.pk: row.answerers for row in rows})
+    loads = queries.workloads(rows, measured, {row.milestone.pk: row.responsible for row in rows})
     if request.GET.get("formato") == "csv":
         return hand_over_records("csv", f"{thing.slug}-responsables", exports.WORKLOAD_FIELDS, exports.workloads(loads))
     return page(

@@ -72,8 +72,17 @@ def typed_texts(request: Any) -> list[str]:
 @register.simple_tag
 def loom(rows: Sequence[looms.Row], compact: bool = False) -> SafeString:
     """Draw the loom of some rows (tequio.web.loom.Row)."""
-    words = {name: str(said) for name, said in WORDS.items()}
-    return mark_safe(looms.draw(rows, words | {"late": _("Late"), "milestones": _("Milestones")}, compact=compact))
+    return mark_safe(looms.draw(rows, _translate_faces(), compact=compact))
+
+
+@register.simple_tag
+def strip(threads: Sequence[looms.Thread]) -> SafeString:
+    """Draw some threads (tequio.web.loom.Thread) as one light row."""
+    return mark_safe(looms.draw_strip(threads, _translate_faces()))
+
+
+def _translate_faces() -> dict[str, str]:
+    return {name: str(said) for name, said in WORDS.items()} | {"late": _("Late"), "milestones": _("Milestones")}
 
 
 @register.simple_tag

@@ -1,0 +1,193 @@
+"""Whether commitments were kept and who answers for them: what every page, card and file says of one."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from django.db.models import F, Q
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from tequio.contributions import queries as contributions
+from tequio.kit.month import Precision, last_day
+from tequio.kit.when import When, when
+from tequio.people.models import Jurisdiction
+from tequio.plans.models import Commitment, Milestone, Party, Share
+from tequio.plans.queries.shares import Part, is_complete
+from tequio.plans.vocab import PartyRole, Section, ShareRole
+from tequio.tracking.models import Assessment
+from tequio.tracking.queries.answering import Answerer, choose_leads
+from tequio.tracking.verdict import DONE, Case, Step
+from tequio.tracking.vocab import ORGANISED_SOCIETY, Completion, Status, Track
+from tequio.web.loom import Thread
+from tequio.web.ways import Link
+
+ROOM = 70  # letters that a sentence has for those who answer; where they take more, it names one and counts the rest
+_BODY = ("institution__jurisdiction", "institution__merged_into__jurisdiction")
+_OWN = ("pk", "commitment", "start", "end", "precision", "original_ends_on")
+_INHERITED = ("key_action__start", "key_action__end", "key_action__precision")
+_STANDING = ("status", "is_claim", "is_confirmed", "finished_on", "finished_at", "since")
+_IN_ORDER = ("key_action__order", "key_action", "objective__order", "objective", "order", "pk")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Verdict(Case):
+    """The answer for one commitment, with who answers and who disagrees."""
+
+    commitment: Commitment
+    answerers: tuple[Link, ...]
+    disputes: tuple[contributions.Dispute, ...] = ()
+    # What those who are not the government say of how far it got.
+    judged: tuple[str, ...] = ()
+
+    @property
+    def threads(self) -> list[Thread]:
+        return [
+            Thread(one.status, "", is_late=one.days_late(self.on) > 0, is_claim=one.is_claim, is_accepted=one.is_kept)
+            for one in self.parts
+        ]
+
+    @property
+    def is_contradicted(self) -> bool:
+        """It counts as done, and society or the independent review says that it is not."""
+        return self.code in DONE and any(one != Completion.COMPLETE for one in self.judged)
+
+    @property
+    def is_disputed(self) -> bool:
+        """Another voice contradicts it, or somebody's disagreement waits for an answer."""
+        return self.is_contradicted or any(one.is_waiting for one in self.disputes)
+
+    @property
+    def named(self) -> tuple[Link, ...]:
+        """Those who answer, as many as a sentence holds."""
+        return self.answerers if sum(len(one.text) for one in self.answerers) <= ROOM else self.answerers[:1]
+
+    @property
+    def others(self) -> int:
+        return len(self.answerers) - len(self.named)
+
+    @property
+    def sentence(self) -> str:
+        """All of it as plain text."""
+        who = ", ".join(str(one.text) for one in self.named)
+        if self.others:
+            who += " " + ngettext("and %(n)s more", "and %(n)s more", self.others) % {"n": self.others}
+        answers = ngettext("Who answers:", "Those who answer:", len(self.answerers))
+        doubt = _("Somebody disagrees.") if self.is_disputed else ""
+        return " ".join(filter(None, [self.headline, self.detail, doubt, answers, f"{who.rstrip('.')}."]))
+
+
+def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int, Verdict]:
+    """Judge some commitments, each on the day of its place (which must be at hand); five queries, however many."""
+    rows = {one.pk: one for one in commitments}
+    if not rows:
+        return {}
+    steps, parties, shares = _read_steps(rows), _read_parties(rows), _read_shares(rows)
+    names = {one.urn: key for key, one in rows.items()}
+    disputes, judged = defaultdict(list), defaultdict(list)
+    for dispute in contributions.disputes_in(names):
+        disputes[names[dispute.subject]].append(dispute)
+    said = Assessment.objects.filter(commitment__in=list(rows), successor__isnull=True).exclude(track=Track.GOVERNMENT)
+    for key, completion in said.order_by().values_list("commitment", "completion"):
+        judged[key].append(completion)
+    return {
+        key: Verdict(
+            parts=tuple(steps[key].values()),
+            on=one.plan.jurisdiction.day_of(at),
+            begins_on=one.start,
+            end=when(one.end, one.precision),
+            is_enough_kept=_is_enough(shares[key], steps[key], "is_kept"),
+            is_enough_claimed=_is_enough(shares[key], steps[key], "is_finished"),
+            commitment=one,
+            answerers=_name_answerers(parties[key], list(shares[key]), one.plan.jurisdiction),
+            disputes=tuple(disputes[key]),
+            judged=tuple(judged[key]),
+        )
+        for key, one in rows.items()
+    }
+
+
+def link_answerers(parties: Iterable[Answerer], place: Jurisdiction) -> tuple[Link, ...]:
+    """Name some parties once each, with the way to their pages; without any, the coordination of the place answers."""
+    found: dict[object, Link] = {}
+    for party in parties:
+        body = party.institution.current if party.institution else None
+        if body is None or not body.is_listed:
+            found.setdefault(party.name, Link(party.name, ""))
+        elif body.pk not in found:
+            found[body.pk] = Link(body.name, body.get_absolute_url())
+    if found:
+        return tuple(found.values())
+    coordination = _("the coordination of %(place)s") % {"place": place.name}
+    return (Link(coordination, reverse("people:institutions", args=[place.slug])),)
+
+
+def _name_answerers(parties: Sequence[Party], shares: Sequence[Share], place: Jurisdiction) -> tuple[Link, ...]:
+    """Name whoever leads; else the parties of a transversal commitment; else the officials that its steps name."""
+    of_steps = [
+        one
+        for one in parties
+        if (one.milestone_id or one.key_action_id)
+        and one.role != PartyRole.SUPERVISION
+        and not (one.institution and one.institution.sector in ORGANISED_SOCIETY)
+    ]
+    return link_answerers(choose_leads(parties) or shares or of_steps, place)
+
+
+def _read_steps(commitments: Mapping[int, Commitment]) -> Mapping[int, dict[int, Step]]:
+    found: dict[int, dict[int, Step]] = defaultdict(dict)
+    columns = (*_OWN, *_INHERITED, *(f"standing__{one}" for one in _STANDING))
+    leaves = Milestone.objects.filter(commitment__in=list(commitments)).order_by(*_IN_ORDER)
+    for key, commitment, *values in leaves.values_list(*columns):
+        found[commitment][key] = _make_step(commitments[commitment].plan.jurisdiction, *values)
+    return found
+
+
+def _make_step(place: Jurisdiction, *values: Any) -> Step:
+    start, end, precision, first, above_start, above_end, above_precision = values[:7]
+    status, is_claim, is_confirmed, finished_on, finished_at, since = values[7:]
+    last = when(end, precision) or when(above_end, above_precision)
+    is_month = first and last and last.precision == Precision.MONTH and first == last_day(first.year, first.month)
+    told = (finished_at or since) if status == Status.FINISHED else None
+    return Step(
+        status=status or Status.NOT_STARTED,
+        is_claim=bool(is_claim),
+        is_reported=bool(is_confirmed),
+        begins_on=start or above_start,
+        end=last,
+        first_end=When(first, Precision.MONTH if is_month else Precision.DAY) if first else None,
+        finished_on=finished_on or (place.day_of(told) if told else None),
+    )
+
+
+def _read_parties(commitments: Collection[int]) -> Mapping[int, list[Party]]:
+    """Read the parties of commitments; those of their steps only where the commitment itself names no government."""
+    found: dict[int, list[Party]] = defaultdict(list)
+    named = Party.objects.filter(commitment__in=list(commitments))
+    led = named.filter(section=Section.GOVERNMENT).exclude(role=PartyRole.SUPERVISION).values("commitment")
+    wanted = Q(section=Section.GOVERNMENT) | ~Q(commitment__in=led)
+    for party in named.filter(wanted).select_related(*_BODY).order_by("order", "pk"):
+        found[party.commitment_id].append(party)
+    return found
+
+
+def _read_shares(commitments: Collection[int]) -> Mapping[int, dict[Share, list[int]]]:
+    """Read the parties of transversal commitments, each with the keys of its milestones."""
+    found: dict[int, dict[Share, list[int]]] = defaultdict(dict)
+    shares = Share.objects.filter(commitment__in=list(commitments), role=ShareRole.PARTY)
+    for share in shares.select_related(*_BODY).annotate(leaf=F("milestones")):
+        found[share.commitment_id].setdefault(share, []).extend([share.leaf] if share.leaf else [])
+    return found
+
+
+def _is_enough(shares: Mapping[Share, list[int]], steps: Mapping[int, Step], quality: str) -> bool:
+    """Tell whether each party did as many steps as it must, and every step that is nobody's is done too."""
+    done = {key for key, one in steps.items() if getattr(one, quality)}
+    taken = {key for keys in shares.values() for key in keys}
+    parts = [Part(share.name, tuple(key in done for key in keys), share.minimum) for share, keys in shares.items()]
+    return is_complete(parts) and done >= steps.keys() - taken

@@ -1,0 +1,247 @@
+"""Was it kept? The rules that answer of a commitment, and the plain words in which they do. Runs no query.
+
+Only what a second person accepted counts as kept. A date that moved makes nothing “on time”, and silence is told as
+silence: neither as progress nor as its lack.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+
+from django.utils import dateformat
+from django.utils.translation import get_language, gettext_lazy, ngettext
+from django.utils.translation import gettext as _
+
+from tequio.kit.month import Precision
+from tequio.kit.when import When
+from tequio.tracking.vocab import Outcome, Status
+
+HEADLINES = {
+    Outcome.FAILED: gettext_lazy("It was not kept."),
+    Outcome.OVERDUE: gettext_lazy("It is not kept yet."),
+    Outcome.LATE: gettext_lazy("Not kept yet, and running late."),
+    Outcome.STUCK: gettext_lazy("Not kept yet: it is stuck."),
+    Outcome.SILENT: gettext_lazy("Nobody knows how it is going."),
+    Outcome.NO_STEPS: gettext_lazy("There is no way to tell whether it is kept."),
+    Outcome.POSTPONED: gettext_lazy("Not kept yet: its dates were moved."),
+    Outcome.UNDER_WAY: gettext_lazy("Not kept yet, but under way."),
+    Outcome.NOT_BEGUN: gettext_lazy("It has not begun yet."),
+    Outcome.CLAIMED: gettext_lazy("They say it is kept; it has yet to be checked."),
+    Outcome.KEPT_LATE: gettext_lazy("It was kept, but late."),
+    Outcome.KEPT: gettext_lazy("Yes, it was kept."),
+}
+# The colour and the glyph of each, as the loom has them.
+DYES = {
+    Outcome.FAILED: "incomplete",
+    Outcome.OVERDUE: "late",
+    Outcome.LATE: "late",
+    Outcome.STUCK: "stuck",
+    Outcome.SILENT: "not-started",
+    Outcome.NO_STEPS: "not-started",
+    Outcome.POSTPONED: "stuck",
+    Outcome.UNDER_WAY: "in-progress",
+    Outcome.NOT_BEGUN: "not-started",
+    Outcome.CLAIMED: "claim",
+    Outcome.KEPT_LATE: "accepted",
+    Outcome.KEPT: "accepted",
+}
+DONE = (Outcome.KEPT, Outcome.KEPT_LATE, Outcome.CLAIMED)
+
+
+@dataclass(frozen=True)
+class Step:
+    """A milestone, as far as the rules need it. `first_end` is its end as agreed first, if that moved."""
+
+    status: str = Status.NOT_STARTED
+    is_claim: bool = False
+    is_reported: bool = False
+    begins_on: date | None = None
+    end: When | None = None
+    first_end: When | None = None
+    finished_on: date | None = None
+
+    @property
+    def is_finished(self) -> bool:
+        """Reported as finished, whether or not its evidence was accepted."""
+        return self.status == Status.FINISHED
+
+    @property
+    def is_kept(self) -> bool:
+        return self.is_finished and not self.is_claim
+
+    def days_late(self, on: date) -> int:
+        """Count the days since its last one, while it is not finished."""
+        return max(0, (on - self.end.last).days) if self.end and not self.is_finished else 0
+
+    def is_postponed(self, on: date) -> bool:
+        """Tell whether it is unfinished past the day that was agreed first."""
+        return self.first_end is not None and self.first_end.last < on and not self.is_finished
+
+
+@dataclass(frozen=True)
+class Case:
+    """A commitment on a day of its place.
+
+    In a transversal one each party may owe only some of its steps: `is_enough_kept` and `is_enough_claimed` say that
+    every party did what it had to.
+    """
+
+    parts: Sequence[Step]
+    on: date
+    begins_on: date | None = None
+    end: When | None = None
+    is_enough_kept: bool = False
+    is_enough_claimed: bool = False
+
+    @property
+    def steps(self) -> int:
+        return len(self.parts)
+
+    @property
+    def kept(self) -> int:
+        return sum(one.is_kept for one in self.parts)
+
+    @property
+    def claimed(self) -> int:
+        return sum(one.is_claim for one in self.parts)
+
+    @property
+    def late(self) -> int:
+        return sum(one.days_late(self.on) > 0 for one in self.parts)
+
+    @property
+    def days_late(self) -> int:
+        """Of its most overdue step."""
+        return max((one.days_late(self.on) for one in self.parts), default=0)
+
+    @cached_property
+    def promised(self) -> When | None:
+        """When it had to end, as it was agreed first: with its last step, if that ends after it."""
+        return _find_latest(self.end, *(one.first_end or one.end for one in self.parts))
+
+    @cached_property
+    def code(self) -> Outcome:
+        """The answer."""
+        if not self.parts:
+            return Outcome.NO_STEPS
+        if self.kept == self.steps or self.is_enough_kept:
+            is_late = self._ended_on and self.promised and self._ended_on > self.promised.last
+            return Outcome.KEPT_LATE if is_late else Outcome.KEPT
+        if self.kept + self.claimed == self.steps or self.is_enough_claimed:
+            return Outcome.CLAIMED
+        if all(one.is_finished or one.status == Status.INCOMPLETE for one in self.parts):
+            return Outcome.FAILED
+        return self._judge_unfinished()
+
+    @property
+    def word(self) -> str:
+        """The answer in a word or two, for lists."""
+        return str(self.code.label)
+
+    @property
+    def dye(self) -> str:
+        return DYES[self.code]
+
+    @property
+    def is_kept(self) -> bool:
+        return self.code in (Outcome.KEPT, Outcome.KEPT_LATE)
+
+    @property
+    def headline(self) -> str:
+        return str(HEADLINES[self.code])
+
+    @property
+    def detail(self) -> str:
+        """When it was due, and how far it is."""
+        said = "; ".join(filter(None, [self._say_when(), self._say_how_far()]))
+        return f"{said[:1].upper()}{said[1:]}."
+
+    def _judge_unfinished(self) -> Outcome:
+        is_postponed = any(one.is_postponed(self.on) for one in self.parts)
+        if self._is_past and (self.late or not is_postponed):
+            return Outcome.OVERDUE
+        if self.late:
+            return Outcome.LATE
+        if any(one.status in (Status.STUCK, Status.INCOMPLETE) for one in self.parts):
+            return Outcome.STUCK
+        if is_postponed:
+            return Outcome.POSTPONED
+        if any(one.status != Status.NOT_STARTED for one in self.parts):
+            return Outcome.UNDER_WAY
+        first = min(filter(None, (one.begins_on or self.begins_on for one in self.parts)), default=None)
+        return Outcome.NOT_BEGUN if self._is_reported or (first and first > self.on) else Outcome.SILENT
+
+    @property
+    def _is_past(self) -> bool:
+        return self.promised is not None and self.promised.last < self.on
+
+    @property
+    def _is_reported(self) -> bool:
+        return any(one.is_reported for one in self.parts)
+
+    @property
+    def _ended_on(self) -> date | None:
+        return max(filter(None, (one.finished_on for one in self.parts if one.is_kept)), default=None)
+
+    def _say_when(self) -> str:
+        ended_on, due = self._ended_on, self.promised
+        if self.code == Outcome.KEPT:
+            return _("it ended %(when)s") % {"when": say_when(When(ended_on, Precision.MONTH))} if ended_on else ""
+        if due is None:
+            return _("it has no date to end")
+        said = {"when": say_when(due)}
+        if self.code == Outcome.KEPT_LATE and ended_on:
+            said["then"] = say_when(When(ended_on, due.precision))
+            return _("it was due %(when)s and ended %(then)s") % said
+        moved = _find_latest(*(one.end for one in self.parts if not one.is_finished))
+        if moved and moved.last > due.last and moved.last >= self.on:
+            return _("it was due %(when)s, and now %(then)s") % (said | {"then": say_when(moved)})
+        return (_("it was due %(when)s") if self._is_past else _("it is due %(when)s")) % said
+
+    def _say_how_far(self) -> str:
+        counts = {"n": self.kept, "all": self.steps}
+        if not self.parts:
+            return _("it names no step")
+        if self.is_kept and self.kept < self.steps:
+            return _("each party did its share")
+        if self.is_kept:
+            all_of = ngettext("its step has accepted evidence", "its %(n)s steps have accepted evidence", self.kept)
+            return all_of % counts
+        if not self._is_reported and self.code != Outcome.NOT_BEGUN:
+            return _("nobody has reported on it")
+        if not self.kept:
+            far = ngettext("its only step is not proven", "none of its %(all)s steps is proven", self.steps)
+        elif self.code == Outcome.FAILED:
+            far = ngettext("%(n)s of %(all)s steps was done", "%(n)s of %(all)s steps were done", self.kept)
+        else:
+            far = ngettext("%(n)s of %(all)s steps is done", "%(n)s of %(all)s steps are done", self.kept)
+        return " ".join(filter(None, [far % counts, self._say_the_rest()]))
+
+    def _say_the_rest(self) -> str:
+        """Say the one thing more that the headline needs: what is late, else what waits for its review."""
+        if self.steps == 1:
+            return ""
+        if self.code == Outcome.LATE:
+            return ngettext("and %(n)s is late", "and %(n)s are late", self.late) % {"n": self.late}
+        waiting = ngettext("and %(n)s is under review", "and %(n)s are under review", self.claimed)
+        return waiting % {"n": self.claimed} if self.claimed else ""
+
+
+def say_when(when: When) -> str:
+    """Say a date as people do, as exactly as it is known: “en diciembre de 2020”, “el 15 de marzo de 2021”."""
+    month = dateformat.format(when.on, "F")
+    # Mexico's catalogue capitalises months; Spanish does not.
+    said = {"day": when.on.day, "month": month.lower() if (get_language() or "").startswith("es") else month}
+    said["year"] = when.on.year
+    if when.precision == Precision.YEAR and when.on == date(when.on.year, 12, 31):
+        return _("in %(year)s") % said
+    if when.precision == Precision.MONTH:
+        return _("in %(month)s %(year)s") % said
+    return _("on %(day)s %(month)s %(year)s") % said
+
+
+def _find_latest(*ends: When | None) -> When | None:
+    return max(filter(None, ends), key=lambda one: one.last, default=None)
