@@ -13,7 +13,7 @@ help: ## List the commands
 
 venv: $(STAMP) ## Make the virtual environment with the pinned dependencies
 
-$(STAMP): requirements/dev.txt pyproject.toml build_catalogue.py $(CATALOGUES)
+$(STAMP): requirements/dev.txt pyproject.toml build_catalogue.py build_look.py $(CATALOGUES)
 	@test -x $(BIN)/python || $(PYTHON) -m venv $(VENV)
 	@$(BIN)/python -c "import uv" 2>/dev/null || $(BIN)/pip install -q --require-hashes -r requirements/uv.txt
 	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --require-hashes -r requirements/dev.txt

@@ -1,5 +1,6 @@
-"""Compile the gettext catalogues when a wheel, or an editable install, is built."""
+"""Compile the gettext catalogues, and build the look, when a wheel or an editable install is built."""
 
+import runpy
 from pathlib import Path
 from typing import Any
 
@@ -33,15 +34,21 @@ def compile_catalogues(package: Path = PACKAGE) -> list[Path]:
     return written
 
 
+def build_all() -> None:
+    """Make every file that the package has and the repository has not."""
+    compile_catalogues()
+    runpy.run_path(str(Path(__file__).with_name("build_look.py")))["build_look"]()  # a hook's folder is on no path
+
+
 class CatalogueHook(BuildHookInterface[Any]):
-    """Compile the catalogues before files are collected."""
+    """Make them before files are collected."""
 
     PLUGIN_NAME = "custom"
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        """Leave fresh .mo files for the wheel to take in."""
-        compile_catalogues()
+        """Leave fresh files for the wheel to take in."""
+        build_all()
 
 
 if __name__ == "__main__":
-    compile_catalogues()
+    build_all()

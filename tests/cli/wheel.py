@@ -15,7 +15,7 @@ def build_wheel(folder: Path) -> Path:
     """Build it in a copy: other tests read the catalogues that a build writes."""
     for name in ("src", "demo"):
         shutil.copytree(ROOT / name, folder / name, ignore=shutil.ignore_patterns("__pycache__", "*.mo", "*.egg-info"))
-    for name in ("pyproject.toml", "README.md", "LICENSE", "build_catalogue.py", "build_version.py"):
+    for name in ("pyproject.toml", "README.md", "LICENSE", "build_catalogue.py", "build_look.py", "build_version.py"):
         shutil.copy(ROOT / name, folder / name)
     build = [sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", str(folder / "dist")]
     subprocess.run(build, cwd=folder, check=True, capture_output=True)
