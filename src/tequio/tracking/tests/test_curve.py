@@ -29,7 +29,7 @@ YEAR = Curve(
 
 
 def read_drawing(curve: Curve) -> Element:
-    return fromstring(draw_curve(curve, WORDS, MONTHS))  # noqa: S314 - our own drawing
+    return fromstring(draw_curve(curve, WORDS, MONTHS))
 
 
 def test_rises_on_each_day_and_tells_of_the_future_only_what_was_promised() -> None:
