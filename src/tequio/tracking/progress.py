@@ -143,7 +143,7 @@ def shares(weights: Sequence[Fraction | None]) -> list[Fraction]:
     given = [weight for weight in weights if weight is not None]
     total = sum(given, ZERO)
     if len(given) < len(weights) or total <= 0:
-        return [Fraction(1, len(weights)) for _ in weights]
+        return [Fraction(1, len(weights))] * len(weights) if weights else []
     return [weight / total for weight in given]
 
 
@@ -164,8 +164,25 @@ def lines(tree: Tree) -> list[Line]:
 
 
 def measure(tree: Tree) -> Figures:
-    """Add up a commitment."""
-    return total(lines(tree))
+    """Add up a commitment: what `total(lines(tree))` gives, without laying out its lines."""
+    return Figures(*_weigh_parts(tree.parts))
+
+
+def _weigh_parts(parts: Sequence[Branch | Leaf]) -> tuple[Fraction, ...]:
+    """Return what is reported, verified and unknown of some parts together."""
+    if not parts:
+        return ZERO, ZERO, ONE
+    values = [
+        _weigh_parts(one.leaves)
+        if isinstance(one, Branch)
+        else (one.reported_part, one.verified_part, ZERO if one.is_known else ONE)
+        for one in parts
+    ]
+    own = shares([one.weight for one in parts])
+    return tuple(
+        sum((share * value for share, value in zip(own, column, strict=True) if value), ZERO)
+        for column in zip(*values, strict=True)
+    )
 
 
 def total(laid: Iterable[Line]) -> Figures:

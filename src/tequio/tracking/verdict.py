@@ -118,6 +118,15 @@ class Case:
         return max((one.days_late(self.on) for one in self.parts), default=0)
 
     @cached_property
+    def delay(self) -> int:
+        """How many days late lists count it: none if it is done; since its own end, if no open step has one."""
+        if self.code in DONE:
+            return 0
+        if self.code == Outcome.OVERDUE and self.promised and not self.days_late:
+            return (self.on - self.promised.last).days
+        return self.days_late
+
+    @cached_property
     def promised(self) -> When | None:
         """When it had to end, as it was agreed first: with its last step, if that ends after it."""
         return _find_latest(self.end, *(one.first_end or one.end for one in self.parts))

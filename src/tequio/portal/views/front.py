@@ -11,8 +11,11 @@ from tequio.kit import clock
 from tequio.kit.part import keep_used
 from tequio.people.queries import Request
 from tequio.portal import queries
+from tequio.portal.queries.place import front_of
 from tequio.tracking import queries as tracking
 from tequio.web.page import page, place_aspects
+
+MOVED = 3
 
 
 def home(request: Request) -> HttpResponse:
@@ -31,19 +34,16 @@ def home(request: Request) -> HttpResponse:
 
 
 def place(request: Request) -> HttpResponse:
-    """Show what a place promised, what moved, what is late, and how to take part."""
-    at = clock.now()
-    today = request.jurisdiction.day_of(at)
-    plans = [queries.summarise_plan(plan, at) for plan in queries.plans_in_force(request.jurisdiction, today)]
-    moved = tracking.recent_changes(jurisdiction=request.jurisdiction)[: queries.CHANGES]
+    """Show whether a place keeps its word: its commitments, the most delayed first; what moved; how to take part."""
+    here, at = request.jurisdiction, clock.now()
+    front = front_of(here, at=at)
     return page(
         request,
         "portal/place.html",
-        plans=plans,
-        reviews=queries.open_reviews(request.jurisdiction, today),
-        moved=moved,
-        children=queries.places_inside(request.jurisdiction),
-        aspects=keep_used(place_aspects.ask(request.jurisdiction)),
-        mark=queries.mark_of(request.jurisdiction, plans),
-        feed_url=reverse("record:feed") + "?" + urlencode({"lugar": request.jurisdiction.public_id}),
+        front=front,
+        reviews=queries.open_reviews(here, here.day_of(at)),
+        moved=tracking.recent_changes(jurisdiction=here)[:MOVED],
+        aspects=keep_used(place_aspects.ask(here)),
+        description=f"{here.name}. {front.score.sentence}" if front.score.count else "",
+        feed_url=reverse("record:feed") + "?" + urlencode({"lugar": here.public_id}),
     )

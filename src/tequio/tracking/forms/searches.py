@@ -75,7 +75,12 @@ class CommitmentSearch(TextSearch):
     order = forms.ChoiceField(
         label=_("Order"),
         required=False,
-        choices=[("", _("As in the plan")), ("title", _("By title")), ("end", _("The first to end"))],
+        choices=[
+            ("", _("The longest delay")),
+            ("plan", _("As in the plan")),
+            ("title", _("By title")),
+            ("end", _("The first to end")),
+        ],
     )
 
     def __init__(self, data: Any, *, plan: ActionPlan) -> None:

@@ -20,7 +20,7 @@ from tequio.tracking.queries.aspects import (
     commitment_aspects,
     plan_aspects,
 )
-from tequio.tracking.queries.cards import Card, cards, counts_of_plan
+from tequio.tracking.queries.cards import Card, cards, count_unproven, counts_of_plan
 from tequio.tracking.queries.course import course_of
 from tequio.tracking.queries.duties import duties, find_change, last_changes, own_commitments
 from tequio.tracking.queries.evidence import (
@@ -53,6 +53,7 @@ from tequio.tracking.queries.figures import (
     progress_of,
 )
 from tequio.tracking.queries.gaps import find_gaps
+from tequio.tracking.queries.glance import Glance, Score, glance_at_plans, score_verdicts, sort_by_delay
 from tequio.tracking.queries.lists import (
     is_public,
     late_milestones,

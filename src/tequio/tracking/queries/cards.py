@@ -40,8 +40,10 @@ def cards(
 
 def counts_of_plan(plan: ActionPlan, *, at: datetime) -> dict[str, int]:
     """Count the public milestones of a plan that are late, and those without evidence."""
-    below = {"commitment__plan": plan}
-    return {
-        "late_count": late_milestones(at=at, jurisdiction=plan.jurisdiction).filter(**below).count(),
-        "unproven_count": milestones_without_evidence(jurisdiction=plan.jurisdiction).filter(**below).count(),
-    }
+    late = late_milestones(at=at, jurisdiction=plan.jurisdiction).filter(commitment__plan=plan)
+    return {"late_count": late.count(), "unproven_count": count_unproven(plan)}
+
+
+def count_unproven(plan: ActionPlan) -> int:
+    """Count the public milestones of a plan that have no evidence."""
+    return milestones_without_evidence().filter(commitment__plan=plan).count()

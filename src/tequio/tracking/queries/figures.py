@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
+from typing import Any
 
 from tequio.plans.models import ActionPlan, Commitment, KeyAction, Milestone
 from tequio.plans.vocab import State
@@ -15,6 +16,9 @@ from tequio.tracking.models import Standing
 from tequio.tracking.progress import Branch, Figures, Leaf, Line, Tree
 from tequio.tracking.queries.rows import standing_of
 from tequio.tracking.vocab import Status
+
+_TOLD = ("status", "is_claim", "is_confirmed", "value", "accepted_value")
+_STANDING = tuple(f"standing__{name}" for name in _TOLD)
 
 
 @dataclass(frozen=True)
@@ -128,6 +132,19 @@ def plan_progress(plan: ActionPlan) -> PlanProgress:
     return plans_progress([plan])[plan.pk]
 
 
+def figures_of(commitments: Collection[int]) -> dict[int, Figures]:
+    """Return only the figures of some commitments, by their keys: two queries of light rows."""
+    leaves: dict[tuple[int, int | None], list[Leaf]] = defaultdict(list)
+    branches: dict[int, list[Branch]] = defaultdict(list)
+    found = Milestone.objects.filter(commitment__in=commitments).order_by()
+    for commitment, action, *values in found.values_list("commitment", "key_action", "weight", "target", *_STANDING):
+        leaves[commitment, action].append(_make_leaf("", *values))
+    actions = KeyAction.objects.filter(commitment__in=commitments).order_by()
+    for key, commitment, weight in actions.values_list("pk", "commitment", "weight"):
+        branches[commitment].append(Branch("", _to_fraction(weight), tuple(leaves[commitment, key])))
+    return {key: progress.measure(Tree("", (*(branches[key] or leaves[key, None]),))) for key in commitments}
+
+
 def by_horizon(measured: CommitmentProgress) -> dict[str, Figures]:
     """Measure each horizon of a commitment as if it were the whole (R039)."""
     found: dict[str, list[Line]] = defaultdict(list)
@@ -170,15 +187,22 @@ def _build_tree(commitment: Commitment, actions: list[KeyAction], leaves: list[M
 
 def _build_leaf(milestone: Milestone) -> Leaf:
     standing = standing_of(milestone)
+    told = (getattr(standing, name) for name in _TOLD)
+    return _make_leaf(milestone.public_id, milestone.weight, milestone.target, *told)
+
+
+def _make_leaf(key: str, weight: Decimal | None, target: Decimal | None, *told: Any) -> Leaf:
+    """Make a leaf of what `_TOLD` names of its standing: all None where nobody has reported."""
+    status, is_claim, is_confirmed, value, accepted = told
     return Leaf(
-        key=milestone.public_id,
-        weight=_to_fraction(milestone.weight),
-        is_known=standing.is_confirmed,
-        is_reported=standing.status == Status.FINISHED,
-        is_verified=standing.is_finished,
-        target=_to_fraction(milestone.target),
-        value=_to_fraction(standing.value),
-        accepted=Fraction(standing.accepted_value),
+        key=key,
+        weight=_to_fraction(weight),
+        is_known=bool(is_confirmed),
+        is_reported=status == Status.FINISHED,
+        is_verified=status == Status.FINISHED and not is_claim,
+        target=_to_fraction(target),
+        value=_to_fraction(value),
+        accepted=Fraction(accepted) if accepted else progress.ZERO,
     )
 
 

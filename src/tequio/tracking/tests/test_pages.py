@@ -323,7 +323,8 @@ def test_the_commitments_of_a_plan_can_be_found_and_ordered(world, client, at) -
     lab, sheet = world.lab.title, world.sheet.title
     worlds.report(worlds.milestone(world.lab, "Convenios"), "stuck", world.liaison, at, note="Falta todo.")
 
-    assert read(client, url).index(lab) < read(client, url).index(sheet)
+    assert read(client, url).index(sheet) < read(client, url).index(lab)  # the longest delay first
+    assert read(client, url + "?order=plan").index(lab) < read(client, url + "?order=plan").index(sheet)
     assert read(client, url + "?order=end").index(sheet) < read(client, url + "?order=end").index(lab)
     for asked in ("q=decidir", "status=stuck", f"institution={world.institutions.culture.public_id}"):
         found = read(client, f"{url}?{asked}")

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from datetime import datetime
 from itertools import chain
 from typing import Any
 
 from django.core.paginator import Page, Paginator
 from django.db.models import Q
 from django.http import HttpResponse
-from django.urls import reverse
 
 from tequio.kit import clock
 from tequio.kit.part import keep_used
-from tequio.people.queries import Request
+from tequio.people.queries import Officer, Request
 from tequio.plans import policies as plan_policies
 from tequio.plans import queries as plan_queries
 from tequio.plans.models import ActionPlan, Commitment, Milestone
@@ -33,12 +34,11 @@ def plans(request: Request) -> HttpResponse:
     search = TextSearch(request.GET)
     found = search.narrow(plan_queries.plans_of(request.jurisdiction, request.actor), "name", "description")
     shown: Page[ActionPlan] = Paginator(found.order_by("-start", "-pk"), PER_PAGE).get_page(request.GET.get("page"))
-    figures = queries.plans_progress(shown.object_list)
     return page(
         request,
         "tracking/plans.html",
         shown=shown,
-        rows=[(one, figures[one.pk]) for one in shown],
+        rows=queries.glance_at_plans(shown, at=clock.now()),
         search=search,
         is_narrowed=search.is_narrowed,
         may_manage=plan_policies.can_manage_plans(request.actor, request.jurisdiction),
@@ -52,25 +52,24 @@ def plan(request: Request, public_id: str, slug: str) -> HttpResponse:
         return moved
     at = clock.now()
     search = CommitmentSearch(request.GET, plan=found)
-    commitments = search.narrow_commitments(
-        plan_queries.commitments_visible_to(request.actor).filter(plan=found),
-        late=queries.late_milestones(at=at, jurisdiction=found.jurisdiction),
-    )
-    shown: Page[Commitment] = Paginator(commitments, PER_PAGE).get_page(request.GET.get("page"))
-    progress = queries.plan_progress(found)
+    (glance,) = queries.glance_at_plans([found], at=at)
+    aspects = queries.aspects_of_plan(found, request.actor, at)
     return page(
         request,
         "tracking/plan.html",
         plan=found,
-        progress=progress,
-        shown=shown,
-        cards=queries.cards(shown, at=at, measured=progress.commitments),
+        glance=glance,
+        shown=Paginator(_find_verdicts(request, glance, search, at), PER_PAGE).get_page(request.GET.get("page")),
+        course=queries.course_of(found, at=at),
+        unproven=queries.count_unproven(found),
         search=search,
         is_narrowed=search.is_narrowed,
-        aspects=queries.aspects_of_plan(found, request.actor, at),
+        aspects=aspects,
+        urgent=[one for one in aspects if one.is_urgent],
         may_manage=plan_policies.can_manage_plans(request.actor, request.jurisdiction),
         mark=record.about(found.urn),
-        **(_plan_addresses(found) | _neighbour_plans(found, request) | queries.counts_of_plan(found, at=at)),
+        description=f"{found.name}. {glance.score.sentence}",
+        **_neighbour_plans(found, request),
     )
 
 
@@ -126,12 +125,16 @@ def _neighbour_plans(plan: ActionPlan, request: Request) -> dict[str, Any]:
     return {"before": before, "after": [one for one in rows if one is not before]}
 
 
-def _plan_addresses(plan: ActionPlan) -> dict[str, Any]:
-    place = plan.jurisdiction.slug
-    whole = [place, plan.public_id, plan.slug]
-    return {
-        "how_url": reverse("tracking:plan_progress", args=whole),
-        "alerts_url": reverse("tracking:alerts", args=whole),
-        "late_url": reverse("tracking:late", args=[place]) + f"?plan={plan.public_id}",
-        "unproven_url": reverse("tracking:unproven", args=[place]) + f"?plan={plan.public_id}",
-    }
+def _find_verdicts(
+    request: Request, glance: queries.Glance, search: CommitmentSearch, at: datetime
+) -> Sequence[queries.Verdict]:
+    """Return the commitments of a plan that were asked for, in the order asked for; to an office, also its drafts."""
+    if not search.is_narrowed and not isinstance(request.actor, Officer):
+        return glance.verdicts
+    visible = plan_queries.commitments_visible_to(request.actor).filter(plan=glance.plan)
+    late = queries.late_milestones(at=at, jurisdiction=request.jurisdiction)
+    found = list(search.narrow_commitments(visible, late=late))
+    known = {one.commitment.pk: one for one in glance.verdicts}
+    known |= queries.verdicts_of((one for one in found if one.pk not in known), at=at)
+    verdicts = [known[one.pk] for one in found]
+    return verdicts if search.is_valid() and search.cleaned_data["order"] else queries.sort_by_delay(verdicts)

@@ -1,0 +1,54 @@
+"""What the front page of a place shows."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from tequio.people.models import Jurisdiction
+from tequio.portal.queries.front import CARDS, plans_in_force
+from tequio.record import queries as record
+from tequio.tracking import queries as tracking
+
+# So many places inside are named; more are searched for.
+NAMED = 12
+
+
+@dataclass(frozen=True)
+class ShownPlan:
+    """A plan in force, the most delayed of its commitments, and how many more it has."""
+
+    glance: tracking.Glance
+    verdicts: Sequence[tracking.Verdict]
+    more: int
+    unproven: int
+
+
+@dataclass(frozen=True)
+class Front:
+    """A place's plans in force and their score; how many places lie inside it, and they themselves if they are few."""
+
+    plans: Sequence[ShownPlan]
+    score: tracking.Score
+    inside: int
+    children: Sequence[Jurisdiction]
+    mark: record.Mark | None
+
+
+def front_of(place: Jurisdiction, *, at: datetime) -> Front:
+    """Gather the front page of a place, in a fixed number of queries."""
+    glances = tracking.glance_at_plans(plans_in_force(place, place.day_of(at)), at=at)
+    plans = [
+        ShownPlan(one, one.verdicts[:CARDS], len(one.verdicts[CARDS:]), tracking.count_unproven(one.plan))
+        for one in glances
+    ]
+    subjects = [one.plan.urn for one in glances] + [row.commitment.urn for one in plans for row in one.verdicts]
+    inside = place.children.count()
+    return Front(
+        plans=plans,
+        score=tracking.score_verdicts([verdict for one in glances for verdict in one.verdicts]),
+        inside=inside,
+        children=list(place.children.order_by("name")) if 0 < inside <= NAMED else [],
+        mark=record.about(place.urn, *subjects),
+    )
