@@ -26,6 +26,7 @@ from django.db import transaction
 from django.utils.translation import override
 
 from tequio.kit.event import _ENVELOPE, BY_NAME, Event, Fact, Proof, Trace, json_value
+from tequio.kit.topic import Topic
 from tequio.record import actions, leaf, queries
 from tests.contracts import rooms
 from tests.house.sources import ROOT, nobody, own_modules
@@ -194,3 +195,10 @@ def test_a_sample_fills_every_kind_of_field() -> None:
         {"key": 7},
     ]
     assert value_for("status", str, {"status": {"stuck": "Stuck"}}) == "stuck"
+
+
+def test_every_fact_chooses_the_topic_in_which_people_look_for_it() -> None:
+    facts = [one for one in BY_NAME.values() if issubclass(one, Fact) and ".tests." not in one.__module__]
+
+    nobody(f"{one.name} lacks a `topic` (kit/topic.py)" for one in facts if one.topic not in set(Topic))
+    assert {one.topic for one in facts} == set(Topic)

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.agreements.vocab import Progress
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import Shown, Text
+from tequio.kit.topic import Topic
 
 _TEXT = Text(
     says={name: name for name in ("institution", "topic", "signed_on", "signatory", "commitment", "practices")}
@@ -38,6 +39,7 @@ class PledgePublished(Fact):
     """What an institution pledged is public."""
 
     name = "agreements.pledge-published"
+    topic = Topic.PROMISES
     sentence = _("%(actor)s published the pledge of %(institution)s: %(practices)s new practices.")
     shown = (Shown("pledges", is_listed=True, text=_TEXT),)
 
@@ -51,6 +53,7 @@ class PledgeCorrected(Fact):
     """A public pledge was corrected; `why` is the SHA-256 of the reason, which is published beside it."""
 
     name = "agreements.pledge-corrected"
+    topic = Topic.PROMISES
     sentence = _("%(actor)s corrected a pledge.")
     shown = (Shown("pledges", cites={"reason": "why"}, text=_TEXT),)
 
@@ -63,6 +66,7 @@ class PledgeWithdrawn(Fact):
     """A pledge left the board; its page stays, with the reason that `why` is the SHA-256 of."""
 
     name = "agreements.pledge-withdrawn"
+    topic = Topic.PROMISES
     sentence = _("%(actor)s withdrew a pledge.")
     shown = (Shown("pledges", is_listed=False),)
 
@@ -74,6 +78,7 @@ class PracticeReported(Fact):
     """An institution said how one of its practices stands; `practice` is its number in the letter."""
 
     name = "agreements.practice-reported"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s said how practice %(practice)s of a pledge stands: %(progress)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"progress": dict(Progress.choices)}
     shown = (Shown("pledges", text=_TEXT),)

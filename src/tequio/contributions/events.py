@@ -9,15 +9,16 @@ from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.contributions.vocab import Kind, Purpose, Reason, Ruling
+from tequio.contributions.vocab import PLAIN_RULINGS, Kind, Purpose, Reason
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import SUBJECT, UNCHANGED, UNSAID, Body, Shown, actor, at, if_so, just, office
+from tequio.kit.topic import Topic
 
 _LABELS: Mapping[str, Mapping[str, Any]] = {
     "kind": dict(Kind.choices),
     "purpose": dict(Purpose.choices),
     "reason": dict(Reason.choices),
-    "ruling": dict(Ruling.choices),
+    "ruling": {code.value: said for code, said in PLAIN_RULINGS.items()},
 }
 
 
@@ -42,6 +43,7 @@ class ThreadOpened(Fact):
     """A window opened in which everybody may speak about a thing; `deadline` is the last day in time."""
 
     name = "contributions.thread-opened"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s opened “%(thing)s” to what anybody has to say (%(purpose)s, until %(deadline)s).")
     shown = ()
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
@@ -56,6 +58,7 @@ class ThreadClosed(Fact):
     """A thread takes nothing more. Nothing in it waits for an answer."""
 
     name = "contributions.thread-closed"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s closed what could be said about “%(thing)s” (%(purpose)s): %(contributions)s received.")
     shown = ()
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
@@ -70,6 +73,7 @@ class ContributionSubmitted(Fact):
     """Somebody spoke about a thing. The words and the name, if there is one, are withheld."""
 
     name = "contributions.contribution-submitted"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s wrote about “%(thing)s” (%(kind)s).")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
     shown = (
@@ -110,6 +114,7 @@ class PointsSeparated(Fact):
     """A long contribution was divided in points, so that each gets its own answer."""
 
     name = "contributions.points-separated"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s divided in %(points)s points what somebody wrote about “%(thing)s”.")
     shown = (Shown("contributions", key=_ONE, says={"points.#": "points"}),)
 
@@ -126,6 +131,7 @@ class PointAnswered(Fact):
     """
 
     name = "contributions.point-answered"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s answered what somebody wrote about “%(thing)s”: %(ruling)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
     shown = (
@@ -168,6 +174,7 @@ class ContributionHidden(Fact):
     """Coordination hid a contribution, with a reason of the public list. The text is kept."""
 
     name = "contributions.contribution-hidden"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s hid what somebody wrote about “%(thing)s”. %(reason)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
     shown = (Shown("contributions", key=_ONE, says={"state": just("hidden"), "hidden_for": "reason", **_NO_WORDS}),)
@@ -183,6 +190,7 @@ class ContributionRestored(Fact):
     """Coordination showed again what it had hidden."""
 
     name = "contributions.contribution-restored"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s showed again what somebody wrote about “%(thing)s”.")
     shown = (Shown("contributions", key=_ONE, says={"state": just("shown"), "hidden_for": just(""), **_WORDS_AGAIN}),)
 
@@ -196,6 +204,7 @@ class ContributionErased(Fact):
     """Whoever wrote it asked to erase their personal values; `keeps_text` tells that only the name and mail went."""
 
     name = "contributions.contribution-erased"
+    topic = Topic.PARTICIPATION
     sentence = _("Whoever wrote about “%(thing)s” had their personal data erased.")
     shown = (Shown("contributions", key=_ONE, says=_ERASED),)
 
@@ -209,6 +218,7 @@ class RulesChanged(Fact):
     """By what a place answers: working days, contributions per hour, days that an address is kept."""
 
     name = "contributions.rules-changed"
+    topic = Topic.RULES
     sentence = _("%(actor)s changed how %(subject)s answers: within %(answer_days)s working days.")
     shown = (
         Shown(

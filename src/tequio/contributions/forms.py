@@ -17,6 +17,7 @@ from tequio.contributions.vocab import (
     MAIL_DAYS,
     MOST_PER_HOUR,
     OPEN_KINDS,
+    RULING_WORDS,
     RULINGS,
     VERDICTS,
     Kind,
@@ -139,7 +140,8 @@ class AnswerForm(RefusableForm):
     def __init__(self, *args: Any, kind: str, no_verdict: Any = "", **kwargs: Any) -> None:
         """Offer what may be decided; `no_verdict` says why somebody may not turn it down."""
         super().__init__(*args, **kwargs)
-        choices = [(one.value, one.label) for one in RULINGS[Kind(kind)] if not (no_verdict and one in VERDICTS)]
+        words = RULING_WORDS[Kind(kind)]
+        choices = [(one.value, words[one]) for one in RULINGS[Kind(kind)] if not (no_verdict and one in VERDICTS)]
         self.fields["ruling"].help_text = no_verdict
         self.fields["ruling"].choices = choices  # type: ignore[attr-defined]
         self.fields["ruling"].initial = Ruling.ANSWERED if choices[0][0] == Ruling.ANSWERED else None

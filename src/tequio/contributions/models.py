@@ -13,6 +13,7 @@ from tequio.contributions.vocab import (
     DEFAULT_MAIL_DAYS,
     DEFAULT_MOST_PER_HOUR,
     LONGEST_NAME,
+    RULING_WORDS,
     Kind,
     Origin,
     Purpose,
@@ -184,6 +185,11 @@ class Point(models.Model):
     def __str__(self) -> str:
         return f"point {self.number}"
 
+    @property
+    def ruling_words(self) -> str:
+        """What was decided, in words that fit what was written; empty while it waits."""
+        return str(RULING_WORDS[Kind(self.contribution.kind)][Ruling(self.ruling)]) if self.ruling else ""
+
 
 class Attachment(models.Model):
     """A file that somebody handed in with what they said: seen with it, hidden with it, erased with it."""
@@ -221,6 +227,11 @@ class Answer(models.Model):
 
     def __str__(self) -> str:
         return f"{self.ruling} by {self.office_id}"
+
+    @property
+    def ruling_words(self) -> str:
+        """What it decided, in words that fit what was written."""
+        return str(RULING_WORDS[Kind(self.point.contribution.kind)][Ruling(self.ruling)])
 
 
 class Moderation(models.Model):

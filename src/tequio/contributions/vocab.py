@@ -56,6 +56,31 @@ class Ruling(models.TextChoices):
     COVERED = "covered", _("Already covered")
 
 
+# What was decided, as people read it: in any case, and where what they wrote asks for other words.
+PLAIN_RULINGS = {
+    Ruling.ANSWERED: Ruling.ANSWERED.label,
+    Ruling.VIABLE: _("It is taken into account"),
+    Ruling.PARTLY: _("It is taken into account in part"),
+    Ruling.NOT_VIABLE: _("It is turned down"),
+    Ruling.OUT_OF_SCOPE: _("It is not for this place to settle"),
+    Ruling.COVERED: _("It was already taken care of"),
+}
+_RULINGS_OF_KIND = {
+    Kind.QUESTION: {Ruling.COVERED: _("It had been answered before")},
+    Kind.DISPUTE: {
+        Ruling.VIABLE: _("Whoever disagreed is right"),
+        Ruling.PARTLY: _("Whoever disagreed is right in part"),
+        Ruling.NOT_VIABLE: _("The office stands by what was published"),
+    },
+    Kind.PROPOSAL: {
+        Ruling.VIABLE: _("The proposal is accepted"),
+        Ruling.PARTLY: _("The proposal is accepted in part"),
+        Ruling.NOT_VIABLE: _("The proposal is not accepted"),
+        Ruling.COVERED: _("It was already planned"),
+    },
+}
+RULING_WORDS = {kind: PLAIN_RULINGS | _RULINGS_OF_KIND.get(kind, {}) for kind in Kind}
+
 # A question is answered; what asks for a change is ruled upon.
 RULINGS = {
     Kind.QUESTION: (Ruling.ANSWERED, Ruling.OUT_OF_SCOPE, Ruling.COVERED),

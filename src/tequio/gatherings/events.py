@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.gatherings.vocab import COUNTS
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import SUBJECT, UNSAID, Part, Shown, Text, just
+from tequio.kit.topic import Topic
 
 _LESSON = {"urn": "lesson"}
 
@@ -67,6 +68,7 @@ class GatheringAnnounced(Fact):
     """When, where and what for is public."""
 
     name = "gatherings.gathering-announced"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s announced a gathering for %(on)s.")
     shown = (
         Shown(
@@ -88,6 +90,7 @@ class GatheringReported(Fact):
     """What happened is public: who took part, in figures, and what everybody takes away."""
 
     name = "gatherings.gathering-reported"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s reported on the gathering of %(on)s: %(people)s people, %(lessons)s lessons.")
     shown = (
         Shown(
@@ -111,6 +114,7 @@ class GatheringCorrected(Fact):
     """A public gathering was corrected; `why` is the SHA-256 of the reason, which is published beside it."""
 
     name = "gatherings.gathering-corrected"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s corrected the gathering of %(on)s.")
     # What it corrected, the text says.
     shown = (Shown("gatherings", says={"on": "on", "kind": just(UNSAID), "people": just(UNSAID)}, text=_TEXT),)
@@ -125,6 +129,7 @@ class GatheringCancelled(Fact):
     """An announced gathering does not take place; `why` is the SHA-256 of the reason."""
 
     name = "gatherings.gathering-cancelled"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s cancelled the gathering of %(on)s.")
     shown = (Shown("gatherings", says={"on": "on", "state": just("cancelled")}),)
 
@@ -137,6 +142,7 @@ class LessonAdded(Fact):
     """Something learned outside of any gathering; its words by SHA-256."""
 
     name = "gatherings.lesson-added"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s wrote down something learned (%(kind)s).")
     # Those of a gathering are told by the text of its report.
     shown = (
@@ -159,6 +165,7 @@ class RecommendationAssigned(Fact):
     """Somebody has to see to a recommendation, by a day."""
 
     name = "gatherings.recommendation-assigned"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s asked %(institution)s to see to a recommendation by %(due)s.")
     shown = (
         Shown(
@@ -183,6 +190,7 @@ class RecommendationSettled(Fact):
     """A recommendation was seen to; what was done, by SHA-256."""
 
     name = "gatherings.recommendation-settled"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s reported what was done about a recommendation.")
     shown = (Shown("lessons", key=_LESSON, says={"settled_on": just(UNSAID)}, cites={"outcome": "text"}),)
 

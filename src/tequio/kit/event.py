@@ -10,6 +10,7 @@ from fractions import Fraction
 from typing import Any, ClassVar
 
 from tequio.kit.shown import Shown
+from tequio.kit.topic import Topic
 
 BY_NAME: dict[str, type[Event]] = {}
 _ENVELOPE = frozenset({"tenant", "subject", "evidence", "withheld", "corrects", "before", "after"})
@@ -57,10 +58,11 @@ class Fact(Event):
     """A public fact, for record(): ids, codes, hashes, roles, institutions. Never a name, a mail or a stranger's words.
 
     `withheld` holds personal values: the leaf gets salted digests only. `corrects` is the id of an earlier entry.
-    `shown` says where the public API shows what the fact says.
+    `shown` says where the public API shows what the fact says, `topic` in which group people look for it.
     """
 
     shown: ClassVar[tuple[Shown, ...]] = ()
+    topic: ClassVar[Topic | None] = None
 
     evidence: tuple[Proof, ...] = ()
     withheld: Mapping[str, str] = field(default_factory=dict)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.topic import Topic
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -133,6 +134,7 @@ class ReminderRuleSet(Fact):
     """A place said when its offices are reminded, and when its coordination hears of a delay."""
 
     name = "notices.reminder-rule-set"
+    topic = Topic.RULES
     sentence = _("%(actor)s set when offices are reminded: %(days_before)s days before, %(days_after)s days after.")
     shown = ()
 

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import NOWHERE, SUBJECT, UNCHANGED, UNSAID, Body, Shown, Sources, actor, at, tenant
+from tequio.kit.topic import Topic
 from tequio.plans import words
 
 
@@ -38,6 +39,7 @@ class PlanPublished(Fact):
     """A plan's text became public. `text` is the SHA-256 of its canonical JSON."""
 
     name = "plans.plan-published"
+    topic = Topic.PROMISES
     sentence = _("%(actor)s published the plan (version %(number)s).")
     shown = (Shown("plans", is_listed=True, under="", text=words.PLAN), _REVIEWED, _show_version())
 
@@ -51,6 +53,7 @@ class PlanCorrected(Fact):
     """A public plan's text changed; `why` is the SHA-256 of the reason that the page shows."""
 
     name = "plans.plan-corrected"
+    topic = Topic.PROMISES
     sentence = _("%(actor)s corrected the plan (version %(number)s).")
     shown = (Shown("plans", is_listed=True, under="", text=words.PLAN), _REVIEWED, _show_version(reason="why"))
 
@@ -64,6 +67,7 @@ class PlanWithdrawn(Fact):
     """A plan is no longer public."""
 
     name = "plans.plan-withdrawn"
+    topic = Topic.PROMISES
     sentence = _("%(actor)s withdrew the plan from the public.")
     shown = (Shown("plans", is_listed=False, under=""), _REVIEWED, _show_version(reason="why"))
 
@@ -77,6 +81,7 @@ class CommitmentPublished(Fact):
     """A commitment's text, tree and weights became public; the weights freeze here."""
 
     name = "plans.commitment-published"
+    topic = Topic.PROMISES
     sentence = _("%(actor)s published the commitment (version %(number)s).")
     shown = (
         Shown(
@@ -101,6 +106,7 @@ class CommitmentCorrected(Fact):
     """A public commitment's text changed; `section` is the key of the part that changed."""
 
     name = "plans.commitment-corrected"
+    topic = Topic.PROMISES
     sentence = _("%(actor)s corrected the commitment (version %(number)s).")
     shown = (Shown("commitments", text=words.COMMITMENT), _show_version(reason="why"))
 
@@ -115,6 +121,7 @@ class CommitmentWithdrawn(Fact):
     """A commitment is no longer public."""
 
     name = "plans.commitment-withdrawn"
+    topic = Topic.PROMISES
     sentence = _("%(actor)s withdrew the commitment from the public.")
     shown = (Shown("commitments", is_listed=False, under=""), _REVIEWED, _show_version(reason="why"))
 
@@ -132,6 +139,7 @@ class MilestoneMoved(Fact):
     """
 
     name = "plans.milestone-moved"
+    topic = Topic.DATES
     sentence = _("%(actor)s moved the dates of “%(milestone)s”: it now ends on %(ends_on)s (version %(number)s).")
     shown = (
         Shown("commitments", text=words.COMMITMENT),
@@ -172,6 +180,7 @@ class ReviewOpened(Fact):
     """The draft of a plan or commitment became public for comments, as its version `number`, until the end of a day."""
 
     name = "plans.review-opened"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s opened the draft to public review until %(closes_on)s (version %(number)s).")
     shown = (
         Shown(NOWHERE, is_listed=True, under=""),
@@ -190,6 +199,7 @@ class ReviewExtended(Fact):
     """A public review takes comments until a later day."""
 
     name = "plans.review-extended"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s prolonged the public review until %(closes_on)s (version %(number)s).")
     shown = (Shown("reviews", key=_REVIEW, says={"closes_on": "closes_on"}, cites={"reason": "why"}),)
 
@@ -203,6 +213,7 @@ class ReviewWithdrawn(Fact):
     """A draft is no longer public."""
 
     name = "plans.review-withdrawn"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s took the draft back from public review (version %(number)s).")
     shown = (_REVIEWED, Shown("reviews", key=_REVIEW, is_listed=False))
 

@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import SUBJECT, Shown, at, just, tenant
+from tequio.kit.topic import Topic
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,6 +52,7 @@ class VersionPublished(Fact):
     """A version was frozen: `text` is the SHA-256 of its canonical JSON."""
 
     name = "questionnaires.version-published"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s published version %(number)s of the questionnaire, with %(questions)s questions.")
     shown = (
         Shown(
@@ -72,6 +74,7 @@ class QuestionnaireClosed(Fact):
     """The questionnaire takes no more answers."""
 
     name = "questionnaires.questionnaire-closed"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s closed the questionnaire, with %(responses)s answers.")
     shown = (Shown("questionnaires", says={"state": just("closed")}),)
 
@@ -83,6 +86,7 @@ class QuestionnaireReopened(Fact):
     """The questionnaire takes answers again."""
 
     name = "questionnaires.questionnaire-reopened"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s opened the questionnaire again.")
     shown = (Shown("questionnaires", says={"state": just("open")}),)
 
@@ -116,6 +120,7 @@ class ResponseSubmitted(Fact):
     """An institution sent answers that are public: `text` is the SHA-256 of their canonical JSON."""
 
     name = "questionnaires.response-submitted"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s answered version %(number)s of the questionnaire (%(answers)s answers).")
     shown = (
         Shown(

@@ -9,6 +9,7 @@ from typing import Any, ClassVar
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
+from tequio.kit.topic import Topic
 from tequio.record.vocab import Basis
 
 
@@ -17,6 +18,7 @@ class LogOpened(Fact):
     """A log begins. `key` verifies it; `previous` is the last signed checkpoint of the log whose key was lost."""
 
     name = "record.log-opened"
+    topic = Topic.RULES
     sentence = _("The public log %(origin)s begins.")
     shown = ()
 
@@ -30,6 +32,7 @@ class CopyFound(Fact):
     """A copy of this site signed another history of the log before this one, with its key: both last checkpoints."""
 
     name = "record.copy-found"
+    topic = Topic.RULES
     sentence = _("A copy of this site had signed another history of the public log %(origin)s, which was frozen.")
     shown = ()
 
@@ -43,6 +46,7 @@ class KeyAdded(Fact):
     """Checkpoints are signed with one more key from here on."""
 
     name = "record.key-added"
+    topic = Topic.RULES
     sentence = _("%(actor)s gave the public log a new key.")
     shown = ()
 
@@ -54,6 +58,7 @@ class KeyRetired(Fact):
     """Checkpoints are no longer signed with a key."""
 
     name = "record.key-retired"
+    topic = Topic.RULES
     sentence = _("%(actor)s retired an old key of the public log.")
     shown = ()
 
@@ -65,6 +70,7 @@ class PolicyChanged(Fact):
     """These witnesses watch the log, and so many of them are enough."""
 
     name = "record.policy-changed"
+    topic = Topic.RULES
     sentence = _("%(actor)s changed who watches over the public log: %(quorum)s of its witnesses are enough.")
     shown = ()
 
@@ -77,6 +83,7 @@ class EntryErased(Fact):
     """The personal values of an earlier entry were erased. Its bytes and its proof stay."""
 
     name = "record.entry-erased"
+    topic = Topic.RULES
     sentence = _("%(actor)s erased personal data that an earlier entry kept apart (%(basis)s).")
     shown = ()
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"basis": dict(Basis.choices)}
@@ -91,6 +98,7 @@ class SnapshotTaken(Fact):
     """The newest entry of each subject among the first `size`, as the root of a tree over the sorted list of them."""
 
     name = "record.snapshot-taken"
+    topic = Topic.RULES
     sentence = _("The public log listed the newest entry of each of its %(subjects)s subjects.")
     shown = ()
 

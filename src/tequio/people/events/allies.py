@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import SUBJECT, Shown
+from tequio.kit.topic import Topic
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -15,6 +16,7 @@ class AllyListed(Fact):
     """A unit that could share data stands in the public directory of allies, in these words: their SHA-256."""
 
     name = "people.ally-listed"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s published which data an ally in %(institution)s shares.")
     shown = (
         Shown(
@@ -37,6 +39,7 @@ class AllyPublished(Fact):
     """The same as AllyListed, without its words."""
 
     name = "people.ally-published"
+    topic = Topic.PEOPLE
     is_past = True
     sentence = _("%(actor)s published an ally in %(institution)s.")
     shown = (Shown("allies", key={"urn": "ally"}, is_listed=True, says={"jurisdiction": SUBJECT}),)
@@ -50,6 +53,7 @@ class AllyHidden(Fact):
     """An ally no longer stands in the public directory."""
 
     name = "people.ally-hidden"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s took an ally in %(institution)s out of the public directory.")
     shown = (Shown("allies", key={"urn": "ally"}, is_listed=False),)
 

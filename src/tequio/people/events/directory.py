@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import SUBJECT, Shown
+from tequio.kit.topic import Topic
 from tequio.people.vocab import OutreachResult, Scope
 
 
@@ -19,6 +20,7 @@ class TransparencyLiaisonNamed(Fact):
     """The post that answers requests for information in an institution changed."""
 
     name = "people.transparency-liaison-named"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s named the post that answers requests for information in %(institution)s.")
     shown = (Shown("institutions", key={"urn": "institution"}, says={"transparency_post": "post"}),)
 
@@ -31,6 +33,7 @@ class OrganisationPublished(Fact):
     """An organisation of civil society stands in the mapping."""
 
     name = "people.organisation-published"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s published %(organisation)s in the mapping of organisations (%(scope)s).")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"scope": dict(Scope.choices)}
     shown = (
@@ -52,6 +55,7 @@ class OrganisationWithdrawn(Fact):
     """An organisation left the mapping."""
 
     name = "people.organisation-withdrawn"
+    topic = Topic.PEOPLE
     sentence = _("An organisation left the mapping of organisations.")
     shown = (Shown("organisations", key={"urn": "organisation"}, is_listed=False),)
 
@@ -63,6 +67,7 @@ class NetworkPublished(Fact):
     """A network of agents of change and its strategy are public from now on, or say something else."""
 
     name = "people.network-published"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s published the strategy of %(title)s.")
     shown = (
         Shown(
@@ -84,6 +89,7 @@ class ApproachNoted(Fact):
     """An organisation was approached through a network. Which one, the record does not say."""
 
     name = "people.approach-noted"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s noted an organisation approached through %(network)s (%(result)s).")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"result": dict(OutreachResult.choices)}
     shown = (
@@ -105,6 +111,7 @@ class InstitutionsMerged(Fact):
     """Two institutions of the directory turned out to be one."""
 
     name = "people.institutions-merged"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s noted that %(merged_title)s and %(kept)s are the same institution.")
     shown = (Shown("institutions", key={"urn": "merged"}, is_listed=False),)
 
@@ -118,6 +125,7 @@ class InstitutionsParted(Fact):
     """Two institutions that had been taken for one are two again."""
 
     name = "people.institutions-parted"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s parted %(merged)s from %(kept)s again.")
     shown = (Shown("institutions", key={"urn": "merged"}, is_listed=True),)
 
@@ -130,6 +138,7 @@ class ImageChanged(Fact):
     """What the pages of a place carry at their head changed."""
 
     name = "people.image-changed"
+    topic = Topic.RULES
     sentence = _("%(actor)s changed what the pages of %(subject)s carry at their head.")
     shown = ()
 

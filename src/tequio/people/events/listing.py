@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import Shown
+from tequio.kit.topic import Topic
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -15,6 +16,7 @@ class InstitutionRemoved(Fact):
     """An institution that nothing used left the directory."""
 
     name = "people.institution-removed"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s removed an institution that nothing used from the directory of %(subject)s.")
     shown = (Shown("institutions", key={"urn": "institution"}, is_listed=False),)
 
@@ -26,6 +28,7 @@ class PostRemoved(Fact):
     """A post that nothing used left the directory."""
 
     name = "people.post-removed"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s removed a post that nothing used from %(institution)s.")
     shown = ()
 

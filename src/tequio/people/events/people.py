@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.event import Fact, Trace
 from tequio.kit.part import name_parts
 from tequio.kit.shown import SUBJECT, Shown
+from tequio.kit.topic import Topic
 from tequio.people.vocab import Level
 
 _BODY = {"urn": "institution"}
@@ -23,6 +24,7 @@ class JurisdictionFounded(Fact):
     """A country, state or municipality begins to run its plans here."""
 
     name = "people.jurisdiction-founded"
+    topic = Topic.RULES
     sentence = _("%(title)s opened its place here (%(level)s).")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"level": dict(Level.choices)}
     shown = (
@@ -45,6 +47,7 @@ class JurisdictionChanged(Fact):
     """The rules of a place changed: here they are, whole."""
 
     name = "people.jurisdiction-changed"
+    topic = Topic.RULES
     sentence = _("%(actor)s changed the rules of %(subject)s.")
     shown = (
         Shown(
@@ -71,6 +74,7 @@ class PartsChosen(Fact):
     """A place chose which parts of the site it does without; nothing that stands in them is lost."""
 
     name = "people.parts-chosen"
+    topic = Topic.RULES
     sentence = _("%(actor)s chose which parts of the site %(subject)s uses. It does without: %(unused_parts)s.")
     tellers: ClassVar[Mapping[str, Any]] = {
         "unused_parts": lambda codes: ", ".join(name_parts(codes)) or gettext("nothing")
@@ -85,6 +89,7 @@ class InstitutionAdded(Fact):
     """A public body, organisation or group joined the directory."""
 
     name = "people.institution-added"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s added %(title)s to the institutions of %(subject)s.")
     shown = (
         Shown(
@@ -105,6 +110,7 @@ class InstitutionChanged(Fact):
     """An institution is called or classified otherwise."""
 
     name = "people.institution-changed"
+    topic = Topic.PEOPLE
     sentence = _("%(actor)s corrected the data of %(title)s (before: %(title_before)s).")
     shown = (Shown("institutions", key=_BODY, says={"name": "title", "sector": "sector"}),)
 
@@ -119,6 +125,7 @@ class OfficeGranted(Fact):
     """Somebody holds an office from now on. Who, the record does not say."""
 
     name = "people.office-granted"
+    topic = Topic.PEOPLE
     sentence = _("The office “%(office)s” has somebody in charge from %(starts_on)s (%(institution)s).")
     shown = ()
 
@@ -135,6 +142,7 @@ class OfficeEnded(Fact):
     """Whoever held an office no longer does."""
 
     name = "people.office-ended"
+    topic = Topic.PEOPLE
     sentence = _("Whoever held the office “%(office)s” left it on %(ended_on)s (%(institution)s).")
     shown = ()
 

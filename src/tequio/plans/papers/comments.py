@@ -31,6 +31,6 @@ def _comment_row(one: Contribution) -> Sequence[str]:
         one.text,
         one.name,
         "" if one.is_from_document else one.submitted_at.strftime("%d/%m/%Y"),
-        "\n".join(dict.fromkeys(str(answer.get_ruling_display()) for answer in answers)),
+        "\n".join(dict.fromkeys(answer.ruling_words for answer in answers)),
         "\n".join(answer.text for answer in answers),
     )

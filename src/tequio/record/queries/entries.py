@@ -7,6 +7,8 @@ from dataclasses import dataclass
 from django.db import connection
 from django.db.models import QuerySet
 
+from tequio.kit.event import BY_NAME, Fact
+from tequio.kit.topic import Topic
 from tequio.record import leaf
 from tequio.record.models import Entry, Trail
 from tequio.record.queries.truth import State, find_published, judge_entry
@@ -86,10 +88,13 @@ def unlike(row: Entry, stated: leaf.Stated) -> tuple[str, ...]:
 
 
 def feed(*, tenant: str = "", type: str = "") -> QuerySet[Entry]:
-    """Return every entry, newest first, of one jurisdiction or one kind if asked."""
+    """Return every entry, newest first, of one jurisdiction and of one kind or one topic if asked."""
     entries = Entry.objects.order_by("-id")
     if tenant:
         entries = entries.filter(tenant=tenant)
+    if type in Topic.values:
+        kinds = [name for name, event in BY_NAME.items() if issubclass(event, Fact) and event.topic == type]
+        return entries.filter(type__in=kinds)
     return entries.filter(type=type) if type else entries
 
 

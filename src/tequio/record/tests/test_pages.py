@@ -14,7 +14,9 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
+from lxml import html
 
+from tequio.kit.topic import Topic
 from tequio.record import guard, queries
 from tequio.record.models import Entry
 from tequio.record.tests.bells import CHAPEL, DEED, RINGER, TENANT, TOWER, BellRung, known, ring
@@ -261,3 +263,22 @@ def test_a_page_knows_what_its_footer_says(at: datetime) -> None:
     assert (two.entries, two.url) == (2, HISTORY)
     assert one.etag != two.etag
     assert two == queries.about(TOWER, CHAPEL)
+
+
+def test_a_topic_holds_its_kinds_of_fact_and_no_others(
+    english: Client, at: datetime, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    rung = str(ring(at).event_id)
+    monkeypatch.setattr(BellRung, "topic", Topic.DATES)
+
+    for url in ("/registro/", "/registro/atom/"):
+        assert [one for one in Topic if rung in text_of(english, f"{url}?tipo={one}")] == [Topic.DATES]
+
+
+def test_the_filter_offers_eight_topics_and_a_kind_of_fact_only_where_the_address_names_it(english: Client) -> None:
+    def offered(url: str) -> list[str]:
+        return list(html.fromstring(text_of(english, url)).xpath("//select[@name='tipo']/option/@value"))
+
+    assert offered("/registro/") == ["", *Topic.values]
+    assert len(Topic) == 8
+    assert offered("/registro/?tipo=people.office-granted") == ["", *Topic.values, "people.office-granted"]

@@ -19,6 +19,7 @@ from django.views.decorators.http import require_safe
 
 from tequio.kit.event import BY_NAME, Fact
 from tequio.kit.text import fold, visible
+from tequio.kit.topic import Topic
 from tequio.kit.urn import parse
 from tequio.record import exports, queries
 from tequio.record.forms import FeedForm
@@ -123,7 +124,8 @@ def history(request: HttpRequest, kind: str, id: str) -> HttpResponse:
     kept = [row.pk for row in rows if row.pk]
     older = kept[PAGE - 1] if len(kept) > PAGE else None
     lines = queries.lines(rows[:-1] if older else rows)
-    return page(request, "record/history.html", subject=subject, urn=urn, lines=lines, older=older, kind=kind, id=id)
+    named = {"subject": subject, "urn": urn, "kind": kind, "id": id}
+    return page(request, "record/history.html", **named, lines=lines, older=older, mark=queries.about(urn))
 
 
 @require_safe
@@ -150,14 +152,16 @@ def _feed_form(request: HttpRequest) -> FeedForm:
     tenants = queries.tenants()
     known = queries.resolve(tenants)
     places = [(named.id, known[str(named)].title) for named in map(parse, tenants) if str(named) in known]
-    return FeedForm(request.GET, places=sorted(places, key=lambda place: fold(place[1])), kinds=_kinds())
+    kinds = _kinds(request.GET.get("tipo", ""))
+    return FeedForm(request.GET, places=sorted(places, key=lambda place: fold(place[1])), kinds=kinds)
 
 
-def _kinds() -> list[tuple[str, str]]:
-    """Name each kind of fact by its own sentence, with its particulars left out."""
-    facts = [event for event in BY_NAME.values() if issubclass(event, Fact)]
-    said = [(event.name, re.sub(r"[“«\"]?%\(\w+\)[sd][”»\"]?", "…", str(event.sentence))) for event in facts]
-    return sorted(said, key=lambda kind: kind[1].lstrip("… ").lower())
+def _kinds(asked: str) -> list[tuple[str, str]]:
+    """Offer the topics; and one kind of fact where the address names it, by its sentence without its particulars."""
+    offered = [(one.value, str(one.label)) for one in Topic]
+    if (event := BY_NAME.get(asked)) and issubclass(event, Fact):
+        offered.append((asked, re.sub(r"[“«\"]?%\(\w+\)[sd][”»\"]?", "…", str(event.sentence))))
+    return offered
 
 
 def _filter_entries(form: FeedForm) -> QuerySet[Entry]:

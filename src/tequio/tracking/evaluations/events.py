@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import SUBJECT, Shown, Sources, Text, at
+from tequio.kit.topic import Topic
 from tequio.people.vocab import Sector
 
 _OCCASION: Sources = {"commitment": SUBJECT, "gathering": "gathering"}
@@ -21,6 +22,7 @@ class GatheringLinked(Fact):
     """A gathering was about a commitment. `gathering` is a urn that says nothing until the gathering is public."""
 
     name = "tracking.gathering-linked"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s noted a gathering that is about this commitment: %(gathering)s.")
     # It is listed as soon as the gathering is public too.
     shown = (Shown("occasions", key=_OCCASION),)
@@ -33,6 +35,7 @@ class GatheringUnlinked(Fact):
     """A gathering was not about a commitment after all."""
 
     name = "tracking.gathering-unlinked"
+    topic = Topic.PARTICIPATION
     sentence = _("%(actor)s took back that a gathering was about this commitment: %(gathering)s.")
     shown = (Shown("occasions", key=_OCCASION, is_listed=False),)
 
@@ -64,6 +67,7 @@ class EvaluationOpened(Fact):
     """Evaluators may score; `text` is the SHA-256 of what is evaluated and by what criteria."""
 
     name = "tracking.evaluation-opened"
+    topic = Topic.ASSESSMENTS
     sentence = _("%(actor)s opened an evaluation by several sectors, from %(first)s to %(last)s.")
     shown = ()
 
@@ -82,6 +86,7 @@ class EvaluationScored(Fact):
     """
 
     name = "tracking.evaluation-scored"
+    topic = Topic.ASSESSMENTS
     sentence = _("%(actor)s handed in the scores of an evaluator (%(sector)s).")
     shown = ()
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"sector": {one.value: one.label for one in Sector}}
@@ -99,6 +104,7 @@ class EvaluationPublished(Fact):
     """The report is public, for ever; `text` is the SHA-256 of its JSON."""
 
     name = "tracking.evaluation-published"
+    topic = Topic.ASSESSMENTS
     sentence = _("%(actor)s published an evaluation: %(evaluators)s evaluators of %(sectors)s sectors.")
     shown = (
         Shown(
@@ -124,6 +130,7 @@ class EvaluationRulesChanged(Fact):
     """A place decided how many sectors an evaluation needs, its usual scale, and how often it gives account."""
 
     name = "tracking.evaluation-rules-changed"
+    topic = Topic.RULES
     sentence = _(
         "%(actor)s changed the rules of evaluations: %(least_sectors)s sectors, "
         "scores from %(scale_from)s to %(scale_to)s, a session every %(session_months)s months."

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
 from tequio.kit.shown import SUBJECT, Shown, actor, at
+from tequio.kit.topic import Topic
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -16,6 +17,7 @@ class MoveProposed(Fact):
     """An office proposed other dates; `why` is the SHA-256 of the reason that the page shows."""
 
     name = "tracking.move-proposed"
+    topic = Topic.DATES
     sentence = _("%(actor)s proposed that “%(milestone)s” end on %(ends_on)s.")
     # What became of it, the move says, or a fact that does not name which proposal it answers.
     shown = (
@@ -44,6 +46,7 @@ class MoveAccepted(Fact):
     """Proposed dates were accepted; the entry before it moved them (plans.milestone-moved, number `move`)."""
 
     name = "tracking.move-accepted"
+    topic = Topic.DATES
     sentence = _("%(actor)s accepted the dates proposed for “%(milestone)s”.")
     shown = ()
 
@@ -56,6 +59,7 @@ class MoveDeclined(Fact):
     """Proposed dates were declined, with a reason."""
 
     name = "tracking.move-declined"
+    topic = Topic.DATES
     sentence = _("%(actor)s declined the dates proposed for “%(milestone)s”.")
     shown = ()
 
@@ -68,6 +72,7 @@ class MoveWithdrawn(Fact):
     """Whoever proposed other dates took the proposal back."""
 
     name = "tracking.move-withdrawn"
+    topic = Topic.DATES
     sentence = _("%(actor)s took back the dates proposed for “%(milestone)s”.")
     shown = ()
 

@@ -15,6 +15,7 @@ from tequio.kit.shown import (
     at,
     just,
 )
+from tequio.kit.topic import Topic
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -22,6 +23,7 @@ class PeriodsLaid(Fact):
     """The reporting periods of a plan were fixed: their ids, in order."""
 
     name = "tracking.periods-laid"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s fixed reporting periods from %(first)s to %(last)s.")
     shown = (
         Shown(
@@ -42,6 +44,7 @@ class PeriodReported(Fact):
     """An institution sent its report of a period; `reasons` is how many milestones it explains."""
 
     name = "tracking.period-reported"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s sent the report of its institution for the period from %(first)s to %(last)s.")
     shown = ()
 
@@ -59,6 +62,7 @@ class PeriodClosed(Fact):
     """A period closed: `document` is the SHA-256 of its snapshot, `missing` who had not reported."""
 
     name = "tracking.period-closed"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s closed the period from %(first)s to %(last)s. Its snapshot no longer changes.")
     shown = (
         Shown(
@@ -82,6 +86,7 @@ class RulesChanged(Fact):
     """A place changed the rules by which it follows its plans."""
 
     name = "tracking.rules-changed"
+    topic = Topic.RULES
     sentence = _("%(actor)s changed the rules of following: substantial from %(substantial_from)s per cent.")
     shown = ()
 
@@ -97,6 +102,7 @@ class LinkRulesChanged(Fact):
     """A place changed how often links are followed and when one is called broken."""
 
     name = "tracking.link-rules-changed"
+    topic = Topic.RULES
     sentence = _(
         "%(actor)s changed how links are checked: a link is called broken after it failed on %(failing_days)s "
         "different days, and one that works is followed again after %(recheck_days)s."
@@ -112,6 +118,7 @@ class AnswerersChanged(Fact):
     """A place decided who answers for milestones, and so reports on them: codes of lists of a form and parts in it."""
 
     name = "tracking.answerers-changed"
+    topic = Topic.RULES
     sentence = _("%(actor)s decided who answers for milestones, and so reports on them.")
     shown = ()
 

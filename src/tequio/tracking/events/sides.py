@@ -17,6 +17,7 @@ from tequio.kit.shown import (
     at,
     just,
 )
+from tequio.kit.topic import Topic
 from tequio.tracking.vocab import Completion, EarlyResults, Opening, Track
 
 _SIDES: Mapping[str, Mapping[str, Any]] = {
@@ -32,6 +33,7 @@ class CommitmentAssessed(Fact):
     """A side said how far a commitment got; `explanation` is the SHA-256 of the words that the page shows."""
 
     name = "tracking.commitment-assessed"
+    topic = Topic.ASSESSMENTS
     sentence = _("%(actor)s published an assessment. %(track)s: %(completion)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _SIDES
     shown = (
@@ -68,6 +70,7 @@ class AssessmentAnswered(Fact):
     """The assessed side answered an assessment; `reply` is the SHA-256 of its words."""
 
     name = "tracking.assessment-answered"
+    topic = Topic.ASSESSMENTS
     sentence = _("%(actor)s replied to an assessment. %(track)s: %(completion)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _SIDES
     shown = (

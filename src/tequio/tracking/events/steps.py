@@ -31,6 +31,7 @@ from tequio.kit.shown import (
     public_file,
     read_source,
 )
+from tequio.kit.topic import Topic
 from tequio.tracking.vocab import CLAIM, STANDING_WORDS, Status
 
 _LABELS: Mapping[str, Mapping[str, Any]] = {
@@ -126,6 +127,7 @@ class StatusReported(Fact):
     """
 
     name = "tracking.status-reported"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s reported “%(milestone)s” as: %(status)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
     shown = (
@@ -185,6 +187,7 @@ class DatedStatusReported(StatusReported):
     """
 
     name = "tracking.dated-status-reported"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s reported “%(milestone)s” as: %(status)s, on %(happened_on)s.")
     shown = (
         replace(
@@ -209,6 +212,7 @@ class EvidenceSubmitted(Fact):
     """An office handed in a piece of evidence: `piece` is its urn, the leaf's evidence its hash."""
 
     name = "tracking.evidence-submitted"
+    topic = Topic.EVIDENCE
     sentence = _("%(actor)s handed in evidence of “%(milestone)s” (%(kind)s).")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
     shown = (
@@ -241,6 +245,7 @@ class EvidenceCopied(Fact):
     """Accepted evidence has another public copy than the last fact about it cites. The file as received is the same."""
 
     name = "tracking.evidence-copied"
+    topic = Topic.EVIDENCE
     sentence = _(
         "The public copy of evidence of “%(milestone)s” was made again (%(kind)s). The file itself did not change."
     )
@@ -257,6 +262,7 @@ class EvidenceAccepted(Fact):
     """A second person accepted a piece; `completes` tells that its milestone became finished with it."""
 
     name = "tracking.evidence-accepted"
+    topic = Topic.EVIDENCE
     sentence = _("%(actor)s accepted evidence of “%(milestone)s” (%(kind)s). The milestone is now: %(status)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
     shown = (
@@ -302,6 +308,7 @@ class EvidenceReturned(Fact):
     """A second person returned a piece; neither the file nor the words of the reason are public."""
 
     name = "tracking.evidence-returned"
+    topic = Topic.EVIDENCE
     sentence = _("%(actor)s returned evidence of “%(milestone)s” (%(kind)s). The milestone is now: %(status)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
     shown = _show_lost_piece("return", _REVIEWED, submitted=Plus(-1), returned=Plus(1))
@@ -319,6 +326,7 @@ class EvidenceWithdrawn(Fact):
     """Whoever handed in a piece took it back before anybody reviewed it."""
 
     name = "tracking.evidence-withdrawn"
+    topic = Topic.EVIDENCE
     sentence = _("%(actor)s withdrew evidence of “%(milestone)s” (%(kind)s). The milestone is now: %(status)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _LABELS
     shown = _show_lost_piece("withdrawal", {}, submitted=Plus(-1))

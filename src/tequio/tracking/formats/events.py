@@ -21,6 +21,7 @@ from tequio.kit.shown import (
     just,
     public_file,
 )
+from tequio.kit.topic import Topic
 
 _KINDS: Mapping[str, Mapping[str, Any]] = {"kind": {one.value: one.label for one in EvidenceKind}}
 _FORMAT: Sources = {"urn": "format"}
@@ -52,6 +53,7 @@ class FormatProposed(Fact):
     """A format was sent to the members: `text` is the hash of its questions, `closes_on` the deadline as expressed."""
 
     name = "tracking.format-proposed"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s proposed the indicator format to the members, who observe it until %(closes_on)s.")
     shown = (
         Shown(
@@ -79,6 +81,7 @@ class FormatApproved(Fact):
     """A format is in force: hashes of its questions, of the words of each axis, and of the session's name."""
 
     name = "tracking.format-approved"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s recorded that the indicator format was approved.")
     shown = (
         Shown(
@@ -100,6 +103,7 @@ class FormatAsked(Fact):
     """Each axis was asked to fill the format for a period."""
 
     name = "tracking.format-asked"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s asked %(axes)s axes to fill the indicator format by %(due_on)s.")
     shown = ()
 
@@ -114,6 +118,7 @@ class FormatFilled(Fact):
     """An institution filled the format of its axis: `text` is the SHA-256 of its answers."""
 
     name = "tracking.format-filled"
+    topic = Topic.PROGRESS
     sentence = _("%(actor)s filled the indicator format of the axis.")
     shown = (
         Shown(
@@ -135,6 +140,7 @@ class FormatEvidenceSubmitted(Fact):
     """An institution handed in evidence of an indicator."""
 
     name = "tracking.format-evidence-submitted"
+    topic = Topic.EVIDENCE
     sentence = _("%(actor)s handed in evidence of an indicator (%(kind)s).")
     shown = (
         Shown(
@@ -162,6 +168,7 @@ class FormatEvidenceReviewed(Fact):
     """A second person accepted a piece of evidence of an indicator, or returned it."""
 
     name = "tracking.format-evidence-reviewed"
+    topic = Topic.EVIDENCE
     sentence = _("%(actor)s reviewed evidence of an indicator: %(decision)s.")
     shown = (
         Shown(
@@ -189,6 +196,7 @@ class FormatEvidenceCopied(Fact):
     """Accepted evidence of an indicator has another public copy than the last fact about it cites."""
 
     name = "tracking.format-evidence-copied"
+    topic = Topic.EVIDENCE
     sentence = _("The public copy of evidence of an indicator was made again. The file itself did not change.")
     shown = (Shown("indicator-evidence", key=_PIECE, is_listed=True, files={"file_url": public_file}),)
 

@@ -63,7 +63,14 @@ from tequio.tracking.queries.lists import (
     recent_changes,
 )
 from tequio.tracking.queries.moves import deciders_of, is_decision_awaited, rescheduling_of
-from tequio.tracking.queries.owed import AnyAlert, OwedAlert, commitment_alerts, gravest_first, unlinked_milestones
+from tequio.tracking.queries.owed import (
+    AnyAlert,
+    OwedAlert,
+    commitment_alerts,
+    gravest_first,
+    group_alerts,
+    unlinked_milestones,
+)
 from tequio.tracking.queries.parties import Workload, punctuality, workloads
 from tequio.tracking.queries.periods import (
     Owed,

@@ -55,3 +55,11 @@ def gravest_first(alerts: Iterable[AnyAlert]) -> list[AnyAlert]:
     """Put the gravest alerts first, and leave the rest as it was."""
     order = list(Severity)
     return sorted(alerts, key=lambda one: order.index(one.severity))
+
+
+def group_alerts(alerts: Iterable[AnyAlert]) -> list[list[AnyAlert]]:
+    """Put together the alerts of each milestone, and those of each whole commitment, in the order of their first."""
+    found: dict[tuple[int, Milestone | None], list[AnyAlert]] = {}
+    for one in alerts:
+        found.setdefault((one.commitment.pk, one.milestone), []).append(one)
+    return list(found.values())

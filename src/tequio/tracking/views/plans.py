@@ -92,8 +92,10 @@ def alerts(request: Request, public_id: str, slug: str) -> HttpResponse:
     quiet_days = queries.rules_of(found.jurisdiction).quiet_days
     alerts = _find_alerts(found, search, quiet_days)
     if request.GET.get("formato") == "csv":
-        return hand_over_records("csv", f"{found.slug}-alertas", exports.ALERT_FIELDS, exports.alerts(alerts))
-    shown = Paginator(alerts, ALERTS_PER_PAGE).get_page(request.GET.get("page"))
+        asked = search.narrow_alerts(alerts)
+        return hand_over_records("csv", f"{found.slug}-alertas", exports.ALERT_FIELDS, exports.alerts(asked))
+    rows = [flags for flags in queries.group_alerts(alerts) if search.narrow_alerts(flags)]
+    shown = Paginator(rows, ALERTS_PER_PAGE).get_page(request.GET.get("page"))
     return page(
         request,
         "tracking/alerts.html",
@@ -114,7 +116,7 @@ def _find_alerts(plan: ActionPlan, search: AlertSearch, quiet_days: int) -> list
     moved, unlinked = queries.last_moved(leaves), set[int]().union(*queries.unlinked_milestones.ask(plan))
     found = queries.alerts_of(rows, quiet_days=quiet_days, moved=moved, unlinked=unlinked)
     owed = queries.commitment_alerts.ask(search.narrow(Commitment.objects.filter(plan=plan), "title"), at)
-    return search.narrow_alerts(queries.gravest_first([*found, *keep_used(chain(*owed))]))
+    return queries.gravest_first([*found, *keep_used(chain(*owed))])
 
 
 def _neighbour_plans(plan: ActionPlan, request: Request) -> dict[str, Any]:

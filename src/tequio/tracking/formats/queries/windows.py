@@ -85,7 +85,7 @@ def observations_of(format: IndicatorFormat) -> list[Observation]:
 def _make_observation(one: Contribution) -> Observation:
     is_read = not (one.is_hidden or one.is_withdrawn)
     points = list(one.points.all())
-    rulings = [point.get_ruling_display() for point in points if point.ruling]
+    rulings = [point.ruling_words for point in points if point.ruling]
     answers = [answers[0].text for point in points if (answers := list(point.answers.all()))]
     who = one.office.institution.name if one.office else one.name
     return Observation(one, who, one.text if is_read else "", "; ".join(rulings), "\n".join(answers))
