@@ -32,7 +32,9 @@ ROOT = Path(__file__).resolve().parent.parent
 SMALL, LARGE, ROUNDS, SLOWER = 1_000, 100_000, 15, 3.0
 PLANS = 5  # of 10 commitments of 20 milestones: the things that can be read
 # A rare word; two; one unfinished; a phrase; a rare word beside one that a third of everything holds.
-ASKED = ("datos ", "abrir datos compromiso ", "compromi", '"abrir datos"', "gente datos ")
+ASKED: tuple[str, ...] = ("datos ", "abrir datos compromiso ", "compromi", '"abrir datos"', "gente datos ")
+# Misspelt: one word; two; a whole question, with the common word and one that nothing holds.
+ASKED += ("compromizo ", "avrir datso ", "¿qué pasó con los datso de la jente en xochimilco?")
 COMMON = "gente"
 
 
@@ -75,7 +77,7 @@ def _judged(name: str, answers: dict[tuple[str, int], list[dict[str, Any]]]) -> 
         few, many = answers[text, SMALL], answers[text, LARGE]
         base, median = (statistics.median(one["seconds"] for one in said) for said in (few, many))
         hits = few[-1]["hits"]
-        print(f"{text:<32}{hits:>6}{base * 1000:>10.1f}{median * 1000:>12.1f}{median / base:>7.2f}")
+        print(f"{text[:31]:<32}{hits:>6}{base * 1000:>10.1f}{median * 1000:>12.1f}{median / base:>7.2f}")
         if many[-1]["hits"] != hits or not hits:
             broken.append(f"{name}, {text}: {hits} hits and {many[-1]['hits']}: nothing to compare")
         if median > SLOWER * base:

@@ -75,7 +75,7 @@ def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
 
 def findable_pledges() -> Source:
     """Return how pledges are found by the site search."""
-    return Source(kinds={"pledge": (_("Pledges"), 5)}, read=_read_documents, under=_urns_under, every=_all_urns)
+    return Source(kinds={"pledge": (_("Pledges"), 6)}, read=_read_documents, under=_urns_under, every=_all_urns)
 
 
 def _pledges_by_urn(urns: Iterable[str]) -> PledgeQuerySet:

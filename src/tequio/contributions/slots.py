@@ -101,7 +101,7 @@ def erase_again(type: str, body: dict[str, Any]) -> None:
 def findable_contributions() -> Source:
     """Return how what people say is found: only what everybody reads."""
     return Source(
-        kinds={"contribution": (gettext_lazy("Questions and comments"), 6)},
+        kinds={"contribution": (gettext_lazy("Questions and comments"), 7)},
         read=_read_documents,
         under=_urns_under,
         every=_all_urns,

@@ -1,4 +1,4 @@
-"""What an office owes, as a table, a spreadsheet and a calendar."""
+"""What an office owes, as a table, a spreadsheet and a calendar; and commitments by group."""
 
 from __future__ import annotations
 
@@ -9,9 +9,38 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from tequio.kit import table
+from tequio.kit.dictionary import column
 from tequio.kit.duty import Duty
 from tequio.paper import ical, spreadsheet
 from tequio.portal import queries
+from tequio.tracking.queries import Verdict
+
+GROUP_FIELDS = (
+    column("group", "text", "Grupo que el compromiso nombra", "Group that it names", heading=("Grupo", "Group")),
+    column("place", "text", "Lugar del plan", "Place of the plan", heading=("Lugar", "Place")),
+    column("plan", "text", "Nombre del plan", "Name of the plan", heading=("Plan", "Plan")),
+    column("commitment", "text", "Título del compromiso", "Its title", heading=("Compromiso", "Commitment")),
+    column("verdict", "text", "Cómo va hoy", "How it stands today", heading=("Cómo va", "How it stands")),
+    column("answerers", "text", "Quién responde por él", "Who answers for it", heading=("Responde", "Who answers")),
+    column("url", "text", "Dirección de su página", "Address of its page", heading=("Dirección", "Address")),
+)
+
+
+def group_records(rows: Iterable[tuple[Verdict, Sequence[str]]], site: str) -> list[dict[str, str]]:
+    """Return one record of GROUP_FIELDS for each group of each commitment; `site` is where addresses begin."""
+    return [
+        {
+            "group": group,
+            "place": verdict.commitment.plan.jurisdiction.name,
+            "plan": verdict.commitment.plan.name,
+            "commitment": verdict.commitment.title,
+            "verdict": verdict.word,
+            "answerers": "; ".join(str(one.text) for one in verdict.answerers),
+            "url": site + verdict.commitment.get_absolute_url(),
+        }
+        for verdict, groups in rows
+        for group in groups
+    ]
 
 
 def duty_header() -> list[str]:

@@ -11,8 +11,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from django.db import connection, transaction
 
 from tequio.kit.finding import Document, sources
-from tequio.portal import words
-from tequio.portal.models import Findable
+from tequio.portal import spelling, words
+from tequio.portal.models import Findable, Spelling
 from tequio.portal.queries import findings
 
 BATCH = 500
@@ -48,25 +48,30 @@ def refresh() -> int:
 
 
 def is_lacking() -> bool:
-    """Tell whether something stands in the index without its words, or nothing stands there at all."""
+    """Tell whether something stands in the index without its words, or there are no things or no spellings at all."""
     with connection.cursor() as cursor:
         cursor.execute(
-            "SELECT NOT EXISTS (SELECT 1 FROM portal_findable) OR EXISTS "
-            "(SELECT 1 FROM portal_findable f WHERE f.id NOT IN (SELECT rowid FROM portal_words))"
+            "SELECT NOT EXISTS (SELECT 1 FROM portal_findable) OR NOT EXISTS (SELECT 1 FROM portal_spelling) "
+            "OR EXISTS (SELECT 1 FROM portal_findable f WHERE f.id NOT IN (SELECT rowid FROM portal_words))"
         )
         return bool(cursor.fetchone()[0])
 
 
 def forget_for_good() -> None:
-    """Leave nothing of words that were deleted: SQLite's index keeps them in its own tables until it is merged."""
-    if connection.vendor == "sqlite":
-        with connection.cursor() as cursor:
+    """Leave nothing of words that were deleted: the spellings keep them, and SQLite's index does until it is merged."""
+    with connection.cursor() as cursor:
+        if connection.vendor == "sqlite":
             cursor.execute("INSERT INTO portal_words(portal_words) VALUES ('optimize')")
+            held = """portal_words WHERE portal_words MATCH '"' || word || '"'"""
+        else:
+            held = "(SELECT unnest(tsvector_to_array(words)) AS said FROM portal_words) AS held WHERE said = word"
+        cursor.execute(" ".join(["DELETE FROM portal_spelling WHERE NOT EXISTS (SELECT 1 FROM", held, ")"]))
 
 
 def _empty_index() -> None:
     with transaction.atomic(), connection.cursor() as cursor:
         Findable.objects.all().delete()
+        Spelling.objects.all().delete()
         cursor.execute("DELETE FROM portal_words")
 
 
@@ -99,7 +104,16 @@ def index_documents(documents: Iterable[Document]) -> int:
                 "INSERT INTO portal_words (rowid, words) VALUES (%s, %s::tsvector)",
                 [[row.pk, _write_tsvector(one)] for row, one in zip(made, read, strict=True)],
             )
+    _add_spellings(read)
     return len(read)
+
+
+def _add_spellings(read: Sequence[Document]) -> None:
+    said = {word for one in read for part in _document_words(one) for word in part}
+    # In one order, so that two writers never wait for each other.
+    found = sorted(filter(spelling.may_be_misspelt, said))
+    rows = [Spelling(word=word, sound=sound) for word, sound in zip(found, spelling.sounds(found), strict=True)]
+    Spelling.objects.bulk_create(rows, ignore_conflicts=True)
 
 
 def _fts5_columns(one: Document) -> list[str]:

@@ -27,3 +27,16 @@ class Findable(models.Model):
 
     def __str__(self) -> str:
         return self.urn
+
+
+class Spelling(models.Model):
+    """A word that stands or stood in the index, beside how it sounds: where a misspelt one looks for what it meant.
+
+    It only proposes. What a page says was searched instead is read from the public things that were found.
+    """
+
+    word = models.CharField(max_length=60, primary_key=True)
+    sound = models.CharField(max_length=60, db_index=True)
+
+    def __str__(self) -> str:
+        return self.word

@@ -9,16 +9,24 @@ from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit import finding
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.dictionary import dictionaries, in_files
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
 from tequio.plans.models import ActionPlan, Commitment
+from tequio.portal.exports import GROUP_FIELDS
+from tequio.portal.queries.findable import findable_places
 from tequio.tracking import queries as tracking
 from tequio.web import page
 
 
 def fill() -> None:
     """Speak in the slots of the rooms below."""
+    finding.sources.add(findable_places)
+    dictionaries.add(lambda: in_files("compromisos-por-grupo.csv", GROUP_FIELDS))
+    page.place_aspects.add(groups_aspect)
     page.menu.add(menu)
     page.footer.add(footer)
     tracking.commitment_aspects.add(follow_aspect)
@@ -58,3 +66,11 @@ def follow_aspect(thing: ActionPlan | Commitment, actor: Actor, at: datetime) ->
     kind = "plan" if isinstance(thing, ActionPlan) else "commitment"
     url = reverse("notices:follow", args=[kind, thing.public_id])
     return Aspect(_("Follow it"), _("By mail, with or without an account, or in a feed reader."), url)
+
+
+def groups_aspect(place: Jurisdiction) -> Aspect:
+    """Lead from the front page of a place to its commitments by group."""
+    says = _("Which commitments name them, and whether they were kept.")
+    return Aspect(
+        _("What was promised to groups in vulnerability"), says, reverse("portal:groups_place", args=[place.slug])
+    )

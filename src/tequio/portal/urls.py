@@ -6,7 +6,7 @@ from django.urls import path, re_path
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.portal import api
-from tequio.portal.views import crawlers, desk, front, search
+from tequio.portal.views import crawlers, desk, front, groups, search
 
 app_name = "portal"
 _TENURE = rf"(?P<jurisdiction>[-\w]+)/personas/(?P<public_id>{PUBLIC_ID})/entrega"
@@ -21,6 +21,8 @@ urlpatterns = [
     path("buscar.json", search.search_json, name="search_json"),
     path("<slug:jurisdiction>/buscar/", search.search, name="search_place"),
     path("<slug:jurisdiction>/buscar.json", search.search_json, name="search_json_place"),
+    path("buscar/grupos/", groups.by_group, name="groups"),
+    path("<slug:jurisdiction>/grupos/", groups.by_group, name="groups_place"),
     path("opensearch.xml", search.opensearch, name="opensearch"),
     path("sitemap.xml", crawlers.sitemap, name="sitemap"),
     path("sitemap-<int:number>.xml", crawlers.sitemap_part, name="sitemap_part"),

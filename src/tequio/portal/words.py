@@ -23,6 +23,8 @@ LONGEST = 60
 _WORD = re.compile(r"[^\W_]+", re.UNICODE)
 _PHRASE = re.compile(r'"([^"]*)"')
 _PLAIN = re.compile(r"[a-z0-9]+")
+# How questions begin with words that elsewhere tell something: "paso peatonal".
+_OPENING = re.compile(r"\bque (ha )?(paso|pasa|pasado)\b")
 _spanish = snowballstemmer.stemmer("spanish")
 
 # They say nothing of what is looked for; in a phrase they count.
@@ -30,6 +32,10 @@ _EMPTY = """
 a al ante con como de del desde donde e el ella en entre era es esa ese esta este fue ha han hasta la las le les lo los
 mas me mi muy ni no nos o para pero por porque que quien se sin sobre son su sus te tu un una uno unos unas y ya
 the of and in for to
+cual cuales cuando cuanta cuantas cuanto cuantos quienes mis tus nuestra nuestro nuestras nuestros hay estan eso esto
+va van iba iban sera seran quiero quisiera saber dijeron dijo hicieron hizo prometieron prometio prometido prometen
+cumplieron cumplio cumplen todavia aun acerca
+what when where who how why which is are was were did do does they my our about with promised happened
 """
 EMPTY = frozenset(_EMPTY.split())
 
@@ -87,13 +93,24 @@ def roots(found: Iterable[str]) -> list[str]:
     return [root(word) for word in found]
 
 
+def telling_words(text: str) -> list[str]:
+    """Return the words that say what a text looks for: of a whole question, what it is about."""
+    typed = split_words(_OPENING.sub(" ", strip_accents(text)))
+    return ([word for word in typed if word not in EMPTY] or typed)[:MOST_ASKED]
+
+
+def as_written(text: str) -> dict[str, str]:
+    """Return each word of a text as it first stands there, with its accents, by how search compares it."""
+    return {strip_accents(word): word for word in reversed(_WORD.findall(text))}
+
+
 def parse_search(text: str) -> Asked:
     """Read what somebody typed: "an exact phrase", words, and a last word that may be unfinished."""
     text = text[:200]
     phrases = [tuple(split_words(phrase)) for phrase in _PHRASE.findall(text)]
     rest = _PHRASE.sub(" ", text)
-    typed = split_words(rest)[:MOST_ASKED]
-    telling = [word for word in typed if word not in EMPTY] or typed
+    typed = split_words(rest)
+    telling = telling_words(rest)
     may_go_on = bool(telling) and typed[-1] == telling[-1] and not rest.endswith((" ", ".", ","))
     beginnings = [""] * len(telling)
     if may_go_on and len(telling[-1]) >= SHORTEST_BEGINNING:
@@ -117,7 +134,7 @@ def mark_words(text: str, looked_for: Asked) -> list[tuple[str, bool]]:
 
 def snippet(text: str, looked_for: Asked, *, length: int = 220) -> list[tuple[str, bool]]:
     """Return the part of a text around the first word that was looked for, in pieces."""
-    flat = " ".join(text.split())
+    flat = " · ".join(" ".join(line.split()) for line in text.splitlines() if line.strip()).replace(". · ", ". ")
     first = next((found.start() for found in _WORD.finditer(flat) if _is_hit(found.group(), looked_for)), 0)
     start = flat.rfind(" ", 0, max(0, first - 60)) + 1 if first > length // 2 else 0
     cut = flat[start : start + length]

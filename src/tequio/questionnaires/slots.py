@@ -44,7 +44,7 @@ def fill() -> None:
 def findable_questionnaires() -> Source:
     """Return how this room's things are found."""
     return Source(
-        kinds={"questionnaire": (_("Questionnaires"), 5)}, read=_read_documents, under=_urns_under, every=_all_urns
+        kinds={"questionnaire": (_("Questionnaires"), 6)}, read=_read_documents, under=_urns_under, every=_all_urns
     )
 
 

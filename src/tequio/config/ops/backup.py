@@ -25,7 +25,7 @@ from tequio.tlog.folder import replace
 NEWEST = "backup.json"  # in the home: which backup is the newest, wherever it was written
 
 # What is made again from the rest, after a restore too: a copy of it could only be older than what it repeats.
-MADE_AGAIN = frozenset({"portal_findable"})
+MADE_AGAIN = frozenset({"portal_findable", "portal_spelling"})
 
 
 @dataclass(frozen=True)

@@ -18,9 +18,9 @@ from tequio.record import queries as record
 def findable_directory() -> Source:
     """Return how this room's things are found."""
     kinds = {
-        "institution": (_("Institutions"), 2),
-        "organisation": (_("Organisations"), 2),
-        "network": (_("Networks of agents of change"), 2),
+        "institution": (_("Institutions"), 3),
+        "organisation": (_("Organisations"), 3),
+        "network": (_("Networks of agents of change"), 3),
     }
     return Source(kinds=kinds, read=_read_documents, under=_urns_under, every=_all_urns)
 
@@ -74,8 +74,10 @@ def _list_urns(kind: str, found: QuerySet[Model]) -> Iterator[str]:
 
 def _institution_document(one: Institution) -> Document:
     place = one.jurisdiction
-    text = "\n".join([one.short_name, *one.aliases, str(one.get_sector_display())])
-    return Document(one.urn, "institution", place.urn, one.name, text, one.get_absolute_url(), place.pk, place.name)
+    # Whoever types its initials looks for it, before all that only mention it.
+    title = one.name if one.short_name in one.name else f"{one.name} ({one.short_name})"
+    text = "\n".join([*one.aliases, str(one.get_sector_display())])
+    return Document(one.urn, "institution", place.urn, title, text, one.get_absolute_url(), place.pk, place.name)
 
 
 def _organisation_document(one: Organisation) -> Document:

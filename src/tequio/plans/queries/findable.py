@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from itertools import chain
 
-from django.db.models import QuerySet
+from django.db.models import Prefetch, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import SYSTEM
 from tequio.kit.finding import Document, Source
 from tequio.kit.urn import parse
-from tequio.plans.models import ActionPlan, Commitment, Milestone
+from tequio.plans.models import ActionPlan, Classification, Commitment, Milestone
 from tequio.plans.queries.visible import commitments_visible_to, plans_visible_to
-from tequio.plans.vocab import TEXTS
+from tequio.plans.vocab import TEXTS, Scheme
 from tequio.record import queries as record
 
 _CHUNK = 1000
@@ -22,9 +22,9 @@ _CHUNK = 1000
 def findable_plans() -> Source:
     """Return how this room's things are found."""
     kinds = {
-        "plan": (_("Plans"), 0),
-        "commitment": (_("Commitments"), 1),
-        "milestone": (_("Milestones and activities"), 3),
+        "plan": (_("Plans"), 1),
+        "commitment": (_("Commitments"), 2),
+        "milestone": (_("Milestones and activities"), 4),
     }
     return Source(kinds=kinds, read=_read_documents, under=_urns_under, every=_all_urns)
 
@@ -37,7 +37,9 @@ def _read_documents(urns: Iterable[str]) -> Iterator[Document]:
         yield from map(_describe_plan, plans_visible_to(SYSTEM).filter(public_id__in=ids["plan"]))
     if ids["commitment"]:
         found = commitments_visible_to(SYSTEM).filter(public_id__in=ids["commitment"])
-        yield from map(_describe_commitment, found.prefetch_related("parties", "objectives", "key_actions"))
+        groups = Classification.objects.filter(term__scheme=Scheme.VULNERABLE_GROUP).select_related("term")
+        parts = ("parties", "objectives", "key_actions", Prefetch("classifications", groups))
+        yield from map(_describe_commitment, found.prefetch_related(*parts))
     if ids["milestone"]:
         leaves = (
             _public_milestones().filter(public_id__in=ids["milestone"]).select_related("commitment__plan__jurisdiction")
@@ -84,10 +86,11 @@ def _describe_plan(plan: ActionPlan) -> Document:
 def _describe_commitment(one: Commitment) -> Document:
     said = [one.lede, *(getattr(one, column) for column in TEXTS), one.aliases]
     said += [party.name for party in one.parties.all()]
+    said += [link.term.name_es for link in one.classifications.all()]
     said += [objective.text for objective in one.objectives.all()]
     said += [f"{action.title}\n{action.objective}" for action in one.key_actions.all()]
-    text = "\n".join(filter(None, said))
     place = one.plan.jurisdiction
+    text = "\n".join(filter(None, [*said, place.name]))
     where = f"{one.plan.name}, {place.name}"
     return Document(one.urn, "commitment", one.urn, one.title, text, one.get_absolute_url(), place.pk, where)
 

@@ -1,7 +1,7 @@
 """Site search: the same hits, in the same order, on both databases.
 
-Title first, then plans before commitments before what is below them, then the newest. There is no score: two databases
-would compute two, and nobody could say why one thing stands above another.
+Title first, then places before plans before commitments before what is below them, then the newest. There is no
+score: two databases would compute two, and nobody could say why one thing stands above another.
 """
 
 from __future__ import annotations
@@ -9,15 +9,20 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
 from django.db import connection
 
+from tequio.kit.actor import SYSTEM
 from tequio.kit.finding import Document, sources
 from tequio.kit.part import keep_used
+from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
+from tequio.plans.queries import commitments_visible_to
 from tequio.portal import words
 from tequio.portal.models import Findable
+from tequio.tracking import queries as tracking
 
 PER_PAGE = 20
 MOST = 10_000  # counting stops here
@@ -37,13 +42,18 @@ class Finding:
 
 @dataclass(frozen=True)
 class Findings:
-    """One page of hits, and how many there are of each kind; `is_more` where counting stopped."""
+    """One page of hits, and how many there are of each kind; `is_more` where counting stopped.
+
+    Where nothing held what was typed, `instead` is what was searched, and `left_out` the words that were given up.
+    """
 
     asked: words.Asked
     rows: Sequence[Finding]
     count: int
     by_kind: Mapping[str, int]
     is_more: bool = False
+    instead: str = ""
+    left_out: Sequence[str] = ()
 
 
 def kinds() -> dict[str, tuple[Any, int]]:
@@ -84,6 +94,31 @@ def find(text: str, *, kind: str = "", place: Jurisdiction | None = None, start:
     rows = [_make_finding(read[urn], named, looked_for) for urn in urns if urn in read]
     total = by_kind.total()
     return Findings(looked_for, rows, by_kind[kind] if kind else total, dict(by_kind), is_more=total >= MOST)
+
+
+def add_verdicts(rows: Sequence[Finding], at: datetime) -> list[tuple[Finding, tracking.Verdict | None]]:
+    """Put beside each hit the verdict of the commitment that it is, or is a part of."""
+    ids = {name.id for row in rows if (name := parse(row.document.subject)).kind == "commitment"}
+    found = commitments_visible_to(SYSTEM).filter(public_id__in=ids) if ids else ()
+    verdicts = {one.commitment.urn: one for one in tracking.verdicts_of(found, at=at).values()}
+    return [(row, verdicts.get(row.document.subject)) for row in rows]
+
+
+def count_together(each: Sequence[words.Asked], place: Jurisdiction | None, most: int) -> dict[frozenset[int], int]:
+    """Count, in one query, the things that hold each set of some searches (by position), of `most` hits of each."""
+    narrowed, values = _place_condition(place)
+    parts, given = [], []
+    for number, looked_for in enumerate(each):
+        match, said = _match_condition(looked_for)
+        flag = f"{1 << number} AS flag"
+        hits = ["SELECT f.id,", flag, "FROM portal_findable f WHERE", match, narrowed, f"LIMIT {most}"]
+        parts.append(" ".join(["SELECT * FROM (", *hits, ") AS hits"]))
+        given += [*said, *values]
+    held = ["SELECT sum(flag) AS flags FROM (", " UNION ALL ".join(parts), ") AS every GROUP BY id"]
+    with connection.cursor() as cursor:
+        cursor.execute(" ".join(["SELECT flags, count(*) FROM (", *held, ") AS held GROUP BY flags"]), given)
+        found = cursor.fetchall()
+    return {frozenset(one for one in range(len(each)) if int(flags) >> one & 1): count for flags, count in found}
 
 
 def _make_finding(one: Document, named: Mapping[str, tuple[Any, int]], looked_for: words.Asked) -> Finding:

@@ -149,6 +149,8 @@ def _make_urns(kind: str, ids: Iterable[str]) -> tuple[str, ...]:
 TELLERS: dict[str, Teller] = {
     "portal:home": of_everything,
     "portal:place": of_place,
+    "portal:groups": of_everything,
+    "portal:groups_place": of_place,
     "portal:api": of_nothing,
     "portal:sitemap": of_index,
     "portal:sitemap_part": of_index,

@@ -12,9 +12,12 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from tequio.kit import clock
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import Request
 from tequio.portal.forms import SiteSearch
 from tequio.portal.queries import findings
+from tequio.portal.queries.forgiving import find_forgiving
 from tequio.web.page import page
 
 SUGGESTED = 6
@@ -31,11 +34,13 @@ def search(request: Request) -> HttpResponse:
         "portal/search.html",
         form=form,
         found=found,
+        hits=findings.add_verdicts(found.rows, clock.now()),
         shown=shown,
         tabs=_kind_tabs(request, form, found),
         here=_tab_url(request, form.text, form.kind),
         suggested=findings.newest_documents(request.jurisdiction, SUGGESTED) if not found.rows else [],
         json_url=_search_url(request, "search_json") + f"?{request.GET.urlencode()}",
+        groups_url=_search_url(request, "groups"),
         everywhere_url=reverse("portal:search") + "?" + urlencode({"q": form.text}) if request.jurisdiction else "",
     )
 
@@ -58,6 +63,8 @@ def search_json(request: Request) -> HttpResponse:
     said = {
         "count": found.count,
         "is_more": found.is_more,
+        "instead": found.instead,
+        "left_out": found.left_out,
         "by_kind": found.by_kind,
         "page": shown.number,
         "pages": shown.paginator.num_pages,
@@ -77,6 +84,8 @@ def opensearch(request: Request) -> HttpResponse:
         language=get_language(),
         url=request.build_absolute_uri(reverse("portal:search")),
         json_url=request.build_absolute_uri(reverse("portal:search_json")),
+        own_url=request.build_absolute_uri(reverse("portal:opensearch")),
+        example=Jurisdiction.objects.order_by("pk").values_list("name", flat=True).first() or "plan",
     )
     response["Content-Type"] = "application/opensearchdescription+xml; charset=utf-8"
     return response
@@ -88,7 +97,7 @@ def _find_page(request: Request, form: SiteSearch) -> tuple[findings.Findings, A
     number = int(said) if said.isascii() and said.isdecimal() and len(said) < LONGEST_NUMBER else 1
     number = max(1, min(number, findings.MOST // findings.PER_PAGE))
     start = (number - 1) * findings.PER_PAGE
-    found = findings.find(form.text, kind=form.kind, place=request.jurisdiction, start=start)
+    found = find_forgiving(form.text, kind=form.kind, place=request.jurisdiction, start=start)
     pages = Paginator(range(min(found.count, findings.MOST)), findings.PER_PAGE)
     return found, pages.get_page(number)
 

@@ -17,7 +17,7 @@ from tequio.tracking.queries.evidence import evidence_visible_to
 
 def findable_evidence() -> Source:
     """Return how this room's things are found."""
-    return Source(kinds={"evidence": (_("Evidence"), 4)}, read=_read_documents, under=_urns_under, every=_all_urns)
+    return Source(kinds={"evidence": (_("Evidence"), 5)}, read=_read_documents, under=_urns_under, every=_all_urns)
 
 
 def _read_documents(urns: Iterable[str]) -> Iterator[Document]:

@@ -16,7 +16,7 @@ from tequio.tracking.evaluations.queries.evaluations import published_evaluation
 
 def findable_evaluations() -> Source:
     """Return how evaluations are found."""
-    return Source(kinds={"evaluation": (_("Evaluations"), 4)}, read=_read_documents, under=_urns_under, every=_all_urns)
+    return Source(kinds={"evaluation": (_("Evaluations"), 5)}, read=_read_documents, under=_urns_under, every=_all_urns)
 
 
 def _read_documents(urns: Iterable[str]) -> Iterator[Document]:

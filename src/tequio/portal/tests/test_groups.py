@@ -1,0 +1,61 @@
+"""Whoever belongs to a group in a situation of vulnerability finds what was promised to it, and how that stands."""
+
+from __future__ import annotations
+
+import csv
+from datetime import datetime
+from types import SimpleNamespace
+
+from django.test import Client
+from lxml import html
+
+from tequio.plans.models import Classification, Term
+from tequio.portal.tests import test_search
+from tequio.tracking import queries as tracking
+
+indexed, world = test_search.indexed, test_search.world
+OLDER, HIV = "older-persons", "people-living-with-hiv"
+
+
+def name_groups(world: SimpleNamespace) -> None:
+    Classification.objects.all().delete()
+    for one, code in ((world.lab, OLDER), (world.draft, OLDER), (world.draft, HIV)):
+        Classification.objects.create(commitment=one, term=Term.objects.get(code=code))
+
+
+def test_a_group_lists_the_public_commitments_that_name_it_with_their_verdict(
+    world: SimpleNamespace, at: datetime
+) -> None:
+    name_groups(world)
+    verdict = tracking.verdicts_of([world.lab], at=at)[world.lab.pk]
+
+    for path in ("/buscar/grupos/", "/nl/grupos/"):
+        page = html.fromstring(Client().get(path, {"grupo": OLDER}).text)
+
+        (hit,) = page.find_class("hits")[0]
+        assert hit.xpath("h2/a/@href") == [world.lab.get_absolute_url()]
+        assert verdict.word in hit.text_content()
+        assert page.xpath("normalize-space(//option[@selected])") == "Personas adultas mayores (1)"
+        assert "Personas que viven con VIH" in page.xpath("//aside[@aria-labelledby='unnamed']//li/text()")
+
+
+def test_a_group_that_only_a_draft_names_has_nothing(world: SimpleNamespace) -> None:
+    name_groups(world)
+
+    assert "Ningún compromiso público" in Client().get("/nl/grupos/", {"grupo": HIV}).text
+
+
+def test_the_file_has_the_same_rows(world: SimpleNamespace) -> None:
+    name_groups(world)
+
+    answer = Client().get("/nl/grupos/", {"grupo": OLDER, "formato": "csv"})
+
+    rows = list(csv.DictReader(answer.getvalue().decode("utf-8-sig").splitlines()))
+    assert {row["url"] for row in rows} == {f"http://testserver{world.lab.get_absolute_url()}"}
+    assert "Personas adultas mayores" in {row["group"] for row in rows}
+
+
+def test_the_search_and_the_place_lead_there(world: SimpleNamespace) -> None:
+    assert 'href="/buscar/grupos/"' in Client().get("/buscar/").text
+    assert 'href="/nl/grupos/"' in Client().get("/nl/buscar/").text
+    assert 'href="/nl/grupos/"' in Client().get("/nl/").text
