@@ -92,6 +92,7 @@ MIDDLEWARE = [
     "tequio.web.middleware.RefusalMiddleware",
     "tequio.people.middleware.WhoAndWhereMiddleware",
     "tequio.portal.middleware.RecordCacheMiddleware",
+    "tequio.web.middleware.ExcelMiddleware",
 ]
 
 ROOT_URLCONF = "tequio.config.urls"

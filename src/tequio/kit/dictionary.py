@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -53,9 +54,33 @@ def column(
     return Field("", name, type, es, en, codes, heading)
 
 
+def with_heading(field: Field) -> Field:
+    """Return a field for people: without a heading of its own, it has the first clause of its meaning."""
+    return field if field.heading else replace(field, heading=(_first_clause(field.es), _first_clause(field.en)))
+
+
+def _first_clause(meaning: str) -> str:
+    return re.split(r"[;:]|, | \(", meaning, maxsplit=1)[0].rstrip(".")
+
+
 def in_files(where: str, columns: Iterable[Field]) -> list[Field]:
     """Say in which files some columns stand."""
     return [replace(one, where=where) for one in columns]
+
+
+DICTIONARY_FIELDS = (
+    column("file", "text", "Archivo", "File"),
+    column("field", "text", "Columna", "Column"),
+    column("type", "text", "Tipo", "Type"),
+    column("description_es", "text", "Significado en español", "Meaning in Spanish"),
+    column("description_en", "text", "Significado en inglés", "Meaning in English"),
+)
+
+
+def explain(fields: Iterable[Field]) -> list[dict[str, str]]:
+    """Return fields as records of DICTIONARY_FIELDS."""
+    names = [one.name for one in DICTIONARY_FIELDS]
+    return [dict(zip(names, (one.where, one.name, one.type, one.es, one.en), strict=True)) for one in fields]
 
 
 # Filled by every room that hands over files: their fields.

@@ -14,6 +14,9 @@ from typing import Any
 from tequio.kit.event import json_value
 from tequio.kit.text import cell
 
+# The byte order mark: without it Excel reads UTF-8 in the code page of its machine, and every accent breaks.
+MARK = "\ufeff"
+
 
 def as_csv(names: Sequence[str], records: Iterable[Mapping[str, Any]]) -> str:
     """Write records under the names of their columns."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from tequio.kit import table
+from tequio.kit.dictionary import DICTIONARY_FIELDS, explain
 from tequio.plans.queries import Field, dictionaries
 
 _PLAN = "plan.json"
@@ -174,5 +175,4 @@ def fields() -> list[Field]:
 
 def as_csv(rows: Iterable[Field]) -> str:
     """Write the dictionary as a table."""
-    header = ["file", "field", "type", "description_es", "description_en"]
-    return table.rows_as_csv(header, ([row.where, row.name, row.type, row.es, row.en] for row in rows))
+    return table.as_csv([one.name for one in DICTIONARY_FIELDS], explain(rows))

@@ -19,6 +19,7 @@ root = Interface(
     description="Everything public on this site, to read. Terms of use: each thing's licence; attribution is enough. "
     "A word in the query that a question does not take is refused (422): a misspelt filter is no filter. "
     "HEAD answers as GET does, without the body.",
+    servers=[{"url": "/", "description": "The site that serves this description"}],
     docs_url=None,
     urls_namespace="api",
     throttle=PerMinute(),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -12,6 +13,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from tequio.kit import table
+from tequio.kit.dictionary import Field
 from tequio.paper import spreadsheet
 from tequio.questionnaires.models import Question, Response
 from tequio.questionnaires.vocab import DATES, NUMBERS, Kind
@@ -41,6 +43,17 @@ def columns(questions: Iterable[Question]) -> list[Column]:
         Column("sha256", "hash", _("SHA-256 of the canonical text of the response, as the record cites it")),
     ]
     return first + [one for question in questions for one in _question_columns(question)]
+
+
+def describe_fields(named: Sequence[Column], questions: Iterable[Question]) -> list[Field]:
+    """Return the columns for a workbook that people read: each under its question, with the words of its options."""
+    codes = {one.code: tuple(one.labels.items()) for one in questions}
+    meanings = Counter(one.meaning for one in named)
+    return [
+        Field("", one.name, one.type, one.meaning, one.meaning, codes.get(one.name, ()), (heading, heading))
+        for one in named
+        for heading in [one.meaning if meanings[one.meaning] == 1 else f"{one.meaning} [{one.name}]"]
+    ]
 
 
 def records(responses: Iterable[Response], named: Sequence[Column]) -> list[Record]:

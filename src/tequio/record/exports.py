@@ -11,9 +11,11 @@ from typing import NamedTuple
 from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit import dictionary
 from tequio.record import queries
 from tequio.record.models import Entry
 from tequio.tlog import merkle
+from tequio.web.lists import say_in_both
 
 CHUNK = 1000
 
@@ -60,6 +62,11 @@ COLUMNS = (
         ),
     ),
 )
+
+
+def describe_fields() -> list[dictionary.Field]:
+    """Return the columns of the table as the dictionary has them."""
+    return [dictionary.column(one.name, "text", *say_in_both(one.meaning)) for one in COLUMNS]
 
 
 def ndjson(entries: QuerySet[Entry]) -> Iterator[bytes]:

@@ -23,6 +23,7 @@ class Status(models.TextChoices):
 # What a milestone shows instead of "finished" while nobody else has accepted its evidence.
 CLAIM = "claim"
 STANDING_WORDS = {**{one.value: one.label for one in Status}, CLAIM: _("Reported, under review")}
+STANDING_CODES = tuple(STANDING_WORDS.items())
 
 # What may not be reported without saying why.
 NEEDS_REASON = frozenset({Status.STUCK})

@@ -6,9 +6,9 @@ import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime
 from decimal import Decimal
-from typing import Any
+from typing import Any, TypeVar
 
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseBase
 from django.utils.translation import gettext as _
 
 from tequio.kit import table
@@ -23,6 +23,7 @@ TYPES = {
 }
 _KINDS = {"integer": "number", "decimal": "number", "date": "date"}
 Record = Mapping[str, Any]
+Answer = TypeVar("Answer", bound=HttpResponseBase)
 
 
 Layout = Callable[[Sequence[Field], list[dict[str, Any]]], Any]
@@ -38,12 +39,19 @@ def hand_over(
     is_open: bool = True,
 ) -> HttpResponse:
     """Answer with a table as a file: of open data, or for whoever asked alone."""
+    rows = list(records)
     writers: dict[str, Callable[[], str | bytes]] = {
-        "csv": lambda: as_csv(fields, records),
-        "json": lambda: as_json(fields, records, layout),
-        "xlsx": lambda: as_xlsx(fields, records),
+        "csv": lambda: as_csv(fields, rows),
+        "json": lambda: as_json(fields, rows, layout),
+        "xlsx": lambda: as_xlsx(fields, rows),
     }
-    return answer_file(shape, name, writers[shape](), is_open=is_open)
+    return describe_table(answer_file(shape, name, writers[shape](), is_open=is_open), fields, rows)
+
+
+def describe_table(answer: Answer, fields: Sequence[Field], records: Sequence[Record] | None = None) -> Answer:
+    """Say which table an answer holds, for the workbook that stands beside its CSV (web/excel.py)."""
+    answer.table = (fields, records)  # type: ignore[attr-defined]
+    return answer
 
 
 def answer_file(shape: str, name: str, body: str | bytes, *, is_open: bool = True) -> HttpResponse:

@@ -339,15 +339,25 @@ def _sort_key(value: Any) -> tuple[bool, Any]:
 
 def describe_columns(columns: Sequence[Column], files: str = "") -> list[Field]:
     """Say what some columns mean, in both languages."""
-    meanings = []
-    for language in ("es", "en"):
-        with translation.override(language):
-            meanings.append([str(one.meaning or one.heading) for one in columns])
-    said = zip(columns, *meanings, strict=True)
     return [
-        Field(files, one.name, _type_word(one.type), es, en, getattr(_choices_of(one.type), "choices", ()))
-        for one, es, en in said
+        Field(
+            files,
+            one.name,
+            _type_word(one.type),
+            *say_in_both(one.meaning or one.heading),
+            getattr(_choices_of(one.type), "choices", ()),
+            say_in_both(one.heading) if one.heading else None,
+        )
+        for one in columns
     ]
+
+
+def say_in_both(words: Any) -> tuple[str, str]:
+    """Return words that are still to be translated in Spanish and in English."""
+    with translation.override("es"):
+        spanish = str(words)
+    with translation.override("en"):
+        return spanish, str(words)
 
 
 def _choices_of(kind: Any) -> Any:

@@ -1,4 +1,4 @@
-"""Refusals become pages: Denied is a 403 with its reason."""
+"""What is done to every answer: a refusal becomes a page, a CSV a workbook if asked, and text is compressed."""
 
 from __future__ import annotations
 
@@ -7,9 +7,12 @@ from collections.abc import Callable
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.middleware.gzip import GZipMiddleware
+from django.utils.translation import gettext as _
 
 from tequio.kit.policy import Denied
+from tequio.web import excel
 from tequio.web.page import page
+from tequio.web.problems import answer_problem
 
 
 class RefusalMiddleware:
@@ -21,6 +24,8 @@ class RefusalMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         # No address holds a NUL, and PostgreSQL refuses to look for one.
         if "\0" in request.path or "%00" in request.META.get("QUERY_STRING", ""):
+            if _is_for_programs(request):
+                return answer_problem(404, _("There is nothing public here"))
             return page(request, "404.html", status=404)
         return self.get_response(request)
 
@@ -29,6 +34,32 @@ class RefusalMiddleware:
         if isinstance(exception, Denied):
             return page(request, "403.html", status=403, reason=exception.reason)
         return None
+
+
+class ExcelMiddleware:
+    """Let every CSV open in Excel with its accents (web/excel.py); a view only knows of its CSV."""
+
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
+        self.get_response = get_response
+
+    def __call__(self, request: HttpRequest) -> HttpResponseBase:
+        is_asked = request.GET.get(excel.WORD) == "xlsx" and not _is_for_programs(request)
+        if is_asked:
+            asked = request.GET.copy()
+            asked[excel.WORD] = "csv"
+            request.GET = asked  # type: ignore[assignment]
+        response = self.get_response(request)
+        if is_asked and response.has_header("Location"):
+            response["Location"] = response["Location"].replace(f"{excel.WORD}=csv", f"{excel.WORD}=xlsx")
+        if not response.get("Content-Type", "").startswith("text/csv"):
+            return response
+        if is_asked:
+            return excel.turn_into_workbook(request, response)
+        return excel.put_mark(response) if request.method == "POST" else response
+
+
+def _is_for_programs(request: HttpRequest) -> bool:
+    return request.path.startswith("/api/") and request.path != "/api/"
 
 
 class GZipPagesMiddleware(GZipMiddleware):

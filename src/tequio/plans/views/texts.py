@@ -5,11 +5,12 @@ from __future__ import annotations
 from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_safe
 
+from tequio.kit.dictionary import DICTIONARY_FIELDS, explain
 from tequio.people.queries import Request
 from tequio.plans import exports, queries
 from tequio.plans.models import Publication
 from tequio.plans.views.asked import commitment_of, plan_of
-from tequio.web.downloads import answer_file
+from tequio.web.downloads import hand_over
 from tequio.web.page import canonical, page
 
 
@@ -53,7 +54,7 @@ def dictionary(request: HttpRequest) -> HttpResponse:
 @require_safe
 def dictionary_csv(request: HttpRequest) -> HttpResponse:
     """Hand over the dictionary as a table."""
-    return answer_file("csv", "diccionario", exports.as_csv(exports.fields()))
+    return hand_over("csv", "diccionario", DICTIONARY_FIELDS, explain(exports.fields()))
 
 
 def _publication_response(publication: Publication | None, *, is_for_ever: bool = False) -> HttpResponse:

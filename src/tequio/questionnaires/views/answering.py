@@ -21,7 +21,7 @@ from tequio.questionnaires.models import Response
 from tequio.questionnaires.views.asked import questionnaire_of
 from tequio.record import queries as record
 from tequio.web import rate
-from tequio.web.downloads import answer_file
+from tequio.web.downloads import answer_file, describe_table
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import keep_private, page
 
@@ -135,11 +135,13 @@ def responses(request: Request, public_id: str, form: str) -> HttpResponse:
     """Give the answers that whoever asks may read, as CSV, JSON or a workbook with its dictionary."""
     found = questionnaire_of(request, public_id)
     version = queries.version_in_force(found)
-    named = exports.columns(queries.questions_of(version) if version else [])
+    questions = list(queries.questions_of(version)) if version else []
+    named = exports.columns(questions)
     rows = exports.records(queries.with_answers(queries.responses_of(found, request.actor)), named)
     writers: dict[str, Callable[[], str | bytes]] = {
         "csv": lambda: exports.as_csv(named, rows),
         "json": lambda: exports.as_json(named, rows),
         "xlsx": lambda: exports.as_xlsx(found.title, named, rows),
     }
-    return answer_file(form, f"respuestas-{found.public_id}", writers[form](), is_open=request.actor.is_visitor)
+    answer = answer_file(form, f"respuestas-{found.public_id}", writers[form](), is_open=request.actor.is_visitor)
+    return describe_table(answer, exports.describe_fields(named, questions), rows)

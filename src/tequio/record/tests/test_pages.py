@@ -243,6 +243,18 @@ def test_a_feed_reader_understands_what_is_new(english: Client, at: datetime, ur
     assert item.find(f"{ATOM}link").attrib["href"].endswith(f"/registro/{row.event_id}/")  # type: ignore[union-attr]
 
 
+def test_each_filter_of_the_feed_has_one_id_of_its_own(client: Client, at: datetime) -> None:
+    ring(at)
+    place, kind = f"lugar={TENANT.rpartition(':')[2]}", f"tipo={BellRung.name}"
+
+    def feed_id(query: str) -> str | None:
+        return ElementTree.fromstring(client.get(f"/registro/atom/?{query}").content).findtext(f"{ATOM}id")
+
+    assert len({feed_id(one) for one in ("", place, kind, f"{place}&{kind}")}) == 4
+    assert feed_id("") == feed_id("lugar=&utm_source=x") == "http://testserver/registro/"
+    assert feed_id(f"{place}&{kind}") == feed_id(f"{kind}&{place}")
+
+
 def test_nothing_here_takes_a_change(client: Client, at: datetime) -> None:
     row = ring(at)
     urls = ["/registro/", HISTORY, f"/registro/{row.event_id}/", f"/registro/{row.event_id}/hoja.json"]

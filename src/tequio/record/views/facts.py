@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from typing import Any
+from urllib.parse import urlencode
 from uuid import UUID
 
 from django.db.models import QuerySet
@@ -26,6 +27,7 @@ from tequio.record.forms import FeedForm
 from tequio.record.models import Entry
 from tequio.record.queries import beside
 from tequio.tlog import merkle
+from tequio.web.downloads import describe_table
 from tequio.web.page import page
 
 PAGE = 50
@@ -44,8 +46,11 @@ def feed(request: HttpRequest) -> HttpResponse:
 @require_safe
 def atom(request: HttpRequest) -> HttpResponse:
     """Serve the newest facts for feed readers."""
-    entries = _filter_entries(_feed_form(request))[:FEED]
-    return _atom(request, _("Public record"), reverse("record:feed"), entries)
+    form = _feed_form(request)
+    entries = _filter_entries(form)[:FEED]
+    # The page of the same filter is the feed's id: readers take two feeds of one id for the same (RFC 4287, 4.2.6).
+    query = urlencode(sorted(_query(form).items()))
+    return _atom(request, _("Public record"), reverse("record:feed") + (f"?{query}" if query else ""), entries)
 
 
 @require_safe
@@ -59,7 +64,8 @@ def ndjson(request: HttpRequest) -> HttpResponseBase:
 @require_safe
 def table(request: HttpRequest) -> HttpResponseBase:
     """Serve the entries as a table."""
-    return _stream_lines(exports.table(_filter_entries(_feed_form(request))), "text/csv; charset=utf-8", "registro.csv")
+    lines = exports.table(_filter_entries(_feed_form(request)))
+    return describe_table(_stream_lines(lines, "text/csv; charset=utf-8", "registro.csv"), exports.describe_fields())
 
 
 @require_safe

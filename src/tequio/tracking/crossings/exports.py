@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from tequio.kit.dictionary import Field, column
+from tequio.tracking.links.vocab import LinkState
 
 _ABOUT = (
     column("commitment", "text", "Identificador del compromiso", "Id of the commitment"),
@@ -19,7 +20,7 @@ CROSSING_FIELDS: Mapping[str, tuple[Field, ...]] = {
     ),
     "alignment": (
         *_ABOUT,
-        column("kind", "code", "plan o law", "plan or law"),
+        column("kind", "code", "plan o law", "plan or law", heading=("Tipo", "Kind")),
         column("instrument", "text", "Plan o ley", "Plan or law"),
         column("period", "text", "Periodo", "Period"),
         column("axis", "text", "Eje", "Axis"),
@@ -33,7 +34,9 @@ CROSSING_FIELDS: Mapping[str, tuple[Field, ...]] = {
         *_ABOUT,
         column("label", "text", "Letra o número", "Letter or number"),
         column("text", "text", "Supuesto", "Assumption"),
-        column("level", "code", "goal, purpose, both o vacío", "goal, purpose, both or empty"),
+        column(
+            "level", "code", "goal, purpose, both o vacío", "goal, purpose, both or empty", heading=("Nivel", "Level")
+        ),
         column("probability", "text", "Probabilidad", "Probability"),
         column("mitigation", "text", "Qué se hace al respecto", "What is done about it"),
         column("status", "text", "Estado", "State"),
@@ -64,11 +67,23 @@ CROSSING_FIELDS: Mapping[str, tuple[Field, ...]] = {
         column("source", "text", "Fuente", "Source"),
         column("comparison", "decimal", "Valor de comparación", "Value to compare with"),
         column("comparison_text", "text", "Qué es ese valor", "What that value is"),
-        column("direction", "code", "up: más es mejor; down: menos es mejor", "up: higher is better; down: lower is"),
+        column(
+            "direction",
+            "code",
+            "up: más es mejor; down: menos es mejor",
+            "up: higher is better; down: lower is",
+            heading=("Sentido deseable", "Desired direction"),
+        ),
     ),
     "resources": (
         *_ABOUT,
-        column("assured", "code", "yes, no, partly o vacío", "yes, no, partly or empty"),
+        column(
+            "assured",
+            "code",
+            "yes, no, partly o vacío",
+            "yes, no, partly or empty",
+            heading=("Recursos asegurados", "Resources assured"),
+        ),
         column("budget_text", "text", "Presupuesto como está escrito", "Budget as written"),
         column("staff", "decimal", "Personas", "People"),
         column("staff_text", "text", "Personal como está escrito", "Staff as written"),
@@ -82,7 +97,13 @@ CROSSING_FIELDS: Mapping[str, tuple[Field, ...]] = {
         column("milestone", "text", "Identificador del hito, si lo hay", "Id of the milestone, if any"),
         column("title", "text", "Entregable", "Deliverable"),
         column("url", "url", "Dirección como está escrita", "Address as written"),
-        column("state", "code", "Cómo está el enlace; ver enlaces.csv", "How its link stands; see enlaces.csv"),
+        column(
+            "state",
+            "code",
+            "Cómo está el enlace; ver enlaces.csv",
+            "How its link stands; see enlaces.csv",
+            codes=LinkState.choices,
+        ),
     ),
     "links": (
         *_ABOUT,
@@ -94,6 +115,8 @@ CROSSING_FIELDS: Mapping[str, tuple[Field, ...]] = {
             "code",
             "broken, malformed, empty, failing, closed, redirected, unchecked, ok",
             "broken, malformed, empty, failing, closed, redirected, unchecked, ok",
+            heading=("Cómo está el enlace", "How its link stands"),
+            codes=LinkState.choices,
         ),
         column("status", "integer", "Última respuesta HTTP", "Last HTTP status"),
         column("final", "url", "A dónde llevó", "Where it led"),

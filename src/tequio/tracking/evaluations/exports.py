@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tequio.kit.dictionary import column
+from tequio.people.vocab import Sector
 from tequio.tracking.evaluations import queries
 from tequio.tracking.evaluations.models import Evaluation
 from tequio.web.downloads import Record
@@ -13,7 +14,7 @@ SCORE_FIELDS = (
     column("criterion_name", "text", "Criterio", "Criterion"),
     column("least", "integer", "Calificación más baja posible", "Lowest possible score"),
     column("most", "integer", "Calificación más alta posible", "Highest possible score"),
-    column("sector", "code", "Sector de quien evalúa", "Sector of the evaluator"),
+    column("sector", "code", "Sector de quien evalúa", "Sector of the evaluator", codes=Sector.choices),
     column("evaluator", "text", "Organización o institución que evalúa", "Organisation or institution that evaluates"),
     column("by_hand", "boolean", "La coordinación la copió de su papel", "The coordination copied it from its paper"),
     column("score", "integer", "Calificación", "Score"),

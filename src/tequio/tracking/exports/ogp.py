@@ -20,6 +20,7 @@ VALUES = {
     "OGP Value Public Accountability": "accountability",
     "OGP Value Technology": "innovation",
 }
+_VALUE_HEADINGS = ("Acceso a la información", "Participación ciudadana", "Rendición de cuentas", "Tecnología")
 _UNASSESSED = "Pending IRM Review"
 
 OGP_FIELDS = (
@@ -34,17 +35,37 @@ OGP_FIELDS = (
     column("Short Title", "text", "El título en una línea corta", "The title in one short line"),
     column("Full Text", "text", "Texto del compromiso", "Text of the commitment"),
     column("Lead Institution", "text", "Institución que dirige", "Institution that leads"),
-    column("Supporting Institution(s)", "text", "Las demás, separadas por ;", "The others, split by ;"),
+    column(
+        "Supporting Institution(s)",
+        "text",
+        "Las demás, separadas por ;",
+        "The others, split by ;",
+        heading=("Instituciones que apoyan", "Supporting institutions"),
+    ),
     column("URL", "text", "Dirección de su página", "Address of its page"),
     *(
-        column(name, "integer", "1 si el compromiso dice servir a este valor", "1 if it says that it serves this value")
-        for name in VALUES
+        column(
+            name,
+            "integer",
+            "1 si el compromiso dice servir a este valor",
+            "1 if it says that it serves this value",
+            heading=(words, name),
+        )
+        for name, words in zip(VALUES, _VALUE_HEADINGS, strict=True)
     ),
     column(
-        "Specificity", "text", "Del IRM hasta 2020; vacío: no se registra aquí", "IRM until 2020; empty: not kept here"
+        "Specificity",
+        "text",
+        "Del IRM hasta 2020; vacío: no se registra aquí",
+        "IRM until 2020; empty: not kept here",
+        heading=("Especificidad", "Specificity"),
     ),
     column(
-        "Potential Impact", "text", "Del IRM hasta 2020; vacío: no se registra", "IRM until 2020; empty: not kept here"
+        "Potential Impact",
+        "text",
+        "Del IRM hasta 2020; vacío: no se registra",
+        "IRM until 2020; empty: not kept here",
+        heading=("Impacto potencial", "Potential impact"),
     ),
     column(
         "Completion (Progress Report)",

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from tequio.evidence.queries import Waiting
+from tequio.evidence.vocab import EvidenceKind
 from tequio.kit.dictionary import column
 from tequio.tracking.models import Evidence
 from tequio.web.downloads import Record
@@ -12,7 +13,7 @@ from tequio.web.downloads import Record
 QUEUE_FIELDS = (
     column("evidence", "id", "Identificador de la pieza", "Piece's id"),
     column("title", "text", "Qué muestra", "What it shows"),
-    column("kind", "code", "Tipo de evidencia", "Kind of evidence"),
+    column("kind", "code", "Tipo de evidencia", "Kind of evidence", codes=EvidenceKind.choices),
     column("milestone", "text", "Hito o actividad", "Milestone or activity"),
     column("commitment_title", "text", "Título del compromiso", "Commitment's title"),
     column("institution", "text", "Institución que la entregó", "Institution that handed it in"),

@@ -9,6 +9,7 @@ from tequio.kit.dictionary import column
 from tequio.plans.models import Move
 from tequio.tracking.models import Assessment
 from tequio.tracking.queries import AnyAlert, Tracks, Workload
+from tequio.tracking.vocab import STANDING_CODES, Alert, Completion, EarlyResults, Opening, Severity, Track
 from tequio.web.downloads import Record
 
 _COMMITMENT = (
@@ -36,17 +37,25 @@ MOVE_FIELDS = (
 )
 ASSESSMENT_FIELDS = (
     *_COMMITMENT,
-    column("track", "code", "Quién habla: government, society o irm", "Who speaks: government, society or irm"),
+    column(
+        "track",
+        "code",
+        "Quién habla: government, society o irm",
+        "Who speaks: government, society or irm",
+        codes=Track.choices,
+    ),
     column(
         "completion",
         "code",
         "Escala de OGP: no-evidence, not-started, limited, substantial o complete; vacío: no ha dicho nada",
         "OGP's scale: no-evidence, not-started, limited, substantial or complete; empty: it has said nothing",
+        heading=("Cumplimiento", "Completion"),
+        codes=Completion.choices,
     ),
     column("is_computed", "boolean", "Sale de la regla; nadie la declaró", "It follows from the rule"),
     column("is_different", "boolean", "Las partes no dicen lo mismo", "The sides do not say the same"),
-    column("early_results", "code", "Resultados tempranos (OGP)", "Early results (OGP)"),
-    column("opened", "code", "¿Abrió el gobierno? (OGP)", "Did it open government? (OGP)"),
+    column("early_results", "code", "Resultados tempranos (OGP)", "Early results (OGP)", codes=EarlyResults.choices),
+    column("opened", "code", "¿Abrió el gobierno? (OGP)", "Did it open government? (OGP)", codes=Opening.choices),
     column("explanation", "text", "Explicación", "Explanation"),
     column("references", "text", "En qué se apoya", "What it rests on"),
     column("source_url", "text", "Informe del IRM del que se transcribió", "IRM report that it was copied from"),
@@ -68,18 +77,27 @@ WORKLOAD_FIELDS = (
     column("reported_percent", "integer", "Avance reportado de sus hitos", "Reported progress of its milestones"),
     column("verified_percent", "integer", "Avance verificado de sus hitos", "Verified progress of its milestones"),
     column("on_time", "integer", "Finalizados a más tardar en su fecha original", "Finished by their original date"),
-    column("mean_days", "integer", "Días, en promedio, entre la fecha original y el fin real", "Mean days from it"),
+    column(
+        "mean_days",
+        "integer",
+        "Días, en promedio, entre la fecha original y el fin real",
+        "Mean days from it",
+        heading=("Días de desfase en promedio", "Mean days of slippage"),
+    ),
     column(
         "told_later",
         "integer",
         "De on_time, por un día que se dijo después de esa fecha",
         "Of on_time, by a day told later",
+        heading=("A tiempo, pero reportados después", "In time, but told later"),
     ),
 )
 ALERT_FIELDS = (
     *_MILESTONE,
-    column("alert", "code", "Qué pasa", "What happens"),
-    column("severity", "code", "Gravedad: high, medium o low", "How grave: high, medium or low"),
+    column("alert", "code", "Qué pasa", "What happens", codes=Alert.choices),
+    column(
+        "severity", "code", "Gravedad: high, medium o low", "How grave: high, medium or low", codes=Severity.choices
+    ),
     column("ends_on", "date", "Último día en que está a tiempo", "Last day on which it is in time"),
     column("original_ends_on", "date", "Último día acordado al principio", "Last day as agreed first"),
     column("url", "text", "Dirección de su página", "Address of its page"),
@@ -88,7 +106,13 @@ SNAPSHOT_FIELDS = (
     column("milestone", "id", "Identificador del hito o actividad", "Milestone's or activity's id"),
     column("commitment", "id", "Identificador del compromiso", "Commitment's id"),
     column("title", "text", "Hito o actividad", "Milestone or activity"),
-    column("status", "code", "Estatus al cierre, como en la tabla de hitos", "Status at closing, as among milestones"),
+    column(
+        "status",
+        "code",
+        "Estatus al cierre, como en la tabla de hitos",
+        "Status at closing, as among milestones",
+        codes=STANDING_CODES,
+    ),
     column("is_confirmed", "boolean", "Alguien lo había reportado", "Somebody had reported it"),
     column("is_late", "boolean", "Estaba atrasado", "It was late"),
     column("days_late", "integer", "Días de atraso", "Days late"),
@@ -103,7 +127,13 @@ SNAPSHOT_FIELDS = (
     column("evidence_submitted", "integer", "Piezas en revisión", "Pieces under review"),
     column("evidence_accepted", "integer", "Piezas aceptadas", "Accepted pieces"),
     column("reasons", "text", "Motivos, si no empezó o avanza poco", "Reasons, where they were asked for"),
-    column("finished_at", "datetime", "Cuándo se reportó finished_on (UTC)", "When finished_on was reported (UTC)"),
+    column(
+        "finished_at",
+        "datetime",
+        "Cuándo se reportó finished_on (UTC)",
+        "When finished_on was reported (UTC)",
+        heading=("Cuándo se reportó el fin", "When the end was reported"),
+    ),
 )
 
 

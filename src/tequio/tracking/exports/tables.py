@@ -8,6 +8,7 @@ from tequio.kit import share
 from tequio.kit.dictionary import column
 from tequio.tracking.models import StatusChange
 from tequio.tracking.queries import CommitmentProgress, LeafRow, LineDetail
+from tequio.tracking.vocab import STANDING_CODES, Cause
 from tequio.web.downloads import Record
 
 MILESTONE_FIELDS = (
@@ -31,9 +32,15 @@ MILESTONE_FIELDS = (
         "code",
         "not-started, in-progress, stuck, finished, incomplete, o claim: reportado como finalizado, en revisión",
         "not-started, in-progress, stuck, finished, incomplete, or claim: reported as finished, under review",
+        heading=("Estatus", "Status"),
+        codes=STANDING_CODES,
     ),
     column(
-        "stated", "code", "Estatus que decía el documento; no es reporte", "Status in the document; it is no report"
+        "stated",
+        "code",
+        "Estatus que decía el documento; no es reporte",
+        "Status in the document; it is no report",
+        codes=STANDING_CODES,
     ),
     column(
         "is_confirmed",
@@ -46,7 +53,13 @@ MILESTONE_FIELDS = (
     column("began_on", "date", "Día en que se reportó que empezó", "Day on which it was reported to have begun"),
     column("finished_on", "date", "Día en que se reportó que terminó", "Day on which it was reported to have ended"),
     column("note", "text", "Nota o motivo del último reporte", "Note or reason of the last report"),
-    column("is_late", "boolean", "Pasó su último día y no está finalizado", "Past its last day and not finished"),
+    column(
+        "is_late",
+        "boolean",
+        "Pasó su último día y no está finalizado",
+        "Past its last day and not finished",
+        heading=("Atrasado", "Late"),
+    ),
     column("days_late", "integer", "Días de retraso", "Days late"),
     column("target", "decimal", "Meta numérica, si la tiene", "Numeric target, if any"),
     column("unit", "text", "Unidad de la meta", "Unit of the target"),
@@ -64,6 +77,7 @@ MILESTONE_FIELDS = (
         "datetime",
         "Cuándo se dijo que terminó el día de finished_on (UTC)",
         "When its office said that finished_on was its end (UTC)",
+        heading=("Cuándo se reportó el fin", "When the end was reported"),
     ),
 )
 
@@ -74,14 +88,39 @@ PROGRESS_FIELDS = (
     column("commitment_title", "text", "Título del compromiso", "Commitment's title"),
     column("key_action", "id", "Acción clave; vacío si no hay", "Key action; empty if there is none"),
     column("key_action_title", "text", "Título de la acción clave", "Key action's title"),
-    column("key_action_weight", "decimal", "Peso (%); vacío: todas iguales", "Weight (%); empty: all alike"),
+    column(
+        "key_action_weight",
+        "decimal",
+        "Peso (%); vacío: todas iguales",
+        "Weight (%); empty: all alike",
+        heading=("Peso de la acción clave", "Key action's weight"),
+    ),
     column("key_action_share", _FRACTION, "Parte de la acción clave en el todo", "Key action's part of the whole"),
-    column("milestone", "id", "Hito o actividad; vacío: sin partes", "Milestone or activity; empty: no parts"),
+    column(
+        "milestone",
+        "id",
+        "Hito o actividad; vacío: sin partes",
+        "Milestone or activity; empty: no parts",
+        heading=("Identificador del hito", "Milestone's id"),
+    ),
     column("milestone_title", "text", "Hito o actividad", "Milestone or activity"),
     column("milestone_weight", "decimal", "Peso (%); vacío: todos iguales", "Weight (%); empty: all alike"),
     column("milestone_share", _FRACTION, "Parte del hito entre sus hermanos", "Milestone's part among its siblings"),
-    column("share", _FRACTION, "key_action_share × milestone_share", "key_action_share × milestone_share"),
-    column("status", "code", "Estatus, como en la tabla de hitos", "Status, as in the table of milestones"),
+    column(
+        "share",
+        _FRACTION,
+        "key_action_share × milestone_share",
+        "key_action_share × milestone_share",
+        heading=("Parte del hito en el todo", "Part of the whole"),
+    ),
+    column(
+        "status",
+        "code",
+        "Estatus, como en la tabla de hitos",
+        "Status, as in the table of milestones",
+        heading=("Estatus", "Status"),
+        codes=STANDING_CODES,
+    ),
     column("is_claim", "boolean", "Finalizado según se reporta, en revisión", "Finished as reported, under review"),
     column("is_verified", "boolean", "Finalizado con evidencia aceptada", "Finished with accepted evidence"),
     column("is_known", "boolean", "Alguien ha reportado; si no, «sin dato»", "Somebody reported; if not, “no data”"),
@@ -103,15 +142,34 @@ PROGRESS_FIELDS = (
         "Part done with accepted evidence: 1 if is_verified, else 0; with a target, the lesser of value and "
         "accepted_value ÷ target",
     ),
-    column("adds_reported", _FRACTION, "share × reported", "share × reported"),
-    column("adds_verified", _FRACTION, "share × verified", "share × verified"),
-    column("adds_unknown", _FRACTION, "share si is_known es false, si no 0", "share if is_known is false, else 0"),
+    column(
+        "adds_reported",
+        _FRACTION,
+        "share × reported",
+        "share × reported",
+        heading=("Suma a lo reportado", "Adds to reported"),
+    ),
+    column(
+        "adds_verified",
+        _FRACTION,
+        "share × verified",
+        "share × verified",
+        heading=("Suma a lo verificado", "Adds to verified"),
+    ),
+    column(
+        "adds_unknown",
+        _FRACTION,
+        "share si is_known es false, si no 0",
+        "share if is_known is false, else 0",
+        heading=("Suma a «sin dato»", "Adds to “no data”"),
+    ),
     column(
         "formula",
         "text",
         "Compromiso: suma de adds_…; plan: media simple de sus compromisos; se redondea una vez, al final, la mitad "
         "hacia arriba",
         "Commitment: sum of adds_…; plan: plain mean of its commitments; rounded once, at the end, half up",
+        heading=("Fórmula", "Formula"),
     ),
 )
 CHANGE_FIELDS = (
@@ -119,9 +177,16 @@ CHANGE_FIELDS = (
     column("commitment", "id", "Identificador del compromiso", "Commitment's id"),
     column("milestone", "id", "Identificador del hito o actividad", "Milestone's or activity's id"),
     column("title", "text", "Hito o actividad", "Milestone or activity"),
-    column("was", "code", "Estatus anterior", "Status before"),
-    column("status", "code", "Estatus nuevo", "Status after"),
-    column("cause", "code", "report, acceptance, return o withdrawal", "report, acceptance, return or withdrawal"),
+    column("was", "code", "Estatus anterior", "Status before", codes=STANDING_CODES),
+    column("status", "code", "Estatus nuevo", "Status after", heading=("Estatus", "Status"), codes=STANDING_CODES),
+    column(
+        "cause",
+        "code",
+        "report, acceptance, return o withdrawal",
+        "report, acceptance, return or withdrawal",
+        heading=("Causa", "Cause"),
+        codes=Cause.choices,
+    ),
     column(
         "value", "decimal", "Valor alcanzado, si la meta es un número", "Value reached, where the target is a number"
     ),

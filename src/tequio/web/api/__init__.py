@@ -22,7 +22,7 @@ from ninja.throttling import BaseThrottle
 from pydantic import WithJsonSchema
 
 from tequio.kit.ids import PUBLIC_ID
-from tequio.web import rate
+from tequio.web import problems, rate
 
 M = TypeVar("M", bound=Model)
 T = TypeVar("T")
@@ -32,7 +32,7 @@ PER_MINUTE = 600
 ID = rf"^{PUBLIC_ID}$"
 ONE_ID = f"^$|{ID}"
 URN = r"^urn:tequio:[a-z0-9-]+:[a-z][a-z-]*:[0-9a-z-]+$"
-PROBLEM = "application/problem+json"
+PROBLEM = problems.MEDIA_TYPE
 
 
 class Problem(Schema):
@@ -107,10 +107,7 @@ def code_schema(choices: type[Choices]) -> WithJsonSchema:
 
 def problem(status: int, title: str, detail: str = "", **more: Any) -> HttpResponse:
     """Answer with what went wrong."""
-    said = Problem(title=title, status=status, detail=detail, errors=more.get("errors", [])).model_dump()
-    response = JsonResponse(said, status=status, content_type=PROBLEM, json_dumps_params={"ensure_ascii": False})
-    response["Access-Control-Allow-Origin"] = "*"
-    return response
+    return problems.answer_problem(status, title, detail, more.get("errors", ()))
 
 
 def newest_by_subject(request: HttpRequest, told: Mapping[str, Any]) -> dict[str, Newest]:

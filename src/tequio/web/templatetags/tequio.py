@@ -23,6 +23,7 @@ from tequio.kit.month import Precision
 from tequio.kit.part import leads_on
 from tequio.kit.share import whole_percent
 from tequio.web import loom as looms
+from tequio.web.excel import workbook_address
 from tequio.web.forms import find_errors, list_typed
 
 register = template.Library()
@@ -37,6 +38,13 @@ WORDS = {
     "incomplete": gettext_lazy("Incomplete"),
     "not-started": gettext_lazy("Not started"),
 }
+
+
+@register.simple_tag
+def table_links(csv_url: str, query: str = "") -> SafeString:
+    """Offer a table, by the address of its CSV: first the workbook for people, then the file for programs."""
+    csv_url += f"?{query}" if query else ""
+    return format_html('<a href="{}">Excel</a> · <a href="{}">CSV</a>', workbook_address(csv_url), csv_url)
 
 
 @register.simple_block_tag(takes_context=True)

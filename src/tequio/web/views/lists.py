@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from types import MappingProxyType
 from typing import Any
 
@@ -13,6 +14,7 @@ from django.urls import URLPattern, path
 from django.views.decorators.http import require_safe
 
 from tequio.web.downloads import hand_over
+from tequio.web.excel import workbook_address
 from tequio.web.lists import FILES, PAGE, SHAPES, Column, ListSearch, PublicList, describe_columns
 from tequio.web.page import page
 from tequio.web.ways import Link, links_of
@@ -75,7 +77,8 @@ def _file_links(request: HttpRequest, listing: PublicList, **more: str) -> list[
     asked.pop("page", None)
     asked.update(more)
     here, query = request.path.rstrip("/"), f"?{asked.urlencode()}" if asked else ""
-    return [Link(one.upper(), f"{here}.{one}{query}") for one in SHAPES if listing.columns_for(FILES)]
+    files = [Link(one.upper(), f"{here}.{one}{query}") for one in ("csv", "json")]
+    return [Link("Excel", workbook_address(files[0].url)), *files] if listing.columns_for(FILES) else []
 
 
 def _describe_row(request: HttpRequest, listing: PublicList, columns: Sequence[Titled], row: Any) -> dict[str, Any]:
@@ -107,7 +110,10 @@ def download_list(
 def hand_over_rows(form: str, name: str, columns: Sequence[Column], rows: Iterable[Any], **how: Any) -> HttpResponse:
     """Answer with some columns of rows as a file."""
     records = [{one.name: one.read_value(row) for one in columns} for row in rows]
-    return hand_over(form, name, describe_columns(columns), records, **how)
+    fields = describe_columns(columns)
+    if form == "xlsx":  # programs read this one by the names of its columns
+        fields = [replace(one, heading=None) for one in fields]
+    return hand_over(form, name, fields, records, **how)
 
 
 def _request_place(request: Any) -> Any:
