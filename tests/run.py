@@ -2,7 +2,7 @@
 """What `make test` runs: the whole suite on SQLite, then on PostgreSQL what uses the database (`tests/second.py`).
 
 `make soak` runs everything on both, and the long tests whole. `--changed` runs what a change can reach.
-Installs Chromium, PostgreSQL and Go (Debian's packages) if they are missing and it may. What cannot run is said aloud;
+Installs Chromium, PostgreSQL, Go and vnu's Java if they are missing and it may. What cannot run is said aloud;
 with CI=true it is a failure. Every argument that is not ours goes to pytest: `make test ARGS="-k evidence"`.
 """
 
@@ -24,7 +24,7 @@ from xml.etree import ElementTree
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))
 
-from tests import changed, golang, postgres  # noqa: E402
+from tests import changed, golang, postgres, vnu  # noqa: E402
 from tests.debian import BROWSERS, browser, install  # noqa: E402
 
 IS_CI = os.environ.get("CI", "").lower() in ("1", "true")
@@ -116,6 +116,8 @@ def _sqlite(asked: argparse.Namespace, passed_on: list[str], tally: Tally) -> No
         marks = ["not browser"]
     if not golang.ready():
         tally.skipped.append(f"Go's opinion of the public record (apt-get install {' '.join(golang.PACKAGES)})")
+    if not vnu.ready():
+        tally.skipped.append(f"the Nu Html Checker (apt-get install {' '.join(vnu.PACKAGES.values())})")
     environment = {**os.environ, "TEQUIO_TEST_DATABASE_URL": "", "DATABASE_URL": ""}
     _pytest("SQLite", environment, marks, asked, passed_on, tally)
 

@@ -22,6 +22,7 @@ REFUSED = {
         r"\{%\s*blocktrans(?:late)?\b(?![^%]*\btrimmed\b)[^%]*%\}(?:(?!\{%\s*endblocktrans).)*\n", re.DOTALL
     ),
     "runs rows into each other, without a space": re.compile(r"\{%\s*for\b[^%]*%\}[·,;][^\n]*\{%\s*endfor"),
+    "writes a time with microseconds, not by `instant`": re.compile(r"""<time\b[^>]*\|date:["']c["']"""),
     "loads what every page has": re.compile(r"\{%\s*load\s+(?:tequio|partials)\b"),
 }
 POSTED = re.compile(r'<form\b[^>]*method="post".*?</form>', re.DOTALL)
@@ -80,6 +81,7 @@ def test_every_form_has_the_name_by_which_it_is_done_once() -> None:
         ('<button type="button" onclick="go()">', "has an inline handler"),
         ("<script>go()</script>", "has an inline script"),
         ('<img src="https://example.org/x.png">', "asks a third party"),
+        ("<time datetime=\"{{ at|date:'c' }}\">", "writes a time with microseconds, not by `instant`"),
         ("{% widthratio a b 100 %}", "does arithmetic"),
         ("{% for a in b %}· {{ a }}{% endfor %}", "runs rows into each other, without a space"),
         (

@@ -8,13 +8,15 @@ from typing import Any
 from django.conf import settings
 from django.forms import BaseForm, BaseFormSet
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
 from django.template.base import Origin
+from django.template.loader import render_to_string
 from django.template.loaders import cached
 from django.utils.translation import gettext as _
 
 from tequio.kit.aspect import Aspect
 from tequio.kit.slot import Slot
+from tequio.web import head
 
 # Filled by the roof: each answers the menu entries (text, address, is_current) that a request may see.
 menu: Slot[[HttpRequest], list[tuple[Any, str]]] = Slot("web.menu")
@@ -43,7 +45,10 @@ def page(request: HttpRequest, template: str, *, status: int = 200, **context: A
     forms = [value for value in context.values() if isinstance(value, BaseForm | BaseFormSet)]
     if status == 200 and any(form.is_bound and not form.is_valid() for form in forms):
         status = 422
-    return render(request, template, context, status=status)
+    html: str = render_to_string(template, context, request)
+    if status == 200 and head.is_for_everybody(request):
+        html = head.describe_page(request, html, context)
+    return HttpResponse(html, status=status)
 
 
 def canonical(request: HttpRequest, thing: Any, slug: str) -> HttpResponse | None:

@@ -163,6 +163,12 @@ def moment(value: datetime | None) -> str:
     return value.strftime("%d/%m/%Y %H:%M") if value else ""
 
 
+@register.filter(expects_localtime=True)
+def instant(value: datetime | None) -> str:
+    """Write an instant for the `datetime` of a <time>: HTML knows no microseconds."""
+    return value.isoformat(timespec="seconds") if value else ""
+
+
 @register.filter
 def month(value: date | None) -> str:
     """Write a month as its name and year."""

@@ -1,0 +1,52 @@
+"""The pages that the tables of pages name, each opened once."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from types import SimpleNamespace
+from typing import NamedTuple
+
+from django.conf import settings
+from django.db import transaction
+from django.test import Client
+from lxml import html
+
+from tests.contracts.test_pages import ROWS, asked, session
+from tests.contracts.world import user_of
+
+
+class Shown(NamedTuple):
+    """A page as somebody gets it."""
+
+    name: str
+    path: str
+    text: str
+    is_public: bool
+
+    def read(self, path: str) -> list[str]:
+        """Return what an XPath finds in its head."""
+        return [str(one) for one in html.fromstring(self.text).xpath(f"/html/head/{path}")]
+
+
+def open_pages(world: SimpleNamespace, roles: Sequence[str]) -> list[Shown]:
+    """Open each page as the first of some roles that may."""
+    clients = {role: Client() for role in roles}
+    for role, client in clients.items():
+        if key := session(user_of(world, role)):
+            client.cookies[settings.SESSION_COOKIE_NAME] = key
+    found = []
+    for row in ROWS:
+        role = next((one for one in roles if row[one] == "200"), None)
+        path, sent = asked(row, world)
+        if row["method"] != "GET" or role is None or not path.endswith("/"):
+            continue
+        with transaction.atomic():
+            response = clients[role].get(path, sent)
+            text = b"".join(response)  # type: ignore[arg-type]
+            transaction.set_rollback(True)
+        assert response.status_code == 200, path
+        if response.headers["Content-Type"].startswith("text/html") and b"<html" in text:
+            # The pages of accounts have no namespace; robots.txt keeps crawlers out of them.
+            is_public = role == "anonymous" and "X-Robots-Tag" not in response.headers and ":" in row["name"]
+            found.append(Shown(row["name"], response.wsgi_request.get_full_path(), text.decode(), is_public))
+    return found

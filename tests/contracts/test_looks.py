@@ -1,0 +1,83 @@
+"""Every kind of page that opens without an account, in a browser: for all eyes, and light on a first visit."""
+
+from __future__ import annotations
+
+import gzip
+from collections.abc import Iterator
+from pathlib import Path
+from types import SimpleNamespace
+from urllib.parse import urlsplit
+
+import pytest
+from django.conf import settings
+from django.contrib.staticfiles import finders
+from django.utils.text import compress_string
+from playwright.sync_api import Browser, Page, Route
+
+from tests.browser import EYES, NARROW, WIDE, axe, overflow
+from tests.contracts.opened import Shown, open_pages
+from tests.house.sources import nobody
+
+pytestmark = pytest.mark.browser
+
+FIRST_VISIT = 60_000
+
+
+@pytest.fixture(scope="module")
+def pages(chromium: Browser, standing: SimpleNamespace) -> dict[str, Shown]:
+    """Open the first page of each name. The browser starts before the world does: it changes the connection."""
+    return {one.name: one for one in reversed(open_pages(standing, ["anonymous"]))}
+
+
+@pytest.fixture
+def window(chromium: Browser, pages: dict[str, Shown]) -> Iterator[Page]:
+    """Hand a browser the pages as they were opened: their world stands in a transaction, which no server sees."""
+    texts = {settings.BASE_URL + one.path: one.text for one in pages.values()}
+
+    def answer(route: Route) -> None:
+        if route.request.url in texts:
+            route.fulfill(body=texts[route.request.url], content_type="text/html")
+        elif file := find_static(route.request.url):
+            route.fulfill(path=file)
+        else:
+            route.fulfill(status=404)
+
+    context = chromium.new_context(viewport={"width": WIDE, "height": 900}, service_workers="block")
+    context.add_init_script(EYES)
+    context.route("**/*", answer)
+    yield context.new_page()
+    context.close()
+
+
+def find_static(url: str) -> Path | None:
+    """Return the file behind the address of a style sheet, a script, a font or a drawing."""
+    found = finders.find(urlsplit(url).path.removeprefix(settings.STATIC_URL).lstrip("/"))
+    return Path(found) if found else None
+
+
+def test_axe_finds_nothing_and_nothing_sticks_out(pages: dict[str, Shown], window: Page) -> None:
+    found = []
+    for page in pages.values():
+        window.goto(settings.BASE_URL + page.path)
+        window.evaluate("document.querySelectorAll('details').forEach(one => { one.open = true })")
+        found += axe(window) + [f"{page.path} is wider than a telephone"] * (overflow(window) > 0)
+
+    assert len(pages) > 50
+    nobody(found)
+
+
+@pytest.mark.parametrize("name", ["portal:home", "portal:place", "tracking:commitment", "people:institution"])
+def test_a_first_visit_weighs_at_most_60_kb(name: str, pages: dict[str, Shown], window: Page) -> None:
+    asked: set[str] = set()
+    window.on("request", lambda request: asked.add(request.url))
+    window.set_viewport_size({"width": NARROW, "height": 640})
+
+    window.goto(address := settings.BASE_URL + pages[name].path)
+    window.evaluate("document.fonts.ready")
+
+    files = {url: find_static(url) for url in asked - {address}}
+    assert all(files.values()), files
+    # As served: a page by the middleware, a file as WhiteNoise compressed it, a font as it is.
+    weights = {file.name: min(file.stat().st_size, len(gzip.compress(file.read_bytes()))) for file in files.values()}
+    assert {"text.woff2", "heading.woff2", "tequio.css"} <= set(weights)
+    assert len(compress_string(pages[name].text.encode())) + sum(weights.values()) <= FIRST_VISIT, weights
