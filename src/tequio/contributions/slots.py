@@ -16,7 +16,7 @@ from django.utils.translation import gettext_lazy
 
 from tequio.contributions import actions, queries, tasks
 from tequio.contributions.events import ContributionErased
-from tequio.contributions.models import Contribution, ContributionQuerySet
+from tequio.contributions.models import Contribution, ContributionQuerySet, thread_url
 from tequio.contributions.vocab import COLUMNS, WITHHELD, Purpose, State
 from tequio.files import queries as files
 from tequio.jobs import queries as jobs
@@ -27,12 +27,14 @@ from tequio.kit.duty import Duty
 from tequio.kit.finding import Document, Source
 from tequio.kit.urn import parse
 from tequio.people import queries as people
+from tequio.people.models import Institution
 from tequio.people.queries import Officer
 from tequio.record import queries as record
 from tequio.record.actions import erase_withheld
 from tequio.record.events import EntryErased
 from tequio.record.queries import beside
 from tequio.web import page
+from tequio.web.ways import Link
 
 # Addresses of an account, or of what somebody follows, are not told to anybody; nor those that hold a secret.
 _PRIVATE = ("/cuenta/", "/mi-cuenta/", "/seguir/", "/avisos/")
@@ -48,6 +50,8 @@ def fill() -> None:
     beside.returned.add(erase_again)
     people.erasers.add(erase_copies)
     people.duties.add(duties)
+    people.mentions.add(asked_of_institution)
+    queries.responsible.add(addressed_institutions)
     jobs.timetables.add(tasks.timetable)
     finding.sources.add(findable_contributions)
     dictionaries.add(lambda: in_files("preguntas.csv, preguntas.json", COLUMNS))
@@ -69,6 +73,20 @@ def duties(officer: Officer, at: datetime) -> Sequence[Duty]:
         )
         for row in found
     ]
+
+
+def addressed_institutions(urns: Iterable[str]) -> dict[str, frozenset[int]]:
+    """Say who answers what is put to an institution: itself, or the one that it was merged into."""
+    prefix = record.urn("institution", "")
+    asked = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
+    return {one.urn: frozenset({one.current_id}) for one in Institution.objects.listed().filter(public_id__in=asked)}
+
+
+def asked_of_institution(institution: Institution) -> list[Link]:
+    """Return the way to what people put to an institution: removing it would take that from everybody's sight."""
+    if queries.thread_about(institution.urn) is None:
+        return []
+    return [Link(_("Questions and comments"), thread_url(institution.jurisdiction, institution.urn))]
 
 
 def error_report_link(request: HttpRequest) -> list[tuple[Any, str]]:

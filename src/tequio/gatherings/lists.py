@@ -75,7 +75,7 @@ def _fate_cells(lesson: Lesson) -> list[Any]:
     is_late = lesson.is_late(lesson.jurisdiction.day_of(clock.now()))
     return [
         Badge(_("Late"), "late") if is_late else "",
-        _("%(who)s sees to it") % {"who": lesson.owner.name},
+        Link(_("%(who)s sees to it") % {"who": lesson.owner.name}, lesson.owner.name_url),
         day(lesson.due_on),
     ]
 

@@ -48,6 +48,7 @@ from tequio.tracking.models import Evidence, Standing
 from tequio.tracking.queries import figures, rows
 from tequio.tracking.queries.findable import findable_evidence
 from tequio.tracking.queries.lists import public
+from tequio.tracking.queries.word_page import say_words_in_short, tell_word
 from tequio.tracking.vocab import STANDING_WORDS, Status
 
 PLACE_PAGES = frozenset(
@@ -106,6 +107,8 @@ def fill() -> None:
     people.personal_data.add(evaluations.personal_evaluations, formats.personal_indicators)
     people.duties.add(queries.duties, formats.format_duties, queries.period_duties, links.link_duties)
     people.duties.add(queries.unjudged_duties, evaluation_duties, errand_duties)
+    people.word_pages.add(tell_word)
+    people.short_words.add(say_words_in_short)
     people.abilities.add(lambda: ABILITIES)
     people.place_pages.add(lambda: PLACE_PAGES)
     contributions.responsible.add(responsible_institutions)

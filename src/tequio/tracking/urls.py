@@ -22,6 +22,7 @@ from tequio.tracking.views import (
     plans,
     shares,
     together,
+    word,
     workbooks,
     workload,
 )
@@ -60,6 +61,10 @@ urlpatterns: list[URLPattern] = [
     route_page("compromisos", commitments.evidence, "evidence", "evidencia/"),
     route_page("compromisos", downloads.commitment_milestones, "milestones_csv", r"hitos\.csv", form="csv"),
     route_page("compromisos", downloads.commitment_milestones, "milestones_json", r"hitos\.json", form="json"),
+    *(
+        route_page("instituciones", word.institution_steps, f"institution_steps_{form}", rf"hitos\.{form}", form=form)
+        for form in ("csv", "json", "xlsx")
+    ),
     route_page("hitos", milestones.milestone, "milestone"),
     route_page("hitos", milestones.report, "report_status", "estatus/"),
     route_page("hitos", milestones.submit, "submit_evidence", "evidencia/"),

@@ -218,6 +218,8 @@ class PublicList:
     finds: Callable[..., Sequence[Any]] | None = None
     programs: ForPrograms = ForPrograms()
     search_word: str = "text"
+    # Given the rows of a page, it sets on them what is read for all at once.
+    prepares: Callable[[Sequence[Any]], None] | None = None
     # How JSON was laid out before lists had one description.
     layout: Layout | None = None
 

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
 from operator import attrgetter
+from typing import Any
 
 from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
-from tequio.people import policies
+from tequio.kit import clock
+from tequio.people import policies, queries
 from tequio.people.lists.directories import ABOVE, LISTED, URN, fields_and_rows
 from tequio.people.models import Institution
 from tequio.people.vocab import Branch, Sector
-from tequio.web.lists import API, DATA, FILES, Column, Filter, ForPrograms, Order, PublicList, Urn
+from tequio.web.lists import API, DATA, FILES, PAGE, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Way
 
 
@@ -30,6 +33,12 @@ def _liaison_urn(one: Institution) -> str | None:
 
 def _with_details(found: QuerySet[Institution]) -> QuerySet[Institution]:
     return found.filter(merged_into=None).prefetch_related("jurisdiction", "transparency_post")
+
+
+def _add_words(rows: Sequence[Any]) -> None:
+    said = {key: words for answer in queries.short_words.ask(rows, clock.now()) for key, words in answer.items()}
+    for one in rows:
+        one.word = said.get(one.pk, "")
 
 
 _SHORT_NAME = Column("short_name", _("Short name or acronym"), where=DATA)
@@ -54,6 +63,7 @@ INSTITUTIONS = PublicList(
         URN,
         Column("name", _("Name"), meaning=_("Official name")),
         _SHORT_NAME,
+        Column("word", _("Its word"), where=PAGE),
         Column("sector", _("Sector"), Sector, meaning=_("Sector, one of the codes of the directory")),
         Column("branch", _("Branch of government, empty if it is not a public body"), Branch | str, where=DATA),
         Column(
@@ -82,6 +92,7 @@ INSTITUTIONS = PublicList(
     url=Institution.get_absolute_url,
     searched=("name", "short_name", "aliases"),
     search_word="q",
+    prepares=_add_words,
     filters=(Filter("sector", _("Sector"), Sector.choices),),
     orders=(Order("", ("name",)),),
     beside=(

@@ -15,7 +15,7 @@ from tequio.people.lists.directories import ABOVE, LISTED, fields_and_rows
 from tequio.people.models import Jurisdiction, Post
 from tequio.people.vocab import ContactKind, Sector
 from tequio.web.lists import API, DATA, FILES, PAGE, Column, Filter, ForPrograms, Order, PublicList, Read
-from tequio.web.ways import Way
+from tequio.web.ways import Link, Way
 
 
 def _current_posts() -> QuerySet[Post]:
@@ -47,7 +47,13 @@ DIRECTORY = PublicList(
     keeps=policies.can_manage_institutions,
     columns=(
         Column("label", _("Post"), where=PAGE, is_title=True),
-        Column("institution", _("Institution"), value=attrgetter("institution.name"), where=PAGE | FILES),
+        Column(
+            "institution",
+            _("Institution"),
+            value=attrgetter("institution.name"),
+            cell=lambda one: Link(one.institution.name, one.institution.name_url),
+            where=PAGE | FILES,
+        ),
         Column("institution", _("Its institution (urn)"), value=attrgetter("institution.urn"), where=API),
         Column(
             "sector",

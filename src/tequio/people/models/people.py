@@ -161,7 +161,11 @@ class Institution(models.Model):
         """Its public page; needs the jurisdiction at hand, but on the pages of its own place."""
         here = place_at_hand.get()
         place = here if here and here.pk == self.jurisdiction_id else self.jurisdiction
-        return reverse("people:institution", args=[place.slug, self.public_id, slugify(self.name)])
+        return reverse("people:institution", args=[place.slug, self.public_id, self.slug])
+
+    @property
+    def slug(self) -> str:
+        return slugify(self.name)
 
     @property
     def name_url(self) -> str:
@@ -366,48 +370,3 @@ class Tenure(models.Model):
             and (self.ends_on is None or self.ends_on >= on)
             and (self.cut_on is None or self.cut_on > on)
         )
-
-
-class InvitationQuerySet(models.QuerySet["Invitation"]):
-    """Words about offices that wait for somebody."""
-
-    def open(self, *, at: datetime) -> InvitationQuerySet:
-        """Keep those that may still be accepted."""
-        return self.pending().filter(expires_at__gt=at)
-
-    def pending(self) -> InvitationQuerySet:
-        """Keep those neither accepted nor withdrawn, expired or not."""
-        return self.filter(accepted_at__isnull=True, withdrawn_at__isnull=True)
-
-
-class Invitation(models.Model):
-    """An office offered by mail. The link's secret is kept only as a hash."""
-
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
-    office = models.ForeignKey(Office, on_delete=models.PROTECT, related_name="invitations")
-    # Emptied once the invitation is accepted or withdrawn.
-    email = models.EmailField(blank=True)
-    # SHA-256 of the secret in the link; empty until the mail is written.
-    token_hash = models.CharField(max_length=64, unique=True, null=True, blank=True)
-    starts_on = models.DateField()
-    ends_on = models.DateField(null=True, blank=True)
-    invited_at = models.DateTimeField()
-    expires_at = models.DateTimeField()
-    accepted_at = models.DateTimeField(null=True, blank=True)
-    withdrawn_at = models.DateTimeField(null=True, blank=True)
-
-    objects = InvitationQuerySet.as_manager()
-
-    class Meta:
-        ordering = ["-invited_at", "-pk"]
-
-    def __str__(self) -> str:
-        return f"invitation to {self.office}"
-
-    @property
-    def urn(self) -> str:
-        return record.urn("invitation", self.public_id)
-
-    def is_open(self, *, at: datetime) -> bool:
-        """Tell whether it may still be accepted."""
-        return self.accepted_at is None and self.withdrawn_at is None and self.expires_at > at

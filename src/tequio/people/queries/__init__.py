@@ -26,11 +26,14 @@ from tequio.people.queries.institutions import (
     institution_called,
     institutions_like,
     institutions_of,
+    mentions,
     merge_choices_of,
     offices_of,
     post_called,
     posts_of,
+    short_words,
     uses_of,
+    word_pages,
 )
 from tequio.people.queries.judging import (
     Bench,

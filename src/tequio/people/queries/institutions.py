@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
-from datetime import date
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from datetime import date, datetime
 from functools import cached_property
 from typing import Any
 
@@ -12,6 +12,7 @@ from django.db.models import CASCADE, ForeignKey, Model, Prefetch, Q, QuerySet
 from django.db.models.fields.reverse_related import ForeignObjectRel
 from django.urls import reverse
 
+from tequio.kit.slot import Slot
 from tequio.kit.text import fold
 from tequio.people import names
 from tequio.people.models import Contact, Institution, Jurisdiction, Office, Post
@@ -20,6 +21,14 @@ from tequio.web.ways import Link
 MOST_USES = 20  # of each kind; one is enough to keep a thing
 # Between a post and its institution.
 _MARK, _OF = re.compile(r"[,;(]|\s[-–—]\s"), re.compile(r"\s(?:del?|en)\s", re.IGNORECASE)
+
+# Filled by the room that follows promises. Given a listed institution and a query: the template of the page of its
+# word, which includes people/_institution.html, and its context. Given many: that word in short, by their keys.
+word_pages: Slot[[Institution, Mapping[str, Any], datetime], tuple[str, dict[str, Any]]] = Slot("people.word_pages")
+short_words: Slot[[Collection[Institution], datetime], Mapping[int, str]] = Slot("people.short_words")
+
+# Filled by the rooms that name an institution by its urn, which no foreign key tells: the pages where they do.
+mentions: Slot[[Institution], list[Link]] = Slot("people.mentions")
 
 
 def institutions_of(
@@ -174,7 +183,8 @@ def uses_of(thing: Institution | Post) -> list[Link]:
     if isinstance(thing, Institution):
         own = Post.objects.with_unlisted().filter(institution=thing)
         naming = [(column, rows) for column, rows in _rows_naming(Institution, [thing]) if rows.model is not Post]
-    found = {}
+    said = mentions.ask(thing) if isinstance(thing, Institution) else []
+    found = {link: True for links in said for link in links}
     for column, rows in (*naming, *_rows_naming(Post, own)):
         for one in rows[:MOST_USES]:
             is_own = one == thing or (isinstance(one, Post) and one.institution_id == thing.pk)

@@ -15,7 +15,10 @@ from tequio.record.queries import Resolved
 
 
 def _describe_institution(one: Institution) -> Resolved:
-    return Resolved(one.name, one.get_absolute_url())
+    """Anybody may ask a listed institution; what is said to it has a chain of its own."""
+    if not one.is_listed:
+        return Resolved(one.current.name, one.current.get_absolute_url())
+    return Resolved(one.name, one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn, is_open=True)
 
 
 # Of each kind: the rows that everybody may see, and what is said of one. A post is told without its holder.
@@ -26,7 +29,7 @@ _KINDS: dict[str, tuple[Callable[[], Any], Callable[[Any], Resolved]]] = {
     ),
     "institution": (
         lambda: Institution.objects.listed().select_related("jurisdiction", "merged_into__jurisdiction"),
-        lambda one: _describe_institution(one if one.is_listed else one.current),
+        _describe_institution,
     ),
     "office": (
         lambda: Office.objects.select_related("institution__jurisdiction"),

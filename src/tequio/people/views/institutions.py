@@ -25,7 +25,7 @@ _PER_PAGE = 50
 
 
 def institution(request: Request, public_id: str, slug: str) -> HttpResponse:
-    """Show an institution with its offices and posts; contacts only if they were published."""
+    """Show an institution: its word, as a room above tells it, its offices and posts, and the published contacts."""
     found = _find_institution(request, public_id)
     if found.merged_into is not None:
         return redirect(found.merged_into)
@@ -33,9 +33,12 @@ def institution(request: Request, public_id: str, slug: str) -> HttpResponse:
         return redirect(found, permanent=True)
     day = request.jurisdiction.day_of(now())
     works_here = bool(policies.can_see_unlisted(request.actor, request.jurisdiction))
+    words = queries.word_pages.ask(found, request.GET, now()) if found.is_listed else []
+    template, told = words[0] if words else ("people/institution.html", {})
     return page(
         request,
-        "people/institution.html",
+        template,
+        **told,
         institution=found,
         mark=record.about(request.jurisdiction.urn),
         offices=queries.offices_of(found),

@@ -26,7 +26,7 @@ from tequio.plans.models import (
     Party,
     ValueLink,
 )
-from tequio.plans.queries.tables import TABLES, Table, format_date, format_number, posts_of
+from tequio.plans.queries.tables import TABLES, Table, format_date, format_number, join_names, posts_of
 from tequio.plans.queries.visible import parties_with_posts
 from tequio.plans.vocab import SCHEDULE_MONTHS, TEXTS, Horizon, Schedule
 
@@ -191,7 +191,7 @@ def _leaf_lines(leaves: Sequence[Milestone]) -> list[LeafLine]:
             start=format_date(leaf.start, leaf.precision),
             end=format_date(leaf.end, leaf.precision),
             means=[one.text for one in leaf.means.all()],
-            parties=[_party_text(party) for party in leaf.parties.all()],
+            parties=[join_names((_party_text(party), party)) for party in leaf.parties.all()],
             status=str(states.get(leaf.pk, "")),
         )
         for leaf in leaves
@@ -264,7 +264,7 @@ def _key_action_details(action: KeyAction) -> list[tuple[str, str]]:
         (_("Objective"), action.objective),
         (_("Indicator"), "; ".join(one.name for one in action.indicators.all())),
         (_("Means of verification"), "; ".join(one.text for one in action.means.all())),
-        (_("Responsible"), "; ".join(_party_text(one) for one in action.parties.all())),
+        (_("Responsible"), join_names(*((_party_text(one), one) for one in action.parties.all()))),
     ]
 
 

@@ -9,11 +9,30 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from django.utils.html import format_html_join
 from django.utils.translation import gettext as _
 
 from tequio.kit.event import json_value
 from tequio.plans.models import Commitment, Party, SdgLink, Share, Term, ValueLink
 from tequio.plans.vocab import CitationKind, Scheme
+from tequio.web.templatetags.tequio import name_link
+
+
+class Names(str):
+    """The names of some parties: mere words on paper, and on a page the ways to their institutions."""
+
+    __slots__ = ("named",)
+    named: Sequence[tuple[str, Party | Share]]
+
+    def __html__(self) -> str:
+        return format_html_join("; ", "{}", ((name_link(party, words),) for words, party in self.named))
+
+
+def join_names(*named: tuple[str, Party | Share]) -> Names:
+    """Write some parties, each by the words that stand with it."""
+    names = Names("; ".join(words for words, _party in named))
+    names.named = named
+    return names
 
 
 @dataclass(frozen=True)
@@ -51,7 +70,7 @@ def build_table(columns: Sequence[str], rows: Iterable[Sequence[str]]) -> Table:
 
 def _party_table(rows: Sequence[Party]) -> Table:
     columns = (_("Institution or organisation"), _("Unit"), _("Post"), _("Level of government"), _("Role"))
-    cells = ([p.name, p.unit, posts_of(p), p.level, p.get_role_display()] for p in rows)
+    cells = ([join_names((p.name, p)), p.unit, posts_of(p), p.level, p.get_role_display()] for p in rows)
     return build_table(columns, cells)
 
 
@@ -157,13 +176,15 @@ def _result_table(rows: Sequence[Any]) -> Table:
 
 def shares_of(commitment: Commitment) -> Table | None:
     """Tell who joins in a transversal commitment; None where it is none."""
-    rows = list(commitment.shares.select_related("jurisdiction", "institution").prefetch_related("milestones"))
+    related = ("jurisdiction", "institution__jurisdiction", "institution__merged_into__jurisdiction")
+    rows = list(commitment.shares.select_related(*related).prefetch_related("milestones"))
     if not rows:
         return None
     columns = (_("Place or institution"), _("What it is"), _("Minimum"), _("Milestones"), _("What it contributes"))
-    return build_table(
-        columns, ([r.name, r.get_role_display(), _minimum_text(r), _milestone_names(r), r.note] for r in rows)
+    cells = (
+        [join_names((r.name, r)), r.get_role_display(), _minimum_text(r), _milestone_names(r), r.note] for r in rows
     )
+    return build_table(columns, cells)
 
 
 def _minimum_text(share: Share) -> str:

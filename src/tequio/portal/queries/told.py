@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from django.db import connection
 from django.http import HttpRequest
 
+from tequio.kit import clock
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import place_pages
 from tequio.portal.models import Findable
@@ -72,6 +73,17 @@ def of_directory(request: HttpRequest, named: Mapping[str, str]) -> Told:
     return replace(of_place(request, named), beside=record.newest_trace(tenant=_request_place(request).urn))
 
 
+def of_institutions(request: HttpRequest, named: Mapping[str, str]) -> Told:
+    """Tell of the word of one institution, or of all of a place; of every fact, if another place names any of them."""
+    place, one = _request_place(request), named.get("public_id")
+    which = _WITH_MERGED if one else _OF_PLACE
+    values: list[str | int] = [one, one] if one else [place.pk]
+    zones = _fetch_rows(_ELSEWHERE.format(named=which), *values, *values, place.pk)
+    days = sorted({str(clock.today(zone)) for (zone,) in zones})
+    beside = f"{record.newest_trace(tenant=place.urn)} {days} {record.newest_entries() if zones else ''}"
+    return Told(subjects=(place.urn,), places=(place.urn,), beside=beside)
+
+
 def of_plan(request: HttpRequest, named: Mapping[str, str]) -> Told:
     """Tell of a plan, its place, and each of its commitments."""
     commitments = [one for (one,) in _fetch_rows(_COMMITMENTS, named["public_id"])]
@@ -121,6 +133,19 @@ _SHARED = """
     LEFT JOIN gatherings_gathering g ON g.id = o.gathering_id
     WHERE c.public_id = %s
 """
+_OF_PLACE = "SELECT id FROM people_institution WHERE jurisdiction_id = %s"
+_WITH_MERGED = """
+    SELECT id FROM people_institution
+    WHERE public_id = %s OR merged_into_id = (SELECT id FROM people_institution WHERE public_id = %s)
+"""
+_ELSEWHERE = """
+    SELECT DISTINCT j.time_zone FROM plans_commitment c
+    JOIN plans_actionplan p ON p.id = c.plan_id JOIN people_jurisdiction j ON j.id = p.jurisdiction_id
+    WHERE c.id IN (
+        SELECT commitment_id FROM plans_party WHERE institution_id IN ({named})
+        UNION SELECT commitment_id FROM plans_share WHERE institution_id IN ({named})
+    ) AND j.id <> %s
+"""
 _OF_MILESTONE = """
     SELECT c.public_id, d.public_id FROM plans_milestone m JOIN plans_commitment c ON c.id = m.commitment_id
     LEFT JOIN plans_milestone n ON n.id = m.overlaps_id LEFT JOIN plans_commitment d ON d.id = n.commitment_id
@@ -158,7 +183,9 @@ TELLERS: dict[str, Teller] = {
     "record:atom": of_everything,
     "record:history": of_everything,
     "record:history-atom": of_everything,
-    "people:institutions": of_directory,
+    "people:institution": of_institutions,
+    **{f"tracking:institution_steps_{one}": of_institutions for one in ("csv", "json", "xlsx")},
+    "people:institutions": of_institutions,
     "people:institutions-csv": of_directory,
     "people:institutions-json": of_directory,
     "plans:sheet": of_commitment,

@@ -52,6 +52,7 @@ class Line:
     is_damaged: bool = False  # nobody can tell here what was signed
     state: State = State.SIGNED
     fact: str = ""  # the sentence of what was signed, without a word on what became of it here
+    actor_url: str = ""  # the page of the institution for which it acted
 
     @property
     def headline(self) -> str:
@@ -104,6 +105,7 @@ def _make_line(row: Entry, state: State, stated: Stated, known: Mapping[str, Res
         tenant=stated.tenant,
         state=state,
         fact=fact,
+        actor_url=known[stated.actor].url if stated.actor in known else "",
     )
 
 

@@ -111,7 +111,7 @@ from tequio.tracking.queries.sides import (
     sides_aspect,
     workload_aspect,
 )
-from tequio.tracking.queries.snapshots import Comparison, compare_snapshots, snapshot_of
+from tequio.tracking.queries.snapshots import Comparison, compare_snapshots, link_gaps, snapshot_of
 from tequio.tracking.queries.tracks import (
     Side,
     Tracks,

@@ -201,7 +201,7 @@ def find_parties(leaves: Sequence[_Leaf]) -> dict[int, Parties]:
             named[party.milestone_id or 0, party.commitment_id, party.key_action_id].append(party)
     joined, leads = _find_joined(rule, commitments), {key: choose_leads(listed[key]) for key in commitments}
     return {
-        one[0]: Parties(own[one[0]], _add_joined(_nearest_parties(named, one), joined[one[0]]), leads[one[1]])
+        one[0]: Parties(own[one[0]], _add_joined(nearest_parties(named, one), joined[one[0]]), leads[one[1]])
         for one in leaves
     }
 
@@ -221,7 +221,8 @@ def find_unanswered(milestones: Iterable[Milestone]) -> set[int]:
     return {leaf for leaf, one in found.items() if not one.answerers}
 
 
-def _nearest_parties(named: Mapping[_Leaf, Sequence[Party]], leaf: _Leaf) -> Sequence[Party]:
+def nearest_parties(named: Mapping[_Leaf, Sequence[Party]], leaf: _Leaf) -> Sequence[Party]:
+    """Return those named nearest to a milestone: by itself, else by its key action, else by its commitment."""
     milestone, commitment, action = leaf
     places = (milestone, commitment, None), leaf, (0, commitment, action), (0, commitment, None)
     return next((named[place] for place in places if place in named), ())

@@ -59,10 +59,10 @@ def _answering_parties(codes: Collection[str]) -> Q:
     return found
 
 
-def find_answerers() -> Answerers:
-    """Return who answers for milestones in every place; one query."""
-    rows = Rules.objects.values_list("jurisdiction", "answerers")
-    return Answerers({place: codes for place, codes in rows if codes})
+def find_answerers(places: Collection[int] | None = None) -> Answerers:
+    """Return who answers for milestones in some places, or in every one; one query."""
+    rows = Rules.objects.all() if places is None else Rules.objects.filter(jurisdiction__in=places)
+    return Answerers({place: codes for place, codes in rows.values_list("jurisdiction", "answerers") if codes})
 
 
 def find_added_answerers(rules: Rules, answerers: Collection[str]) -> list[Institution]:

@@ -12,12 +12,14 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import share
 from tequio.kit.event import json_value
+from tequio.record import queries as record
 from tequio.tracking.models import Period
 from tequio.tracking.queries.figures import CommitmentProgress, plan_progress
 from tequio.tracking.queries.periods import Owed, missing_reports, owed_in, public_leaves
 from tequio.tracking.queries.rows import LeafRow, leaves
 from tequio.tracking.queries.tracks import Tracks, tracks_from
 from tequio.tracking.vocab import STANDING_WORDS, Completion, Track
+from tequio.web.ways import Link
 
 # What of a milestone and of a commitment is compared between two snapshots.
 COMPARED = ("status", "value", "ends_on", "is_late", "evidence_accepted")
@@ -98,6 +100,13 @@ def compare_snapshots(before: Mapping[str, Any], after: Mapping[str, Any]) -> Co
         _find_changes(before["commitments"], after["commitments"], TRACKED),
         _find_changes(before["milestones"], after["milestones"], COMPARED),
     )
+
+
+def link_gaps(body: Mapping[str, Any]) -> list[tuple[Mapping[str, Any], Link]]:
+    """Return who had not reported by a snapshot, each by the name of then and with the way to its page of today."""
+    known = record.resolve(one["institution"] for one in body["missing"]) if body["missing"] else {}
+    pages = {name: one.url for name, one in known.items()}
+    return [(one, Link(one["name"], pages.get(one["institution"], ""))) for one in body["missing"]]
 
 
 def _value_in_words(column: str, value: Any) -> Any:

@@ -48,6 +48,8 @@ def show_list(
     search = ListSearch(listing, request.GET, is_internal=is_internal)
     found = listing.find(place, is_internal=is_internal, **within, **search.criteria)
     page_obj = Paginator(found, PER_PAGE).get_page(request.GET.get("page"))
+    if listing.prepares:
+        listing.prepares(page_obj)
     columns = [(str(one.heading), one) for one in listing.columns_for(PAGE, is_internal=is_internal)]
     told: dict[str, Any] = {
         "listing": listing,

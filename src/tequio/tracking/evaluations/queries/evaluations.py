@@ -110,7 +110,9 @@ def evaluations_of(commitment: Commitment, actor: Actor) -> QuerySet[Evaluation]
 
 def evaluators_of(evaluation: Evaluation) -> QuerySet[Evaluator]:
     """Return who evaluates, with their scores."""
-    return evaluation.evaluators.select_related("institution", "office").prefetch_related("scores__criterion")
+    return evaluation.evaluators.select_related("institution", "office__institution").prefetch_related(
+        "scores__criterion"
+    )
 
 
 def sectors_heard(evaluation: Evaluation) -> set[str]:

@@ -72,7 +72,7 @@ def evaluation(request: Request, public_id: str, slug: str, evaluation_id: str) 
         evaluation=held,
         report=report,
         criteria=list(held.criteria.all()),
-        evaluators=report.evaluators if report else list(held.evaluators.all()),
+        evaluators=report.evaluators if report else list(held.evaluators.select_related("institution")),
         attach=attach,
         rules=queries.evaluation_rules_of(request.jurisdiction),
         may=_allowed_steps(request, held),

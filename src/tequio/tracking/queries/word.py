@@ -1,0 +1,262 @@
+"""The word of an institution: the steps that it answers for in every plan and place, and how each stands.
+
+Who answers is what answering.name_parties() says. Here it is read from bare columns, so that a step costs microseconds.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from django.db.models import Case, Exists, OuterRef, Q, Value, When
+from django.db.models.functions import Coalesce
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from tequio.kit.when import when
+from tequio.people.models import Institution
+from tequio.plans.models import Commitment, Milestone, Party, Share
+from tequio.tracking.models import Evidence
+from tequio.tracking.queries.answering import choose_leads, nearest_parties
+from tequio.tracking.queries.lists import public
+from tequio.tracking.queries.rules import Answerers, find_answerers
+from tequio.tracking.vocab import Status
+from tequio.web.loom import Thread
+
+_BODY = Coalesce("institution__merged_into", "institution")
+_SHOWN = ("public_id", "title", "order", "plan__name", "plan__start")
+_PLACE = tuple(f"plan__jurisdiction__{one}" for one in ("slug", "name", "time_zone"))
+_STEP = ("pk", "commitment", "key_action", "public_id", "title", "standing__status", "standing__is_claim", "is_proven")
+_DATES = ("end", "precision", "key_action__end", "key_action__precision")
+_IN_ORDER = ("key_action__order", "key_action", "objective__order", "objective", "order", "pk")
+
+
+class OwedStep(NamedTuple):
+    """A milestone that an institution answers for, on a day of its place."""
+
+    pk: int
+    public_id: str
+    title: str
+    commitment: Commitment
+    status: str
+    is_claim: bool
+    has_evidence: bool
+    ends_on: date | None
+    days_late: int
+
+    @property
+    def is_kept(self) -> bool:
+        """Finished, with its evidence accepted by a second person."""
+        return self.status == Status.FINISHED and not self.is_claim
+
+    @property
+    def milestone(self) -> Milestone:
+        """As much of the milestone as names it and leads to it."""
+        return Milestone(public_id=self.public_id, title=self.title, commitment=self.commitment)
+
+
+@dataclass
+class Tally:
+    """Some steps, counted."""
+
+    steps: list[OwedStep] = field(default_factory=list)
+
+    @cached_property
+    def kept_steps(self) -> list[OwedStep]:
+        return [one for one in self.steps if one.is_kept]
+
+    @cached_property
+    def late(self) -> list[OwedStep]:
+        """The most overdue first."""
+        return sorted((one for one in self.steps if one.days_late), key=lambda one: -one.days_late)
+
+    @cached_property
+    def unproven(self) -> list[OwedStep]:
+        return [one for one in self.steps if not one.has_evidence]
+
+    @property
+    def claims(self) -> int:
+        return sum(one.is_claim for one in self.steps)
+
+    @property
+    def threads(self) -> list[Thread]:
+        return [Thread(one.status, "", "", one.days_late > 0, one.is_claim, one.is_kept) for one in self.steps]
+
+    @property
+    def in_short(self) -> str:
+        """How many are kept and how many late; nothing of no step."""
+        kept, late = len(self.kept_steps), len(self.late)
+        said = ngettext("%(n)s of %(all)s step kept", "%(n)s of %(all)s steps kept", len(self.steps))
+        rest = ngettext(", %(n)s late", ", %(n)s late", late) % {"n": f"{late:,}"} if late else ""
+        return said % {"n": f"{kept:,}", "all": f"{len(self.steps):,}"} + rest if self.steps else ""
+
+
+@dataclass(kw_only=True)
+class Stake(Tally):
+    """What an institution has in one commitment: its own steps, if any, and whether it leads."""
+
+    commitment: Commitment
+    is_lead: bool = False
+
+
+@dataclass(kw_only=True)
+class Word(Tally):
+    """All that an institution answers for or takes part in; the commitment with the most overdue step first."""
+
+    stakes: Sequence[Stake]
+
+    @property
+    def dye(self) -> str:
+        """The colour of the answer, as the loom has them."""
+        if self.late:
+            return "late"
+        return "accepted" if self.steps and len(self.kept_steps) == len(self.steps) else ""
+
+    @property
+    def headline(self) -> str:
+        """For how many steps it answers, and how many it kept."""
+        count, kept = len(self.steps), len(self.kept_steps)
+        if not count:
+            return _("It answers for no step.")
+        if kept == count:
+            said = ngettext(
+                "It answers for one step, and kept it.", "It answers for %(all)s steps, and kept all.", count
+            )
+        elif kept:
+            said = _("It answers for %(all)s steps, and has kept %(n)s.")
+        else:
+            said = ngettext(
+                "It answers for one step, not proven kept yet.",
+                "It answers for %(all)s steps, none proven kept yet.",
+                count,
+            )
+        return said % {"all": f"{count:,}", "n": f"{kept:,}"}
+
+    @property
+    def detail(self) -> str:
+        """What is late, unproven or under review; without steps, what else it has to do with the plans."""
+        if not self.steps:
+            return self._say_its_part()
+        if len(self.kept_steps) == len(self.steps):
+            return _("Somebody else accepted the evidence.")
+        late, unproven, claimed = len(self.late), len(self.unproven), self.claims
+        counted = (
+            (late, ngettext("%(n)s is late", "%(n)s are late", late)),
+            (unproven, ngettext("%(n)s has no evidence", "%(n)s have no evidence", unproven)),
+            (claimed, ngettext("%(n)s waits for its review", "%(n)s wait for their review", claimed)),
+        )
+        parts = [
+            (words % {"n": f"{count:,}"}).replace(" ", "\N{NO-BREAK SPACE}", 1) for count, words in counted if count
+        ]
+        *first, last = parts if late else [_("Nothing is late"), *parts]
+        return " ".join([", ".join(first), _("and"), f"{last}."]) if first else f"{last}."
+
+    def _say_its_part(self) -> str:
+        if led := sum(one.is_lead for one in self.stakes):
+            said = ngettext(
+                "It leads %(n)s commitment, in which no step is in its name.",
+                "It leads %(n)s commitments, in which no step is in its name.",
+                led,
+            )
+            return said % {"n": led}
+        if count := len(self.stakes):
+            said = ngettext("It takes part in %(n)s commitment.", "It takes part in %(n)s commitments.", count)
+            return said % {"n": count}
+        return _("No public commitment names it.")
+
+
+def words_of(institutions: Iterable[Institution], *, at: datetime) -> dict[int, Word]:
+    """Return the word of some institutions, with what was merged into them; five queries, whatever their number."""
+    stakes: dict[int, dict[int, Stake]] = {one.pk: {} for one in institutions}
+    commitments = _find_naming(stakes)
+    if commitments:
+        rule = find_answerers({one.plan.jurisdiction_id for one in commitments.values()})
+        parties, shares = _read_light_parties(commitments, rule), _read_light_shares(commitments, rule)
+        leads = _find_leads(parties)
+        for body, key in {(one.body, one.commitment_id) for one in (*parties, *shares) if one.body in stakes}:
+            stakes[body][key] = Stake(commitment=commitments[key], is_lead=body in leads.get(key, ()))
+        for step, bodies in _assign_steps(commitments, parties, shares, leads, at):
+            for body in stakes.keys() & bodies:
+                stakes[body][step.commitment.pk].steps.append(step)
+    ordered = {body: sorted(own.values(), key=_rank_stake) for body, own in stakes.items()}
+    return {body: Word([step for one in own for step in one.steps], stakes=own) for body, own in ordered.items()}
+
+
+def _rank_stake(stake: Stake) -> tuple[int, ...]:
+    commitment, days = stake.commitment, stake.late[0].days_late if stake.late else 0
+    return (
+        -days,
+        not stake.steps,
+        not stake.is_lead,
+        -commitment.plan.start.toordinal(),
+        commitment.order,
+        commitment.pk,
+    )
+
+
+def _find_naming(bodies: Collection[int]) -> dict[int, Commitment]:
+    """Return the public commitments that name some institutions, in whatever list."""
+    named = Institution.objects.with_unlisted().filter(Q(pk__in=list(bodies)) | Q(merged_into__in=list(bodies)))
+    parties, shares = (rows.filter(institution__in=named).order_by() for rows in (Party.objects, Share.objects))
+    keys = parties.values("commitment").union(shares.values("commitment"))
+    found = Commitment.objects.filter(public(), pk__in=keys).select_related("plan__jurisdiction")
+    return {one.pk: one for one in found.only(*_SHOWN, *_PLACE).order_by()}
+
+
+def _read_light_parties(commitments: Collection[int], rule: Answerers) -> list[Any]:
+    found = Party.objects.filter(commitment__in=list(commitments)).annotate(body=_BODY, answers=_say_if(rule.parties))
+    columns = ("commitment_id", "key_action_id", "milestone_id", "section", "role", "body", "answers")
+    return list(found.order_by().values_list(*columns, named=True))
+
+
+def _read_light_shares(commitments: Collection[int], rule: Answerers) -> list[Any]:
+    found = Share.objects.filter(commitment__in=list(commitments)).annotate(body=_BODY, answers=_say_if(rule.shares))
+    return list(found.order_by().values_list("commitment_id", "milestones", "body", "answers", named=True))
+
+
+def _say_if(condition: Q) -> Case:
+    return Case(When(condition, then=Value(True)), default=Value(False))
+
+
+def _find_leads(parties: Iterable[Any]) -> dict[int, set[int | None]]:
+    listed = defaultdict(list)
+    for party in parties:
+        listed[party.commitment_id].append(party)
+    chosen: dict[int, Sequence[Any]] = {key: choose_leads(own) for key, own in listed.items()}
+    return {key: {one.body for one in own} for key, own in chosen.items()}
+
+
+def _assign_steps(
+    commitments: Mapping[int, Commitment],
+    parties: Iterable[Any],
+    shares: Iterable[Any],
+    leads: Mapping[int, set[int | None]],
+    at: datetime,
+) -> Iterator[tuple[OwedStep, set[int | None]]]:
+    """Yield each step of some commitments with who answers for it; None stands for a name that is no institution."""
+    named, joined = defaultdict(list), defaultdict(list)
+    for party in parties:
+        if party.answers:
+            named[party.milestone_id or 0, party.commitment_id, party.key_action_id].append(party.body)
+    for share in shares:
+        if share.answers:
+            joined[share.milestones].append(share.body)
+    for action, step in _read_owed_steps(commitments, at):
+        key = step.commitment.pk
+        yield step, {*nearest_parties(named, (step.pk, key, action)), *joined.get(step.pk, ())} or leads.get(key, set())
+
+
+def _read_owed_steps(commitments: Mapping[int, Commitment], at: datetime) -> Iterator[tuple[int | None, OwedStep]]:
+    days = {key: one.plan.jurisdiction.day_of(at) for key, one in commitments.items()}
+    is_proven = Exists(Evidence.objects.standing().filter(milestone=OuterRef("pk")))
+    found = Milestone.objects.filter(commitment__in=list(commitments)).annotate(is_proven=is_proven)
+    rows = found.order_by(*_IN_ORDER).values_list(*_STEP, *_DATES)
+    for pk, key, action, public_id, title, said, is_claim, has_evidence, *dates in rows:
+        end = when(*dates[:2]) or when(*dates[2:])
+        last, status = end.last if end else None, said or Status.NOT_STARTED
+        late = max(0, (days[key] - last).days) if last and status != Status.FINISHED else 0
+        yield action, OwedStep(pk, public_id, title, commitments[key], status, bool(is_claim), has_evidence, last, late)

@@ -1,0 +1,67 @@
+"""What the page of an institution, and its line in the directory, say of its word."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from datetime import datetime
+from typing import Any
+
+from django.core.paginator import Paginator
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+
+from tequio.contributions import queries as contributions
+from tequio.contributions.models import thread_url
+from tequio.people.models import Institution
+from tequio.tracking.queries.questions import questions_to
+from tequio.tracking.queries.word import Word, words_of
+
+COMMITMENTS_PER_PAGE, STEPS_PER_PAGE = 10, 20
+# By the word of the address: which steps of a Word, and what they are called.
+_LISTS = {
+    "atrasados": ("late", _("Late (%(n)s)")),
+    "sin-evidencia": ("unproven", _("Without evidence (%(n)s)")),
+    "cumplidos": ("kept_steps", _("Kept (%(n)s)")),
+    "pasos": ("steps", _("All (%(n)s)")),
+}
+
+
+def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) -> tuple[str, dict[str, Any]]:
+    """Return the template of a listed institution's page, and what it says of steps and questions."""
+    place = institution.jurisdiction
+    word = words_of([institution], at=at)[institution.pk]
+    return "tracking/institution.html", {
+        "word": word,
+        "description": f"{institution.name}. {word.headline} {word.detail}",
+        "questions": questions_to(institution, [one.commitment.urn for one in word.stakes], at=at),
+        "ask_url": thread_url(place, institution.urn),
+        "answer_days": contributions.rules_of(place).answer_days,
+        "files": [(one, steps_address(institution, one)) for one in ("xlsx", "csv", "json")],
+        **_choose_rows(word, institution.get_absolute_url(), asked),
+    }
+
+
+def say_words_in_short(institutions: Collection[Institution], at: datetime) -> dict[int, str]:
+    """Say for the directory how many steps each institution kept, and how many are late."""
+    return {key: word.in_short for key, word in words_of(institutions, at=at).items()}
+
+
+def _choose_rows(word: Word, path: str, query: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a page of the commitments, or of the steps that are asked for, and the ways to the other lists."""
+    lists = {name: rows for name, (which, _label) in _LISTS.items() if (rows := getattr(word, which))}
+    asked, tab = query.get("ver", ""), f"{path}?ver=%s#steps"
+    paginator = Paginator(lists.get(asked, word.stakes), STEPS_PER_PAGE if asked in lists else COMMITMENTS_PER_PAGE)
+    tabs = [(_LISTS[name][1] % {"n": f"{len(rows):,}"}, tab % name) for name, rows in lists.items()]
+    whole = f"{path}#steps"
+    return {
+        "shown": paginator.get_page(query.get("page")),
+        "is_by_step": asked in lists,
+        "tabs": [(_("By commitment"), whole), *tabs] if tabs else [],
+        "here": tab % asked if asked in lists else whole,
+    }
+
+
+def steps_address(institution: Institution, form: str) -> str:
+    """Return the address of an institution's steps as a file; needs its place at hand."""
+    named = [institution.jurisdiction.slug, institution.public_id, institution.slug]
+    return reverse(f"tracking:institution_steps_{form}", args=named)
