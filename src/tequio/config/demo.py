@@ -134,6 +134,7 @@ def load_demo(progress: Progress) -> list[Login]:
             with transaction.atomic():
                 _tell_stories(passwords, progress)
                 search.rebuild_search()
+                search.count_commitments()
         except BaseException:
             record.forget_site()
             raise

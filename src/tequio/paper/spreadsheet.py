@@ -14,6 +14,7 @@ from io import BytesIO
 
 from openpyxl import Workbook
 from openpyxl.cell import Cell as OfficeCell
+from openpyxl.cell import WriteOnlyCell
 from openpyxl.styles import Alignment, Font, PatternFill, Protection
 from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.datavalidation import DataValidation
@@ -28,14 +29,16 @@ _LOCKED = PatternFill("solid", fgColor="F4F1EC")
 # Rows below the last one that still offer the drop-downs, for whoever adds some.
 SPARE = 200
 LONGEST = 32_767  # characters of a cell, by the format
+MOST_LINKS = 65_530  # of a sheet, by Excel
 
 
 @dataclass(frozen=True)
 class Column:
     """A column: what its header says, which words it offers, how wide it is (in characters).
 
-    `kind` is "text", "number" or "date". A locked column is for the machine: it says which row is which. Its sheet
-    is protected without password, so that nobody changes it by accident; every other column stays free.
+    `kind` is "text", "number", "date" or, in a workbook to read, "link". A locked column is for the machine: it says
+    which row is which. Its sheet is protected without password, so that nobody changes it by accident; every other
+    column stays free.
     """
 
     label: str
@@ -81,6 +84,41 @@ def xlsx(sheets: Sequence[Sheet], *, title: str, notes: Sequence[str] = (), note
     held = BytesIO()
     book.save(held)
     return held.getvalue()
+
+
+def xlsx_to_read(sheets: Sequence[Sheet], *, title: str, notes: Sequence[str], notes_name: str) -> bytes:
+    """Return a workbook that nobody fills in, however long: its rows are not kept as cells, and its addresses open."""
+    notice, book = read_notice(), Workbook(write_only=True)
+    book.properties.title = title
+    book.properties.creator = "Tequio"
+    said = [[note] for note in ([notice, *notes] if notice else notes)]
+    for sheet in (*sheets, Sheet(notes_name, [Column(title, width=140)], said)):
+        page = book.create_sheet(_sheet_name(sheet.name))
+        page.oddHeader.center.text = notice.replace("&", "&&") or None
+        page.freeze_panes = "A2"
+        page.auto_filter.ref = f"A1:{get_column_letter(len(sheet.columns))}{len(sheet.rows) + 1}"
+        for at, column in enumerate(sheet.columns, start=1):
+            page.column_dimensions[get_column_letter(at)].width = column.width
+        page.append([_make_cell(page, "heading", column.label) for column in sheet.columns])
+        linked = MOST_LINKS // max(1, sum(column.kind == "link" for column in sheet.columns))
+        for line, row in enumerate(sheet.rows):
+            kinds = (one.kind if one.kind != "link" or line < linked else "text" for one in sheet.columns)
+            page.append([_make_cell(page, kind, value) for kind, value in zip(kinds, row, strict=True)])
+    held = BytesIO()
+    book.save(held)
+    return held.getvalue()
+
+
+def _make_cell(page: Worksheet, kind: str, value: Value) -> OfficeCell:
+    cell = WriteOnlyCell(page)
+    _write_value(cell, value)
+    if kind == "heading":
+        cell.font, cell.fill = Font(bold=True), _HEADER
+    elif kind == "date":
+        cell.number_format = "dd/mm/yyyy"
+    elif kind == "link" and value:
+        cell.hyperlink, cell.style = str(value), "Hyperlink"
+    return cell
 
 
 def _sheet_name(name: str) -> str:

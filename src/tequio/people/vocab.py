@@ -180,6 +180,7 @@ RESERVED_SLUGS = frozenset(
         "admin",
         "api",
         "archivos",
+        "atrasados",
         "aviso-de-privacidad",
         "buscar",
         "componentes",

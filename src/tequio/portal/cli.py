@@ -1,8 +1,9 @@
-"""What the command line asks of this room: the index of the site search, made again."""
+"""What the command line asks of this room: the index of the site search and the tally, made again."""
 
 from __future__ import annotations
 
-from tequio.portal import index
+from tequio.kit import clock
+from tequio.portal import index, tally
 
 
 def rebuild_search() -> int:
@@ -13,3 +14,8 @@ def rebuild_search() -> int:
 def lacks_index() -> bool:
     """Tell whether the index was never made, or only half of it came back with a backup."""
     return index.is_lacking()
+
+
+def count_commitments() -> None:
+    """Bring the tally of all places up to date, so that no visitor has to wait for it."""
+    tally.catch_up(clock.now())

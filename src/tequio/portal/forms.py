@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Sequence
+from collections.abc import Container, Iterable, Sequence
 from typing import Any
 
 from django import forms
+from django.utils.http import urlencode
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.text import fold
 from tequio.portal import queries
+from tequio.portal.states import name_state
 
 
 class DutySearch(forms.Form):
@@ -56,3 +58,38 @@ class SiteSearch(forms.Form):
         tipo = self.cleaned_data.get("tipo", "")
         self.text: str = self.cleaned_data.get("q", "").replace("\0", "")
         self.kind: str = tipo if tipo in kinds else ""
+
+
+class PlaceSearch(forms.Form):
+    """Which places somebody wants to see."""
+
+    lugar = forms.CharField(label=_("Name of the place"), required=False, max_length=120)
+    estado = forms.ChoiceField(label=_("State of the Republic"), required=False)
+
+    def __init__(self, data: Any, *, states: Iterable[str]) -> None:
+        super().__init__(data)
+        choices = [("", _("The whole country")), *((key, name_state(key)) for key in states)]
+        self.fields["estado"].choices = choices  # type: ignore[attr-defined]
+        self.is_valid()
+        self.asked = {name: value for name, value in self.cleaned_data.items() if value}
+        self.query = f"?{urlencode(self.asked)}" if self.asked else ""
+
+
+class LateSearch(PlaceSearch):
+    """Which late commitments somebody wants to see, and in what order."""
+
+    field_order = ("q", "estado", "lugar")
+
+    q = forms.CharField(label=_("Words of the commitment"), required=False, max_length=120)
+    institucion = forms.CharField(label=_("Institution that answers"), required=False, max_length=200)
+    plan = forms.CharField(label=_("Name of the plan"), required=False, max_length=200)
+    dias = forms.IntegerField(label=_("At least so many days late"), required=False, min_value=0, max_value=36_500)
+    orden = forms.ChoiceField(
+        label=_("What comes first"),
+        required=False,
+        choices=[
+            ("", _("The longest delay")),
+            ("reciente", _("The newest delay")),
+            ("lugar", _("Places, from A to Z")),
+        ],
+    )

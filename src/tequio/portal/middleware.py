@@ -19,9 +19,8 @@ from django.utils.translation import get_language
 
 from tequio.kit import clock
 from tequio.kit.build import identify_build
-from tequio.people.models import Jurisdiction
 from tequio.people.queries import Visitor
-from tequio.portal.queries.told import Told, told_by
+from tequio.portal.queries.told import Told, list_zones, told_by
 from tequio.record import queries as record
 
 # A page made while a fact commits may show it under the older tag; such a page is forgotten after this many seconds,
@@ -97,14 +96,13 @@ def _entity_tag(request: HttpRequest, told: Told) -> str:
 
 
 def _describe_places(request: HttpRequest, told: Told) -> str:
-    """Say the rules of the place and its day; of every place, where the page tells of all."""
+    """Say the rules of the place and its day; where the page tells of all places, the day in each of their zones.
+
+    Such a page moves with every fact, and the rules of a place change only by one.
+    """
     place = getattr(request, "jurisdiction", None)
-    places = [place] if place is not None else []
-    if told.is_everything:
-        places = list(Jurisdiction.objects.order_by("pk"))
-    now = clock.now()
-    days = sorted({one.day_of(now).isoformat() for one in places}) or [now.date().isoformat()]
-    return f"{days} {[_field_values(one) for one in places]}"
+    zones = list_zones() if told.is_everything else [place.time_zone if place else "UTC"]
+    return f"{[clock.today(zone).isoformat() for zone in zones]} {_field_values(place) if place else ''}"
 
 
 def _field_values(thing: Model) -> list[Any]:

@@ -1,10 +1,18 @@
-"""What the site search knows: which public things there are, not what they say."""
+"""What the site search and the pages of all places know: which public things there are, not what they say."""
 
 from __future__ import annotations
+
+from datetime import date
+from typing import Any
 
 from django.db import models
 
 from tequio.people.models import Jurisdiction
+from tequio.plans.models import Commitment
+
+NEVER = date.max
+# A copy neither locks nor protects what it repeats: nothing that was public once is ever deleted.
+_COPIED: dict[str, Any] = {"on_delete": models.DO_NOTHING, "db_constraint": False, "related_name": "+"}
 
 
 class Findable(models.Model):
@@ -40,3 +48,76 @@ class Spelling(models.Model):
 
     def __str__(self) -> str:
         return self.word
+
+
+class CommitmentTally(models.Model):
+    """A public commitment as the pages of all places order, count and narrow it (decision 0025).
+
+    A copy that can be made again, as are the two tables below. What a page says of it is read from the commitment.
+    """
+
+    commitment = models.OneToOneField(Commitment, primary_key=True, **_COPIED)
+    jurisdiction = models.ForeignKey(Jurisdiction, **_COPIED)
+    # INEGI's key of the state in which its place lies (states.py).
+    state = models.CharField(max_length=2)
+    time_zone = models.CharField(max_length=64)
+    # The last day on which it is in time, unless something happens; NEVER where no day can make it late.
+    due_on = models.DateField()
+    is_kept = models.BooleanField()
+    # Names and texts without accents or capitals.
+    place_words = models.CharField(max_length=240)
+    plan_words = models.TextField()
+    answerer_words = models.TextField()
+    words = models.TextField()
+
+    class Meta:
+        indexes = [
+            models.Index(fields=["due_on", "commitment"], name="portal_tally_due"),
+            models.Index(fields=["state", "due_on", "commitment"], name="portal_tally_state"),
+            models.Index(fields=["place_words", "due_on", "commitment"], name="portal_tally_place"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.commitment_id}: {self.due_on}"
+
+
+class PlaceTally(models.Model):
+    """A place, with or without commitments, as the front page orders it; `due_on` is the first of theirs."""
+
+    jurisdiction = models.OneToOneField(Jurisdiction, primary_key=True, **_COPIED)
+    state = models.CharField(max_length=2)
+    time_zone = models.CharField(max_length=64)
+    words = models.CharField(max_length=240)
+    due_on = models.DateField()
+    commitments = models.PositiveIntegerField()
+    kept = models.PositiveIntegerField()
+    # The keys of as many of its commitments as a page can show, the most delayed first.
+    first = models.JSONField(default=list)
+
+    class Meta:
+        ordering = ["due_on", "-commitments", "words", "jurisdiction_id"]
+        indexes = [
+            models.Index(fields=["due_on", "-commitments", "words", "jurisdiction"], name="portal_place_due"),
+            models.Index(fields=["state", "due_on", "-commitments", "words"], name="portal_place_state"),
+        ]
+
+    def __str__(self) -> str:
+        return self.words
+
+
+class StateTally(models.Model):
+    """The sums of those places of a state whose days begin together; `late` holds on the day `counted_on`."""
+
+    state = models.CharField(max_length=2)
+    time_zone = models.CharField(max_length=64)
+    places = models.PositiveIntegerField()
+    commitments = models.PositiveIntegerField()
+    kept = models.PositiveIntegerField()
+    late = models.PositiveIntegerField()
+    counted_on = models.DateField()
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["state", "time_zone"], name="portal_state_counted_once")]
+
+    def __str__(self) -> str:
+        return f"{self.state} {self.time_zone}"

@@ -1,12 +1,13 @@
-"""What the front pages do after a fact: the index of the site search follows it."""
+"""What the front pages do after a fact: the index of the site search and the tally of all places follow it."""
 
 from __future__ import annotations
 
 from tequio.contributions.events import ContributionErased, CopiesErased
+from tequio.kit import clock
 from tequio.kit.event import Fact
 from tequio.kit.heard import Heard, Reactions
 from tequio.people.events import PartsChosen
-from tequio.portal import index
+from tequio.portal import index, tally
 from tequio.record.events import EntryErased
 
 
@@ -26,10 +27,15 @@ def refresh_parts(heard: Heard) -> None:
     index.refresh()
 
 
+def refresh_tally(heard: Heard) -> None:
+    """Count again what this fact, and all others that wait, may have changed. Hearing it twice changes nothing."""
+    tally.catch_up(clock.now())
+
+
 REACTIONS: Reactions = {
     ContributionErased: [forget_words],
     CopiesErased: [forget_words],  # also after a restore, when no fact is stated again
     EntryErased: [forget_words],
-    Fact: [refresh_index],
+    Fact: [refresh_tally, refresh_index],
     PartsChosen: [refresh_parts],
 }

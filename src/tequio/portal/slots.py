@@ -16,6 +16,7 @@ from tequio.kit.dictionary import dictionaries, in_files
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
 from tequio.plans.models import ActionPlan, Commitment
+from tequio.portal import delays
 from tequio.portal.exports import GROUP_FIELDS
 from tequio.portal.queries.findable import findable_places
 from tequio.tracking import queries as tracking
@@ -29,6 +30,7 @@ def fill() -> None:
     page.place_aspects.add(groups_aspect)
     page.menu.add(menu)
     page.footer.add(footer)
+    dictionaries.add(lambda: [*delays.FIELDS, *delays.STEP_FIELDS])
     tracking.commitment_aspects.add(follow_aspect)
     tracking.plan_aspects.add(follow_aspect)
 

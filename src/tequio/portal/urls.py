@@ -6,12 +6,15 @@ from django.urls import path, re_path
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.portal import api
-from tequio.portal.views import crawlers, desk, front, groups, search
+from tequio.portal.views import cloth, crawlers, desk, front, groups, search
 
 app_name = "portal"
 _TENURE = rf"(?P<jurisdiction>[-\w]+)/personas/(?P<public_id>{PUBLIC_ID})/entrega"
 urlpatterns = [
-    path("", front.home, name="home"),
+    path("", cloth.home, name="home"),
+    path("atrasados/", cloth.late_list, name="late"),
+    re_path(r"^atrasados\.(?P<shape>xlsx|csv)$", cloth.late_file, name="late_file"),
+    path("pasos-atrasados.csv", cloth.late_file, {"shape": "csv", "of_steps": True}, name="late_steps_csv"),
     path("escritorio/", desk.desk, name="desk"),
     path("escritorio/calendario/", desk.calendar, name="calendar"),
     path("escritorio/calendario/<str:token>.ics", desk.calendar_ics, name="calendar_ics"),

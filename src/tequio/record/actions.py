@@ -139,6 +139,18 @@ def erase_withheld(*, event_id: UUID, names: Iterable[str], at: datetime) -> int
     return kept.update(value="", salt="", erased_at=at)
 
 
+def take_unheard(reaction: str, *, most: int) -> set[str]:
+    """Return the subjects of some facts that a reaction has still to hear, to whoever does its work in its stead.
+
+    They count as heard if the caller's transaction is kept.
+    """
+    _inside_transaction()
+    waiting = Delivery.objects.filter(reaction=reaction, entry__isnull=False).order_by("pk")
+    subjects = dict(waiting.values_list("pk", "entry__subject")[:most])
+    Delivery.objects.filter(pk__in=subjects).delete()
+    return set(subjects.values())
+
+
 def _announce(event: Event, at: datetime, *, entry: Entry | None = None, trail: Trail | None = None) -> None:
     reactions = listeners.get(event.name, ())
     if reactions:

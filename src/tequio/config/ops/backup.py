@@ -25,7 +25,9 @@ from tequio.tlog.folder import replace
 NEWEST = "backup.json"  # in the home: which backup is the newest, wherever it was written
 
 # What is made again from the rest, after a restore too: a copy of it could only be older than what it repeats.
-MADE_AGAIN = frozenset({"portal_findable", "portal_spelling"})
+MADE_AGAIN = frozenset(
+    {"portal_findable", "portal_spelling", "portal_commitmenttally", "portal_placetally", "portal_statetally"}
+)
 
 
 @dataclass(frozen=True)

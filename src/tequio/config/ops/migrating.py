@@ -87,6 +87,7 @@ def migrate(progress: Progress = silent) -> None:
         if search.lacks_index():
             progress(_("Making the index of the search"))
             search.rebuild_search()
+        search.count_commitments()
     collect_static(progress)
 
 

@@ -83,6 +83,7 @@ class Jurisdiction(models.Model):
 
     class Meta:
         ordering = ["name"]
+        indexes = [models.Index(fields=["time_zone"], name="people_place_zone")]
 
     def __str__(self) -> str:
         return self.name

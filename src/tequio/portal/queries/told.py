@@ -151,6 +151,19 @@ _OF_MILESTONE = """
     LEFT JOIN plans_milestone n ON n.id = m.overlaps_id LEFT JOIN plans_commitment d ON d.id = n.commitment_id
     WHERE m.public_id = %s
 """
+_ZONES = """
+    WITH RECURSIVE hop(zone) AS (
+        SELECT min(time_zone) FROM people_jurisdiction
+        UNION ALL
+        SELECT (SELECT min(time_zone) FROM people_jurisdiction WHERE time_zone > hop.zone) FROM hop
+        WHERE hop.zone IS NOT NULL
+    ) SELECT zone FROM hop WHERE zone IS NOT NULL
+"""
+
+
+def list_zones() -> list[str]:
+    """Return the time zones of all places, hopping along the index instead of reading it whole."""
+    return [zone for (zone,) in _fetch_rows(_ZONES)]
 
 
 def _fetch_rows(sql: str, *values: str | int) -> list[tuple[str, ...]]:
@@ -173,6 +186,9 @@ def _make_urns(kind: str, ids: Iterable[str]) -> tuple[str, ...]:
 # shows anything but public facts has no place here.
 TELLERS: dict[str, Teller] = {
     "portal:home": of_everything,
+    "portal:late": of_all,
+    "portal:late_file": of_all,
+    "portal:late_steps_csv": of_all,
     "portal:place": of_place,
     "portal:groups": of_everything,
     "portal:groups_place": of_place,

@@ -32,7 +32,7 @@ def test_every_page_reads_well(
     world: SimpleNamespace, visit: Visit, both_widths: Look, client_of: Callable[[Any], Client]
 ) -> None:
     follow = f"/seguir/commitment/{world.lab.public_id}/"
-    for path in ("/", "/nl/", "/mexico/", follow):
+    for path in ("/", "/?estado=19", "/atrasados/", "/nl/", "/mexico/", follow):
         page = visit(path, look=both_widths)
         assert (axe(page), overflow(page)) == ([], 0), path
     for actor in (world.coordination, world.liaison):

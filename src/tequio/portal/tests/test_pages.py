@@ -45,9 +45,9 @@ def test_where_there_are_several_one_chooses(world, client, at) -> None:
     people.mexico(at)
     text = read(client, "/")
 
-    assert world.plan.name in text
+    assert world.lab.title in text
     assert "México" in text
-    assert "No plan has been published yet." in text
+    assert "No commitment has been published yet." in text
     assert "Public record:" in text
 
 

@@ -1,9 +1,8 @@
-"""The front pages: every place, and one place."""
+"""The front page of a place."""
 
 from __future__ import annotations
 
 from django.http import HttpResponse
-from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.http import urlencode
 
@@ -16,21 +15,6 @@ from tequio.tracking import queries as tracking
 from tequio.web.page import page, place_aspects
 
 MOVED = 3
-
-
-def home(request: Request) -> HttpResponse:
-    """Show the places that run plans here; where there is only one, go to it."""
-    places = queries.places()
-    if len(places) == 1:
-        return redirect("portal:place", places[0][0].slug)
-    return page(
-        request,
-        "portal/home.html",
-        places=places,
-        moved=tracking.recent_changes()[: queries.CHANGES],
-        mark=queries.mark_of_all(places),
-        feed_url=reverse("record:feed"),
-    )
 
 
 def place(request: Request) -> HttpResponse:

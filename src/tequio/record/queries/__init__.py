@@ -5,6 +5,7 @@ from tequio.record.queries.entries import (
     entries_of,
     entry,
     feed,
+    has_unheard,
     link,
     newest_number,
     of_types,

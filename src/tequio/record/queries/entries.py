@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 from tequio.kit.event import BY_NAME, Fact
 from tequio.kit.topic import Topic
 from tequio.record import leaf
-from tequio.record.models import Entry, Trail
+from tequio.record.models import Delivery, Entry, Trail
 from tequio.record.queries.truth import State, find_published, judge_entry
 from tequio.record.vocab import COLUMNS
 from tequio.tlog import merkle
@@ -96,6 +96,11 @@ def feed(*, tenant: str = "", type: str = "") -> QuerySet[Entry]:
         kinds = [name for name, event in BY_NAME.items() if issubclass(event, Fact) and event.topic == type]
         return entries.filter(type__in=kinds)
     return entries.filter(type=type) if type else entries
+
+
+def has_unheard(reaction: str) -> bool:
+    """Tell whether a reaction has still to hear of some fact."""
+    return Delivery.objects.filter(reaction=reaction, entry__isnull=False).exists()
 
 
 def newest_number() -> int:

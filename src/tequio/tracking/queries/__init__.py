@@ -126,5 +126,5 @@ from tequio.tracking.queries.tracks import (
     tracks_of,
 )
 from tequio.tracking.queries.unjudged import unjudged_duties
-from tequio.tracking.queries.verdicts import Verdict, verdicts_of
+from tequio.tracking.queries.verdicts import Verdict, link_answerers, verdicts_of
 from tequio.tracking.queries.weaving import loom

@@ -1,0 +1,173 @@
+"""What is late in all places, as tables: one row for each commitment, and one for each late step."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
+from typing import Any
+
+from django.db.models import prefetch_related_objects
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from tequio.kit.actor import SYSTEM
+from tequio.kit.dictionary import Field, column, in_files
+from tequio.paper import spreadsheet
+from tequio.plans.models import Commitment
+from tequio.portal import states
+from tequio.portal.queries import late
+from tequio.tracking import queries as tracking
+from tequio.tracking.models import Evidence
+from tequio.tracking.vocab import STANDING_WORDS, Outcome
+from tequio.web.downloads import Record
+
+BATCH = 200
+PARENTS = "plan__jurisdiction__parent__parent"  # by which the state of a place is known
+
+
+def _describe(name: str, type: str, heading: str, es: str, en: str, codes: Iterable[tuple[str, Any]] = ()) -> Field:
+    spanish, english = heading.split(" / ")
+    return column(name, type, es, en, heading=(spanish, english), codes=tuple(codes))
+
+
+# fmt: off
+_WHERE = (
+    _describe("place", "text", "Lugar / Place", "El gobierno que lo prometió.", "The government that promised it."),
+    _describe("state", "text", "Estado / State", "El estado donde está el lugar.", "The state in which the place lies."),
+    _describe("plan", "text", "Plan / Plan", "El nombre del plan.", "The name of the plan."),
+    _describe("commitment", "text", "Compromiso / Commitment", "Lo que se prometió.", "What was promised."),
+)
+_DELAY = (
+    _describe("responsible", "text", "Responde / Who answers", "Quién responde.", "Who answers for it."),
+    _describe("days_late", "integer", "Días de atraso / Days late",
+              "Días desde la fecha vencida.", "Days since the date that was missed."),
+    _describe("due_on", "date", "Fecha vencida / Date missed",
+              "El último día en que estuvo a tiempo.", "The last day on which it was in time."),
+)
+_PROOF = (
+    _describe("evidence_accepted", "integer", "Evidencias aceptadas / Evidence accepted",
+              "Cuántas aceptó una segunda persona.", "How many pieces a second person accepted."),
+    _describe("evidence_waiting", "integer", "Evidencias en revisión / Evidence under review",
+              "Cuántas esperan su revisión.", "How many pieces wait for their review."),
+    _describe("url", "text", "Página / Page", "La dirección completa de su página.", "The full address of its page."),
+    _describe("counted_on", "date", "Contado el / Counted on",
+              "El día del lugar en que valen las cifras.", "The day of the place on which the figures hold."),
+    _describe("commitment_id", "text", "Clave del compromiso / Id of the commitment",
+              "Une los pasos con su compromiso.", "Joins the steps to their commitment."),
+)
+FIELDS = in_files("atrasados.csv, atrasados.xlsx", (
+    *_WHERE,
+    *_DELAY,
+    _describe("outcome", "text", "Cómo va / How it stands", "Si se cumplió.", "Whether it was kept.", Outcome.choices),
+    _describe("steps", "integer", "Pasos / Steps", "Cuántos pasos tiene.", "How many steps it has."),
+    _describe("steps_kept", "integer", "Pasos cumplidos / Steps kept",
+              "Terminados, con evidencia aceptada.", "Finished, with accepted evidence."),
+    _describe("steps_late", "integer", "Pasos atrasados / Late steps",
+              "Sin terminar después de su fecha.", "Unfinished past their date."),
+    *_PROOF,
+    _describe("evidence_url", "text", "Página de la evidencia / Page of the evidence",
+              "Dónde se ve su evidencia.", "Where its evidence is seen."),
+    _describe("responsible_url", "text", "Página de quien responde / Page of who answers",
+              "La de la primera institución.", "That of the first institution."),
+))
+STEP_FIELDS = in_files("pasos-atrasados.csv, atrasados.xlsx", (
+    *_WHERE,
+    _describe("step", "text", "Paso / Step", "El paso que va atrasado.", "The step that is late."),
+    *_DELAY,
+    _describe("status", "text", "Cómo va / How it stands",
+              "Lo último que se reportó.", "What was reported last.", STANDING_WORDS.items()),
+    _describe("evidence", "text", "Evidencia / Evidence",
+              "Cada evidencia aceptada, con su dirección.", "Each accepted piece, with its address."),
+    *_PROOF,
+))
+# fmt: on
+
+
+def describe_commitments(keys: Sequence[int], *, site: str, at: datetime) -> Iterator[Record]:
+    """Tell of some late commitments, in the order of their keys; `site` is what makes an address whole."""
+    for start in range(0, len(keys), BATCH):
+        rows = late.read_late(keys[start : start + BATCH], at=at)
+        prefetch_related_objects([row.verdict.commitment for row in rows], PARENTS)
+        for row in rows:
+            verdict = row.verdict
+            commitment, place = verdict.commitment, verdict.commitment.plan.jurisdiction
+            evidence = reverse("tracking:evidence", args=[place.slug, commitment.public_id, commitment.slug])
+            yield _say_where(commitment) | {
+                "responsible": "; ".join(str(one.text) for one in verdict.answerers),
+                "days_late": row.days,
+                "due_on": row.due_on,
+                "outcome": verdict.code.value,
+                "steps": verdict.steps,
+                "steps_kept": verdict.kept,
+                "steps_late": verdict.late,
+                "evidence_accepted": row.accepted,
+                "evidence_waiting": row.waiting,
+                "url": site + commitment.get_absolute_url(),
+                "counted_on": verdict.on,
+                "evidence_url": site + evidence,
+                "responsible_url": next((site + one.url for one in verdict.answerers if one.url), ""),
+            }
+
+
+def describe_steps(keys: Sequence[int], *, site: str, at: datetime) -> Iterator[Record]:
+    """Tell of the late steps of some commitments, in the order of their keys."""
+    for start in range(0, len(keys), BATCH):
+        order = {key: number for number, key in enumerate(keys[start : start + BATCH])}
+        found = tracking.late_milestones(at=at).filter(commitment__in=list(order)).order_by()
+        pieces: dict[int, list[Evidence]] = defaultdict(list)
+        for piece in tracking.evidence_visible_to(SYSTEM).filter(milestone__in=found).order_by("pk"):
+            pieces[piece.milestone_id].append(piece)
+        rows = tracking.leaves(found.prefetch_related(f"commitment__{PARENTS}"), at=at)
+        for row in sorted(rows, key=lambda one: order[one.milestone.commitment_id]):
+            step = row.milestone
+            answerers = tracking.link_answerers(row.answerers, step.commitment.plan.jurisdiction)
+            yield _say_where(step.commitment) | {
+                "step": step.title,
+                "responsible": "; ".join(str(one.text) for one in answerers),
+                "days_late": row.days_late,
+                "due_on": row.ends_on,
+                "status": row.code,
+                "evidence": "\n".join(f"{one.title}: {site}{one.get_absolute_url()}" for one in pieces[step.pk]),
+                "evidence_accepted": row.accepted_count,
+                "evidence_waiting": row.submitted_count,
+                "url": site + step.get_absolute_url(),
+                "counted_on": row.on,
+            }
+
+
+def _say_where(commitment: Commitment) -> dict[str, Any]:
+    place = commitment.plan.jurisdiction
+    return {
+        "place": place.name,
+        "state": states.name_state(states.find_key(place)),
+        "plan": commitment.plan.name,
+        "commitment": commitment.title,
+        "commitment_id": commitment.public_id,
+    }
+
+
+def write_workbook(keys: Sequence[int], *, site: str, source: str, at: datetime) -> bytes:
+    """Write both tables for people: headings and words instead of names and codes, and what each column means."""
+    sheets = [
+        _lay_sheet(_("Late commitments"), FIELDS, describe_commitments(keys, site=site, at=at)),
+        _lay_sheet(_("Late steps"), STEP_FIELDS, describe_steps(keys, site=site, at=at)),
+    ]
+    meanings = dict.fromkeys(f"{one.title} ({one.name}): {one.meaning}" for one in (*FIELDS, *STEP_FIELDS))
+    notes = [_("The same list, as it stands today: %(address)s") % {"address": source}, *meanings]
+    return spreadsheet.xlsx_to_read(sheets, title=_("Everything that is late"), notes=notes, notes_name=_("Dictionary"))
+
+
+def _lay_sheet(name: str, fields: Sequence[Field], records: Iterable[Record]) -> spreadsheet.Sheet:
+    columns = []
+    for one in fields:
+        kind = "link" if one.name.endswith("url") else {"integer": "number"}.get(one.type, one.type)
+        width = 60 if one.name in ("commitment", "step", "evidence") else 32 if kind in ("text", "link") else 0
+        columns.append(spreadsheet.Column(one.title, kind, max(width, len(one.title) + 4)))
+    words = {one.name: {code: str(label) for code, label in one.codes} for one in fields}
+    rows = [[_say_in_words(record[one.name], words[one.name]) for one in fields] for record in records]
+    return spreadsheet.Sheet(name, columns, rows)
+
+
+def _say_in_words(value: spreadsheet.Value, words: dict[str, str]) -> spreadsheet.Value:
+    return words.get(value, value)[: spreadsheet.LONGEST] if isinstance(value, str) else value

@@ -1,0 +1,164 @@
+"""The cloth of the front page: some places, each with its most delayed commitments, and the sums of all.
+
+The tally says which and in what order; what is told of each commitment is its verdict of this moment.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+
+from django.db.models import Count, Q, QuerySet
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from tequio.kit.text import fold
+from tequio.people.models import Jurisdiction
+from tequio.plans.models import Commitment
+from tequio.portal import states
+from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
+from tequio.tracking import queries as tracking
+from tequio.tracking.vocab import Outcome
+
+# A page holds so many places, and they share so many commitments: it costs the same however many there are.
+ROWS, STRIPS = 8, 24
+
+
+@dataclass(frozen=True)
+class Sums:
+    """How many places there are, their commitments, and how many of those are kept, or late."""
+
+    places: int = 0
+    commitments: int = 0
+    kept: int = 0
+    late: int = 0
+
+    @property
+    def dye(self) -> str:
+        """How late they are, as the map shows it."""
+        if not self.late:
+            return "none-late" if self.commitments else "bare"
+        return "most-late" if 2 * self.late >= self.commitments else "some-late"
+
+    @property
+    def in_words(self) -> str:
+        if not self.commitments:
+            return _("nothing published")
+        said = {"late": f"{self.late:,}", "all": f"{self.commitments:,}"}
+        return ngettext("%(late)s of %(all)s is late", "%(late)s of %(all)s are late", self.late) % said
+
+
+@dataclass(frozen=True)
+class Strip:
+    """A commitment in a list of all places."""
+
+    verdict: tracking.Verdict
+
+    @property
+    def days(self) -> int:
+        """How late it is: as its most overdue step or, where no open step has a date, since its own end.
+
+        One that counts as done is not late, though a step that nobody owes any more may be.
+        """
+        verdict = self.verdict
+        if verdict.is_kept or verdict.code == Outcome.CLAIMED:
+            return 0
+        if verdict.code == Outcome.OVERDUE and verdict.promised and not verdict.days_late:
+            return (verdict.on - verdict.promised.last).days
+        return verdict.days_late
+
+    @property
+    def due_on(self) -> date:
+        """The last day on which it was in time, if it is late."""
+        return self.verdict.on - timedelta(days=self.days)
+
+    @property
+    def delay(self) -> str:
+        """How late it is, as people say it, and never more than it is."""
+        due, today = self.due_on, self.verdict.on
+        months = (today.year - due.year) * 12 + today.month - due.month - (today.day < due.day)
+        if months < 3:
+            return ngettext("%(n)s day late", "%(n)s days late", self.days) % {"n": self.days}
+        years, months = divmod(months, 12)
+        parts = [ngettext("%(n)s year", "%(n)s years", years) % {"n": years}] if years else []
+        parts += [ngettext("%(n)s month", "%(n)s months", months) % {"n": months}] if months else []
+        return _("%(time)s late") % {"time": f" {_('and')} ".join(parts)}
+
+
+@dataclass(frozen=True)
+class Band:
+    """A place's row of the cloth; `within` names its state, if it is a municipality."""
+
+    place: Jurisdiction
+    within: str
+    sums: Sums
+    strips: Sequence[Strip]
+
+    @property
+    def more(self) -> int:
+        return self.sums.commitments - len(self.strips)
+
+
+def add_up(counted: Iterable[StateTally], state: str = "") -> Sums:
+    """Return the sums of the whole site, or of one state."""
+    rows = [(one.places, one.commitments, one.kept, one.late) for one in counted if state in ("", one.state)]
+    return Sums(*map(sum, zip(*rows, strict=True)))
+
+
+def sum_states(counted: Sequence[StateTally]) -> dict[str, Sums]:
+    """Return the sums of each state that has a place, by its key, in the order of their names."""
+    keys = sorted(
+        {one.state for one in counted}, key=lambda key: (key == states.ELSEWHERE, fold(states.name_state(key)))
+    )
+    return {key: add_up(counted, key) for key in keys}
+
+
+def keep_late(counted: Iterable[StateTally], days: int = 1) -> Q:
+    """Keep the tallied commitments that are at least so many days late, each on the day of its place."""
+    zones: dict[date, set[str]] = defaultdict(set)
+    for one in counted:
+        zones[one.counted_on - timedelta(days=days)].add(one.time_zone)
+    found = Q(due_on__lte=max(zones, default=date.min))
+    for last in sorted(zones)[:-1]:  # where midnight is still to come
+        found &= ~Q(time_zone__in=sorted(zones[last]), due_on__gt=last)
+    return found
+
+
+def find_places(*, state: str = "", name: str = "") -> QuerySet[PlaceTally]:
+    """Return the places of a state, or those with some words in their name; the most delayed first."""
+    found = PlaceTally.objects.filter(*(Q(words__contains=word) for word in fold(name).split()))
+    return found.filter(state=state) if state else found
+
+
+def judge_commitments(keys: Collection[int], *, at: datetime) -> dict[int, Strip]:
+    """Read some commitments as they stand now; what is not public any more is left out."""
+    found = Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction").order_by()
+    verdicts = tracking.verdicts_of(filter(tracking.is_public, found), at=at)
+    return {key: Strip(verdict) for key, verdict in verdicts.items()}
+
+
+def weave(places: QuerySet[PlaceTally], counted: Sequence[StateTally], *, at: datetime) -> list[Band]:
+    """Return a page of places as rows of the cloth, in a fixed number of queries."""
+    rows = list(places)
+    named = Jurisdiction.objects.in_bulk([row.pk for row in rows])
+    shown = _share_strips(rows)
+    strips = judge_commitments([key for keys in shown.values() for key in keys], at=at)
+    late = CommitmentTally.objects.filter(keep_late(counted), jurisdiction__in=list(named))
+    counts = Counter(dict(late.values_list("jurisdiction").annotate(Count("pk"))))
+    return [
+        Band(
+            place=named[row.pk],
+            within=states.name_within(named[row.pk], row.state),
+            sums=Sums(1, row.commitments, row.kept, counts[row.pk]),
+            strips=[strips[key] for key in shown[row.pk] if key in strips],
+        )
+        for row in rows
+    ]
+
+
+def _share_strips(rows: Sequence[PlaceTally]) -> dict[int, list[int]]:
+    """Give every place the same number of strips, or all that it has: as many as the page holds."""
+    most = max(one for one in range(STRIPS + 1) if sum(len(row.first[:one]) for row in rows) <= STRIPS)
+    return {row.pk: row.first[:most] for row in rows}

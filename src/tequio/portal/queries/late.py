@@ -1,0 +1,82 @@
+"""What is late in all places: which commitments, in what order, and with what evidence."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from django.db.models import Count, Q, QuerySet
+from django.utils.translation import ngettext
+
+from tequio.evidence.vocab import EvidenceState
+from tequio.kit.text import fold
+from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
+from tequio.portal.queries.cloth import Strip, find_places, judge_commitments, keep_late
+from tequio.tracking.models import Evidence
+
+PER_PAGE = 20
+ORDERS = {
+    "": ("due_on", "commitment_id"),
+    "reciente": ("-due_on", "-commitment_id"),
+    "lugar": ("place_words", "due_on", "commitment_id"),
+}
+
+
+@dataclass(frozen=True)
+class LateRow(Strip):
+    """A late commitment, with how many pieces of evidence were accepted and how many wait for their review."""
+
+    accepted: int
+    waiting: int
+
+    @property
+    def evidence(self) -> str:
+        """Its evidence in words."""
+        accepted = ngettext("%(n)s piece accepted", "%(n)s pieces accepted", self.accepted) % {"n": self.accepted}
+        waiting = ngettext("%(n)s piece under review", "%(n)s pieces under review", self.waiting) % {"n": self.waiting}
+        return ", ".join([accepted] * bool(self.accepted) + [waiting] * bool(self.waiting))
+
+
+def find_late(
+    counted: Sequence[StateTally],
+    *,
+    q: str = "",
+    estado: str = "",
+    lugar: str = "",
+    institucion: str = "",
+    plan: str = "",
+    dias: int | None = None,
+    orden: str = "",
+) -> QuerySet[CommitmentTally, int]:
+    """Return the keys of the late commitments, narrowed and ordered by the words of the page's address."""
+    texts = {"words": q, "answerer_words": institucion, "plan_words": plan}
+    words = [Q(**{f"{field}__contains": word}) for field, text in texts.items() for word in fold(text).split()]
+    found = CommitmentTally.objects.filter(keep_late(counted, dias or 1), *words)
+    if estado:
+        found = found.filter(state=estado)
+    if lugar:
+        found = found.filter(jurisdiction__in=_name_places(lugar, estado).values("jurisdiction"))
+    return found.order_by(*ORDERS[orden]).values_list("pk", flat=True)
+
+
+def _name_places(name: str, state: str) -> QuerySet[PlaceTally]:
+    """Return the places that have a name, so that León is not Nuevo León; if none has, those that hold its words."""
+    called = find_places(state=state).filter(words=fold(name))
+    return called if called.exists() else find_places(state=state, name=name)
+
+
+def read_late(keys: Iterable[int], *, at: datetime) -> list[LateRow]:
+    """Read some late commitments as they stand now, in the order of their keys."""
+    wanted = list(keys)
+    strips = judge_commitments(wanted, at=at)
+    pieces: dict[int, Counter[str]] = defaultdict(Counter)
+    handed_in = Evidence.objects.filter(milestone__commitment__in=wanted).order_by()
+    for key, state, count in handed_in.values_list("milestone__commitment", "state").annotate(Count("pk")):
+        pieces[key][state] = count
+    return [
+        LateRow(strips[key].verdict, pieces[key][EvidenceState.ACCEPTED], pieces[key][EvidenceState.SUBMITTED])
+        for key in wanted
+        if key in strips and strips[key].days
+    ]

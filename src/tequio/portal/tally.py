@@ -1,0 +1,162 @@
+"""The tally of all places: what orders and counts their commitments without reading them all (decision 0025).
+
+It repeats what is public and states nothing, so no action writes it. Whoever reads it calls `catch_up` first. Facts
+are taken from the outbox in the transaction that counts them: a crash leaves them there.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from datetime import UTC, date, datetime
+from zoneinfo import ZoneInfo
+
+from django.conf import settings
+from django.db import connection, transaction
+from django.db.models import Count, Q, QuerySet, Sum
+from django.utils import translation
+
+from tequio.kit.text import fold
+from tequio.kit.urn import parse
+from tequio.people.models import Jurisdiction
+from tequio.plans.models import ActionPlan, Commitment, Party, Share
+from tequio.portal import states
+from tequio.portal.models import NEVER, CommitmentTally, PlaceTally, StateTally
+from tequio.portal.queries.cloth import STRIPS, Strip
+from tequio.record import actions as outbox
+from tequio.record import queries as record
+from tequio.tracking import queries as tracking
+
+REACTION = "tequio.portal.reactions.refresh_tally"
+BATCH = 200
+# When every date has passed: how late a commitment would be then says since when, by the one rule that judges it.
+_AT_LAST = datetime(9999, 6, 1, tzinfo=UTC)
+
+_Group = tuple[str, str]  # a state and a time zone
+
+
+def catch_up(at: datetime) -> list[StateTally]:
+    """Count whatever happened since the last time, a fact or a midnight; return the sums. Two queries if nothing did."""
+    is_behind = record.has_unheard(REACTION)
+    sums = list(StateTally.objects.all())
+    if sums and not is_behind and not _find_outdated(sums, at):
+        return sums
+    with transaction.atomic(), translation.override(settings.LANGUAGE_CODE):
+        _wait_for_turn()
+        sums = list(StateTally.objects.all())
+        moved = _find_outdated(sums, at)
+        while subjects := outbox.take_unheard(REACTION, most=BATCH):
+            if sums:
+                moved |= _count_subjects(subjects)
+        if not sums:  # never made, or left out of a backup
+            moved = _count(Jurisdiction.objects.all(), Commitment.objects.all())
+        for state, zone in moved:
+            _sum_state(state, zone, _day_in(zone, at))
+        return list(StateTally.objects.all())
+
+
+def _wait_for_turn() -> None:
+    """Let one count at a time; on SQLite every transaction waits for that."""
+    if connection.vendor == "postgresql":
+        with connection.cursor() as cursor:
+            cursor.execute("SELECT pg_advisory_xact_lock(hashtextextended(%s, 0))", [REACTION])
+
+
+def _day_in(zone: str, at: datetime) -> date:
+    return at.astimezone(ZoneInfo(zone)).date()
+
+
+def _find_outdated(sums: Iterable[StateTally], at: datetime) -> set[_Group]:
+    return {(one.state, one.time_zone) for one in sums if one.counted_on != _day_in(one.time_zone, at)}
+
+
+def _count_subjects(subjects: Collection[str]) -> set[_Group]:
+    """Count again what facts about some subjects may have changed. Those of an institution are told of its place."""
+    urns = [parse(subject) for subject in subjects]
+    own, plans, named = (
+        [one.id for one in urns if one.kind == kind] for kind in ("commitment", "plan", "jurisdiction")
+    )
+    touched = Q(public_id__in=own) | Q(plan__in=ActionPlan.objects.filter(public_id__in=plans))
+    places = []
+    for place in Jurisdiction.objects.filter(public_id__in=named).select_related("parent__parent"):
+        places.append(place.pk)
+        if PlaceTally.objects.filter(pk=place.pk).exclude(state=states.find_key(place)).exists():
+            places += Jurisdiction.objects.filter(Q(parent=place) | Q(parent__parent=place)).values_list(
+                "pk", flat=True
+            )
+    if places:
+        touched |= Q(plan__in=ActionPlan.objects.filter(jurisdiction__in=places))
+        for rows in (Party.objects, Share.objects):
+            touched |= Q(pk__in=rows.filter(institution__jurisdiction__in=places).values("commitment"))
+        touched |= Q(pk__in=Share.objects.filter(jurisdiction__in=places).values("commitment"))
+    commitments = Commitment.objects.filter(touched)
+    around = Q(pk__in=places) | Q(pk__in=commitments.values("plan__jurisdiction"))
+    return _count(Jurisdiction.objects.filter(around), commitments)
+
+
+def _count(places: QuerySet[Jurisdiction], commitments: QuerySet[Commitment]) -> set[_Group]:
+    """Count some commitments and then their places; return the groups that these were in, and are in now."""
+    for keys in _cut_keys(commitments):
+        CommitmentTally.objects.filter(pk__in=keys).delete()
+        found = Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction__parent__parent")
+        verdicts = tracking.verdicts_of([one for one in found if tracking.is_public(one)], at=_AT_LAST)
+        CommitmentTally.objects.bulk_create(map(_tally_commitment, verdicts.values()))
+    moved: set[_Group] = set()
+    for keys in _cut_keys(places):
+        before = PlaceTally.objects.filter(pk__in=keys)
+        moved |= set(before.values_list("state", "time_zone"))
+        before.delete()
+        moved |= {(one.state, one.time_zone) for one in PlaceTally.objects.bulk_create(_tally_places(keys))}
+    return moved
+
+
+def _cut_keys(rows: QuerySet[Jurisdiction] | QuerySet[Commitment]) -> list[list[int]]:
+    keys = list(rows.order_by("pk").values_list("pk", flat=True))
+    return [keys[start : start + BATCH] for start in range(0, len(keys), BATCH)]
+
+
+def _tally_commitment(verdict: tracking.Verdict) -> CommitmentTally:
+    commitment, strip = verdict.commitment, Strip(verdict)
+    plan, place = commitment.plan, commitment.plan.jurisdiction
+    return CommitmentTally(
+        commitment=commitment,
+        jurisdiction=place,
+        state=states.find_key(place),
+        time_zone=place.time_zone,
+        due_on=strip.due_on if strip.days else NEVER,
+        is_kept=verdict.is_kept,
+        place_words=_fold_name(place),
+        plan_words=fold(plan.name),
+        answerer_words="\n".join(fold(str(one.text)) for one in verdict.answerers),
+        words=fold(f"{commitment.title} {commitment.lede}"),
+    )
+
+
+def _fold_name(place: Jurisdiction) -> str:
+    return fold(place.name)[:240]  # a letter may fold into several
+
+
+def _tally_places(keys: Collection[int]) -> Iterable[PlaceTally]:
+    found = {
+        place.pk: PlaceTally(place.pk, states.find_key(place), place.time_zone, _fold_name(place), NEVER, 0, 0, [])
+        for place in Jurisdiction.objects.filter(pk__in=keys).select_related("parent__parent")
+    }
+    counted = CommitmentTally.objects.filter(jurisdiction__in=keys).order_by("due_on", "is_kept", "commitment_id")
+    for place, key, due_on, is_kept in counted.values_list("jurisdiction", "commitment", "due_on", "is_kept"):
+        row = found[place]
+        row.due_on = min(row.due_on, due_on)
+        row.commitments += 1
+        row.kept += is_kept
+        if len(row.first) < STRIPS:
+            row.first.append(key)
+    return found.values()
+
+
+def _sum_state(state: str, zone: str, today: date) -> None:
+    here = {"state": state, "time_zone": zone}
+    StateTally.objects.filter(**here).delete()
+    sums = PlaceTally.objects.filter(**here).aggregate(
+        places=Count("pk"), commitments=Sum("commitments"), kept=Sum("kept")
+    )
+    if sums["places"]:
+        late = CommitmentTally.objects.filter(**here, due_on__lt=today).count()
+        StateTally.objects.create(**here, **sums, late=late, counted_on=today)

@@ -1,0 +1,102 @@
+"""The pages of all places at once: the cloth, and what is late."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from django.core.paginator import Page, Paginator
+from django.http import HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from tequio.kit import clock
+from tequio.kit.dictionary import Field
+from tequio.people.queries import Request
+from tequio.portal import delays, queries, states, tally
+from tequio.portal.forms import LateSearch, PlaceSearch
+from tequio.portal.queries import cloth, late
+from tequio.web.downloads import Record, answer_file, as_csv
+from tequio.web.page import page
+
+
+def home(request: Request) -> HttpResponse:
+    """Show every place as a row of one cloth, the most delayed first; where there is only one, go to it."""
+    at = clock.now()
+    counted = tally.catch_up(at)
+    by_state, everywhere = cloth.sum_states(counted), cloth.add_up(counted)
+    form = PlaceSearch(request.GET, states=by_state)
+    state, name = form.asked.get("estado", ""), form.asked.get("lugar", "")
+    found, sums = cloth.find_places(state=state, name=name), cloth.add_up(counted, state)
+    if everywhere.places == 1 and not form.asked:
+        return redirect("portal:place", found.values_list("jurisdiction__slug", flat=True).get())
+    shown = _turn_to_page(request, found, cloth.ROWS, None if name else sums.places)
+    bands = cloth.weave(shown.object_list, counted, at=at)
+    return page(
+        request,
+        "portal/home.html",
+        sums=sums,
+        state=state,
+        where=states.name_state(state) if state else "",
+        today=max((one.counted_on for one in counted), default=None),
+        form=form if everywhere.places > cloth.ROWS or form.asked or form.errors else None,
+        tiles=states.lay_tiles(by_state),
+        by_state=[(key, states.name_state(key), one) for key, one in by_state.items()],
+        shown=shown,
+        bands=bands,
+        mark=queries.mark_of_all([(one.place, None) for one in bands]) if bands else None,
+    )
+
+
+@require_safe
+def late_list(request: Request) -> HttpResponse:
+    """Show the late commitments of all places."""
+    at = clock.now()
+    counted = tally.catch_up(at)
+    form = LateSearch(request.GET, states=cloth.sum_states(counted))
+    summed = cloth.add_up(counted, form.asked.get("estado", "")).late
+    is_summed = form.asked.keys() <= {"estado", "orden"}
+    shown = _turn_to_page(request, late.find_late(counted, **form.asked), late.PER_PAGE, summed if is_summed else None)
+    return page(
+        request,
+        "portal/late.html",
+        form=form,
+        shown=shown,
+        asked=form.query,
+        rows=late.read_late(shown, at=at),
+        today=max((one.counted_on for one in counted), default=None),
+        description=_("Every late commitment: where, who answers, for how many days, and with what evidence."),
+    )
+
+
+@require_safe
+def late_file(request: Request, shape: str, of_steps: bool = False) -> HttpResponse:
+    """Hand over all that the list of what is late shows; if it was asked wrongly, lead to the list, which says why."""
+    at = clock.now()
+    counted = tally.catch_up(at)
+    form = LateSearch(request.GET, states=cloth.sum_states(counted))
+    if form.errors:
+        return redirect(f"{reverse('portal:late')}?{request.GET.urlencode()}")
+    keys, site = list(late.find_late(counted, **form.asked)), request.build_absolute_uri("/").rstrip("/")
+    if shape == "xlsx":
+        source = f"{site}{reverse('portal:late')}{form.query}"
+        return answer_file(shape, "atrasados", delays.write_workbook(keys, site=site, source=source, at=at))
+    if of_steps:
+        return _hand_over_csv("pasos-atrasados", delays.STEP_FIELDS, delays.describe_steps(keys, site=site, at=at))
+    return _hand_over_csv("atrasados", delays.FIELDS, delays.describe_commitments(keys, site=site, at=at))
+
+
+def _hand_over_csv(name: str, fields: Sequence[Field], records: Iterable[Record]) -> HttpResponse:
+    """Begin with the byte order mark: these files never were without it."""
+    rows = list(records)
+    return answer_file("csv", name, "\ufeff" + as_csv(fields, rows))
+
+
+def _turn_to_page(request: Request, found: Any, size: int, count: int | None) -> Page[Any]:
+    """Return the page that was asked for; where the tally knows how many there are, nothing is counted."""
+    pages = Paginator(found, size)
+    if count is not None:
+        pages.count = count
+    return pages.get_page(request.GET.get("page"))
