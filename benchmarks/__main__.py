@@ -1,10 +1,11 @@
-"""`make bench`: what pages cost as plans grow, and what a full page costs beside a bare one.
+"""`make bench`: what pages cost as plans and places grow, and what a full page costs beside a bare one.
 
-1. Home, plan and commitment with 1, 25 and 250 plans (10 commitments of 20 milestones each): the same number of
-   queries, and a median time of at most 1.5 times that with one plan. The sizes take turns, so that whatever else the
+1. A place, a plan and a commitment with 1, 25 and 250 plans (10 commitments of 20 milestones each); the front page, an
+   institution and the list of what is late with 1, 25 and 2,500 places (seed_places.py): the same number of queries,
+   and a median time of at most 1.5 times that of the least size. The sizes take turns, so that whatever else the
    machine does falls on all of them.
-2. Requests per second of those pages: at least 0.02 of a Django view that only says hello, on the same server; asked
-   again by whoever holds them (304), at least 0.10.
+2. Requests per second of those pages at the largest size, as a part of those of a Django view that only says hello, on
+   the same server: made anew at least 0.016, remembered 0.02, asked again by whoever holds them (304) 0.10.
 3. The search over 1,000 and over 100,000 subjects (searching.py), the desk of few and of many milestones (desk.py), an
    import of few and of many documents (importing.py), the public record with a million entries (recording.py), the
    data engine with 100 MB (tables.py).
@@ -17,6 +18,7 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import shutil
 import statistics
 import subprocess
 import sys
@@ -26,25 +28,32 @@ from pathlib import Path
 from typing import Any
 
 from benchmarks import desk, importing, load, recording, searching, tables
+from benchmarks.asked import PAGES
 
 ROOT = Path(__file__).resolve().parent.parent
-PAGES = ("home", "plan", "commitment")
-SLOWER, PART, HELD = 1.5, 0.02, 0.10
+# What grows, and the module that fills an installation with so many.
+SEEDS = {"plans": "benchmarks.seed", "places": "benchmarks.seed_places"}
+OTHERS = {"search": searching, "desk": desk, "import": importing, "record": recording, "tables": tables}
+SLOWER = 1.5
+LEAST = {"anew": 0.016, "remembered": 0.02, "held": 0.10}
 
 
 def main() -> int:
     """Seed, measure and judge."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--sizes", default="1,25,250", help="numbers of plans")
+    parser.add_argument("--only", choices=["pages", *SEEDS, *OTHERS], help="one part; pages are plans and places")
+    parser.add_argument("--sizes", dest="plans", default="1,25,250", help="numbers of plans")
+    parser.add_argument("--places", default="1,25,2500", help="numbers of places")
     parser.add_argument("--rounds", type=int, default=15, help="times that each page is asked")
     parser.add_argument("--seconds", type=float, default=3.0, help="how long each load lasts")
-    asked = parser.parse_args()
-    sizes = [int(size) for size in asked.sizes.split(",")]
-    with tempfile.TemporaryDirectory(prefix="tequio-bench-") as folder:
-        homes = {size: _seeded(size, Path(folder)) for size in sizes}
-        broken = _growth(homes, asked.rounds)
-        broken += _speed(homes[sizes[-1]], sizes[-1], asked.seconds)
-    for part in (searching, desk, importing, recording, tables):
+    asked, broken = parser.parse_args(), []
+    for grown in (one for one in SEEDS if asked.only in (None, "pages", one)):
+        sizes = [int(size) for size in getattr(asked, grown).split(",")]
+        with tempfile.TemporaryDirectory(prefix="tequio-bench-") as folder:
+            homes = {size: _seeded(size, grown, Path(folder)) for size in sizes}
+            broken += _growth(homes, grown, asked.rounds)
+            broken += _speed(homes[sizes[-1]], grown, sizes[-1], asked.seconds)
+    for part in (part for name, part in OTHERS.items() if asked.only in (None, name)):
         print(f"\n{(part.__doc__ or '').split(chr(10))[0]}", flush=True)
         if part.main():
             broken.append(f"{part.__name__}: see above")
@@ -52,8 +61,8 @@ def main() -> int:
     return int(bool(broken))
 
 
-def _seeded(size: int, folder: Path) -> dict[str, str]:
-    """Make an installation of so many plans, and return its environment."""
+def _seeded(size: int, grown: str, folder: Path) -> dict[str, str]:
+    """Make an installation of so many plans or places, and return its environment."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "DATABASE_URL"))}
     environment = {
         **kept,
@@ -61,18 +70,23 @@ def _seeded(size: int, folder: Path) -> dict[str, str]:
         "TEQUIO_LOG": "WARNING",
         "DJANGO_SETTINGS_MODULE": "tequio.config.settings",
     }
-    print(f"seeding {size} plans…", flush=True)
-    subprocess.run([sys.executable, "-m", "benchmarks.seed", str(size)], cwd=ROOT, env=environment, check=True)
+    print(f"seeding {size} {grown}…", flush=True)
+    empty = folder / "empty"
+    if not empty.exists():  # its tables are made once, for all sizes
+        bare = {**environment, "TEQUIO_HOME": str(empty)}
+        subprocess.run([sys.executable, "-m", "benchmarks.seed", "0"], cwd=ROOT, env=bare, check=True)
+    shutil.copytree(empty, environment["TEQUIO_HOME"])
+    subprocess.run([sys.executable, "-m", SEEDS[grown], str(size)], cwd=ROOT, env=environment, check=True)
     return environment
 
 
-def _growth(homes: dict[int, dict[str, str]], rounds: int) -> list[str]:
+def _growth(homes: dict[int, dict[str, str]], grown: str, rounds: int) -> list[str]:
     """Ask every size for every page by turns; return the bounds that are broken."""
     answers: dict[tuple[str, int], list[dict[str, Any]]] = {}
     with ExitStack() as at_the_end:
-        children = {size: at_the_end.enter_context(_child(environment)) for size, environment in homes.items()}
+        children = {size: at_the_end.enter_context(_child(environment, grown)) for size, environment in homes.items()}
         for round in range(rounds + 2):
-            for page in PAGES:
+            for page in PAGES[grown]:
                 for size, child in children.items():
                     said = _ask(child, page)
                     if round >= 2:  # the first fill the caches of templates and statements
@@ -82,23 +96,23 @@ def _growth(homes: dict[int, dict[str, str]], rounds: int) -> list[str]:
             child.stdin.close()
     least = min(homes)
     broken = []
-    print(f"\n{'page':<12}{'plans':>6}{'queries':>9}{'median ms':>11}{'times':>7}{'kB':>7}")
-    for (page, size), said in sorted(answers.items(), key=lambda one: (PAGES.index(one[0][0]), one[0][1])):
+    print(f"\n{'page':<12}{grown:>7}{'queries':>9}{'median ms':>11}{'times':>7}{'kB':>7}")
+    for (page, size), said in sorted(answers.items(), key=lambda one: (PAGES[grown].index(one[0][0]), one[0][1])):
         median = statistics.median(one["seconds"] for one in said)
         base = statistics.median(one["seconds"] for one in answers[page, least])
         queries, fewest = said[-1]["queries"], answers[page, least][-1]["queries"]
         kilobytes = said[-1]["bytes"] / 1000
-        print(f"{page:<12}{size:>6}{queries:>9}{median * 1000:>11.1f}{median / base:>7.2f}{kilobytes:>7.0f}")
+        print(f"{page:<12}{size:>7}{queries:>9}{median * 1000:>11.1f}{median / base:>7.2f}{kilobytes:>7.0f}")
         if queries != fewest:
-            broken.append(f"{page} with {size} plans: {queries} queries, not {fewest}")
+            broken.append(f"{page} with {size} {grown}: {queries} queries, not {fewest}")
         if median > SLOWER * base:
-            broken.append(f"{page} with {size} plans: {median / base:.2f} times as slow, more than {SLOWER}")
+            broken.append(f"{page} with {size} {grown}: {median / base:.2f} times as slow, more than {SLOWER}")
     return broken
 
 
-def _child(environment: dict[str, str]) -> subprocess.Popen[str]:
+def _child(environment: dict[str, str], grown: str) -> subprocess.Popen[str]:
     child = subprocess.Popen(
-        [sys.executable, "-m", "benchmarks.asked"], cwd=ROOT, env=environment,
+        [sys.executable, "-m", "benchmarks.asked", grown], cwd=ROOT, env=environment,
         stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
     )  # fmt: skip
     assert child.stdout
@@ -115,11 +129,11 @@ def _ask(child: subprocess.Popen[str], page: str) -> dict[str, Any]:
     return said
 
 
-def _speed(environment: dict[str, str], size: int, seconds: float) -> list[str]:
+def _speed(environment: dict[str, str], grown: str, size: int, seconds: float) -> list[str]:
     """Compare the pages with a bare view, by turns; return the bounds that are broken."""
     listing = subprocess.run(
-        [sys.executable, "-m", "benchmarks.asked"], cwd=ROOT, env=environment, input="", capture_output=True, text=True,
-        check=True,
+        [sys.executable, "-m", "benchmarks.asked", grown], cwd=ROOT, env=environment, input="", capture_output=True,
+        text=True, check=True,
     )  # fmt: skip
     addresses: dict[str, str] = json.loads(listing.stdout.splitlines()[0])
     rates: dict[str, list[float]] = {}
@@ -129,18 +143,17 @@ def _speed(environment: dict[str, str], size: int, seconds: float) -> list[str]:
             tag = load.tag_of(port, address)
             for _turn in range(3):
                 rates.setdefault("bare", []).append(load.per_second(port, "/hola/", seconds))
-                rates.setdefault(page, []).append(load.per_second(port, address, seconds))
+                rates.setdefault(f"{page}, remembered", []).append(load.per_second(port, address, seconds))
                 rates.setdefault(f"{page}, held", []).append(load.per_second(port, address, seconds, tag=tag))
                 rates.setdefault(f"{page}, anew", []).append(load.per_second(port, address, seconds, anew=True))
     peer = statistics.median(rates["bare"])
-    print(f"\n{'served':<18}{'plans':>6}{'per second':>12}{'of bare':>9}")
+    print(f"\n{'served':<24}{grown:>7}{'per second':>12}{'of bare':>9}")
     broken = []
     for page, found in rates.items():
         rate = statistics.median(found)
-        print(f"{page:<18}{'' if page == 'bare' else size:>6}{rate:>12.1f}{rate / peer:>9.3f}")
-        # Made anew, a page is only told: visitors are served what the record says is unchanged.
-        least = HELD if page.endswith("held") else PART
-        if rate < least * peer and not page.endswith("anew"):
+        print(f"{page:<24}{'' if page == 'bare' else size:>7}{rate:>12.1f}{rate / peer:>9.3f}")
+        least = LEAST.get(page.rpartition(" ")[2], 0)
+        if rate < least * peer:
             broken.append(f"{page}: {rate / peer:.3f} of a bare view, less than {least}")
     return broken
 

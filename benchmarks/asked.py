@@ -11,8 +11,13 @@ import time
 
 import django
 
+from benchmarks.load import vary
 
-def main() -> None:
+# The pages that are measured, by what grows.
+PAGES = {"plans": ("place", "plan", "commitment"), "places": ("home", "institution", "late")}
+
+
+def main(grown: str) -> None:
     """Answer until the input ends."""
     django.setup()
     from django.db import connection
@@ -21,19 +26,24 @@ def main() -> None:
 
     from tequio.plans.models import ActionPlan
 
-    plan = ActionPlan.objects.select_related("jurisdiction").order_by("-start").first()
+    plan = ActionPlan.objects.select_related("jurisdiction").order_by("-start", "pk").first()
     assert plan
     commitment = plan.commitments.select_related("plan__jurisdiction").order_by("order").first()
     assert commitment
-    addresses = {
-        "home": f"/{plan.jurisdiction.slug}/",
+    assert commitment.author
+    known = {
+        "place": f"/{plan.jurisdiction.slug}/",
         "plan": plan.get_absolute_url(),
         "commitment": commitment.get_absolute_url(),
+        "home": "/?page=1",  # without a word, a site of one place leads to that place
+        "institution": commitment.author.get_absolute_url(),
+        "late": "/atrasados/",
     }
+    addresses = {page: known[page] for page in PAGES[grown]}
     client = Client(SERVER_NAME="localhost")
     print(json.dumps(addresses), flush=True)
     for number, line in enumerate(sys.stdin):
-        address = f"{addresses[line.strip()]}?n={number}"  # another address each time: made anew, never remembered
+        address = vary(addresses[line.strip()], str(number))
         with CaptureQueriesContext(connection) as queries:
             answer = client.get(address)
         count = len(queries)  # before the next request forgets them
@@ -46,4 +56,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    main(sys.argv[1])

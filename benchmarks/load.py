@@ -63,6 +63,11 @@ def tag_of(port: int, address: str) -> str:
     return ""
 
 
+def vary(address: str, word: str) -> str:
+    """Return another address of the same page: it is made anew, never remembered."""
+    return f"{address}{'&' if '?' in address else '?'}n={word}"
+
+
 def per_second(port: int, address: str, seconds: float, *, anew: bool = False, tag: str = "") -> float:
     """Ask for a page over and over, and return how many answers came each second.
 
@@ -78,8 +83,8 @@ def per_second(port: int, address: str, seconds: float, *, anew: bool = False, t
         with socket.create_connection(("127.0.0.1", port)) as connection:
             answers = connection.makefile("rb")
             while time.monotonic() < until and not wrong:
-                tail = f"?n={number}-{counts[number]}-{until}" if anew else ""
-                connection.sendall(f"GET {address}{tail} HTTP/1.1\r\nHost: localhost\r\n{held}\r\n".encode())
+                asked = vary(address, f"{number}-{counts[number]}-{until}") if anew else address
+                connection.sendall(f"GET {asked} HTTP/1.1\r\nHost: localhost\r\n{held}\r\n".encode())
                 status = answers.readline()
                 length = 0
                 while (header := answers.readline()) not in (b"\r\n", b""):

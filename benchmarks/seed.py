@@ -18,17 +18,17 @@ CHUNK = 2000
 
 
 def main(plans: int) -> None:
-    """Seed the installation that the environment names."""
+    """Seed the installation that the environment names; with no plans, only make its tables."""
     django.setup()
     from django.core.management import call_command
+    from django.db import transaction
 
     call_command("migrate", interactive=False, verbosity=0)
     call_command("createcachetable", verbosity=0)
     call_command("collectstatic", interactive=False, verbosity=0)
-    from django.db import transaction
-
-    with transaction.atomic():
-        fill(plans)
+    if plans:
+        with transaction.atomic():
+            fill(plans)
 
 
 def fill(plans: int) -> None:

@@ -34,7 +34,7 @@ def _describe(name: str, type: str, heading: str, es: str, en: str, codes: Itera
 # fmt: off
 _WHERE = (
     _describe("place", "text", "Lugar / Place", "El gobierno que lo prometió.", "The government that promised it."),
-    _describe("state", "text", "Estado / State", "El estado donde está el lugar.", "The state in which the place lies."),
+    _describe("state", "text", "Estado / State", "El estado donde está.", "The state in which the place lies."),
     _describe("plan", "text", "Plan / Plan", "El nombre del plan.", "The name of the plan."),
     _describe("commitment", "text", "Compromiso / Commitment", "Lo que se prometió.", "What was promised."),
 )

@@ -35,7 +35,7 @@ _Group = tuple[str, str]  # a state and a time zone
 
 
 def catch_up(at: datetime) -> list[StateTally]:
-    """Count whatever happened since the last time, a fact or a midnight; return the sums. Two queries if nothing did."""
+    """Count whatever happened since the last time, a fact or a midnight; return the sums. Else, two queries."""
     is_behind = record.has_unheard(REACTION)
     sums = list(StateTally.objects.all())
     if sums and not is_behind and not _find_outdated(sums, at):

@@ -19,8 +19,7 @@ from tequio.kit.text import fold
 from tequio.people import actions as people
 from tequio.people.models import Jurisdiction
 from tequio.plans import actions as plans
-from tequio.plans.models import Commitment, Milestone
-from tequio.plans.tests import worlds as drafting
+from tequio.plans.models import Commitment, Milestone, Party
 from tequio.portal import reactions, states, tally
 from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
 from tequio.portal.queries import cloth, late
@@ -88,11 +87,14 @@ def tell_story(world: SimpleNamespace, at: datetime) -> Iterator[object]:
     yield plans.move_milestone(milestone=second, start=second.start, end=date(2023, 9, 1), reason="Falta", **by)
     rest = Milestone.objects.filter(commitment=world.lab).exclude(pk=first.pk)
     yield [worlds.finish(leaf, world.liaison, world.coordination, at) for leaf in rest]
-    yield drafting.section(world.lab, "title", world.coordination, at, title="Otro título", reason="Errata")
+    retitled = {"key": "title", "values": {"title": "Otro título"}, "rows": [], "revision": None}
+    yield plans.edit_section(commitment=world.lab, reason="Errata", **retitled, **by)
     yield plans.change_plan(plan=world.plan, values={"name": "Otro"}, revision=world.plan.revision, reason="Así", **by)
     kept = {"short_name": "", "sector": culture.sector, "branch": "", "is_obliged": False, "aliases": []}
     yield people.change_institution(institution=culture, name="Secretaría de las Artes", **kept, **by)
-    yield people.merge_institutions(kept=culture, merged=world.institutions.participation, **by)
+    twin = people.add_institution(jurisdiction=world.jurisdiction, name="Gemela", sector=culture.sector, **by)
+    Party.objects.filter(commitment=world.sheet, section="government").update(institution=twin)
+    yield people.merge_institutions(kept=culture, merged=twin, **by)
     yield change_place(world, at, time_zone="America/Tijuana")  # type: ignore[func-returns-value]
     yield change_place(world, at, name="Estado de Sonora")  # type: ignore[func-returns-value]
     yield found_place(world, "Jalisco", at, date(2023, 1, 1))

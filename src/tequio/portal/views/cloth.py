@@ -30,7 +30,7 @@ def home(request: Request) -> HttpResponse:
     form = PlaceSearch(request.GET, states=by_state)
     state, name = form.asked.get("estado", ""), form.asked.get("lugar", "")
     found, sums = cloth.find_places(state=state, name=name), cloth.add_up(counted, state)
-    if everywhere.places == 1 and not form.asked:
+    if everywhere.places == 1 and not form.asked and "page" not in request.GET:
         return redirect("portal:place", found.values_list("jurisdiction__slug", flat=True).get())
     shown = _turn_to_page(request, found, cloth.ROWS, None if name else sums.places)
     bands = cloth.weave(shown.object_list, counted, at=at)

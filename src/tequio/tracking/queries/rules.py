@@ -45,8 +45,11 @@ class Answerers:
         found = rule(USUAL_ANSWERERS)
         if self.chosen:
             found &= ~Q(**{f"{_PLACE}__in": list(self.chosen)})
+        alike: dict[tuple[str, ...], list[int]] = {}  # SQLite refuses a condition of a thousand parts
         for place, codes in self.chosen.items():
-            found |= Q(**{_PLACE: place}) & rule(codes)
+            alike.setdefault(tuple(sorted(codes)), []).append(place)
+        for codes, places in alike.items():
+            found |= Q(**{f"{_PLACE}__in": places}) & rule(codes)
         return found
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from allauth.mfa.totp.internal.auth import TOTP
+from django.db.models import Q
 from django.test import Client
 from django.urls import reverse
 from django.utils.html import strip_tags
@@ -23,8 +24,9 @@ from tequio.plans.models import Milestone, Party, Share
 from tequio.record import queries as record
 from tequio.tracking import actions, exports, policies, queries, slots
 from tequio.tracking.models import Evidence, Standing, StatusChange
+from tequio.tracking.queries.rules import Answerers
 from tequio.tracking.tests import worlds
-from tequio.tracking.vocab import USUAL_ANSWERERS, Alert
+from tequio.tracking.vocab import ANSWERERS, USUAL_ANSWERERS, Alert
 
 Enter = Callable[[Any], Client]
 
@@ -262,3 +264,12 @@ def test_a_draft_doubts_only_milestones_for_which_nobody_answers(world: SimpleNa
 
     Party.objects.filter(commitment=world.lab, section="government").delete()
     assert len(doubted()) == world.lab.milestones.count()
+
+
+def test_thousands_of_places_may_each_choose(world: SimpleNamespace) -> None:
+    here = {world.jurisdiction.pk: tuple(ANSWERERS)}
+    everywhere = Answerers(dict.fromkeys(range(10_000, 12_500), USUAL_ANSWERERS) | here)
+
+    found = everywhere.find_bodies(Q(), Q())
+
+    assert found - Answerers({}).find_bodies(Q(), Q()) == {world.institutions.civil_society.pk}
