@@ -18,6 +18,7 @@ from django.utils import translation
 from tequio.kit.text import fold
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
+from tequio.people.vocab import Level
 from tequio.plans.models import ActionPlan, Commitment, Party, Share
 from tequio.portal import states
 from tequio.portal.models import NEVER, CommitmentTally, PlaceTally, StateTally
@@ -77,12 +78,11 @@ def _count_subjects(subjects: Collection[str]) -> set[_Group]:
     )
     touched = Q(public_id__in=own) | Q(plan__in=ActionPlan.objects.filter(public_id__in=plans))
     places = []
-    for place in Jurisdiction.objects.filter(public_id__in=named).select_related("parent__parent"):
+    for place in Jurisdiction.objects.filter(public_id__in=named):
         places.append(place.pk)
-        if PlaceTally.objects.filter(pk=place.pk).exclude(state=states.find_key(place)).exists():
-            places += Jurisdiction.objects.filter(Q(parent=place) | Q(parent__parent=place)).values_list(
-                "pk", flat=True
-            )
+        if place.level == Level.STATE:  # by another name it may be another state, and so its municipalities
+            inside = PlaceTally.objects.filter(Q(jurisdiction__parent=place) | Q(jurisdiction__parent__parent=place))
+            places += inside.exclude(state=states.find_key(place)).values_list("pk", flat=True)
     if places:
         touched |= Q(plan__in=ActionPlan.objects.filter(jurisdiction__in=places))
         for rows in (Party.objects, Share.objects):
@@ -95,18 +95,22 @@ def _count_subjects(subjects: Collection[str]) -> set[_Group]:
 
 def _count(places: QuerySet[Jurisdiction], commitments: QuerySet[Commitment]) -> set[_Group]:
     """Count some commitments and then their places; return the groups that these were in, and are in now."""
+    moved: set[_Group] = set()
     for keys in _cut_keys(commitments):
-        CommitmentTally.objects.filter(pk__in=keys).delete()
+        moved |= _forget_rows(CommitmentTally.objects.filter(pk__in=keys))
         found = Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction__parent__parent")
         verdicts = tracking.verdicts_of([one for one in found if tracking.is_public(one)], at=_AT_LAST)
         CommitmentTally.objects.bulk_create(map(_tally_commitment, verdicts.values()))
-    moved: set[_Group] = set()
     for keys in _cut_keys(places):
-        before = PlaceTally.objects.filter(pk__in=keys)
-        moved |= set(before.values_list("state", "time_zone"))
-        before.delete()
+        moved |= _forget_rows(PlaceTally.objects.filter(pk__in=keys))
         moved |= {(one.state, one.time_zone) for one in PlaceTally.objects.bulk_create(_tally_places(keys))}
     return moved
+
+
+def _forget_rows(rows: QuerySet[CommitmentTally] | QuerySet[PlaceTally]) -> set[_Group]:
+    groups = set(rows.values_list("state", "time_zone"))
+    rows.delete()
+    return groups
 
 
 def _cut_keys(rows: QuerySet[Jurisdiction] | QuerySet[Commitment]) -> list[list[int]]:
