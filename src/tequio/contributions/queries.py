@@ -6,8 +6,9 @@ import statistics
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
+from typing import Any
 
-from django.db.models import Count, F, OuterRef, Prefetch, Q, QuerySet
+from django.db.models import F, OuterRef, Prefetch, Q, QuerySet
 from django.db.models.functions import TruncDate
 
 from tequio.contributions import events
@@ -24,6 +25,7 @@ from tequio.contributions.models import (
 from tequio.contributions.vocab import VERDICTS, Kind, Origin, Purpose, State
 from tequio.kit import secret
 from tequio.kit.actor import Actor
+from tequio.kit.prepared import prepared
 from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, own_work
@@ -258,11 +260,16 @@ def talk_of(name: str) -> Talk:
 
 def count_talk(subject: str, purpose: str = Purpose.TALK) -> tuple[int, int]:
     """Count what was said about a subject and all beneath it, and what of it waits; one query."""
+    rows = _select_answered(subject, str(purpose))
+    return len(rows), rows.count(None)
+
+
+@prepared
+def _select_answered(subject: str, purpose: str) -> QuerySet[Contribution, datetime | None]:
     found = Contribution.objects.without_error_reports().filter(
         thread__subject=subject, thread__purpose=purpose, state=State.SHOWN
     )
-    counted = found.aggregate(all=Count("pk"), waiting=Count("pk", filter=Q(answered_at__isnull=True)))
-    return counted["all"], counted["waiting"]
+    return found.order_by().values_list("answered_at", flat=True)
 
 
 def disputes_in(subjects: Collection[str]) -> list[Dispute]:
@@ -270,6 +277,12 @@ def disputes_in(subjects: Collection[str]) -> list[Dispute]:
 
     One stands until each of its points is turned down, which whoever it disagrees with cannot do.
     """
+    rows = _select_disputes(list(subjects))
+    return [Dispute(subject, thing, key, at is None) for subject, thing, key, at in dict.fromkeys(rows)]
+
+
+@prepared
+def _select_disputes(subjects: list[str]) -> QuerySet[Point, tuple[Any, ...]]:
     standing = Point.objects.filter(
         contribution__thread__subject__in=subjects,
         contribution__thread__purpose=Purpose.TALK,
@@ -277,8 +290,7 @@ def disputes_in(subjects: Collection[str]) -> list[Dispute]:
         contribution__state=State.SHOWN,
     ).exclude(ruling__in=VERDICTS)
     columns = ("thread__subject", "thread__thing", "public_id", "answered_at")
-    rows = standing.order_by("contribution").values_list(*(f"contribution__{one}" for one in columns))
-    return [Dispute(subject, thing, key, at is None) for subject, thing, key, at in dict.fromkeys(rows)]
+    return standing.order_by("contribution").values_list(*(f"contribution__{one}" for one in columns))
 
 
 def annex_of(name: str) -> list[Contribution]:

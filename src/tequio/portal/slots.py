@@ -31,7 +31,6 @@ def fill() -> None:
     page.menu.add(menu)
     page.footer.add(footer)
     dictionaries.add(lambda: [*delays.FIELDS, *delays.STEP_FIELDS])
-    tracking.commitment_aspects.add(follow_aspect)
     tracking.plan_aspects.add(follow_aspect)
 
 

@@ -8,26 +8,22 @@ from datetime import datetime
 
 from django.db.models import Q
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
+from django.utils.translation import gettext_lazy
 
 from tequio.contributions import queries as contributions
-from tequio.contributions.models import thread_url
 from tequio.evidence import queries as evidence
 from tequio.evidence.vocab import EvidenceState
 from tequio.files import queries as files
 from tequio.gatherings import queries as gatherings
 from tequio.jobs import queries as jobs
 from tequio.kit import finding, urn
-from tequio.kit.actor import Actor
-from tequio.kit.aspect import Aspect
 from tequio.kit.dictionary import Field, dictionaries, in_files
 from tequio.kit.part import Part, parts
 from tequio.paper.writing import Block, Heading, Items, Paragraph
 from tequio.people import queries as people
-from tequio.people.models import Jurisdiction
 from tequio.people.queries import Ability
 from tequio.plans import queries as plans
-from tequio.plans.models import ActionPlan, Commitment, Milestone, Party
+from tequio.plans.models import Commitment, Milestone, Party
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.tracking import exports, policies, queries
@@ -130,7 +126,6 @@ def fill_pages() -> None:
     queries.commitment_alerts.add(evaluations.owed_alerts)
     queries.unlinked_milestones.add(links.milestones_with_broken_links)
     queries.commitment_aspects.add(
-        queries.sides_aspect,
         queries.moves_aspect,
         queries.workload_aspect,
         queries.shares_aspect,
@@ -140,7 +135,6 @@ def fill_pages() -> None:
         evaluations.evaluations_aspect,
         formats.format_aspect,
         queries.resources_aspect,
-        questions_aspect,
     )
     queries.plan_aspects.add(
         formats.plan_format_aspect,
@@ -151,7 +145,7 @@ def fill_pages() -> None:
         crossings.crossings_aspect,
         links.links_aspect,
         queries.unassured_aspect,
-        plan_questions_aspect,
+        queries.plan_questions_aspect,
     )
 
 
@@ -246,27 +240,6 @@ def _ids_by_kind(urns: Iterable[str]) -> dict[str, dict[str, str]]:
             continue
         wanted[name.kind][name.id] = text
     return wanted
-
-
-def questions_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
-    """Tell on a commitment's page what people asked about it and all beneath it; one query."""
-    if not (commitment.is_published and commitment.plan.is_published):
-        return None
-    return _thread_aspect(commitment.plan.jurisdiction, commitment.urn)
-
-
-def plan_questions_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | None:
-    """Tell on a plan's page what people asked about the plan itself; one query."""
-    return _thread_aspect(plan.jurisdiction, plan.urn) if plan.is_published else None
-
-
-def _thread_aspect(place: Jurisdiction, name: str) -> Aspect:
-    count, waiting = contributions.count_talk(name)
-    said = ngettext("%(n)s contribution", "%(n)s contributions", count) % {"n": count}
-    if waiting:
-        said += ngettext(", %(n)s without an answer", ", %(n)s without an answer", waiting) % {"n": waiting}
-    sentence = f"{said}." if count else _("Ask, comment or disagree: you need no account.")
-    return Aspect(_("Questions and comments"), sentence, thread_url(place, name))
 
 
 def progress_blocks(commitment: Commitment, at: datetime) -> list[Block]:

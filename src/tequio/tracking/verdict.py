@@ -219,7 +219,9 @@ class Case:
         if self.is_kept:
             all_of = ngettext("its step has accepted evidence", "its %(n)s steps have accepted evidence", self.kept)
             return all_of % counts
-        if not self._is_reported and self.code != Outcome.NOT_BEGUN:
+        if self.code == Outcome.NOT_BEGUN:
+            return ngettext("it takes one step", "it takes %(all)s steps", self.steps) % counts
+        if not self._is_reported:
             return _("nobody has reported on it")
         if not self.kept:
             far = ngettext("its only step is not proven", "none of its %(all)s steps is proven", self.steps)

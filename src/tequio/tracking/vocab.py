@@ -132,7 +132,7 @@ class Track(models.TextChoices):
 
     GOVERNMENT = "government", _("The government says")
     SOCIETY = "society", _("Society says")
-    IRM = "irm", _("The IRM says")
+    IRM = "irm", _("The independent review says")
 
 
 class Completion(models.TextChoices):

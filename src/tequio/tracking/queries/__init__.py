@@ -112,6 +112,8 @@ from tequio.tracking.queries.sides import (
     workload_aspect,
 )
 from tequio.tracking.queries.snapshots import Comparison, compare_snapshots, link_gaps, snapshot_of
+from tequio.tracking.queries.steps import Objection, find_objections, link_speakers, list_steps
+from tequio.tracking.queries.talk import plan_questions_aspect, questions_aspect
 from tequio.tracking.queries.tracks import (
     Side,
     Tracks,

@@ -9,6 +9,9 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
+from django.db.models import QuerySet
+
+from tequio.kit.prepared import prepared
 from tequio.plans.models import ActionPlan, Commitment, KeyAction, Milestone
 from tequio.plans.vocab import State
 from tequio.tracking import progress
@@ -99,12 +102,13 @@ def progress_of(commitments: Iterable[Commitment]) -> dict[int, CommitmentProgre
     keys = [one.pk for one in rows]
     actions: dict[int, list[KeyAction]] = defaultdict(list)
     by_key: dict[int, KeyAction] = {}
-    for action in KeyAction.objects.filter(commitment__in=keys).order_by("order", "pk"):
+    for action in _select_actions(keys):
         actions[action.commitment_id].append(action)
         by_key[action.pk] = action
     leaves: dict[int, list[Milestone]] = defaultdict(list)
-    found = Milestone.objects.filter(commitment__in=keys).select_related("standing", "objective")
-    for leaf in found.order_by("objective__order", "objective", "order", "pk"):
+    whose = {one.pk: one for one in rows}
+    for leaf in _select_leaves(keys):
+        leaf.commitment = whose[leaf.commitment_id]
         if leaf.key_action_id:
             leaf.key_action = by_key[leaf.key_action_id]
         leaves[leaf.commitment_id].append(leaf)
@@ -152,6 +156,17 @@ def by_horizon(measured: CommitmentProgress) -> dict[str, Figures]:
         if one.milestone and one.milestone.objective:
             found[one.milestone.objective.horizon].append(one.line)
     return {horizon: progress.measure_lines(lines) for horizon, lines in found.items()}
+
+
+@prepared
+def _select_actions(commitments: list[int]) -> QuerySet[KeyAction]:
+    return KeyAction.objects.filter(commitment__in=commitments).order_by("order", "pk")
+
+
+@prepared
+def _select_leaves(commitments: list[int]) -> QuerySet[Milestone]:
+    found = Milestone.objects.filter(commitment__in=commitments).select_related("standing", "objective")
+    return found.order_by("objective__order", "objective", "order", "pk")
 
 
 def _measure_commitment(

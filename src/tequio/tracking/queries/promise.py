@@ -9,11 +9,22 @@ from typing import Any
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from tequio.kit.prepared import prepared
 from tequio.kit.text import natural
-from tequio.plans.models import Baseline, Commitment, Party, Publication, Share
+from tequio.plans.models import Baseline, Classification, Commitment, Party, Publication, SdgLink, Share, ValueLink
 from tequio.plans.vocab import PartyRole, Scheme, Section
 
 _NAMED = (Section.GOVERNMENT, Section.NONGOVERNMENT, Section.CORESPONSIBLE, Section.OTHER)
+_BODY = ("institution__jurisdiction", "institution__merged_into")
+
+
+_select_named = prepared(lambda key: Party.objects.filter(commitment=key, section__in=_NAMED).select_related(*_BODY))
+_select_joined = prepared(lambda key: Share.objects.filter(commitment=key).select_related(*_BODY))
+_select_baselines = prepared(lambda key: Baseline.objects.filter(commitment=key))
+_select_publication = prepared(lambda key: Publication.objects.filter(commitment=key)[:1])
+_select_goals = prepared(lambda key: SdgLink.objects.filter(commitment=key))
+_select_terms = prepared(lambda key: Classification.objects.filter(commitment=key).select_related("term"))
+_select_values = prepared(lambda key: ValueLink.objects.filter(commitment=key).select_related("term"))
 
 
 @dataclass(frozen=True)
@@ -29,17 +40,17 @@ class Promise:
 
 def promise_of(commitment: Commitment) -> Promise:
     """Gather a commitment's lists in a fixed number of queries."""
-    parties = list(commitment.parties.filter(section__in=_NAMED).select_related("institution").order_by("order", "pk"))
+    parties = _select_named(commitment.pk)
     listed: list[tuple[Any, Sequence[Party | Share]]] = [
         (Section(name).label, [party for party in parties if party.section == name]) for name in _NAMED
     ]
-    listed.append((_("Parties and allies of a transversal commitment"), list(commitment.shares.all())))
+    listed.append((_("Parties and allies of a transversal commitment"), _select_joined(commitment.pk)))
     return Promise(
         leads=leads_of(parties),
         parties=[(str(label), rows) for label, rows in listed if rows],
-        baselines=list(commitment.baselines.all()),
+        baselines=_select_baselines(commitment.pk),
         alignment=_alignment_rows(commitment),
-        publication=commitment.publications.first(),
+        publication=next(iter(_select_publication(commitment.pk)), None),
     )
 
 
@@ -60,11 +71,11 @@ def leads_by_commitment(commitments: Iterable[int]) -> dict[int, str]:
 
 
 def _alignment_rows(commitment: Commitment) -> list[tuple[str, str]]:
-    targets = sorted((link.target or str(link.goal) for link in commitment.sdgs.all()), key=natural)
+    targets = sorted((link.target or str(link.goal) for link in _select_goals(commitment.pk)), key=natural)
     terms: dict[str, list[str]] = {}
-    for classified in commitment.classifications.select_related("term"):
+    for classified in _select_terms(commitment.pk):
         terms.setdefault(classified.term.scheme, []).append(_term_name(classified.term))
-    values = [_term_name(link.term) for link in commitment.values.select_related("term")]
+    values = [_term_name(link.term) for link in _select_values(commitment.pk)]
     rows = [
         (_("Open-government values"), ", ".join(values)),
         (_("Policy areas"), ", ".join(terms.get(Scheme.POLICY_AREA, ()))),

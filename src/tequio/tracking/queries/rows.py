@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -15,11 +15,12 @@ from django.utils.translation import gettext as _
 
 from tequio.evidence.vocab import STANDING_PIECES, EvidenceState
 from tequio.kit.share import whole_percent
-from tequio.plans.models import Commitment, Means, Milestone
+from tequio.plans.models import Commitment, Milestone
 from tequio.tracking import progress
 from tequio.tracking.models import Evidence, Standing, StatusChange
 from tequio.tracking.queries.answering import Answerer, find_parties
 from tequio.tracking.queries.lateness import DatedRow
+from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind
 from tequio.tracking.vocab import SEVERITY, Alert, Cause, Severity, Status
 
 # Where no kind is announced, one piece of any kind is asked for.
@@ -37,8 +38,6 @@ _TREE_ORDER = (
     "order",
     "pk",
 )
-
-Pieces = Counter[tuple[str, str]]  # how many of each (kind, state)
 
 
 @dataclass(frozen=True)
@@ -248,24 +247,6 @@ def standing_of(milestone: Milestone) -> Standing:
     """Return how a milestone stands; without a row it has not started, and nobody confirmed it."""
     found: Standing | None = getattr(milestone, "standing", None)
     return found if found is not None else Standing(milestone=milestone)
-
-
-def announced_kinds(milestones: QuerySet[Milestone]) -> dict[int, tuple[str, ...]]:
-    """Return the kinds of evidence that each milestone's own means announce, in their order, once each."""
-    found: dict[int, dict[str, None]] = defaultdict(dict)
-    means = Means.objects.filter(milestone__in=milestones.values("pk")).exclude(kind="").order_by("order", "pk")
-    for key, kind in means.values_list("milestone_id", "kind"):
-        found[key or 0][kind] = None
-    return {key: tuple(kinds) for key, kinds in found.items()}
-
-
-def pieces_by_kind(milestones: QuerySet[Milestone]) -> dict[int, Pieces]:
-    """Count the pieces of each milestone by kind and state."""
-    found: dict[int, Pieces] = defaultdict(Counter)
-    rows = Evidence.objects.filter(milestone__in=milestones.values("pk")).order_by()
-    for key, kind, state in rows.values_list("milestone_id", "kind", "state"):
-        found[key][kind, state] += 1
-    return found
 
 
 def evidence_lacking(milestone: Milestone, *, accepted: bool = False) -> tuple[str, ...]:

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from django.db.models import Q
 from django.db.models.functions import Coalesce
 
+from tequio.kit.prepared import prepared
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.models import Party, Share
 from tequio.plans.vocab import Section
@@ -16,6 +17,9 @@ from tequio.tracking.queries.lists import public
 from tequio.tracking.vocab import ANSWERERS, ORGANISED_SOCIETY, SOCIETY, SUPERVISION, USUAL_ANSWERERS
 
 _PLACE = "commitment__plan__jurisdiction"
+
+
+_select_rules = prepared(lambda place: Rules.objects.filter(jurisdiction=place))
 
 
 @dataclass(frozen=True)
@@ -78,7 +82,7 @@ def find_added_answerers(rules: Rules, answerers: Collection[str]) -> list[Insti
 
 def rules_of(jurisdiction: Jurisdiction) -> Rules:
     """Return what a place decided, or the usual rules."""
-    return Rules.objects.filter(jurisdiction=jurisdiction).first() or Rules(jurisdiction=jurisdiction)
+    return next(iter(_select_rules(jurisdiction.pk)), None) or Rules(jurisdiction=jurisdiction)
 
 
 def name_answerers(rules: Rules) -> list[str]:

@@ -12,12 +12,15 @@ from django.utils.translation import ngettext
 
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.prepared import prepared
 from tequio.plans.models import ActionPlan, Commitment, Milestone, Share
 from tequio.plans.queries.shares import Part, is_complete
 from tequio.plans.vocab import Assured, ShareRole, State
 from tequio.tracking import progress
 from tequio.tracking.progress import ONE, Figures
 from tequio.tracking.queries.figures import CommitmentProgress, progress_of
+
+_select_a_party = prepared(lambda key: Share.objects.filter(commitment=key, role=ShareRole.PARTY).values("pk")[:1])
 
 
 @dataclass(frozen=True)
@@ -65,7 +68,7 @@ def joint_of(commitment: Commitment) -> Joint:
 
 def shares_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
     """Tell on a commitment's page how many of its parties comply; one query where it is not transversal."""
-    if not commitment.shares.filter(role=ShareRole.PARTY).exists():
+    if not _select_a_party(commitment.pk):
         return None
     joint = joint_of(commitment)
     counts = {"n": joint.complying_count, "all": len(joint.parties)}

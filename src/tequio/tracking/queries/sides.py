@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
-from django.db.models import Count, Q
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -12,6 +12,7 @@ from django.utils.translation import ngettext
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
 from tequio.kit.duty import Duty
+from tequio.kit.prepared import prepared
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
 from tequio.plans.models import ActionPlan, Commitment, Milestone
@@ -44,7 +45,9 @@ def plan_sides_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | 
     said = Assessment.objects.filter(commitment__plan=plan, commitment__state=State.PUBLISHED)
     count = said.exclude(track=Track.GOVERNMENT).values("commitment").distinct().count()
     sentence = ngettext(
-        "Society or the IRM assessed %(n)s commitment.", "Society or the IRM assessed %(n)s commitments.", count
+        "Society or the independent review assessed %(n)s commitment.",
+        "Society or the independent review assessed %(n)s commitments.",
+        count,
     ) % {"n": count}
     return Aspect(_("Three sides"), sentence, _page_address("plan_assessments", plan))
 
@@ -52,7 +55,7 @@ def plan_sides_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | 
 def moves_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
     """Tell how many of its dates moved, and whether somebody asks for other ones, in one query."""
     return (
-        _build_moves_aspect(Q(commitment=commitment), _page_address("commitment_moves", commitment))
+        _build_moves_aspect(_select_moves(commitment.pk), _page_address("commitment_moves", commitment))
         if commitment.is_published
         else None
     )
@@ -60,8 +63,11 @@ def moves_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect |
 
 def plan_moves_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | None:
     """Tell how many dates moved in a plan, in one query."""
-    within = Q(commitment__plan=plan, commitment__state=State.PUBLISHED)
-    return _build_moves_aspect(within, _page_address("plan_moves", plan)) if plan.is_published else None
+    return (
+        _build_moves_aspect(_select_moves_of_plan(plan.pk), _page_address("plan_moves", plan))
+        if plan.is_published
+        else None
+    )
 
 
 def workload_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
@@ -140,18 +146,24 @@ def _decision_duty(one: MoveProposal) -> Duty:
     )
 
 
-def _build_moves_aspect(within: Q, url: str) -> Aspect | None:
-    waiting = Q(move_proposals__state=ProposalState.WAITING)
-    counted = Milestone.objects.filter(within).aggregate(
-        moved=Count("pk", filter=Q(original_ends_on__isnull=False), distinct=True),
-        asked=Count("pk", filter=waiting, distinct=True),
-    )
-    if not counted["moved"] and not counted["asked"]:
+def _find_moves(within: Q) -> QuerySet[Milestone, tuple[int, date | None, str | None]]:
+    touched = Q(original_ends_on__isnull=False) | Q(move_proposals__state=ProposalState.WAITING)
+    return Milestone.objects.filter(within, touched).values_list("pk", "original_ends_on", "move_proposals__state")
+
+
+_select_moves = prepared(lambda key: _find_moves(Q(commitment=key)))
+_select_moves_of_plan = prepared(lambda key: _find_moves(Q(commitment__plan=key, commitment__state=State.PUBLISHED)))
+
+
+def _build_moves_aspect(rows: list[tuple[int, date | None, str | None]], url: str) -> Aspect | None:
+    moved = len({key for key, first_end, _state in rows if first_end})
+    is_asked = any(state == ProposalState.WAITING for _key, _end, state in rows)
+    if not moved and not is_asked:
         return None
-    told = ngettext("%(n)s date moved.", "%(n)s dates moved.", counted["moved"]) % {"n": counted["moved"]}
-    if counted["asked"]:
+    told = ngettext("%(n)s date moved.", "%(n)s dates moved.", moved) % {"n": moved}
+    if is_asked:
         told += " " + _("Other dates are proposed.")
-    return Aspect(_("Dates that moved"), told, url, is_urgent=bool(counted["asked"]))
+    return Aspect(_("Dates that moved"), told, url, is_urgent=is_asked)
 
 
 def _page_address(name: str, thing: ActionPlan | Commitment | Milestone) -> str:

@@ -8,7 +8,9 @@ from datetime import datetime
 
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext_lazy
 
+from tequio.kit.prepared import prepared
 from tequio.people.models import Jurisdiction, Office, Tenure
 from tequio.people.queries import bench_of
 from tequio.people.vocab import CIVIL_SOCIETY, MONITORING
@@ -21,6 +23,11 @@ from tequio.tracking.queries.rules import rules_of
 from tequio.tracking.vocab import Cause, Completion, Status, Track
 
 _ORDER = tuple(Completion)
+_NAMES = {
+    Track.GOVERNMENT: pgettext_lazy("voice", "Government"),
+    Track.SOCIETY: pgettext_lazy("voice", "Society"),
+    Track.IRM: pgettext_lazy("voice", "Independent review"),
+}
 
 
 @dataclass(frozen=True)
@@ -52,6 +59,11 @@ class Side:
             if role == CIVIL_SOCIETY:
                 return _("Civil society says")
         return str(self.track.label)
+
+    @property
+    def name(self) -> str:
+        """What its marker on the scale is called."""
+        return str(_NAMES[self.track])
 
 
 @dataclass(frozen=True)
@@ -85,6 +97,15 @@ class Tracks:
         """Only one side has spoken, so that there is nothing to compare."""
         return len(self.speaking_sides) < 2
 
+    @property
+    def scale(self) -> list[tuple[Completion, list[Side]]]:
+        """Each degree of the scale, the lowest first, with the sides that stand on it."""
+        return [(degree, [side for side in self.sides if side.completion == degree]) for degree in _ORDER]
+
+    @property
+    def silent_sides(self) -> list[Side]:
+        return [side for side in self.sides if side.completion is None]
+
     def find_side(self, track: str) -> Side:
         """Return one side."""
         return next(side for side in self.sides if side.track == track)
@@ -98,10 +119,7 @@ def tracks_of(commitments: Iterable[Commitment], *, jurisdiction: Jurisdiction) 
 def tracks_from(measured: Iterable[CommitmentProgress], *, jurisdiction: Jurisdiction) -> list[Tracks]:
     """Do the same for commitments that were measured already."""
     rows, rules = list(measured), rules_of(jurisdiction)
-    standing = {
-        (one.commitment_id, one.track): one
-        for one in assessments_of(one.commitment.pk for one in rows).filter(successor__isnull=True)
-    }
+    standing = {(one.commitment_id, one.track): one for one in _select_standing([one.commitment.pk for one in rows])}
     return [_make_tracks(one, rules, standing) for one in rows]
 
 
@@ -109,6 +127,11 @@ def assessments_of(commitments: Iterable[int]) -> QuerySet[Assessment]:
     """Return every assessment of some commitments, the newest first, with its reply and who made each."""
     related = ("office__institution", "office__role", "reply__office__institution", "period")
     return Assessment.objects.filter(commitment__in=list(commitments)).select_related(*related).order_by("-at", "-pk")
+
+
+@prepared
+def _select_standing(commitments: list[int]) -> QuerySet[Assessment]:
+    return assessments_of(commitments).filter(successor__isnull=True)
 
 
 def completion_of(measured: CommitmentProgress, rules: Rules) -> Completion:

@@ -8,13 +8,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.db.models import F, Q
+from django.db.models import F, Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.contributions import queries as contributions
 from tequio.kit.month import Precision, last_day
+from tequio.kit.prepared import prepared
 from tequio.kit.when import When, when
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment, Milestone, Party, Share
@@ -92,8 +93,7 @@ def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int,
     disputes, judged = defaultdict(list), defaultdict(list)
     for dispute in contributions.disputes_in(names):
         disputes[names[dispute.subject]].append(dispute)
-    said = Assessment.objects.filter(commitment__in=list(rows), successor__isnull=True).exclude(track=Track.GOVERNMENT)
-    for key, completion in said.order_by().values_list("commitment", "completion"):
+    for key, completion in _select_judgements(list(rows)):
         judged[key].append(completion)
     return {
         key: Verdict(
@@ -116,11 +116,10 @@ def link_answerers(parties: Iterable[Answerer], place: Jurisdiction) -> tuple[Li
     """Name some parties once each, with the way to their pages; without any, the coordination of the place answers."""
     found: dict[object, Link] = {}
     for party in parties:
-        body = party.institution.current if party.institution else None
-        if body is None or not body.is_listed:
-            found.setdefault(party.name, Link(party.name, ""))
-        elif body.pk not in found:
-            found[body.pk] = Link(body.name, body.get_absolute_url())
+        url = party.name_url
+        found.setdefault(
+            url or party.name, Link(party.institution.current.name if party.institution and url else party.name, url)
+        )
     if found:
         return tuple(found.values())
     coordination = _("the coordination of %(place)s") % {"place": place.name}
@@ -139,11 +138,36 @@ def _name_answerers(parties: Sequence[Party], shares: Sequence[Share], place: Ju
     return link_answerers(choose_leads(parties) or shares or of_steps, place)
 
 
+@prepared
+def _select_steps(commitments: list[int]) -> QuerySet[Any, tuple[Any, ...]]:
+    columns = (*_OWN, *_INHERITED, *(f"standing__{one}" for one in _STANDING))
+    return Milestone.objects.filter(commitment__in=commitments).order_by(*_IN_ORDER).values_list(*columns)
+
+
+@prepared
+def _select_parties(commitments: list[int]) -> QuerySet[Party]:
+    """Select those of the government; the others only where a commitment names none."""
+    named = Party.objects.filter(commitment__in=commitments)
+    led = named.filter(section=Section.GOVERNMENT).exclude(role=PartyRole.SUPERVISION).values("commitment")
+    wanted = Q(section=Section.GOVERNMENT) | ~Q(commitment__in=led)
+    return named.filter(wanted).select_related(*_BODY).order_by("order", "pk")
+
+
+@prepared
+def _select_shares(commitments: list[int]) -> QuerySet[Any]:
+    shares = Share.objects.filter(commitment__in=commitments, role=ShareRole.PARTY)
+    return shares.select_related(*_BODY).annotate(leaf=F("milestones"))
+
+
+@prepared
+def _select_judgements(commitments: list[int]) -> QuerySet[Any, tuple[int, str]]:
+    said = Assessment.objects.filter(commitment__in=commitments, successor__isnull=True)
+    return said.exclude(track=Track.GOVERNMENT).order_by().values_list("commitment", "completion")
+
+
 def _read_steps(commitments: Mapping[int, Commitment]) -> Mapping[int, dict[int, Step]]:
     found: dict[int, dict[int, Step]] = defaultdict(dict)
-    columns = (*_OWN, *_INHERITED, *(f"standing__{one}" for one in _STANDING))
-    leaves = Milestone.objects.filter(commitment__in=list(commitments)).order_by(*_IN_ORDER)
-    for key, commitment, *values in leaves.values_list(*columns):
+    for key, commitment, *values in _select_steps(list(commitments)):
         found[commitment][key] = _make_step(commitments[commitment].plan.jurisdiction, *values)
     return found
 
@@ -166,12 +190,8 @@ def _make_step(place: Jurisdiction, *values: Any) -> Step:
 
 
 def _read_parties(commitments: Collection[int]) -> Mapping[int, list[Party]]:
-    """Read the parties of commitments; those of their steps only where the commitment itself names no government."""
     found: dict[int, list[Party]] = defaultdict(list)
-    named = Party.objects.filter(commitment__in=list(commitments))
-    led = named.filter(section=Section.GOVERNMENT).exclude(role=PartyRole.SUPERVISION).values("commitment")
-    wanted = Q(section=Section.GOVERNMENT) | ~Q(commitment__in=led)
-    for party in named.filter(wanted).select_related(*_BODY).order_by("order", "pk"):
+    for party in _select_parties(list(commitments)):
         found[party.commitment_id].append(party)
     return found
 
@@ -179,8 +199,7 @@ def _read_parties(commitments: Collection[int]) -> Mapping[int, list[Party]]:
 def _read_shares(commitments: Collection[int]) -> Mapping[int, dict[Share, list[int]]]:
     """Read the parties of transversal commitments, each with the keys of its milestones."""
     found: dict[int, dict[Share, list[int]]] = defaultdict(dict)
-    shares = Share.objects.filter(commitment__in=list(commitments), role=ShareRole.PARTY)
-    for share in shares.select_related(*_BODY).annotate(leaf=F("milestones")):
+    for share in _select_shares(list(commitments)):
         found[share.commitment_id].setdefault(share, []).extend([share.leaf] if share.leaf else [])
     return found
 

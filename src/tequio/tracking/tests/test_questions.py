@@ -10,7 +10,7 @@ from django.test import Client
 from tequio.contributions import actions, policies
 from tequio.plans import actions as plans
 from tequio.record import queries as record
-from tequio.tracking import slots
+from tequio.tracking import queries, slots
 from tequio.tracking.tests import worlds
 
 pytestmark = pytest.mark.django_db
@@ -79,6 +79,6 @@ def test_the_milestones_page_shows_the_newest_question_and_where_to_ask(at: date
 
     assert "¿Dónde se reúne la mesa?" in said
     assert f"/nl/preguntas/sobre/milestone/{leaf.public_id}/#write" in said
-    card = slots.questions_aspect(world.lab, worlds.STRANGER, at)
+    card = queries.questions_aspect(world.lab, worlds.STRANGER, at)
     assert card is not None
     assert "1" in str(card.sentence)

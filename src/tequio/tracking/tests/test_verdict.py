@@ -96,8 +96,8 @@ SAID = [
     ),
     (
         case(SILENT, SILENT, end=FAR, begins_on=date(2025, 1, 1)),
-        "Todavía no empieza. Debe terminar en diciembre de 2025; no se ha comprobado ninguno de sus 2 pasos.",
-        "It has not begun yet. It is due in December 2025; none of its 2 steps is proven.",
+        "Todavía no empieza. Debe terminar en diciembre de 2025; son 2 pasos.",
+        "It has not begun yet. It is due in December 2025; it takes 2 steps.",
     ),
     (
         case(end=NEXT),

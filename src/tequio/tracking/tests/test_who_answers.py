@@ -137,7 +137,7 @@ def test_what_it_reported_before_stays_under_its_name(world: SimpleNamespace, at
         sides = reverse("tracking:assessments", args=["nl", world.lab.public_id, world.lab.slug])
         pages.append(client_of(None).get(sides).content.decode())
     milestone, commitment, said = (" ".join(one.split()) for one in pages)
-    assert "Vecinas por los Datos dice:</strong> No llegan los convenios." in milestone
+    assert "Vecinas por los Datos</a> dice:</strong> No llegan los convenios." in milestone
     assert "Vecinas por los Datos: No llegan los convenios." in commitment
     assert "Quién ha reportado: Vecinas por los Datos." in said
     assert "El gobierno dice</h2>" not in said
@@ -245,7 +245,7 @@ def test_a_milestone_that_names_nobody_is_answered_for_by_whoever_its_commitment
     assert Alert.NO_RESPONSIBLE not in [one.alert for one in queries.alerts_of([row])]
 
     Party.objects.filter(commitment=world.lab).delete()
-    assert "Quién responde No se nombra a nadie." in text_of(client.get(world.leaf.get_absolute_url()))
+    assert "Quién responde La coordinación de Nuevo León" in text_of(client.get(world.leaf.get_absolute_url()))
     assert Alert.NO_RESPONSIBLE in [one.alert for one in queries.alerts_of([queries.leaf(world.leaf, at=at)])]
 
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from django.contrib import messages
+from django.db.models import QuerySet
+from django.http import Http404
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, re_path
 from django.utils.translation import gettext as _
@@ -12,7 +14,8 @@ from django.utils.translation import gettext as _
 from tequio.evidence.models import Piece
 from tequio.files import queries as files
 from tequio.kit.ids import PUBLIC_ID
-from tequio.people.queries import Request
+from tequio.kit.prepared import prepared
+from tequio.people.queries import Officer, Request, Visitor
 from tequio.plans import queries as plan_queries
 from tequio.plans.models import ActionPlan, Commitment, Milestone
 
@@ -24,7 +27,16 @@ def plan_of(request: Request, public_id: str) -> ActionPlan:
 
 def commitment_of(request: Request, public_id: str) -> Commitment:
     """Return a commitment of this place; 404 for whom it does not exist."""
+    if not isinstance(request.actor, Officer):
+        for found in _select_public(public_id, request.jurisdiction.pk):
+            return found
+        raise Http404
     return get_object_or_404(plan_queries.commitments_of(request.jurisdiction, request.actor), public_id=public_id)
+
+
+@prepared
+def _select_public(public_id: str, place: int) -> QuerySet[Commitment]:
+    return plan_queries.commitments_visible_to(Visitor()).filter(public_id=public_id, plan__jurisdiction=place)
 
 
 def milestone_of(request: Request, public_id: str) -> Milestone:

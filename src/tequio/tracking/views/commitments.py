@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any
 
 from django.core.paginator import Paginator
@@ -18,37 +19,48 @@ from tequio.tracking import gantt, queries
 from tequio.tracking.forms import EvidenceSearch, HorizonSearch
 from tequio.tracking.views.asked import commitment_of
 from tequio.tracking.views.drawing import gantt_bars, gantt_words
-from tequio.tracking.vocab import Status
+from tequio.tracking.views.steps import make_calendar
 from tequio.web.page import canonical, page
 
-MISSING = 8
 PER_PAGE = 24
 
 
 def commitment(request: Request, public_id: str, slug: str) -> HttpResponse:
-    """Show a commitment to a citizen: what was promised, how far it is, what is missing."""
+    """Show a commitment to a citizen: whether it was kept and who answers, then its calendar, then the rest."""
     found = commitment_of(request, public_id)
     if moved := canonical(request, found, slug):
         return moved
     at = clock.now()
-    rows = queries.leaves_of(found, at=at)
-    missing = [row for row in rows if row.is_late or row.status == Status.STUCK]
-    speakers = queries.speakers_of(missing[:MISSING])
+    aspects = queries.aspects_of_commitment(found, request.actor, at)
     return page(
         request,
         "tracking/commitment.html",
         commitment=found,
-        progress=queries.progress_of([found])[found.pk],
-        loom=queries.loom(rows),
-        headings=queries.by_heading(rows),
-        missing=[(row, speakers[row.milestone.pk]) for row in missing[:MISSING]],
-        more_missing=max(0, len(missing) - MISSING),
-        aspects=queries.aspects_of_commitment(found, request.actor, at),
+        urgent=[one for one in aspects if one.is_urgent],
+        aspects=[one for one in aspects if not one.is_urgent],
         promise=queries.promise_of(found),
         may_edit=plan_policies.can_edit_commitment(request.actor, found),
+        **_tell_how_it_stands(found, at),
+        talk=queries.questions_aspect(found, request.actor, at),
         **commitment_addresses(found),
         mark=record.about(found.urn),
     )
+
+
+def _tell_how_it_stands(commitment: Commitment, at: datetime) -> dict[str, Any]:
+    """Return the answer, the calendar and the three voices."""
+    verdict = queries.verdicts_of([commitment], at=at)[commitment.pk]
+    measured = queries.progress_of([commitment])[commitment.pk]
+    objections = queries.find_objections(verdict.disputes)
+    voices = queries.tracks_from([measured], jurisdiction=commitment.plan.jurisdiction)
+    return {
+        "verdict": verdict,
+        "description": verdict.sentence,
+        "objection": objections.get(commitment.public_id),
+        "progress": measured,
+        "calendar": make_calendar(commitment, queries.list_steps(measured, on=verdict.on), objections),
+        "tracks": voices[0] if commitment.is_published else None,
+    }
 
 
 def progress(request: Request, public_id: str, slug: str) -> HttpResponse:
@@ -65,6 +77,7 @@ def progress(request: Request, public_id: str, slug: str) -> HttpResponse:
         commitment=found,
         progress=measured,
         details=[(one, pieces.get(one.milestone.pk, ()) if one.milestone else ()) for one in measured.details],
+        loom=queries.loom(queries.list_steps(measured, on=found.plan.jurisdiction.day_of(clock.now()))),
         horizons=horizons if len(horizons) > 1 else [],
         **commitment_addresses(found),
         mark=record.about(found.urn),
@@ -118,6 +131,7 @@ def commitment_addresses(commitment: Commitment) -> dict[str, Any]:
     return {
         "how_url": reverse("tracking:commitment_progress", args=whole),
         "gantt_url": reverse("tracking:gantt", args=whole),
+        "voices_url": reverse("tracking:assessments", args=whole),
         "evidence_url": reverse("tracking:evidence", args=whole),
         "sheet_url": reverse("plans:sheet", args=whole),
         "json_url": reverse("plans:commitment_json", args=whole),

@@ -25,6 +25,7 @@ from tequio.tracking.views.asked import milestone_of, warn_of_personal_data
 from tequio.tracking.vocab import Status
 from tequio.web.forms import showing_refusals
 from tequio.web.page import canonical, page
+from tequio.web.ways import Link
 
 
 def milestone(request: Request, public_id: str, slug: str) -> HttpResponse:
@@ -103,10 +104,14 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
     may_report = policies.can_report_status(request.actor, milestone)
     at = clock.now()
     row = queries.leaf(milestone, at=at)
+    objections = queries.find_objections(contributions.disputes_in([milestone.commitment.urn]))
     context: dict[str, Any] = {
         "milestone": milestone,
         "row": row,
-        "speaker": queries.speakers_of([row])[milestone.pk],
+        "speaker": queries.link_speakers([row]).get(milestone.pk, Link("", "")),
+        "answerers": queries.link_answerers(row.responsible, request.jurisdiction),
+        "objection": objections.get(milestone.public_id),
+        "objections": objections,
         "part": [] if may_report else _name_reporters(request, row),
         "pieces": _pieces_with_forms(request, milestone, at, bound),
         "history": queries.history_of(milestone),

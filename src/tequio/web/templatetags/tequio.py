@@ -130,6 +130,12 @@ def text_link(link: Any) -> SafeString:
 
 
 @register.filter
+def text_links(links: Sequence[Any]) -> SafeString:
+    """Write some Links, with commas between them."""
+    return format_html_join(", ", "{}", ((text_link(one),) for one in links))
+
+
+@register.filter
 def title_link(thing: Any) -> SafeString:
     """Write the title of a thing, as the way to its page where it has one; nothing of what is no longer public."""
     return _write_link(thing.title, thing.url) if thing else SafeString()

@@ -13,6 +13,7 @@ from django.utils.translation import ngettext
 from tequio.kit import month
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.prepared import prepared
 from tequio.plans.models import Commitment, Deliverable, Phase
 from tequio.tracking.crossings.queries.crossing import Cell, Crossing, Row, commitment_columns
 from tequio.tracking.links.queries import Link, state_choices
@@ -98,9 +99,13 @@ def _deliverable_row(row: Deliverable, link: Link) -> Row:
     return Row(cells, frozenset({link.state.value}), (record,))
 
 
+_select_phases = prepared(lambda key: Phase.objects.filter(commitment=key, depth=0).values("pk"))
+_select_deliverables = prepared(lambda key: Deliverable.objects.filter(commitment=key))
+
+
 def roadmap_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
     """Lead to the roadmap of a commitment, where it has one; one query."""
-    count = sum(one.depth == 0 for one in commitment.phases.only("depth", "commitment_id"))
+    count = len(_select_phases(commitment.pk))
     if not count:
         return None
     said = ngettext("%(n)s phase of work.", "%(n)s phases of work.", count) % {"n": count}
@@ -109,7 +114,7 @@ def roadmap_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect
 
 def deliverables_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
     """Lead to what the milestones of a commitment delivered, where it is said; one query."""
-    rows = list(commitment.deliverables.all())
+    rows = _select_deliverables(commitment.pk)
     if not rows:
         return None
     wrong = sum(bool(one.slip) for one in rows)

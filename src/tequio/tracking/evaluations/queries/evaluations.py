@@ -18,6 +18,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
+from tequio.kit.prepared import prepared
 from tequio.people.models import User
 from tequio.people.vocab import Sector
 from tequio.plans.models import Commitment
@@ -192,13 +193,16 @@ def personal_evaluations(user: User) -> dict[str, Any]:
     return {"evaluations": [{"name": one.name, "comment": one.comment, "at": one.at.isoformat()} for one in evaluators]}
 
 
+_select_states = prepared(lambda key: Evaluation.objects.filter(commitment=key).values_list("state", flat=True))
+
+
 def evaluations_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
     """Tell on a commitment's page how several sectors evaluated it; one query."""
     if not commitment.is_published:
         return None
-    states = list(evaluations_of(commitment, actor).values_list("state", flat=True))
+    states = _select_states(commitment.pk)
     count = states.count(EvaluationState.PUBLISHED)
-    if not states and not manages(actor, commitment.plan.jurisdiction_id):
+    if all(one == EvaluationState.DRAFT for one in states) and not manages(actor, commitment.plan.jurisdiction_id):
         return None
     sentence = ngettext("%(n)s published evaluation.", "%(n)s published evaluations.", count) % {"n": count}
     if EvaluationState.OPEN in states:

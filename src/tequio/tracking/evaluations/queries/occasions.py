@@ -20,6 +20,7 @@ from tequio.gatherings.vocab import State as GatheringState
 from tequio.kit import month
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.prepared import prepared
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Sector
 from tequio.plans.models import Commitment
@@ -60,9 +61,7 @@ class Accountability:
 
 def evaluation_rules_of(jurisdiction: Jurisdiction) -> EvaluationRules:
     """Return what a place decided, or the usual rules."""
-    return EvaluationRules.objects.filter(jurisdiction=jurisdiction).first() or EvaluationRules(
-        jurisdiction=jurisdiction
-    )
+    return next(iter(_select_evaluation_rules(jurisdiction.pk)), None) or EvaluationRules(jurisdiction=jurisdiction)
 
 
 def gatherings_about(commitment: Commitment, actor: Actor) -> QuerySet[Gathering]:
@@ -124,8 +123,19 @@ def session_overdue(commitment: Commitment, at: datetime) -> date | None:
     return _overdue_since(commitment, list(held.values_list("gathering__on", flat=True)), at)
 
 
+@prepared
+def _select_evaluation_rules(place: int) -> QuerySet[EvaluationRules]:
+    return EvaluationRules.objects.filter(jurisdiction=place)
+
+
+@prepared
+def _select_gatherings(commitment: int) -> QuerySet[Occasion, tuple[date, str, str]]:
+    about = Occasion.objects.filter(commitment=commitment).exclude(gathering__state=GatheringState.DRAFT)
+    return about.values_list("gathering__on", "gathering__kind", "gathering__state")
+
+
 def _overdue_since(commitment: Commitment, sessions: list[date], at: datetime) -> date | None:
-    rules = EvaluationRules.objects.filter(jurisdiction=commitment.plan.jurisdiction_id).first() or EvaluationRules()
+    rules = evaluation_rules_of(commitment.plan.jurisdiction)
     due = session_due(commitment, sessions, rules.session_months)
     return due if due and due < commitment.plan.jurisdiction.day_of(at) else None
 
@@ -134,8 +144,7 @@ def accountability_aspect(commitment: Commitment, actor: Actor, at: datetime) ->
     """Tell on a commitment's page how many gatherings were about it, and whether it owes a session; two queries."""
     if not commitment.is_published:
         return None
-    about = Occasion.objects.filter(commitment=commitment).exclude(gathering__state=GatheringState.DRAFT)
-    rows = list(about.values_list("gathering__on", "gathering__kind", "gathering__state"))
+    rows = _select_gatherings(commitment.pk)
     held = (Kind.ACCOUNTABILITY, GatheringState.REPORTED)
     overdue = _overdue_since(commitment, [on for on, *what in rows if tuple(what) == held], at)
     count = len(rows)

@@ -6,7 +6,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 
 from django.db.models import Q, QuerySet
 from django.urls import reverse
@@ -17,10 +17,11 @@ from tequio.files.queries import Anybody
 from tequio.kit import urn
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.prepared import prepared
 from tequio.kit.text import fold
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
-from tequio.people.queries import Officer, institution_and_merged
+from tequio.people.queries import Officer, Visitor, institution_and_merged
 from tequio.plans.models import ActionPlan, Commitment, Party
 from tequio.plans.vocab import Section as Lists
 from tequio.plans.vocab import State
@@ -257,10 +258,16 @@ def resolve_formats(urns: Iterable[str]) -> dict[str, Resolved]:
     return found
 
 
+def _find_due(commitment: int, actor: Actor) -> QuerySet[FilledFormat, tuple[str, date]]:
+    return filled_visible_to(actor).filter(commitment=commitment).order_by().values_list("response__state", "due_on")
+
+
+_select_due = prepared(lambda key: _find_due(key, Visitor()))
+
+
 def format_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
     """Tell on an axis' page which indicator formats it filled, and how many are owed; one query."""
-    rows = filled_visible_to(actor).filter(commitment=commitment)
-    states = list(rows.order_by().values_list("response__state", "due_on"))
+    states = list(_find_due(commitment.pk, actor)) if isinstance(actor, Officer) else _select_due(commitment.pk)
     if not states:
         return None
     sent = sum(state == ResponseState.SUBMITTED for state, due in states)

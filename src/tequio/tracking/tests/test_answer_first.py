@@ -1,0 +1,131 @@
+"""The page of a commitment tells each milestone once, the three voices on one scale, and marks what is disputed."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from django.test import Client
+from lxml import html
+
+from tequio.contributions import actions as contributions
+from tequio.contributions.tests import worlds as talk
+from tequio.plans.models import Milestone, Party
+from tequio.tracking import actions
+from tequio.tracking.models import Evidence
+from tequio.tracking.tests import worlds
+
+
+@pytest.fixture
+def world(db: None, that_day: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(that_day)
+    made.kept, made.stuck = worlds.milestone(made.lab, "Reglas"), worlds.milestone(made.lab, "Inventario")
+    worlds.finish(made.kept, made.liaison, made.coordination, that_day)
+    worlds.report(made.stuck, "stuck", made.liaison, that_day, note="Falta <b>gente</b>.")
+    return made
+
+
+def read(thing: Any, language: str = "es-mx") -> html.HtmlElement:
+    answer = Client().get(thing.get_absolute_url(), headers={"accept-language": language})
+    assert answer.status_code == 200
+    return html.fromstring(answer.content.decode())
+
+
+def texts(within: html.HtmlElement, name: str) -> list[str]:
+    return [" ".join(one.text_content().split()) for one in within.find_class(name)]
+
+
+def line_of(page: html.HtmlElement, leaf: Milestone) -> html.HtmlElement:
+    (line,) = page.xpath("//li[div/a[@href=$url]]", url=leaf.get_absolute_url())
+    return line
+
+
+def disagree(world: SimpleNamespace, thing: Any, at: datetime) -> Any:
+    said = {"thing": thing.urn, "jurisdiction": world.jurisdiction, "kind": "dispute", "text": "Eso no ha pasado."}
+    return contributions.submit_contribution(**said, actor=worlds.STRANGER, at=at)[0]
+
+
+def test_the_answer_follows_the_title_in_either_language(world: SimpleNamespace) -> None:
+    who = world.institutions.culture.name
+
+    spanish, english = (texts(read(world.lab, one).xpath("//h1")[0].getnext(), "answer") for one in ("es-mx", "en"))
+
+    assert spanish[0].startswith("Todavía no se cumple y va con retraso. Debe terminar ")
+    assert spanish[0].endswith(f"Responde: {who}.")
+    assert english[0].startswith("Not kept yet, and running late. It is due ")
+    assert english[0].endswith(f"Who answers: {who}.")
+
+
+def test_each_milestone_stands_once_and_a_late_one_has_its_tail(world: SimpleNamespace) -> None:
+    page = read(world.lab)
+
+    for leaf in world.lab.milestones.all():
+        assert page.text_content().count(leaf.title) == 1
+    late = line_of(page, worlds.milestone(world.lab, "Directorio"))
+    assert late.find_class("tail")
+    assert "días de retraso" in late.text_content()
+
+
+def test_what_holds_a_step_back_is_quoted_as_text_with_who_said_it(world: SimpleNamespace) -> None:
+    line = line_of(read(world.lab), world.stuck)
+
+    assert texts(line, "said") == [f"{world.institutions.culture.name}: Falta <b>gente</b>."]
+    assert line.xpath(".//a[@href=$url]", url=world.institutions.culture.get_absolute_url())
+
+
+def test_three_voices_stand_on_one_scale_and_their_difference_beside_the_figure(
+    world: SimpleNamespace, that_day: datetime
+) -> None:
+    assert not read(world.lab).find_class("disputed")
+    said = {"commitment": world.lab, "explanation": "Faltan los convenios.", "at": that_day}
+    report = {"source_url": "https://irm.example/informe", "source_on": date(2023, 5, 1)}
+    actions.assess_commitment(track="society", completion="not-started", actor=world.monitoring, **said)
+    actions.assess_commitment(track="irm", completion="limited", actor=world.coordination, **said, **report)
+
+    page = read(world.lab)
+
+    (scale,) = page.find_class("voices")
+    assert [texts(one, "voice") for one in scale] == [
+        [],
+        ["Sociedad"],
+        ["Gobierno (calculado)", "Revisión independiente"],
+        [],
+        [],
+    ]
+    assert texts(page.find_class("progress")[0].getnext(), "disputed") == [
+        "En disputa. Gobierno: limitado. Sociedad: no iniciado. Revisión independiente: limitado."
+    ]
+    assert "Mecanismo de Revisión Independiente (IRM" in page.text_content()
+
+
+def test_a_disagreement_marks_the_step_and_the_piece_that_it_disputes_and_no_other(
+    world: SimpleNamespace, that_day: datetime
+) -> None:
+    piece = Evidence.objects.get(milestone=world.kept)
+    said = disagree(world, piece, that_day)
+
+    page, own = read(world.lab), read(world.kept)
+
+    assert [one.get("href") for one in line_of(page, world.kept).find_class("disputed")] == [said.get_absolute_url()]
+    assert not line_of(page, world.stuck).find_class("disputed")
+    assert texts(page.get_element_by_id("answer"), "disputed") == ["En disputa"]
+    assert texts(own.find_class("step-status")[0], "disputed") == ["En disputa"]
+    assert texts(own.get_element_by_id(f"p-{piece.public_id}"), "disputed") == ["En disputa"]
+    assert not read(world.stuck).find_class("disputed")
+
+
+def test_an_answer_softens_the_mark_and_does_not_remove_it(world: SimpleNamespace, that_day: datetime) -> None:
+    talk.answer(disagree(world, world.lab, that_day), world.liaison, that_day)
+
+    assert texts(read(world.lab).get_element_by_id("answer"), "disputed") == ["Se disputó y hay respuesta"]
+
+
+def test_somebody_always_answers_for_a_milestone(world: SimpleNamespace) -> None:
+    Party.objects.filter(commitment=world.lab).delete()
+
+    assert read(world.stuck).get_element_by_id("who").text_content().split() == [
+        "Responde:",
+        *["la", "coordinación", "de", "Nuevo", "León."],
+    ]
