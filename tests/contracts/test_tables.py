@@ -21,6 +21,7 @@ from tequio.web import excel
 from tequio.web.downloads import TYPES
 from tests.contracts import world as worlds
 from tests.contracts.test_pages import ROWS, Row, asked
+from tests.house.sources import nobody, templates
 
 pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
 
@@ -69,7 +70,7 @@ def test_both_kinds_of_address_are_walked() -> None:
 
 
 @pytest.mark.parametrize("row", TABLES, ids=lambda row: f"{row['name']}-{row['arguments']}")
-def test_a_workbook_with_the_same_rows_stands_beside_it(row: Row, standing: SimpleNamespace, settings: Any) -> None:
+def test_it_has_the_mark_or_a_workbook_beside_it(row: Row, standing: SimpleNamespace, settings: Any) -> None:
     settings.BASE_URL = "http://testserver"
     client, (url, sent) = signed_in(standing), asked(row, standing)
 
@@ -77,7 +78,9 @@ def test_a_workbook_with_the_same_rows_stands_beside_it(row: Row, standing: Simp
     book = client.get(url, sent | {"formato": "xlsx"})
 
     assert table["Content-Type"] == TYPES["csv"]
-    _names, *rows = csv.reader(io.StringIO(body(table).decode("utf-8-sig"), newline=""))
+    if (text := body(table).decode()).startswith(MARK):
+        return
+    _names, *rows = csv.reader(io.StringIO(text, newline=""))
     headings, *lines = first_sheet(book)
     assert len(lines) == len(rows)
     assert book["Content-Disposition"] == table["Content-Disposition"].replace(".csv", ".xlsx")
@@ -88,6 +91,13 @@ def test_a_workbook_with_the_same_rows_stands_beside_it(row: Row, standing: Simp
     assert [one for one in headings if "_" in one or not one.lstrip("¿")[0].isupper()] == []
     pages = [line[at] for at, one in enumerate(headings) if re.match("Dirección|Página$", one) for line in lines]
     assert [one for one in pages if str(one).startswith("/")] == []
+
+
+def test_no_page_offers_a_csv_without_its_workbook() -> None:
+    """`{% table_links url %}` offers both."""
+    bare = re.compile(r">\s*CSV\s*</a>")
+
+    nobody(str(path) for path, text in templates().items() if bare.search(text) and "xlsx" not in text)
 
 
 def test_a_program_still_finds_the_first_column_by_its_name(standing: SimpleNamespace) -> None:

@@ -91,6 +91,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "tequio.web.middleware.RefusalMiddleware",
     "tequio.people.middleware.WhoAndWhereMiddleware",
+    "tequio.portal.middleware.FramingMiddleware",
     "tequio.portal.middleware.RecordCacheMiddleware",
     "tequio.web.middleware.ExcelMiddleware",
 ]

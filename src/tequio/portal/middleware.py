@@ -11,11 +11,14 @@ import hashlib
 from collections.abc import Callable
 from typing import Any
 
+from csp.constants import NONE
+from csp.decorators import csp_replace
 from django.core.cache import caches
 from django.db.models import Model
 from django.http import HttpRequest, HttpResponse
 from django.utils.cache import get_conditional_response, patch_vary_headers
 from django.utils.translation import get_language
+from django.views.decorators.clickjacking import xframe_options_exempt
 
 from tequio.kit import clock
 from tequio.kit.build import identify_build
@@ -68,6 +71,24 @@ class RecordCacheMiddleware:
         request.is_remembered = True  # type: ignore[attr-defined]
         content, headers = found
         return HttpResponse(content, headers=headers)
+
+
+class FramingMiddleware:
+    """Let any site frame a card, and nothing else. No view can: a remembered page and a 304 are answered before it."""
+
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
+        self.get_response = get_response
+
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        response, match = self.get_response(request), request.resolver_match
+        if match and match.view_name == "portal:card" and response.status_code in (200, 304):
+            return _let_frame(lambda _request: response)(request)
+        return response
+
+
+def _let_frame(view: Callable[[HttpRequest], HttpResponse]) -> Any:
+    policy = {"frame-ancestors": ["*"], "form-action": [NONE], "script-src": [NONE]}
+    return xframe_options_exempt(csp_replace(policy)(view))
 
 
 def _is_visitor(request: HttpRequest) -> bool:

@@ -6,10 +6,14 @@ from django.urls import path, re_path
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.portal import api
-from tequio.portal.views import cloth, crawlers, desk, front, groups, search
+from tequio.portal.views import cards, cloth, crawlers, desk, front, groups, search
 
 app_name = "portal"
 _TENURE = rf"(?P<jurisdiction>[-\w]+)/personas/(?P<public_id>{PUBLIC_ID})/entrega"
+_SHARED = (
+    rf"^(?P<jurisdiction>[-\w]+)/(?P<kind>compromisos|planes|instituciones)/(?P<public_id>{PUBLIC_ID})-(?P<slug>[-\w]*)/",
+    r"^(?P<jurisdiction>[-\w]+)/",
+)
 urlpatterns = [
     path("", cloth.home, name="home"),
     path("atrasados/", cloth.late_list, name="late"),
@@ -31,5 +35,8 @@ urlpatterns = [
     path("sitemap-<int:number>.xml", crawlers.sitemap_part, name="sitemap_part"),
     path("api/", api.api, name="api"),
     path("api/<path:rest>", api.api_nothing, name="api_nothing"),
+    *(re_path(rf"{thing}compartir/$", cards.share, name="share") for thing in _SHARED),
+    *(re_path(rf"{thing}tarjeta/$", cards.card, name="card") for thing in _SHARED),
+    *(re_path(rf"{thing}tarjeta\.png$", cards.picture, name="card_picture") for thing in _SHARED),
     path("<slug:jurisdiction>/", front.place, name="place"),
 ]

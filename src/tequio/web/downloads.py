@@ -12,7 +12,7 @@ from django.http import HttpResponse, HttpResponseBase
 from django.utils.translation import gettext as _
 
 from tequio.kit import table
-from tequio.kit.dictionary import Field
+from tequio.kit.dictionary import Field, with_heading
 from tequio.kit.event import json_value
 from tequio.paper import spreadsheet
 
@@ -100,8 +100,10 @@ def records_only(_fields: Sequence[Field], records: list[dict[str, Any]]) -> Any
 def as_xlsx(fields: Sequence[Field], records: Iterable[Record]) -> bytes:
     """Write records as a workbook, with the meaning of each field on a second sheet.
 
-    A field with a heading is for people: it says yes or no, and the words of its codes, which stand beside them.
+    Where a field has a heading it is for people: it says yes or no, and the words of its codes beside them.
     """
+    if any(one.heading for one in fields):
+        fields = [with_heading(one) for one in fields]
     shown = [part for one in fields for part in _workbook_columns(one)]
     body = [[_workbook_cell(say(record[one.name])) for one, _head, say in shown] for record in records]
     meanings = [

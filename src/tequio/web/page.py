@@ -60,6 +60,11 @@ def canonical(request: HttpRequest, thing: Any, slug: str) -> HttpResponse | Non
     return redirect(address + (f"?{request.GET.urlencode()}" if request.GET else ""), permanent=True)
 
 
+def sharing(url: str, *, is_public: bool = True) -> dict[str, str]:
+    """Return what a page that has a card (portal/views/cards.py) tells its template: its picture, where to share."""
+    return {"share_picture": f"{url}tarjeta.png", "share_url": f"{url}compartir/"} if is_public else {}
+
+
 def keep_private(response: HttpResponse) -> HttpResponse:
     """Keep a page behind a secret address out of caches, of search engines and of the next site's knowledge.
 

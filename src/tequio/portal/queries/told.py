@@ -117,6 +117,12 @@ def of_milestone(request: HttpRequest, named: Mapping[str, str]) -> Told:
     return Told()
 
 
+def of_card(request: HttpRequest, named: Mapping[str, str]) -> Told:
+    """Tell of what the page of a card's thing tells of."""
+    tellers = {"compromisos": of_commitment, "planes": of_plan, "instituciones": of_institutions}
+    return tellers.get(named.get("kind", ""), of_place)(request, named)
+
+
 # Written out: asked by every visitor of every page, and by the ORM they take three times as long.
 _BELOW = "SELECT public_id FROM people_jurisdiction WHERE parent_id = %s"
 _COMMITMENTS = """
@@ -192,6 +198,7 @@ TELLERS: dict[str, Teller] = {
     "portal:place": of_place,
     "portal:groups": of_everything,
     "portal:groups_place": of_place,
+    **dict.fromkeys(("portal:share", "portal:card", "portal:card_picture"), of_card),
     "portal:api": of_nothing,
     "portal:sitemap": of_index,
     "portal:sitemap_part": of_index,

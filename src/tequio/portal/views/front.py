@@ -12,7 +12,7 @@ from tequio.people.queries import Request
 from tequio.portal import queries
 from tequio.portal.queries.place import front_of
 from tequio.tracking import queries as tracking
-from tequio.web.page import page, place_aspects
+from tequio.web.page import page, place_aspects, sharing
 
 MOVED = 3
 
@@ -30,4 +30,5 @@ def place(request: Request) -> HttpResponse:
         aspects=keep_used(place_aspects.ask(here)),
         description=f"{here.name}. {front.score.sentence}" if front.score.count else "",
         feed_url=reverse("record:feed") + "?" + urlencode({"lugar": here.public_id}),
+        **sharing(request.path),
     )

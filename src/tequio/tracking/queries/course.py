@@ -47,15 +47,20 @@ class Course:
         return f"{first}; {second}"
 
     @property
-    def drawing(self) -> SafeString:
-        """The SVG, in the reader's language."""
+    def words(self) -> dict[str, str]:
+        """What each line is called, beside its number."""
         counts = {name: len(getattr(self.curve, name)) for name in SERIES}
-        words = {
+        return {
             "promised": npgettext("steps", "promised", "promised", counts["promised"]),
             "reported": npgettext("steps", "reported", "reported", counts["reported"]),
             "verified": npgettext("steps", "verified", "verified", counts["verified"]),
         }
-        counted = ", ".join(f"{counts[name]:,} {words[name]}" for name in SERIES)
+
+    @property
+    def drawing(self) -> SafeString:
+        """The SVG, in the reader's language."""
+        words = self.words
+        counted = ", ".join(f"{len(getattr(self.curve, name)):,} {words[name]}" for name in SERIES)
         words |= {"today": _("Today"), "summary": f"{self.finding}. {counted}."}
         return mark_safe(draw_curve(self.curve, words, [str(name).lower().rstrip(".") for name in MONTHS_3.values()]))
 

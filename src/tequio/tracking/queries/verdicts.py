@@ -73,14 +73,19 @@ class Verdict(Case):
         return len(self.answerers) - len(self.named)
 
     @property
-    def sentence(self) -> str:
-        """All of it as plain text."""
+    def who_answers(self) -> str:
+        """Those who answer, as plain text."""
         who = ", ".join(str(one.text) for one in self.named)
         if self.others:
             who += " " + ngettext("and %(n)s more", "and %(n)s more", self.others) % {"n": self.others}
         answers = ngettext("Who answers:", "Those who answer:", len(self.answerers))
+        return f"{answers} {who.rstrip('.')}."
+
+    @property
+    def sentence(self) -> str:
+        """All of it as plain text."""
         doubt = _("Somebody disagrees.") if self.is_disputed else ""
-        return " ".join(filter(None, [self.headline, self.detail, doubt, answers, f"{who.rstrip('.')}."]))
+        return " ".join(filter(None, [self.headline, self.detail, doubt, self.who_answers]))
 
 
 def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int, Verdict]:

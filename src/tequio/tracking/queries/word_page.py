@@ -15,6 +15,7 @@ from tequio.contributions.models import thread_url
 from tequio.people.models import Institution
 from tequio.tracking.queries.questions import questions_to
 from tequio.tracking.queries.word import Word, words_of
+from tequio.web.page import sharing
 
 COMMITMENTS_PER_PAGE, STEPS_PER_PAGE = 10, 20
 # By the word of the address: which steps of a Word, and what they are called.
@@ -36,7 +37,8 @@ def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) 
         "questions": questions_to(institution, [one.commitment.urn for one in word.stakes], at=at),
         "ask_url": thread_url(place, institution.urn),
         "answer_days": contributions.rules_of(place).answer_days,
-        "files": [(one, steps_address(institution, one)) for one in ("xlsx", "csv", "json")],
+        **{f"{one}_url": steps_address(institution, one) for one in ("csv", "json")},
+        **sharing(institution.get_absolute_url()),
         **_choose_rows(word, institution.get_absolute_url(), asked),
     }
 

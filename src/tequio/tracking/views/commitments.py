@@ -20,7 +20,7 @@ from tequio.tracking.forms import EvidenceSearch, HorizonSearch
 from tequio.tracking.views.asked import commitment_of
 from tequio.tracking.views.drawing import gantt_bars, gantt_words
 from tequio.tracking.views.steps import make_calendar
-from tequio.web.page import canonical, page
+from tequio.web.page import canonical, page, sharing
 
 PER_PAGE = 24
 
@@ -43,6 +43,7 @@ def commitment(request: Request, public_id: str, slug: str) -> HttpResponse:
         **_tell_how_it_stands(found, at),
         talk=queries.questions_aspect(found, request.actor, at),
         **commitment_addresses(found),
+        **sharing(found.get_absolute_url(), is_public=queries.is_public(found)),
         mark=record.about(found.urn),
     )
 

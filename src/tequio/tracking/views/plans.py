@@ -23,7 +23,7 @@ from tequio.tracking import exports, queries
 from tequio.tracking.forms import AlertSearch, CommitmentSearch, TextSearch
 from tequio.tracking.views.asked import plan_of
 from tequio.tracking.views.downloads import csv_address, hand_over_records
-from tequio.web.page import canonical, page
+from tequio.web.page import canonical, page, sharing
 
 PER_PAGE = 12
 ALERTS_PER_PAGE = 25
@@ -69,7 +69,7 @@ def plan(request: Request, public_id: str, slug: str) -> HttpResponse:
         may_manage=plan_policies.can_manage_plans(request.actor, request.jurisdiction),
         mark=record.about(found.urn),
         description=f"{found.name}. {glance.score.sentence}",
-        **_neighbour_plans(found, request),
+        **_neighbour_plans(found, request) | sharing(found.get_absolute_url(), is_public=found.is_published),
     )
 
 

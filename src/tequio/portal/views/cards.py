@@ -1,0 +1,69 @@
+"""Cards to put on other sites, their pictures, and the page that offers both. Only of what is public, whoever asks."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import wraps
+
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.utils.html import format_html
+from django.views.decorators.http import require_safe
+
+from tequio.kit import clock
+from tequio.people.queries import Request
+from tequio.portal.picture import draw_card
+from tequio.portal.queries.cards import Card, find_card
+from tequio.web.page import demo_notice, page, sharing
+
+
+def _with_card(view: Callable[[Request, Card], HttpResponse]) -> Callable[..., HttpResponse]:
+    """Give a view the card that its address names, below the present address of its thing."""
+
+    @require_safe
+    @wraps(view)
+    def answer(request: Request, kind: str = "", public_id: str = "", slug: str = "") -> HttpResponse:
+        found = find_card(request.jurisdiction, kind, public_id, at=clock.now())
+        if found is None:
+            raise Http404
+        tail = request.path.split("/", 4 if kind else 2)[-1]
+        return view(request, found) if request.path == found.url + tail else redirect(found.url + tail)
+
+    return answer
+
+
+@_with_card
+def card(request: Request, found: Card) -> HttpResponse:
+    """Show a card alone, for a frame in another site (portal/middleware.py lets them): no form, no script."""
+    return page(request, "portal/card.html", card=found, notice=demo_notice())
+
+
+@_with_card
+def picture(request: Request, found: Card) -> HttpResponse:
+    """Draw a card."""
+    drawn = draw_card(found, site=request.get_host(), notice=demo_notice())
+    return HttpResponse(drawn, content_type="image/png", headers={"Access-Control-Allow-Origin": "*"})
+
+
+@_with_card
+def share(request: Request, found: Card) -> HttpResponse:
+    """Offer the address, the picture and the code of a card."""
+    address = request.build_absolute_uri(found.url)
+    height = 640 if found.course else 480 + 60 * len(found.rows[2:])
+    code = format_html(
+        '<iframe src="{}tarjeta/" title="{}" width="100%" height="{}" loading="lazy" frameborder="0"></iframe>',
+        address,
+        found.title,
+        height,
+    )
+    return page(
+        request,
+        "portal/share.html",
+        card=found,
+        address=address,
+        message=f"{found.sentence} {address}",
+        code=code,
+        height=height,
+        description=found.sentence,
+        **sharing(found.url),
+    )
