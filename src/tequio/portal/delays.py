@@ -40,7 +40,7 @@ _WHERE = (
 )
 _DELAY = (
     _describe("responsible", "text", "Responde / Who answers", "Quién responde.", "Who answers for it."),
-    _describe("days_late", "integer", "Días de atraso / Days late",
+    _describe("days_late", "integer", "Días de retraso / Days late",
               "Días desde la fecha vencida.", "Days since the date that was missed."),
     _describe("due_on", "date", "Fecha vencida / Date missed",
               "El último día en que estuvo a tiempo.", "The last day on which it was in time."),

@@ -66,7 +66,7 @@ def test_the_front_page_says_one_number_and_shows_the_most_delayed_first(world: 
 
     assert "4 de 6 compromisos van atrasados." in text
     assert places("/") == ["León", "Nuevo León", "Celaya", "Sonora", "Guanajuato"]
-    assert re.findall(r'<b class="is-late">(.*?) de atraso', html) == [
+    assert re.findall(r'<b class="is-late">(.*?) de retraso', html) == [
         "4 años y 4 meses",
         "3 años y 1 mes",
         "3 meses",
@@ -176,7 +176,7 @@ def test_a_late_commitment_has_its_place_plan_responsible_days_and_evidence(
     steps = read_csv("/pasos-atrasados.csv?q=decidir")
 
     for said in (
-        "104 días de atraso",
+        "104 días de retraso",
         world.plan.name,
         "Responde: Secretaría de Cultura.",
         "1 aceptada, 1 en revisión",
@@ -204,7 +204,7 @@ def test_the_workbook_is_for_people(world: SimpleNamespace) -> None:
     )
     assert (first["Lugar"].value, first["Estado"].value) == ("León", "Guanajuato")
     assert (first["Compromiso"].value, first["Compromiso"].data_type) == ("=1+1", "s")
-    assert (first["Días de atraso"].value, first["Fecha vencida"].value.date()) == (1593, date(2019, 1, 31))
+    assert (first["Días de retraso"].value, first["Fecha vencida"].value.date()) == (1593, date(2019, 1, 31))
     assert first["Página"].hyperlink.target == first["Página"].value
     assert Client().get(first["Página de la evidencia"].value).status_code == 200
     assert step["Cómo va"].value == "No iniciado"

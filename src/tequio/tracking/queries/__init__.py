@@ -97,7 +97,6 @@ from tequio.tracking.queries.rows import (
     leaf,
     leaves,
     leaves_of,
-    speakers_of,
 )
 from tequio.tracking.queries.rules import find_added_answerers, find_answerers, name_answerers, rules_of
 from tequio.tracking.queries.shares import resources_aspect, shares_aspect, unassured_aspect
@@ -108,7 +107,6 @@ from tequio.tracking.queries.sides import (
     plan_moves_aspect,
     plan_sides_aspect,
     plan_workload_aspect,
-    sides_aspect,
     workload_aspect,
 )
 from tequio.tracking.queries.snapshots import Comparison, compare_snapshots, link_gaps, snapshot_of

@@ -125,7 +125,6 @@ def test_an_answer_softens_the_mark_and_does_not_remove_it(world: SimpleNamespac
 def test_somebody_always_answers_for_a_milestone(world: SimpleNamespace) -> None:
     Party.objects.filter(commitment=world.lab).delete()
 
-    assert read(world.stuck).get_element_by_id("who").text_content().split() == [
-        "Responde:",
-        *["la", "coordinación", "de", "Nuevo", "León."],
-    ]
+    said = read(world.stuck).get_element_by_id("who").text_content()
+
+    assert " ".join(said.split()) == "Responde: la coordinación de Nuevo León."

@@ -104,14 +104,10 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
     may_report = policies.can_report_status(request.actor, milestone)
     at = clock.now()
     row = queries.leaf(milestone, at=at)
-    objections = queries.find_objections(contributions.disputes_in([milestone.commitment.urn]))
     context: dict[str, Any] = {
         "milestone": milestone,
         "row": row,
-        "speaker": queries.link_speakers([row]).get(milestone.pk, Link("", "")),
-        "answerers": queries.link_answerers(row.responsible, request.jurisdiction),
-        "objection": objections.get(milestone.public_id),
-        "objections": objections,
+        **_tell_who_says_what(row),
         "part": [] if may_report else _name_reporters(request, row),
         "pieces": _pieces_with_forms(request, milestone, at, bound),
         "history": queries.history_of(milestone),
@@ -123,6 +119,18 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
     if may_report and isinstance(request.actor, Officer):
         context |= _reporting_forms(milestone, row, request.actor)
     return page(request, "tracking/milestone.html", **(context | bound))
+
+
+def _tell_who_says_what(row: queries.LeafRow) -> dict[str, Any]:
+    """Return who answers for a milestone, who wrote its note, and who disagrees with it or with its pieces."""
+    milestone = row.milestone
+    objections = queries.find_objections(contributions.disputes_in([milestone.commitment.urn]))
+    return {
+        "speaker": queries.link_speakers([row]).get(milestone.pk, Link("", "")),
+        "answerers": queries.link_answerers(row.responsible, milestone.commitment.plan.jurisdiction),
+        "objection": objections.get(milestone.public_id),
+        "objections": objections,
+    }
 
 
 def _name_missing_kinds(row: queries.LeafRow) -> list[Any]:

@@ -41,13 +41,16 @@ class StepLine:
     thread: SafeString
 
 
+Sections = Sequence[tuple[str, Sequence[tuple[str, Sequence[StepLine]]]]]
+
+
 @dataclass(frozen=True)
 class Calendar:
     """The lines under their headings (key action or horizon, and group), and the axis above them all."""
 
     axis: SafeString
     key: Sequence[tuple[str, str]]
-    sections: Sequence[tuple[str, Sequence[tuple[str, Sequence[StepLine]]]]]
+    sections: Sections
 
 
 def make_calendar(
@@ -59,20 +62,24 @@ def make_calendar(
     spans = {row.milestone.pk: _make_span(row) for row in rows}
     scale = timeline.make_scale(list(spans.values()), on=rows[0].on)
     speakers = queries.link_speakers([row for row in rows if row.is_late or row.status in _HELD_BACK])
+    lines = {
+        key: _make_line(row, spans[key], scale, speakers.get(key), objections.get(row.milestone.public_id))
+        for key, row in zip(spans, rows, strict=True)
+    }
+    months = [str(name).lower() for name in MONTHS_3.values()]
+    axis = timeline.draw_axis(scale, today=_("Today"), months=months) if scale else ""
+    return Calendar(mark_safe(axis), _explain_marks(spans.values()), _arrange_lines(commitment, rows, lines))
+
+
+def _arrange_lines(commitment: Commitment, rows: Sequence[queries.LeafRow], lines: Mapping[int, StepLine]) -> Sections:
+    """Put each line under its key action or horizon, and its group."""
     groups = dict(commitment.groups.values_list("pk", "title")) if any(row.milestone.group_id for row in rows) else {}
-
-    def make_line(row: queries.LeafRow) -> StepLine:
-        leaf = row.milestone
-        return _make_line(row, spans[leaf.pk], scale, speakers.get(leaf.pk), objections.get(leaf.public_id))
-
     sections = []
     for heading, under in queries.by_heading(rows):
         parts = groupby(under, key=lambda row: groups.get(row.milestone.group_id or 0, ""))
         named = heading if under[0].milestone.key_action_id or under[0].milestone.objective_id else ""
-        sections.append((named, [(title, [make_line(row) for row in part]) for title, part in parts]))
-    months = [str(name).lower() for name in MONTHS_3.values()]
-    axis = timeline.draw_axis(scale, today=_("Today"), months=months) if scale else ""
-    return Calendar(mark_safe(axis), _explain_marks(spans.values()), sections)
+        sections.append((named, [(title, [lines[row.milestone.pk] for row in part]) for title, part in parts]))
+    return sections
 
 
 def _explain_marks(spans: Collection[timeline.Span]) -> list[tuple[str, str]]:
