@@ -18,7 +18,7 @@ from tests.browser import EYES, NARROW, WIDE, axe, overflow
 from tests.contracts.opened import Shown, open_pages
 from tests.house.sources import nobody
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.django_db]
 
 FIRST_VISIT = 60_000
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from types import SimpleNamespace
 
@@ -15,6 +16,9 @@ from tests.contracts.world import ROLES
 from tests.house.sources import nobody
 
 pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
+
+# HTML allows it on no box to tick, but browsers obey it: without it, Back gives one row the ticks of another.
+ON_PURPOSE = re.compile(r'Attribute “autocomplete” is only allowed .*type="checkbox" name="\w+-\d+-')
 
 
 @pytest.fixture(scope="module")
@@ -30,7 +34,7 @@ def test_the_nu_html_checker_finds_nothing(pages: list[Shown]) -> None:
     found = vnu.check({"wrong": wrong} | {f"{one.name} {one.path}": one.text for one in pages})
 
     assert any(one.startswith("wrong: ") for one in found)
-    nobody(one for one in found if not one.startswith("wrong: "))
+    nobody(one for one in found if not one.startswith("wrong: ") and not ON_PURPOSE.search(one))
 
 
 def test_a_public_page_has_one_description_one_address_and_a_picture(pages: list[Shown]) -> None:

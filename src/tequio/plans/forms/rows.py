@@ -231,7 +231,8 @@ class Rows(BaseFormSet[Any]):
         if form.initial:
             # After Back another row may stand here: the browser must not give it the tick or the words of this one.
             for field in form.fields.values():
-                field.widget.attrs["autocomplete"] = "off"
+                if not field.widget.is_hidden:
+                    field.widget.attrs["autocomplete"] = "off"
 
     def clear_errors(self) -> None:
         """Show what was typed in every row, with no errors."""

@@ -34,7 +34,7 @@ def by_group(request: Request) -> HttpResponse:
         request,
         "portal/groups.html",
         heading=_("What was promised to groups in vulnerability"),
-        description=_say_count(shown.paginator.count, chosen.name if chosen else _("Every group")),
+        counted=_say_count(shown.paginator.count, chosen.name if chosen else _("Every group")),
         groups=counted,
         chosen=chosen,
         unnamed=[term for term, count in counted if not count],
