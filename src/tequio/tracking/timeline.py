@@ -106,14 +106,22 @@ def draw_span(span: Span, scale: Scale) -> str:
     until = scale.today if span.is_late else span.done
     if until and (span.is_late or span.has_ended_late):
         found.append(_draw_tail(x, scale.x_of(until), is_over=not span.is_late))
-    if scale.has_today:
-        now = scale.x_of(scale.today)
-        found.append(f'<line class="today" x1="{now}%" x2="{now}%" y2="100%"/>')
+    found.append(_draw_now(scale))
     square = '<rect x="-3" y="-3" width="22" height="22" rx="2"/>'
     found.append(
         f'<svg class="end" x="{x}%" y="50%"><g transform="translate(-8 -8)">{square}{GLYPHS[span.face]}</g></svg>'
     )
     return f'<svg class="span {escape(span.face)}" aria-hidden="true">{"".join(found)}</svg>'
+
+
+def draw_today(scale: Scale) -> str:
+    """Draw today's line alone, to go on beside a heading."""
+    return f'<svg class="span" aria-hidden="true">{_draw_now(scale)}</svg>'
+
+
+def _draw_now(scale: Scale) -> str:
+    now = scale.x_of(scale.today)
+    return f'<line class="today" x1="{now}%" x2="{now}%" y2="100%"/>' if scale.has_today else ""
 
 
 def _draw_stretch(look: str, left: float, right: float) -> str:

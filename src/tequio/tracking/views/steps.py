@@ -49,6 +49,7 @@ class Calendar:
     """The lines under their headings (key action or horizon, and group), and the axis above them all."""
 
     axis: SafeString
+    today: SafeString
     key: Sequence[tuple[str, str]]
     sections: Sections
 
@@ -68,7 +69,10 @@ def make_calendar(
     }
     months = [str(name).lower() for name in MONTHS_3.values()]
     axis = timeline.draw_axis(scale, today=_("Today"), months=months) if scale else ""
-    return Calendar(mark_safe(axis), _explain_marks(spans.values()), _arrange_lines(commitment, rows, lines))
+    today = timeline.draw_today(scale) if scale else ""
+    return Calendar(
+        mark_safe(axis), mark_safe(today), _explain_marks(spans.values()), _arrange_lines(commitment, rows, lines)
+    )
 
 
 def _arrange_lines(commitment: Commitment, rows: Sequence[queries.LeafRow], lines: Mapping[int, StepLine]) -> Sections:
@@ -140,14 +144,15 @@ def _say_dates(row: queries.LeafRow) -> list[str]:
         found.append(
             _("agreed first: %(day)s") % {"day": period(row.first_ends_on, Precision.DAY) if first == end else first}
         )
-    ended = row.end_in_words.rstrip(".") if row.finished_on else ""
+    is_worth_telling = row.finished_on and (row.is_told_later or (row.days_from_agreed or 0) > 0)
+    ended = row.end_in_words.rstrip(".") if is_worth_telling else ""
     return [*found, ended[0].lower() + ended[1:]] if ended else found
 
 
 def _say_proof(row: queries.LeafRow) -> list[str]:
     accepted, waiting = row.accepted_count, row.submitted_count
     found = [] if row.percent is None else [_("%(n)s %% of its target") % {"n": row.percent}]
-    if accepted:
+    if accepted and not row.is_finished:  # else its status says so
         found.append(ngettext("%(n)s accepted piece", "%(n)s accepted pieces", accepted) % {"n": accepted})
     if waiting:
         found.append(ngettext("%(n)s piece being reviewed", "%(n)s pieces being reviewed", waiting) % {"n": waiting})
