@@ -30,7 +30,8 @@ def static_files(html: str) -> set[str]:
     named = set(ADDRESS.findall(html))
     for sheet in [name for name in named if name.endswith(".css")]:
         found = Path(str(finders.find(sheet)))
-        named |= {str(Path(sheet).parent / inside) for inside in INSIDE_CSS.findall(found.read_text())}
+        always = re.sub(r"@font-face \{[^}]*unicode-range[^}]*\}", "", found.read_text())  # see test_type.py
+        named |= {str(Path(sheet).parent / inside) for inside in INSIDE_CSS.findall(always)}
     return named
 
 
