@@ -27,7 +27,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-from benchmarks import desk, importing, load, recording, searching, tables
+from benchmarks import SETTINGS, desk, importing, load, recording, searching, tables
 from benchmarks.asked import PAGES
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -68,11 +68,12 @@ def _seeded(size: int, grown: str, folder: Path) -> dict[str, str]:
         **kept,
         "TEQUIO_HOME": str(folder / str(size)),
         "TEQUIO_LOG": "WARNING",
-        "DJANGO_SETTINGS_MODULE": "tequio.config.settings",
+        **SETTINGS,
     }
     print(f"seeding {size} {grown}…", flush=True)
     empty = folder / "empty"
     if not empty.exists():  # its tables are made once, for all sizes
+        empty.mkdir()
         bare = {**environment, "TEQUIO_HOME": str(empty)}
         subprocess.run([sys.executable, "-m", "benchmarks.seed", "0"], cwd=ROOT, env=bare, check=True)
     shutil.copytree(empty, environment["TEQUIO_HOME"])

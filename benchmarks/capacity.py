@@ -13,6 +13,8 @@ import tempfile
 import time
 from collections.abc import Callable
 
+from benchmarks import SETTINGS
+
 ROUNDS = 30
 
 
@@ -20,7 +22,7 @@ def main() -> int:
     """Found a site in a folder of its own, and tell what it costs."""
     with tempfile.TemporaryDirectory(prefix="tequio-bench-") as home:
         # As a site is served: without pytest, with pages that are remembered.
-        os.environ |= {"TEQUIO_HOME": home, "DJANGO_SETTINGS_MODULE": "tequio.config.settings", "TEQUIO_LOG": "ERROR"}
+        os.environ |= {"TEQUIO_HOME": home, **SETTINGS, "TEQUIO_LOG": "ERROR"}
         os.environ["DATABASE_URL"] = ""
         tell_costs()
     return 0

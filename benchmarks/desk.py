@@ -17,6 +17,8 @@ from pathlib import Path
 
 import django
 
+from benchmarks import SETTINGS
+
 ROOT = Path(__file__).resolve().parent.parent
 FEW, MANY, ROUNDS = 25, 500, 11
 
@@ -33,7 +35,7 @@ def main() -> int:
 def _child(size: int) -> dict[str, float]:
     with tempfile.TemporaryDirectory(prefix="tequio-bench-") as home:
         kept = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "DATABASE_URL"))}
-        environment = kept | {"TEQUIO_HOME": home, "DJANGO_SETTINGS_MODULE": "tequio.config.settings"}
+        environment = kept | {"TEQUIO_HOME": home, **SETTINGS}
         command = [sys.executable, "-m", "benchmarks.desk", str(size)]
         done = subprocess.run(command, cwd=ROOT, env=environment, check=True, capture_output=True, text=True)
     answer: dict[str, float] = json.loads(done.stdout.splitlines()[-1])

@@ -17,6 +17,8 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from benchmarks import SETTINGS
+
 ROOT = Path(__file__).resolve().parent.parent
 FORM = ROOT / "src" / "tequio" / "planreader" / "tests" / "documents" / "ficha-agua.txt"
 SMALL, LARGE, ROUNDS, SLOWER = 20, 200, 3, 1.3
@@ -30,7 +32,7 @@ def main() -> int:
             **kept,
             "TEQUIO_HOME": folder,
             "TEQUIO_LOG": "WARNING",
-            "DJANGO_SETTINGS_MODULE": "tequio.config.settings",
+            **SETTINGS,
         }
         done = subprocess.run([sys.executable, "-m", "benchmarks.importing", "--work"], cwd=ROOT, env=environment)
     return done.returncode

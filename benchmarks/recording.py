@@ -29,6 +29,7 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
+from benchmarks import SETTINGS
 from tequio.tlog import merkle
 from tequio.tlog.folder import Folder
 from tequio.tlog.tiles import ENTRIES, HEIGHT, Edge, Reader, audit, path, width_at
@@ -290,7 +291,7 @@ def _child(part: str, *arguments: str, url: str = "") -> Any:
     """Run one part in a process and an installation of its own, and return what it says."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "DATABASE_URL"))}
     with tempfile.TemporaryDirectory(prefix="tequio-bench-") as home:
-        settings = {"TEQUIO_HOME": home, "TEQUIO_LOG": "WARNING", "DJANGO_SETTINGS_MODULE": "tequio.config.settings"}
+        settings = {"TEQUIO_HOME": home, "TEQUIO_LOG": "WARNING", **SETTINGS}
         settings["TEQUIO_LOG_ORIGIN"] = "log.example/bitacora"
         done = subprocess.run(
             [sys.executable, "-m", "benchmarks.recording", part, *arguments], cwd=ROOT, check=True, text=True,

@@ -26,6 +26,7 @@ from typing import Any
 
 import django
 
+from benchmarks import SETTINGS
 from tests import postgres
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -87,7 +88,7 @@ def _judged(name: str, answers: dict[tuple[str, int], list[dict[str, Any]]]) -> 
 
 def _child(size: int, home: str, url: str) -> subprocess.Popen[str]:
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "DATABASE_URL"))}
-    settings = {"TEQUIO_HOME": home, "TEQUIO_LOG": "WARNING", "DJANGO_SETTINGS_MODULE": "tequio.config.settings"}
+    settings = {"TEQUIO_HOME": home, "TEQUIO_LOG": "WARNING", **SETTINGS}
     child = subprocess.Popen(
         [sys.executable, "-m", "benchmarks.searching", str(size)], cwd=ROOT,
         env=kept | settings | ({"DATABASE_URL": url} if url else {}),

@@ -8,7 +8,6 @@ from datetime import datetime
 from typing import Any
 
 from django.db.models import prefetch_related_objects
-from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from tequio.kit.actor import SYSTEM
@@ -26,59 +25,60 @@ BATCH = 200
 PARENTS = "plan__jurisdiction__parent__parent"  # by which the state of a place is known
 
 
-def _describe(name: str, type: str, heading: str, es: str, en: str, codes: Iterable[tuple[str, Any]] = ()) -> Field:
+def _name_field(name: str, type: str, heading: str, es: str, en: str, codes: Iterable[tuple[str, Any]] = ()) -> Field:
     spanish, english = heading.split(" / ")
     return column(name, type, es, en, heading=(spanish, english), codes=tuple(codes))
 
 
 # fmt: off
 _WHERE = (
-    _describe("place", "text", "Lugar / Place", "El gobierno que lo prometió.", "The government that promised it."),
-    _describe("state", "text", "Estado / State", "El estado donde está.", "The state in which the place lies."),
-    _describe("plan", "text", "Plan / Plan", "El nombre del plan.", "The name of the plan."),
-    _describe("commitment", "text", "Compromiso / Commitment", "Lo que se prometió.", "What was promised."),
+    _name_field("place", "text", "Lugar / Place", "Quién lo prometió.", "The government that promised it."),
+    _name_field("state", "text", "Estado / State", "El estado donde está.", "The state in which it lies."),
+    _name_field("plan", "text", "Plan / Plan", "El nombre del plan.", "The name of the plan."),
+    _name_field("commitment", "text", "Compromiso / Commitment", "Lo que se prometió.", "What was promised."),
 )
 _DELAY = (
-    _describe("responsible", "text", "Responde / Who answers", "Quién responde.", "Who answers for it."),
-    _describe("days_late", "integer", "Días de retraso / Days late",
-              "Días desde la fecha vencida.", "Days since the date that was missed."),
-    _describe("due_on", "date", "Fecha vencida / Date missed",
-              "El último día en que estuvo a tiempo.", "The last day on which it was in time."),
+    _name_field("responsible", "text", "Responde / Who answers", "Quién responde.", "Who answers for it."),
+    _name_field("days_late", "integer", "Días de retraso / Days late",
+                "Días desde la fecha vencida.", "Days since the date that was missed."),
+    _name_field("due_on", "date", "Fecha vencida / Date missed",
+                "El último día en que estuvo a tiempo.", "The last day on which it was in time."),
 )
 _PROOF = (
-    _describe("evidence_accepted", "integer", "Evidencias aceptadas / Evidence accepted",
-              "Cuántas aceptó una segunda persona.", "How many pieces a second person accepted."),
-    _describe("evidence_waiting", "integer", "Evidencias en revisión / Evidence under review",
-              "Cuántas esperan su revisión.", "How many pieces wait for their review."),
-    _describe("url", "text", "Página / Page", "La dirección completa de su página.", "The full address of its page."),
-    _describe("counted_on", "date", "Contado el / Counted on",
-              "El día del lugar en que valen las cifras.", "The day of the place on which the figures hold."),
-    _describe("commitment_id", "text", "Clave del compromiso / Id of the commitment",
-              "Une los pasos con su compromiso.", "Joins the steps to their commitment."),
+    _name_field("evidence_accepted", "integer", "Evidencias aceptadas / Evidence accepted",
+                "Cuántas aceptó una segunda persona.", "How many pieces a second person accepted."),
+    _name_field("evidence_waiting", "integer", "Evidencias en revisión / Evidence under review",
+                "Cuántas esperan su revisión.", "How many pieces wait for their review."),
+    _name_field("url", "text", "Página / Page", "La dirección completa de su página.", "The full address of its page."),
+    _name_field("counted_on", "date", "Contado el / Counted on",
+                "El día del lugar en que valen las cifras.", "The day of the place on which the figures hold."),
+    _name_field("commitment_id", "text", "Clave del compromiso / Id of the commitment",
+                "Une los pasos con su compromiso.", "Joins the steps to their commitment."),
 )
 FIELDS = in_files("atrasados.csv, atrasados.xlsx", (
     *_WHERE,
     *_DELAY,
-    _describe("outcome", "text", "Cómo va / How it stands", "Si se cumplió.", "Whether it was kept.", Outcome.choices),
-    _describe("steps", "integer", "Pasos / Steps", "Cuántos pasos tiene.", "How many steps it has."),
-    _describe("steps_kept", "integer", "Pasos cumplidos / Steps kept",
-              "Terminados, con evidencia aceptada.", "Finished, with accepted evidence."),
-    _describe("steps_late", "integer", "Pasos atrasados / Late steps",
-              "Sin terminar después de su fecha.", "Unfinished past their date."),
+    _name_field("outcome", "text", "Cómo va / How it stands",
+                "Si se cumplió.", "Whether it was kept.", Outcome.choices),
+    _name_field("steps", "integer", "Pasos / Steps", "Cuántos pasos tiene.", "How many steps it has."),
+    _name_field("steps_kept", "integer", "Pasos cumplidos / Steps kept",
+                "Terminados, con evidencia aceptada.", "Finished, with accepted evidence."),
+    _name_field("steps_late", "integer", "Pasos atrasados / Late steps",
+                "Sin terminar después de su fecha.", "Unfinished past their date."),
     *_PROOF,
-    _describe("evidence_url", "text", "Página de la evidencia / Page of the evidence",
-              "Dónde se ve su evidencia.", "Where its evidence is seen."),
-    _describe("responsible_url", "text", "Página de quien responde / Page of who answers",
-              "La de la primera institución.", "That of the first institution."),
+    _name_field("evidence_url", "text", "Página de la evidencia / Page of the evidence",
+                "Dónde se ve su evidencia.", "Where its evidence is seen."),
+    _name_field("responsible_url", "text", "Página de quien responde / Page of who answers",
+                "La de la primera institución.", "That of the first institution."),
 ))
 STEP_FIELDS = in_files("pasos-atrasados.csv, atrasados.xlsx", (
     *_WHERE,
-    _describe("step", "text", "Paso / Step", "El paso que va atrasado.", "The step that is late."),
+    _name_field("step", "text", "Paso / Step", "El paso que va atrasado.", "The step that is late."),
     *_DELAY,
-    _describe("status", "text", "Cómo va / How it stands",
-              "Lo último que se reportó.", "What was reported last.", STANDING_WORDS.items()),
-    _describe("evidence", "text", "Evidencia / Evidence",
-              "Cada evidencia aceptada, con su dirección.", "Each accepted piece, with its address."),
+    _name_field("status", "text", "Cómo va / How it stands",
+                "Lo último que se reportó.", "What was reported last.", STANDING_WORDS.items()),
+    _name_field("evidence", "text", "Evidencia / Evidence",
+                "Cada evidencia aceptada, con su dirección.", "Each accepted piece, with its address."),
     *_PROOF,
 ))
 # fmt: on
@@ -91,8 +91,7 @@ def describe_commitments(keys: Sequence[int], *, site: str, at: datetime) -> Ite
         prefetch_related_objects([row.verdict.commitment for row in rows], PARENTS)
         for row in rows:
             verdict = row.verdict
-            commitment, place = verdict.commitment, verdict.commitment.plan.jurisdiction
-            evidence = reverse("tracking:evidence", args=[place.slug, commitment.public_id, commitment.slug])
+            commitment = verdict.commitment
             yield _say_where(commitment) | {
                 "responsible": "; ".join(str(one.text) for one in verdict.answerers),
                 "days_late": row.days,
@@ -105,7 +104,7 @@ def describe_commitments(keys: Sequence[int], *, site: str, at: datetime) -> Ite
                 "evidence_waiting": row.waiting,
                 "url": site + commitment.get_absolute_url(),
                 "counted_on": verdict.on,
-                "evidence_url": site + evidence,
+                "evidence_url": site + row.evidence_url,
                 "responsible_url": next((site + one.url for one in verdict.answerers if one.url), ""),
             }
 

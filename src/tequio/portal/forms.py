@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.text import fold
 from tequio.portal import queries
 from tequio.portal.states import name_state
+from tequio.web.fields import NumberField
 
 
 class DutySearch(forms.Form):
@@ -83,7 +84,9 @@ class LateSearch(PlaceSearch):
     q = forms.CharField(label=_("Words of the commitment"), required=False, max_length=120)
     institucion = forms.CharField(label=_("Institution that answers"), required=False, max_length=200)
     plan = forms.CharField(label=_("Name of the plan"), required=False, max_length=200)
-    dias = forms.IntegerField(label=_("At least so many days late"), required=False, min_value=0, max_value=36_500)
+    dias = NumberField(
+        is_whole=True, signs="", label=_("At least so many days late"), required=False, min_value=0, max_value=36_500
+    )
     orden = forms.ChoiceField(
         label=_("What comes first"),
         required=False,

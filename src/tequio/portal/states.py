@@ -68,11 +68,11 @@ class Tile(NamedTuple):
 
 
 def lay_tiles(sums: Mapping[str, Any]) -> list[Tile]:
-    """Return the map; nothing if no place lies in a known state."""
+    """Return the map, in the order of INEGI's keys; nothing if no place lies in a known state."""
     if BY_KEY.keys().isdisjoint(sums):
         return []
     return [
         Tile(key, name_state(key), re.sub(r"\W", "", BY_KEY[key].short) if key in BY_KEY else "MX", x, y, sums.get(key))
-        for key, (x, y) in TILES.items()
+        for key, (x, y) in sorted(TILES.items())
         if key in BY_KEY or key in sums
     ]

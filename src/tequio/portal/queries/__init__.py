@@ -10,7 +10,6 @@ from tequio.portal.queries.front import (
     mark_of,
     mark_of_all,
     open_reviews,
-    places,
     places_inside,
     plans_in_force,
     summarise_plan,

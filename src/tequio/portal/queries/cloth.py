@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from django.db.models import Count, Q, QuerySet
+from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -84,7 +85,7 @@ class Strip:
         years, months = divmod(months, 12)
         parts = [ngettext("%(n)s year", "%(n)s years", years) % {"n": years}] if years else []
         parts += [ngettext("%(n)s month", "%(n)s months", months) % {"n": months}] if months else []
-        return _("%(time)s late") % {"time": f" {_('and')} ".join(parts)}
+        return _("%(time)s late") % {"time": get_text_list(parts, _("and"))}
 
 
 @dataclass(frozen=True)
@@ -113,6 +114,11 @@ def sum_states(counted: Sequence[StateTally]) -> dict[str, Sums]:
         {one.state for one in counted}, key=lambda key: (key == states.ELSEWHERE, fold(states.name_state(key)))
     )
     return {key: add_up(counted, key) for key in keys}
+
+
+def find_day(counted: Iterable[StateTally]) -> date | None:
+    """Return the day on which the sums hold; around midnight, the one that has begun somewhere."""
+    return max((one.counted_on for one in counted), default=None)
 
 
 def keep_late(counted: Iterable[StateTally], days: int = 1) -> Q:

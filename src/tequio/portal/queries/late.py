@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from django.db.models import Count, Q, QuerySet
+from django.urls import reverse
 from django.utils.translation import ngettext
 
 from tequio.evidence.vocab import EvidenceState
@@ -30,6 +31,13 @@ class LateRow(Strip):
 
     accepted: int
     waiting: int
+
+    @property
+    def evidence_url(self) -> str:
+        commitment = self.verdict.commitment
+        return reverse(
+            "tracking:evidence", args=[commitment.plan.jurisdiction.slug, commitment.public_id, commitment.slug]
+        )
 
     @property
     def evidence(self) -> str:

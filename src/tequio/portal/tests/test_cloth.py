@@ -81,9 +81,9 @@ def test_the_map_leads_into_a_state_and_says_itself_in_words(world: SimpleNamesp
     html = Client().get("/").content.decode()
 
     assert re.findall(r'<a href="/\?estado=(\d\d)" class="(\S+)"', html) == [
-        ("26", "none-late"),
-        ("19", "most-late"),
         ("11", "most-late"),
+        ("19", "most-late"),
+        ("26", "none-late"),
     ]
     assert "Guanajuato 2 de 3 van atrasados" in read("/")
     assert places("/?estado=11") == ["León", "Celaya", "Guanajuato"]
@@ -184,7 +184,11 @@ def test_a_late_commitment_has_its_place_plan_responsible_days_and_evidence(
         assert said in text
     assert world.institutions.culture.get_absolute_url() in Client().get("/atrasados/").content.decode()
     assert [row[name] for name in ("place", "responsible", "days_late", "due_on", "evidence_accepted", "url")] == [
-        *("Nuevo León", "Secretaría de Cultura", "104", "2023-02-28", "1"),
+        "Nuevo León",
+        "Secretaría de Cultura",
+        "104",
+        "2023-02-28",
+        "1",
         f"http://testserver{world.lab.get_absolute_url()}",
     ]
     assert [(one["days_late"], one["evidence_waiting"]) for one in steps] == [("104", "0"), ("73", "1")]

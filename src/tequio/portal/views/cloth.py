@@ -14,11 +14,12 @@ from django.views.decorators.http import require_safe
 
 from tequio.kit import clock
 from tequio.kit.dictionary import Field
+from tequio.kit.table import MARK
 from tequio.people.queries import Request
 from tequio.portal import delays, queries, states, tally
 from tequio.portal.forms import LateSearch, PlaceSearch
 from tequio.portal.queries import cloth, late
-from tequio.web.downloads import Record, answer_file, as_csv
+from tequio.web.downloads import Record, answer_file, hand_over
 from tequio.web.page import page
 
 
@@ -39,11 +40,10 @@ def home(request: Request) -> HttpResponse:
         "portal/home.html",
         sums=sums,
         state=state,
-        where=states.name_state(state) if state else "",
-        today=max((one.counted_on for one in counted), default=None),
+        where=state and states.name_state(state),
+        today=cloth.find_day(counted),
         form=form if everywhere.places > cloth.ROWS or form.asked or form.errors else None,
         tiles=states.lay_tiles(by_state),
-        by_state=[(key, states.name_state(key), one) for key, one in by_state.items()],
         shown=shown,
         bands=bands,
         mark=queries.mark_of_all([(one.place, None) for one in bands]) if bands else None,
@@ -66,7 +66,7 @@ def late_list(request: Request) -> HttpResponse:
         shown=shown,
         asked=form.query,
         rows=late.read_late(shown, at=at),
-        today=max((one.counted_on for one in counted), default=None),
+        today=cloth.find_day(counted),
         description=_("Every late commitment: where, who answers, for how many days, and with what evidence."),
     )
 
@@ -90,8 +90,9 @@ def late_file(request: Request, shape: str, of_steps: bool = False) -> HttpRespo
 
 def _hand_over_csv(name: str, fields: Sequence[Field], records: Iterable[Record]) -> HttpResponse:
     """Begin with the byte order mark: these files never were without it."""
-    rows = list(records)
-    return answer_file("csv", name, "\ufeff" + as_csv(fields, rows))
+    answer = hand_over("csv", name, fields, records)
+    answer.content = MARK.encode() + answer.content
+    return answer
 
 
 def _turn_to_page(request: Request, found: Any, size: int, count: int | None) -> Page[Any]:
