@@ -24,6 +24,7 @@ pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 HEIGHT, MOST_STEPS = 640, 10
+SKIP = ["Tab", "Enter"]  # to the content
 PAST, SOON, FAR = date(2020, 12, 1), date(2023, 12, 1), date(2025, 6, 1)
 SHORT = "Modelo de datos abiertos"
 LONG = "Innovar para participar con datos abiertos: un laboratorio con gobiernos, universidades y sociedad civil"
@@ -71,9 +72,9 @@ def promise(world: SimpleNamespace, title: str, end: date, steps: list[dict[str,
     return made
 
 
-def count_steps_to_ask(page: Page) -> int:
-    """Press keys from the top of a page, by its skip link, until the way to its questions has the focus."""
-    keys = ["Tab", "Enter", *["Tab"] * MOST_STEPS]
+def count_steps_to_ask(page: Page, first: list[str]) -> int:
+    """Press some keys at the top of a page and then Tab, until the way to its questions has the focus."""
+    keys = [*first, *["Tab"] * (MOST_STEPS + 1)]
     for count, key in enumerate(keys, start=1):
         page.keyboard.press(key)
         if page.evaluate(r"/\/preguntas\/|#write$/.test(document.activeElement.href || '')"):
@@ -114,7 +115,9 @@ def test_the_first_screen_answers_in_every_state(
 
 
 def test_the_keyboard_reaches_the_questions_of_a_page_in_ten_steps(world: SimpleNamespace, visit: Visit) -> None:
-    things = (world.lab, world.sheet, worlds.milestone(world.lab, "Reglas"))
+    things = (world.lab, world.sheet, worlds.milestone(world.lab, "Reglas"), world.institutions.culture)
 
     for path in [one.get_absolute_url() for one in things]:
-        assert count_steps_to_ask(visit(path)) <= MOST_STEPS, path
+        assert count_steps_to_ask(visit(path), SKIP) <= MOST_STEPS, path
+    for path in ("/nl/", world.plan.get_absolute_url()):
+        assert count_steps_to_ask(visit(path), []) == 2, path
