@@ -7,6 +7,8 @@ query, or into the form where the method is POST. Then, for each role, the statu
 the page where one signs in, and `302>` any other. `queries` is its budget: whoever needs more says so.
 `TEQUIO_ACCEPT=1` writes down the answers of today, also to a new line that ends after its arguments: read the
 difference before you commit it.
+
+Some roles ask in English and the others in Spanish, and each page that they get must keep to that (leftovers.py).
 """
 
 from __future__ import annotations
@@ -28,7 +30,7 @@ from django.urls import URLPattern, URLResolver, get_resolver, reverse
 
 from tequio.config.api import root
 from tequio.record import queries as record
-from tests.contracts import rooms
+from tests.contracts import leftovers, rooms
 from tests.contracts import world as worlds
 from tests.house.sources import ROOT, nobody
 from tests.second import IS_BRIEF, IS_SECOND
@@ -37,6 +39,7 @@ TABLE = "pages.csv"
 IS_ACCEPTED = os.environ.get("TEQUIO_ACCEPT") == "1" and not IS_SECOND  # which is asked less
 REFUSALS = {"login", "403", "404"}
 ASKS_FOR_THE_HEAD = "citizen"  # our own pages: allauth takes that for another try to sign in
+READS_ENGLISH = ("liaison", "civil_society", "foreign")
 _TOKEN = {"csrfmiddlewaretoken": "unchecked"}
 HEAD = ["name", "method", "arguments", *worlds.ROLES, "queries"]
 
@@ -77,6 +80,7 @@ def find_owners() -> dict[str, str]:
 def world(standing: SimpleNamespace) -> SimpleNamespace:
     """Sign everybody in once."""
     standing.sessions = {role: session(worlds.user_of(standing, role)) for role in worlds.ROLES}
+    standing.peoples_words = leftovers.Written(leftovers.read_database())
     return standing
 
 
@@ -97,9 +101,13 @@ def asked(row: Row, world: SimpleNamespace) -> tuple[str, dict[str, str]]:
     return reverse(row["name"], kwargs={n: v for n, v in filled.items() if not n.startswith("?")}), sent
 
 
-def answer(row: Row, role: str, world: SimpleNamespace) -> tuple[str, int]:
-    """Ask as a role, undo whatever it did, and return the answer and how many queries it took."""
-    client = Client(raise_request_exception=False)
+def language_of(role: str) -> str:
+    return leftovers.ENGLISH if role in READS_ENGLISH else leftovers.SPANISH
+
+
+def answer(row: Row, role: str, world: SimpleNamespace, language: str) -> tuple[str, int, str]:
+    """Ask as a role, undo whatever it did, and return the answer, how many queries it took, and its page if any."""
+    client = Client(raise_request_exception=False, headers={"Accept-Language": language})
     if world.sessions[role]:
         client.cookies[settings.SESSION_COOKIE_NAME] = world.sessions[role]
     url, sent = asked(row, world)
@@ -114,7 +122,24 @@ def answer(row: Row, role: str, world: SimpleNamespace) -> tuple[str, int]:
         if response.streaming:
             b"".join(response)  # type: ignore[arg-type]
         transaction.set_rollback(True)
-    return said(response), sum("SAVEPOINT" not in one for one in statements)
+    is_page = not response.streaming and response.get("Content-Type", "").startswith("text/html")
+    return said(response), sum("SAVEPOINT" not in one for one in statements), response.text if is_page else ""
+
+
+def judge_words(row: Row, pages: dict[str, str], world: SimpleNamespace) -> Iterator[str]:
+    """Read, of the pages that roles got, the first and the last of each answer in each language.
+
+    A page that only roles of one language may open is asked for once more, in the other.
+    """
+    written = world.peoples_words.add(asked(row, world)[1].values())
+    for status in {row[role] for role, page in pages.items() if page}:
+        roles = [role for role, page in pages.items() if page and row[role] == status]
+        for language in (leftovers.SPANISH, leftovers.ENGLISH):
+            read = [pages[role] for role in roles if language_of(role) == language]
+            if not read and status not in REFUSALS:
+                read = [answer(row, roles[-1], world, language)[2]]
+            for page in {*read[:1], *read[-1:]}:
+                yield from (f"{language}: {one}" for one in leftovers.judge_page(row["name"], page, language, written))
 
 
 def _heard(statements: list[str], execute: Any, sql: str, *rest: Any) -> Any:
@@ -156,15 +181,17 @@ def test_each_line_stands_in_the_table_of_its_room() -> None:
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: f"{row['name']}-{row['method']}-{row['arguments']}")
 def test_each_role_gets_its_answer(row: Row, world: SimpleNamespace) -> None:
     record.site()  # remembered by a process that serves
-    asked = {role: answer(row, role, world) for role in asking(row)}
-    answers = {role: said for role, (said, _) in asked.items()}
-    most = max(count for _, count in asked.values())
+    asked = {role: answer(row, role, world, language_of(role)) for role in asking(row)}
+    answers = {role: said for role, (said, _, _) in asked.items()}
+    most = max(count for _, count, _ in asked.values())
 
     if IS_ACCEPTED and not any(one.startswith("5") for one in answers.values()):
         row |= answers | {"queries": str(most)}
         ACCEPTED.append(row)
     assert answers == {role: row[role] for role in asked}
     assert most <= int(row["queries"]), "this page asks the database more often than it did"
+    if not IS_SECOND:
+        nobody(sorted(set(judge_words(row, {role: page for role, (_, _, page) in asked.items()}, world))))
 
 
 @pytest.fixture(scope="module", autouse=True)

@@ -198,7 +198,11 @@ MFA_SUPPORTED_TYPES = ["totp", "webauthn", "recovery_codes"]
 MFA_PASSKEY_LOGIN_ENABLED = True
 MFA_WEBAUTHN_ALLOW_INSECURE_ORIGIN = not BASE_URL.startswith("https://")  # localhost is allowed by browsers themselves
 MFA_ADAPTER = "tequio.people.adapters.MFAAdapter"
-MFA_FORMS = {"authenticate": "tequio.people.forms.entering.SecondStepForm"}
+MFA_FORMS = {
+    "authenticate": "tequio.people.forms.entering.SecondStepForm",
+    "add_webauthn": "tequio.people.forms.entering.AddKeyForm",
+    "edit_webauthn": "tequio.people.forms.entering.RenameKeyForm",
+}
 # An institution's own identity (OpenID Connect): it only opens accounts that exist, by an address proven on both sides.
 OIDC_URL = os.environ.get("TEQUIO_OIDC_URL", "").rstrip("/")
 SOCIALACCOUNT_ADAPTER = "tequio.people.adapters.SocialAdapter"

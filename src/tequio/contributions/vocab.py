@@ -154,7 +154,7 @@ COLUMNS = (
         "answered, viable, partly, not-viable, out-of-scope o covered; vacío mientras espera",
         "answered, viable, partly, not-viable, out-of-scope or covered; empty while it waits",
         heading=("Decisión", "Ruling"),
-        codes=Ruling.choices,
+        codes=[(code.value, said) for code, said in PLAIN_RULINGS.items()],
     ),
     column("answer", "text", "La respuesta y sus razones", "The answer and its reasons"),
     column("answered_by", "text", "Oficina que respondió", "Office that answered"),

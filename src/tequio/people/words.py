@@ -63,6 +63,7 @@ SAID_OUR_WAY = (
     gettext_noop("Please Confirm Your Email Address"),
     gettext_noop("This mail can be safely ignored if you did not initiate this action."),
     gettext_noop("Your password has been changed."),
+    gettext_noop("Your email has been changed from %(from_email)s to %(to_email)s."),
     gettext_noop("Your password reset code is listed below. Please enter it in your open browser window."),
     gettext_noop(
         "You're receiving this email because you or someone else has requested a password reset for"

@@ -6,9 +6,11 @@ from datetime import datetime, timedelta
 from typing import Any
 
 import pytest
+from django.test import Client
 
 from tequio.contributions import actions, policies, queries, slots
 from tequio.contributions.tests import worlds
+from tequio.jobs import worker
 from tequio.kit.policy import Denied, Refused
 from tequio.record import queries as record
 
@@ -162,3 +164,25 @@ def test_the_queue_costs_the_same_with_one_and_with_many(at: datetime, django_as
         found = slots.duties(world.liaison, at)
 
     assert len(found) == 16
+
+
+@pytest.mark.parametrize(
+    ("kind", "words"),
+    [
+        ("dispute", "Quien lo señaló tiene razón"),
+        ("proposal", "Se acepta la propuesta"),
+        ("comment", "Se toma en cuenta"),
+    ],
+)
+def test_page_and_mail_word_the_answer_for_what_was_written(
+    at: datetime, mailoutbox: list[Any], kind: str, words: str
+) -> None:
+    world = worlds.nuevo_leon(at)
+    asked, _token = worlds.ask(world, world.lab, at, kind=kind, email="vecina@example.org")
+    worlds.answer(asked, world.coordination, at, ruling="viable")
+    worker.drain()
+
+    mails = " ".join(one.body for one in mailoutbox if one.to == ["vecina@example.org"])
+    for text in (Client().get(asked.get_absolute_url()).text, mails):
+        assert words in text
+        assert "Viable" not in text

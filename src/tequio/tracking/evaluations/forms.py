@@ -6,7 +6,7 @@ from typing import Any
 
 from django import forms
 from django.forms import BaseFormSet, formset_factory
-from django.utils.translation import gettext as _now
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering
@@ -62,8 +62,8 @@ class SessionForm(RefusableForm):
 def session_form(data: Any, commitment: Any, at: Any) -> SessionForm:
     """Return the form of a session, filled with what a commitment already says of it."""
     today = commitment.plan.jurisdiction.day_of(at)
-    named = _now("Accountability session: %(title)s") % {"title": commitment.title}
-    purpose = _now("To look at what was done, what is missing and what to do better, with whoever it concerns.")
+    named = gettext("Accountability session: %(title)s") % {"title": commitment.title}
+    purpose = gettext("To look at what was done, what is missing and what to do better, with whoever it concerns.")
     initial = {"title": named[:LONGEST_TITLE], "on": when(today, "day"), "purpose": purpose}
     return SessionForm(data, initial=initial)
 

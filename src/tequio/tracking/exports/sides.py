@@ -58,7 +58,12 @@ ASSESSMENT_FIELDS = (
     column("opened", "code", "¿Abrió el gobierno? (OGP)", "Did it open government? (OGP)", codes=Opening.choices),
     column("explanation", "text", "Explicación", "Explanation"),
     column("references", "text", "En qué se apoya", "What it rests on"),
-    column("source_url", "text", "Informe del IRM del que se transcribió", "IRM report that it was copied from"),
+    column(
+        "source_url",
+        "text",
+        "Informe del Mecanismo de Revisión Independiente (IRM) del que se transcribió",
+        "Report of the Independent Reporting Mechanism (IRM) that it was copied from",
+    ),
     column("source_on", "date", "Fecha de ese informe", "Date of that report"),
     column("office", "text", "Cargo que la publicó", "Office that published it"),
     column("at", "datetime", "Cuándo (UTC)", "When (UTC)"),
