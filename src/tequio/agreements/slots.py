@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.agreements import policies, queries
 from tequio.agreements.lists import PLEDGES
 from tequio.kit import finding
+from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.part import Part, parts
 from tequio.people import queries as people
@@ -29,6 +30,7 @@ def fill() -> None:
     record.resolvers.add(queries.resolve_urns)
     finding.sources.add(queries.findable_pledges)
     dictionaries.add(lambda: PLEDGES.fields)
+    open_tables.add(lambda: [PLEDGES.open_table(part=PART.code)])
     page.place_aspects.add(PLEDGES.aspect)
     people.abilities.add(
         lambda: [Ability(_("Write, publish and withdraw pledges"), policies.can_keep_pledges, PART.code)]

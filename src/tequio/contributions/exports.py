@@ -2,18 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import datetime
 from typing import Any
 
-from tequio.contributions.models import Contribution
-from tequio.contributions.queries import Said
+from tequio.contributions.models import Contribution, thread_url
+from tequio.contributions.queries import Said, contributions_of, join_things
 from tequio.contributions.vocab import State
+from tequio.kit.dataset import PAGE
+from tequio.people.models import Jurisdiction
 
 
 def records(rows: Iterable[Said]) -> list[dict[str, Any]]:
     """Return one record for each point of each contribution, with the names of COLUMNS."""
     return [record for row in rows for record in _point_records(row.contribution, row.thing.title)]
+
+
+def read_place(place: Jurisdiction, at: datetime) -> Iterator[dict[str, Any]]:
+    """Yield what everybody may read in a place, each record with the page of its thread."""
+    for one in join_things(contributions_of(place), at=at):
+        page = thread_url(place, one.contribution.thread.thing)
+        yield from (record | {PAGE: page} for record in records([one]))
 
 
 def _point_records(one: Contribution, title: str) -> list[dict[str, Any]]:

@@ -14,7 +14,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from tequio.contributions import actions, queries, tasks
+from tequio.contributions import actions, exports, queries, tasks
 from tequio.contributions.events import ContributionErased
 from tequio.contributions.models import Contribution, ContributionQuerySet, thread_url
 from tequio.contributions.vocab import COLUMNS, WITHHELD, Purpose, State
@@ -22,6 +22,7 @@ from tequio.files import queries as files
 from tequio.jobs import queries as jobs
 from tequio.kit import finding
 from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.dataset import OpenTable, open_tables
 from tequio.kit.dictionary import dictionaries, in_files
 from tequio.kit.duty import Duty
 from tequio.kit.finding import Document, Source
@@ -55,6 +56,8 @@ def fill() -> None:
     jobs.timetables.add(tasks.timetable)
     finding.sources.add(findable_contributions)
     dictionaries.add(lambda: in_files("preguntas.csv, preguntas.json", COLUMNS))
+    said = OpenTable("preguntas", gettext_lazy("What people asked, and the answers"), COLUMNS, exports.read_place)
+    open_tables.add(lambda: [said])
 
 
 def duties(officer: Officer, at: datetime) -> Sequence[Duty]:

@@ -13,6 +13,7 @@ from tequio.gatherings import queries
 from tequio.gatherings.lists import GATHERINGS, LESSONS
 from tequio.gatherings.queries.findable import findable_gatherings
 from tequio.kit import finding
+from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
 from tequio.kit.part import Part, parts
@@ -45,6 +46,7 @@ def fill() -> None:
     people.place_pages.add(lambda: PLACE_PAGES)
     finding.sources.add(findable_gatherings)
     dictionaries.add(lambda: [*GATHERINGS.fields, *LESSONS.fields])
+    open_tables.add(lambda: [one.open_table(part=PART.code) for one in (GATHERINGS, LESSONS)])
 
 
 def duties(officer: Officer, at: datetime) -> Sequence[Duty]:

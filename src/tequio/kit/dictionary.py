@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from django.utils import translation
 from django.utils.translation import get_language
 
 from tequio.kit.slot import Slot
@@ -39,6 +40,14 @@ class Field:
 
 def _choose_language(es: str, en: str) -> str:
     return es if (get_language() or "es").startswith("es") else en
+
+
+def say_in_both(words: Any) -> tuple[str, str]:
+    """Return words that are still to be translated in Spanish and in English."""
+    with translation.override("es"):
+        spanish = str(words)
+    with translation.override("en"):
+        return spanish, str(words)
 
 
 def column(

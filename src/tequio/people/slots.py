@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from django.urls import reverse
@@ -12,6 +13,7 @@ from tequio.files import queries as files
 from tequio.jobs import queries as jobs
 from tequio.kit import finding
 from tequio.kit.actor import Actor
+from tequio.kit.dataset import OpenTable, open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.part import Part, parts
 from tequio.people import policies, queries, tasks
@@ -64,6 +66,18 @@ def fill() -> None:
     site_names.add(queries.name_site)
     finding.sources.add(findable_directory)
     dictionaries.add(lambda: [field for one in (*LISTS, APPROACHES) for field in one.fields])
+    open_tables.add(directory_tables)
+
+
+def directory_tables() -> list[OpenTable]:
+    """Return the directories for the download of everything; the approaches of all networks make one table."""
+    part_of = {route: part.code for part in PARTS for route in part.routes}
+    approaches = replace(
+        APPROACHES,
+        finds=lambda place, **_asked: list(APPROACHES.rows().filter(network__jurisdiction=place).order_by("pk")),
+        url=lambda one: one.network.get_absolute_url(),
+    )
+    return [*(one.open_table(part=part_of.get(one.route, "")) for one in LISTS), approaches.open_table(part="networks")]
 
 
 def erasure_links(actor: Actor, row: Any) -> list[tuple[str, str]]:

@@ -7,7 +7,7 @@ from tequio.kit import clock
 from tequio.kit.event import Fact
 from tequio.kit.heard import Heard, Reactions
 from tequio.people.events import PartsChosen
-from tequio.portal import index, tally
+from tequio.portal import dataset, index, tally
 from tequio.record.events import EntryErased
 
 
@@ -17,7 +17,8 @@ def refresh_index(heard: Heard) -> None:
 
 
 def forget_words(heard: Heard) -> None:
-    """Take what was erased out of the index, to its last word. Hearing it twice changes nothing."""
+    """Take what was erased out of the index, to its last word, and out of the download. Twice changes nothing."""
+    dataset.discard_download()
     index.refresh_subject(heard.subject)
     index.forget_for_good()
 

@@ -12,11 +12,13 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit import finding
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries, in_files
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.portal import delays
+from tequio.portal.dataset import PLACES
 from tequio.portal.exports import GROUP_FIELDS
 from tequio.portal.queries.findable import findable_places
 from tequio.tracking import queries as tracking
@@ -28,6 +30,7 @@ def fill() -> None:
     finding.sources.add(findable_places)
     dictionaries.add(lambda: in_files("compromisos-por-grupo.csv", GROUP_FIELDS))
     page.place_aspects.add(groups_aspect)
+    open_tables.add(lambda: [PLACES])
     page.menu.add(menu)
     page.footer.add(footer)
     dictionaries.add(lambda: [*delays.FIELDS, *delays.STEP_FIELDS])
@@ -56,8 +59,8 @@ def menu(request: HttpRequest) -> list[tuple[Any, str]]:
 
 
 def footer(request: HttpRequest) -> list[tuple[Any, str]]:
-    """Return the link of every page's foot by which programs find everything public."""
-    return [(_("Open data and interface for programs"), reverse("portal:api"))]
+    """Return the link of every page's foot by which people and programs find everything public."""
+    return [(_("Open data"), reverse("portal:data"))]
 
 
 def follow_aspect(thing: ActionPlan | Commitment, actor: Actor, at: datetime) -> Aspect | None:

@@ -6,7 +6,7 @@ from django.urls import path, re_path
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.portal import api
-from tequio.portal.views import cards, cloth, crawlers, desk, front, groups, search
+from tequio.portal.views import cards, cloth, crawlers, data, desk, front, groups, search
 
 app_name = "portal"
 _TENURE = rf"(?P<jurisdiction>[-\w]+)/personas/(?P<public_id>{PUBLIC_ID})/entrega"
@@ -33,6 +33,8 @@ urlpatterns = [
     path("opensearch.xml", search.opensearch, name="opensearch"),
     path("sitemap.xml", crawlers.sitemap, name="sitemap"),
     path("sitemap-<int:number>.xml", crawlers.sitemap_part, name="sitemap_part"),
+    path("datos/", data.data, name="data"),
+    path("datos/todo.zip", data.everything, name="everything"),
     path("api/", api.api, name="api"),
     path("api/<path:rest>", api.api_nothing, name="api_nothing"),
     *(re_path(rf"{thing}compartir/$", cards.share, name="share") for thing in _SHARED),

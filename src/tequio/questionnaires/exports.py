@@ -4,22 +4,36 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
 
 from django.utils.translation import gettext as _
 
 from tequio.kit import table
-from tequio.kit.dictionary import Field
+from tequio.kit.dataset import PAGE
+from tequio.kit.dictionary import Field, column
 from tequio.paper import spreadsheet
+from tequio.people.models import Jurisdiction
+from tequio.people.queries import Visitor
+from tequio.questionnaires import queries
 from tequio.questionnaires.models import Question, Response
 from tequio.questionnaires.vocab import DATES, NUMBERS, Kind
 
 Record = dict[str, Any]
 _TYPES = {Kind.YES_NO: "boolean", Kind.MULTIPLE: "codes, separated by |", Kind.SINGLE: "code", Kind.EVIDENCE: "address"}
+ANSWER_FIELDS = (
+    column("questionnaire", "urn", "Nombre permanente del cuestionario", "Permanent name of the questionnaire"),
+    column("response", "urn", "Nombre permanente de la respuesta", "Permanent name of the response"),
+    column("institution", "text", "Institución que responde", "Institution that answers"),
+    column("submitted_at", "datetime", "Cuándo se envió (UTC)", "When it was sent (UTC)"),
+    column("code", "text", "Clave de la pregunta", "Code of the question"),
+    column("question", "text", "Pregunta", "Question"),
+    column("answer", "text", "Respuesta; de una opción, su clave", "Answer; of an option, its code"),
+    column("other", "text", "Lo que se escribió como otra respuesta", "What was written as another answer"),
+)
 
 
 @dataclass(frozen=True)
@@ -76,6 +90,24 @@ def records(responses: Iterable[Response], named: Sequence[Column]) -> list[Reco
                 row[f"{code}.other"] = answer.text
         rows.append({name: row[name] for name in row if name in {one.name for one in named}})
     return rows
+
+
+def read_answers(place: Jurisdiction, _at: datetime) -> Iterator[Record]:
+    """Yield each answer that everybody may read in a place, as records of ANSWER_FIELDS with their page."""
+    for asked in queries.questionnaires_of(place, Visitor()):
+        for response in queries.with_answers(queries.responses_of(asked, Visitor())):
+            for answer in response.answers.all():
+                yield {
+                    "questionnaire": asked.urn,
+                    "response": response.urn,
+                    "institution": str(response.institution),
+                    "submitted_at": response.submitted_at,
+                    "code": answer.question.code,
+                    "question": answer.question.text,
+                    "answer": answer.answer_value,
+                    "other": answer.text if answer.choices else "",
+                    PAGE: asked.get_absolute_url(),
+                }
 
 
 def as_csv(named: Sequence[Column], rows: Iterable[Record]) -> str:

@@ -9,11 +9,13 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files import queries as files
 from tequio.kit import finding
+from tequio.kit.dataset import OpenTable, open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.finding import Document, Source
 from tequio.kit.part import Part, parts
 from tequio.kit.urn import parse
 from tequio.questionnaires import queries
+from tequio.questionnaires.exports import ANSWER_FIELDS, read_answers
 from tequio.questionnaires.lists import QUESTIONNAIRES
 from tequio.questionnaires.models import Questionnaire, Version
 from tequio.questionnaires.vocab import State
@@ -39,6 +41,8 @@ def fill() -> None:
     files.judges.add(queries.files_judged)
     finding.sources.add(findable_questionnaires)
     dictionaries.add(lambda: QUESTIONNAIRES.fields)
+    answers = OpenTable("respuestas", _("What institutions answered in public"), ANSWER_FIELDS, read_answers, PART.code)
+    open_tables.add(lambda: [QUESTIONNAIRES.open_table(part=PART.code), answers])
 
 
 def findable_questionnaires() -> Source:

@@ -15,7 +15,6 @@ from tequio.kit import dictionary
 from tequio.record import queries
 from tequio.record.models import Entry
 from tequio.tlog import merkle
-from tequio.web.lists import say_in_both
 
 CHUNK = 1000
 
@@ -66,7 +65,7 @@ COLUMNS = (
 
 def describe_fields() -> list[dictionary.Field]:
     """Return the columns of the table as the dictionary has them."""
-    return [dictionary.column(one.name, "text", *say_in_both(one.meaning)) for one in COLUMNS]
+    return [dictionary.column(one.name, "text", *dictionary.say_in_both(one.meaning)) for one in COLUMNS]
 
 
 def ndjson(entries: QuerySet[Entry]) -> Iterator[bytes]:

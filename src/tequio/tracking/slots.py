@@ -17,6 +17,7 @@ from tequio.files import queries as files
 from tequio.gatherings import queries as gatherings
 from tequio.jobs import queries as jobs
 from tequio.kit import finding, urn
+from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import Field, dictionaries, in_files
 from tequio.kit.part import Part, parts
 from tequio.paper.writing import Block, Heading, Items, Paragraph
@@ -28,15 +29,18 @@ from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.tracking import exports, policies, queries
 from tequio.tracking.crossings import queries as crossings
-from tequio.tracking.crossings.exports import CROSSING_FIELDS, FILES
+from tequio.tracking.crossings.exports import CROSSING_FIELDS, FILES, crossing_table
+from tequio.tracking.crossings.queries.crossings import CROSSINGS
 from tequio.tracking.errands.queries import errand_duties
 from tequio.tracking.evaluations import queries as evaluations
-from tequio.tracking.evaluations.exports import SCORE_FIELDS
+from tequio.tracking.evaluations.exports import SCORE_FIELDS, SCORES
 from tequio.tracking.evaluations.models import Evaluation
 from tequio.tracking.evaluations.queries.findable import findable_evaluations
 from tequio.tracking.evaluations.slots import evaluation_duties
+from tequio.tracking.exports.dataset import OPEN_TABLES
 from tequio.tracking.exports.ogp import OGP_FIELDS
 from tequio.tracking.formats import queries as formats
+from tequio.tracking.formats.exports import INDICATORS
 from tequio.tracking.formats.models import IndicatorFormat
 from tequio.tracking.links import queries as links
 from tequio.tracking.links import tasks
@@ -117,6 +121,7 @@ def fill() -> None:
     plans.reporting_gaps.add(queries.find_gaps)
     plans.progress_told.add(progress_blocks)
     dictionaries.add(dictionary)
+    open_tables.add(lambda: [*OPEN_TABLES, SCORES, INDICATORS, *map(crossing_table, CROSSINGS)])
     jobs.timetables.add(tasks.timetable)
     finding.sources.add(findable_evidence, findable_evaluations)
 

@@ -29,11 +29,12 @@ from typing import Any, NewType, get_args, get_origin
 from django import forms
 from django.db.models import Choices, Q, QuerySet
 from django.shortcuts import get_object_or_404
-from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit import dataset
 from tequio.kit.aspect import Aspect
-from tequio.kit.dictionary import Field
+from tequio.kit.dataset import OpenTable
+from tequio.kit.dictionary import Field, say_in_both
 from tequio.kit.text import fold, matches_search
 from tequio.web.downloads import Layout
 from tequio.web.templatetags.tequio import day
@@ -269,6 +270,17 @@ class PublicList:
         """Return the line by which the front page of a place leads here (web.page.place_aspects)."""
         return Aspect(self.title, self.lede, f"/{place.slug}/{self.route}/")
 
+    def open_table(self, *, part: str = "") -> OpenTable:
+        """Return what everybody reads of it, for the download of everything (kit.dataset.open_tables)."""
+        columns = [one for one in self.columns_for(FILES) if one.name != "url"]
+
+        def read(place: Any, _at: datetime) -> Iterator[dict[str, Any]]:
+            for row in self.find(place):
+                page = (self.url(row) if self.url else "") or f"/{place.slug}/{self.route}/"
+                yield {one.name: one.read_value(row) for one in columns} | {dataset.PAGE: page}
+
+        return OpenTable(self.route, self.title, describe_columns(columns), read, part)
+
     def place_of(self, row: Any) -> Any:
         """Return the jurisdiction of a row."""
         return reduce(getattr, self.place.split("__"), row)
@@ -352,14 +364,6 @@ def describe_columns(columns: Sequence[Column], files: str = "") -> list[Field]:
         )
         for one in columns
     ]
-
-
-def say_in_both(words: Any) -> tuple[str, str]:
-    """Return words that are still to be translated in Spanish and in English."""
-    with translation.override("es"):
-        spanish = str(words)
-    with translation.override("en"):
-        return spanish, str(words)
 
 
 def _choices_of(kind: Any) -> Any:

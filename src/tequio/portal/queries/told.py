@@ -199,6 +199,7 @@ TELLERS: dict[str, Teller] = {
     "portal:groups": of_everything,
     "portal:groups_place": of_place,
     **dict.fromkeys(("portal:share", "portal:card", "portal:card_picture"), of_card),
+    "portal:data": of_nothing,
     "portal:api": of_nothing,
     "portal:sitemap": of_index,
     "portal:sitemap_part": of_index,

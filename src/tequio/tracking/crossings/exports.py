@@ -2,10 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from datetime import datetime
 
+from tequio.kit.dataset import OpenTable
 from tequio.kit.dictionary import Field, column
+from tequio.plans.models import ActionPlan
+from tequio.tracking.crossings.queries.crossings import CROSSINGS
+from tequio.tracking.exports.dataset import table_of_plans
 from tequio.tracking.links.vocab import LinkState
+from tequio.web.downloads import Record
 
 _ABOUT = (
     column("commitment", "text", "Identificador del compromiso", "Id of the commitment"),
@@ -135,3 +141,13 @@ FILES: Mapping[str, str] = {
     "deliverables": "entregables.csv",
     "links": "enlaces.csv",
 }
+
+
+def crossing_table(which: str) -> OpenTable:
+    """Return a crossing of every plan, for the download of everything."""
+    title, _lede, _label, make = CROSSINGS[which]
+
+    def read(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
+        return (record for row in make(plan).rows for record in row.records)
+
+    return table_of_plans(FILES[which].removesuffix(".csv"), title, CROSSING_FIELDS[which], read, part="crossings")

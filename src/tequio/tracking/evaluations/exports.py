@@ -2,10 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from datetime import datetime
+
+from django.utils.translation import gettext_lazy as _
+
 from tequio.kit.dictionary import column
 from tequio.people.vocab import Sector
+from tequio.plans.models import ActionPlan
 from tequio.tracking.evaluations import queries
 from tequio.tracking.evaluations.models import Evaluation
+from tequio.tracking.exports.dataset import table_of_plans
 from tequio.web.downloads import Record
 
 SCORE_FIELDS = (
@@ -40,3 +47,17 @@ def scores(evaluation: Evaluation) -> list[Record]:
         for evaluator in queries.evaluators_of(evaluation)
         for one in evaluator.scores.all()
     ]
+
+
+def _read_scores(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
+    for one in queries.published_evaluations().filter(commitment__plan=plan).order_by("pk"):
+        yield from ({**score, "commitment": one.commitment.public_id} for score in scores(one))
+
+
+SCORES = table_of_plans(
+    "evaluaciones",
+    _("The scores of each evaluation"),
+    (column("commitment", "id", "Identificador del compromiso", "Commitment's id"), *SCORE_FIELDS),
+    _read_scores,
+    part="evaluations",
+)

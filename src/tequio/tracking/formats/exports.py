@@ -2,12 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
 from typing import Any
+
+from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.dictionary import Field, column
 from tequio.kit.event import json_value
+from tequio.people.queries import Visitor
+from tequio.plans.models import ActionPlan
 from tequio.questionnaires import queries as questionnaires
+from tequio.tracking.exports.dataset import table_of_plans
+from tequio.tracking.formats import queries
 from tequio.tracking.formats.models import FilledFormat
 from tequio.tracking.formats.queries import Observation
 from tequio.web.downloads import Record
@@ -90,3 +97,12 @@ def _answer_value(answer: Any) -> Any:
         return None
     value = json_value(answer.answer_value)
     return answer.answer_text if isinstance(value, list) else value
+
+
+def _read_indicators(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
+    for asked in queries.formats_visible_to(Visitor()).filter(plan=plan).order_by("pk"):
+        sent = [one for one in queries.filled_formats_of(asked) if one.response.is_submitted]
+        yield from formats(sent, queries.pieces_of_formats(sent))
+
+
+INDICATORS = table_of_plans("indicadores", _("Indicator formats"), FORMAT_FIELDS, _read_indicators, part="formats")

@@ -1,0 +1,208 @@
+"""Plans, and all that hangs on them, as tables of the download with everything public; read a plan at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import datetime
+
+from django.db.models import QuerySet
+from django.utils.translation import gettext_lazy as _
+
+from tequio.evidence.vocab import EvidenceKind
+from tequio.files.vocab import Licence
+from tequio.kit.dataset import PAGE, OpenTable
+from tequio.kit.dictionary import Field, column
+from tequio.people.models import Jurisdiction
+from tequio.plans.models import ActionPlan, Commitment, Party
+from tequio.plans.vocab import PartyRole, Section, State
+from tequio.tracking import queries
+from tequio.tracking.exports import sides, tables
+from tequio.tracking.models import Evidence
+from tequio.tracking.queries.evidence import accepted_and_public
+from tequio.tracking.queries.periods import periods_of, public_leaves
+from tequio.tracking.vocab import Outcome
+from tequio.web.downloads import Record
+
+_PLAN, _COMMITMENT = tables.MILESTONE_FIELDS[:2]
+_STARTS = column("starts_on", "date", "Primer día previsto", "First planned day")
+_ENDS = column("ends_on", "date", "Último día en que está a tiempo", "Last day on which it is in time")
+_PLAN_FIELDS = (
+    column("name", "text", "Nombre del plan", "Plan's name"),
+    _STARTS,
+    _ENDS,
+    column("description", "text", "En pocas palabras", "In a few words"),
+)
+_COMMITMENT_FIELDS = (
+    _COMMITMENT,
+    column("urn", "urn", "Nombre permanente, como en el registro", "Permanent name, as in the record"),
+    column("number", "text", "Número que muestra el documento", "Number in the document"),
+    column("title", "text", "Título del compromiso", "Commitment's title"),
+    _STARTS,
+    _ENDS,
+    column("outcome", "code", "Cómo va", "How it stands", codes=Outcome.choices),
+    column("answer", "text", "Si se cumplió, como lo dice su página", "Whether it was kept, as its page says"),
+    column("responsible", "text", "Quién responde, separados por ;", "Who answers, split by ;"),
+    column("steps", "integer", "Pasos (hitos o actividades)", "Steps (milestones or activities)"),
+    column("steps_kept", "integer", "Pasos con evidencia aceptada", "Steps with accepted evidence"),
+    column("steps_late", "integer", "Pasos atrasados", "Late steps"),
+    column("days_late", "integer", "Días de atraso", "Days late"),
+    column("text", "text", "Texto del compromiso", "Text of the commitment"),
+    column("problem", "text", "Problema público que atiende", "Public problem that it addresses"),
+)
+_PARTY_FIELDS = (
+    _COMMITMENT,
+    column("milestone", "id", "Hito; vacío: el compromiso o una acción clave", "Milestone; empty: more than one"),
+    column("name", "text", "Institución u organización, como la nombra", "Institution or organisation, as named"),
+    column("institution", "urn", "Su «id» en instituciones.csv, si está", "Its “id” in instituciones.csv, if there"),
+    column("section", "code", "Parte de la ficha que la nombra", "Section that names it", codes=Section.choices),
+    column("role", "code", "Su papel", "Its role", codes=PartyRole.choices),
+)
+_EVIDENCE_FIELDS = (
+    column("evidence", "id", "Identificador de la pieza", "Piece's id"),
+    column("milestone", "id", "Identificador del hito o actividad", "Milestone's or activity's id"),
+    column("title", "text", "Qué muestra", "What it shows"),
+    column("kind", "code", "Tipo de evidencia", "Kind of evidence", codes=EvidenceKind.choices),
+    column("submitted_on", "date", "Día en que se entregó", "Day on which it was handed in"),
+    column("credit", "text", "De quién es la obra", "Whose work it is"),
+    column("licence", "code", "Licencia de la pieza", "Licence of the piece", codes=Licence.choices),
+)
+_PERIOD_FIELDS = (
+    column("period", "id", "Identificador del periodo", "Period's id"),
+    column("period_ends_on", "date", "Último día del periodo", "Last day of the period"),
+)
+
+
+def table_of_plans(
+    name: str,
+    title: object,
+    fields: Sequence[Field],
+    read: Callable[[ActionPlan, datetime], Iterable[Record]],
+    *,
+    part: str = "",
+    key: str = "",
+) -> OpenTable:
+    """Make a table of what is read of each public plan; a row leads to its milestone, its commitment or its plan."""
+
+    def read_place(place: Jurisdiction, at: datetime) -> Iterator[Record]:
+        for plan in place.plans.filter(state=State.PUBLISHED).order_by("pk"):
+            records = list(read(plan, at))
+            pages = _find_pages(plan) if records else {}
+            for one in records:
+                page = pages.get(one.get("milestone")) or pages.get(one.get("commitment")) or plan.get_absolute_url()
+                yield {**one, "plan": plan.public_id, PAGE: page}
+
+    own = [one for one in fields if one.name != "plan" and (one.name, one.type) != ("url", "text")]
+    return OpenTable(name, title, [_PLAN, *own], read_place, part, key)
+
+
+def _find_pages(plan: ActionPlan) -> dict[object, str]:
+    commitments = {one.pk: one for one in _public_commitments(plan).only("public_id", "title", "plan")}
+    leaves = list(public_leaves(plan).only("public_id", "title", "commitment"))
+    for leaf in leaves:
+        leaf.commitment = commitments[leaf.commitment_id]
+    return {one.public_id: one.get_absolute_url() for one in (*commitments.values(), *leaves)}
+
+
+def _public_commitments(plan: ActionPlan) -> QuerySet[Commitment]:
+    return plan.commitments.filter(state=State.PUBLISHED).order_by("order", "pk")
+
+
+def _read_plan(plan: ActionPlan, _at: datetime) -> list[Record]:
+    return [{"name": plan.name, "starts_on": plan.start, "ends_on": plan.ends_on, "description": plan.description}]
+
+
+def _read_commitments(plan: ActionPlan, at: datetime) -> Iterator[Record]:
+    for verdict in queries.verdicts_of(_public_commitments(plan), at=at).values():
+        one = verdict.commitment
+        yield {
+            "commitment": one.public_id,
+            "urn": one.urn,
+            "number": one.number,
+            "title": one.title,
+            "starts_on": one.start,
+            "ends_on": one.ends_on,
+            "outcome": verdict.code.value,
+            "answer": verdict.sentence,
+            "responsible": "; ".join(str(named.text) for named in verdict.answerers),
+            "steps": verdict.steps,
+            "steps_kept": verdict.kept,
+            "steps_late": verdict.late,
+            "days_late": verdict.delay,
+            "text": one.text or one.action or one.goal,
+            "problem": one.problem,
+        }
+
+
+def _read_parties(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
+    found = Party.objects.filter(commitment__in=_public_commitments(plan)).order_by("commitment", "pk")
+    for one in found.select_related("commitment", "milestone", "institution__merged_into"):
+        body = one.institution.current if one.institution else None
+        yield {
+            "commitment": one.commitment.public_id,
+            "milestone": one.milestone.public_id if one.milestone else "",
+            "name": one.name,
+            "institution": body.urn if body and body.is_listed else "",
+            "section": one.section,
+            "role": one.role,
+        }
+
+
+def _read_evidence(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
+    found = Evidence.objects.filter(accepted_and_public("milestone__commitment__"), milestone__commitment__plan=plan)
+    for one in found.select_related("milestone").order_by("pk"):
+        own = {field.name: getattr(one, field.name) for field in _EVIDENCE_FIELDS[2:]}
+        yield {"evidence": one.public_id, "milestone": one.milestone.public_id, **own}
+
+
+def _read_milestones(plan: ActionPlan, at: datetime) -> list[Record]:
+    return tables.milestones(queries.leaves(public_leaves(plan), at=at))
+
+
+def _read_progress(plan: ActionPlan, _at: datetime) -> list[Record]:
+    pieces = queries.accepted_pieces(public_leaves(plan).values_list("pk", flat=True))
+    return tables.progress(queries.plan_progress(plan).commitments, pieces)
+
+
+def _read_changes(plan: ActionPlan, _at: datetime) -> list[Record]:
+    return tables.changes(queries.recent_changes().filter(milestone__commitment__plan=plan))
+
+
+def _read_moves(plan: ActionPlan, _at: datetime) -> list[Record]:
+    return sides.moves(queries.rescheduling_of(public_leaves(plan)).moves)
+
+
+def _read_assessments(plan: ActionPlan, _at: datetime) -> list[Record]:
+    return sides.assessments(queries.tracks_of(_public_commitments(plan), jurisdiction=plan.jurisdiction))
+
+
+def _read_snapshots(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
+    """Yield what each closed period held of the milestones that are still public."""
+    closed = [one for one in periods_of(plan) if one.is_closed]
+    public = set(public_leaves(plan).values_list("public_id", flat=True)) if closed else set()
+    for period in closed:
+        of_period = {"period": period.public_id, "period_ends_on": period.ends_on}
+        yield from ({**one, **of_period} for one in sides.snapshot(period.snapshot.body) if one["milestone"] in public)
+
+
+OPEN_TABLES = (
+    table_of_plans("planes", _("Plans"), _PLAN_FIELDS, _read_plan, key="plan"),
+    table_of_plans(
+        "compromisos",
+        _("Commitments, and whether they were kept"),
+        _COMMITMENT_FIELDS,
+        _read_commitments,
+        key="commitment",
+    ),
+    table_of_plans(
+        "hitos", _("Their steps, and how each stands"), tables.MILESTONE_FIELDS, _read_milestones, key="milestone"
+    ),
+    table_of_plans("partes", _("Whom each commitment names"), _PARTY_FIELDS, _read_parties),
+    table_of_plans("evidencias", _("Accepted evidence"), _EVIDENCE_FIELDS, _read_evidence),
+    table_of_plans("avance", _("What each percentage is computed from"), tables.PROGRESS_FIELDS, _read_progress),
+    table_of_plans("cambios", _("Every change of status"), tables.CHANGE_FIELDS, _read_changes),
+    table_of_plans("reprogramaciones", _("Dates that were moved, and why"), sides.MOVE_FIELDS, _read_moves),
+    table_of_plans("valoraciones", _("What each of the three sides says"), sides.ASSESSMENT_FIELDS, _read_assessments),
+    table_of_plans(
+        "cortes", _("What each period held when it closed"), (*_PERIOD_FIELDS, *sides.SNAPSHOT_FIELDS), _read_snapshots
+    ),
+)

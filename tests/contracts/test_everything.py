@@ -1,0 +1,179 @@
+"""The download of everything holds all that is public, in tables that join, and nothing else."""
+
+from __future__ import annotations
+
+import csv
+import fcntl
+import io
+import json
+import zipfile
+from collections.abc import Iterator
+from datetime import timedelta
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from django.test import Client
+
+from tequio.contributions import actions as moderating
+from tequio.contributions.events import ContributionErased
+from tequio.contributions.models import Contribution
+from tequio.kit import clock
+from tequio.kit.dataset import every_table
+from tequio.kit.dictionary import dictionaries
+from tequio.people import actions as directory
+from tequio.people.models import Contact, User
+from tequio.plans import actions as drafting
+from tequio.plans.models import Commitment
+from tequio.portal import dataset
+from tequio.portal.reactions import REACTIONS
+from tequio.tracking.tests import worlds as following
+from tests.standing import AT
+
+ADDRESS = "/datos/todo.zip"
+
+
+@pytest.fixture
+def world(standing: SimpleNamespace, db: None, settings: Any, tmp_path: Path) -> Iterator[SimpleNamespace]:
+    settings.HOME = tmp_path
+    with clock.frozen(AT):
+        yield standing
+
+
+def download(client: Client | None = None) -> dict[str, str]:
+    answer = (client or Client()).get(ADDRESS)
+    assert answer.status_code == 200
+    with zipfile.ZipFile(io.BytesIO(b"".join(answer))) as book:  # type: ignore[arg-type]
+        return {name: book.read(name).decode() for name in book.namelist()}
+
+
+def rows(files: dict[str, str], name: str) -> list[dict[str, str]]:
+    assert files[f"{name}.csv"].startswith("\ufeff")
+    return list(csv.DictReader(io.StringIO(files[f"{name}.csv"][1:], newline="")))
+
+
+def test_its_tables_join_are_explained_and_lead_to_pages_that_open(world: SimpleNamespace) -> None:
+    files = download()
+    explained = {(one["file"], one["field"]) for one in rows(files, "diccionario")}
+
+    for table in json.loads(files["datapackage.json"])["resources"]:
+        found, names = rows(files, table["name"]), [one["name"] for one in table["schema"]["fields"]]
+        assert files[table["path"]][1:].splitlines()[0] == ",".join(dict.fromkeys(names))
+        assert {(table["path"], one) for one in names} <= explained
+        assert f"{table['path']} ({len(found)})" in files["LEEME.txt"]
+        for join in table["schema"].get("foreignKeys", ()):
+            known = {one[join["fields"]] for one in rows(files, join["reference"]["resource"])}
+            assert {one[join["fields"]] for one in found} - {""} <= known
+        for one in found[:1]:
+            assert one["page"].startswith("http://testserver/")
+            assert Client().get(one["page"]).status_code == 200, one["page"]
+    assert {one["institution"] for one in rows(files, "partes")} - {""} <= {
+        one["id"] for one in rows(files, "instituciones")
+    }
+    assert "2023-06-12 15:00 UTC" in files["LEEME.txt"]
+    assert "CC BY 4.0" in files["README.txt"]
+
+
+def test_it_holds_what_each_room_published(world: SimpleNamespace) -> None:
+    following.report(world.milestone, "stuck", world.liaison, AT, note="Falta una firma.")
+    files = download()
+
+    published = Commitment.objects.filter(state="published", plan__state="published")
+    assert {one["title"] for one in rows(files, "compromisos")} == {one.title for one in published}
+    assert [one["evidence"] for one in rows(files, "evidencias")] == [world.accepted.public_id]
+    for name in ("hitos", "cambios", "cortes", "evaluaciones", "indicadores", "preguntas", "encuentros",
+                 "cartas-compromiso", "organizaciones", "aliados", "acercamientos"):  # fmt: skip
+        assert rows(files, name), name
+
+
+def test_a_file_that_the_dictionary_knows_is_among_its_tables() -> None:
+    known = {field.where.partition(".")[0] for answer in dictionaries.ask() for field in answer}
+    otherwise = {"corte", "informe"}  # as cortes and evaluaciones
+    # What follows from the tables that are there, and the addresses that enlaces has.
+    derived = {"alertas", "responsables", "ogp", "compromisos-por-grupo", "atrasados", "pasos-atrasados", "entregables"}
+
+    assert known - otherwise - derived <= {one.name for one in every_table()}
+
+
+def test_it_holds_nothing_private_whoever_asks_first(world: SimpleNamespace) -> None:
+    inside = Client()
+    inside.force_login(world.coordination.user)
+    drafts = (world.draft, world.draft_plan, world.hidden_milestone, world.pending, world.pledge_draft, world.ally)
+    more = (
+        world.gathering_draft,
+        world.survey_draft,
+        world.evaluation_draft,
+        world.evaluation_open,
+        world.registration,
+    )
+    contacts = list(Contact.objects.filter(is_public=False).values_list("value", flat=True))
+    mails = [*User.objects.values_list("email", flat=True), *Contribution.objects.values_list("email", flat=True)]
+
+    whole = "".join(download(inside).values())
+
+    assert contacts
+    secrets = [*(one.public_id for one in (*drafts, *more, world.reported)), *contacts, *filter(None, mails)]
+    assert [one for one in (*secrets, world.draft.title, world.leader.name) if one in whole] == []
+
+
+def test_what_is_withdrawn_or_hidden_leaves_it_at_once(world: SimpleNamespace) -> None:
+    by: dict[str, Any] = {"actor": world.coordination, "at": AT}
+    Contribution.objects.filter(pk=world.asked.pk).update(text="Palabras de más")
+    assert "Palabras de más" in download()["preguntas.csv"]
+
+    moderating.hide_contribution(contribution=world.asked, reason="spam", **by)
+    assert "Palabras de más" not in "".join(download().values())
+
+    drafting.withdraw_commitment(commitment=world.lab, reason="Error.", **by)
+    whole = "".join(download().values())
+    assert [one for one in (world.lab.title, world.milestone.public_id, world.milestone.title) if one in whole] == []
+
+
+def test_words_that_were_erased_do_not_stay_in_the_kept_file(world: SimpleNamespace, tmp_path: Path) -> None:
+    download()
+
+    for react in REACTIONS[ContributionErased]:
+        react(SimpleNamespace(subject=world.lab.urn))  # type: ignore[arg-type]
+
+    assert list(tmp_path.rglob("*.zip")) == []
+
+
+def test_a_place_gives_no_rows_of_what_it_does_without(world: SimpleNamespace) -> None:
+    directory.choose_parts(jurisdiction=world.jurisdiction, used=(), actor=world.coordination, at=AT)
+
+    files = download()
+
+    for name in ("encuentros", "aprendizajes", "cartas-compromiso", "cuestionarios", "respuestas", "indicadores",
+                 "evaluaciones", "ods", "organizaciones", "aliados", "acercamientos"):  # fmt: skip
+        assert rows(files, name) == [], name
+    assert rows(files, "hitos")
+
+
+def test_it_is_written_once_and_by_one_at_a_time(
+    world: SimpleNamespace, tmp_path: Path, django_assert_max_num_queries
+) -> None:
+    first = download()
+    with django_assert_max_num_queries(4):
+        assert download() == first
+
+    dataset.discard_download()
+    with (tmp_path / "downloads" / "datos.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        busy = Client().get(ADDRESS)
+    assert (busy.status_code, busy["Retry-After"]) == (503, "60")
+
+
+def test_nobody_waits_for_that_of_a_large_site_which_is_kept_for_an_hour(world: SimpleNamespace, monkeypatch) -> None:
+    monkeypatch.setattr(dataset, "LARGE", 0)
+    # A thread would not see this test's transaction.
+    monkeypatch.setattr(dataset, "connection", io.StringIO())
+    monkeypatch.setattr(dataset, "Thread", lambda target, args, daemon: SimpleNamespace(start=lambda: target(*args)))
+
+    assert Client().get(ADDRESS).status_code == 503
+    first = download()
+    drafting.withdraw_commitment(commitment=world.lab, reason="Error.", actor=world.coordination, at=AT)
+    assert download() == first
+    with clock.frozen(AT + timedelta(hours=1)):
+        assert Client().get(ADDRESS).status_code == 503
+        assert world.lab.title not in download()["compromisos.csv"]
