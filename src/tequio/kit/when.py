@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from datetime import date
+from functools import cached_property, lru_cache
 
 from tequio.kit.month import Precision, last_day
 
@@ -32,12 +33,13 @@ class When:
         formats = {Precision.MONTH: "%m/%Y", Precision.YEAR: "%Y"}
         return self.on.strftime(formats.get(Precision(self.precision), "%d/%m/%Y"))
 
-    @property
+    @cached_property
     def last(self) -> date:
         """The last day of the month, where only the month was said."""
         return last_day(self.on.year, self.on.month) if self.precision == Precision.MONTH else self.on
 
 
+@lru_cache(maxsize=1024)  # the steps of a plan end on few days
 def when(on: date | None, precision: str) -> When | None:
     """Return a date and its exactness as one; None for none."""
     return When(on, precision) if on else None

@@ -16,7 +16,6 @@ The drawing takes the size of its box and its words keep theirs: lines stretch, 
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -118,11 +117,8 @@ def _count_months(day: date) -> int:
 
 def _trace_steps(days: Sequence[date], across: Callable[[date], float], down: Callable[[int], float]) -> str:
     """Write the stairs that rise by one on each day; days that fall on one point of the drawing make one stair."""
-    path, count = [], 0
-    for x, rise in Counter(map(across, days)).items():
-        count += rise
-        path.append(f"H{x}V{down(count)}")
-    return "".join(path)
+    counts = {across(day): bisect_right(days, day) for day in dict.fromkeys(days)}
+    return "".join(f"H{x}V{down(count)}" for x, count in counts.items())
 
 
 def _choose_level(most: int) -> int:

@@ -12,6 +12,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
+from operator import mul
 
 from tequio.kit.share import whole_percent
 
@@ -143,7 +144,7 @@ def shares(weights: Sequence[Fraction | None]) -> list[Fraction]:
     given = [weight for weight in weights if weight is not None]
     total = sum(given, ZERO)
     if len(given) < len(weights) or total <= 0:
-        return [Fraction(1, len(weights))] * len(weights) if weights else []
+        return [Fraction(1, len(weights)) for _ in weights]
     return [weight / total for weight in given]
 
 
@@ -178,11 +179,10 @@ def _weigh_parts(parts: Sequence[Branch | Leaf]) -> tuple[Fraction, ...]:
         else (one.reported_part, one.verified_part, ZERO if one.is_known else ONE)
         for one in parts
     ]
+    if all(one.weight is None for one in parts):
+        return tuple(sum(filter(None, column), ZERO) / len(parts) for column in zip(*values, strict=True))
     own = shares([one.weight for one in parts])
-    return tuple(
-        sum((share * value for share, value in zip(own, column, strict=True) if value), ZERO)
-        for column in zip(*values, strict=True)
-    )
+    return tuple(sum(map(mul, own, column), ZERO) for column in zip(*values, strict=True))
 
 
 def total(laid: Iterable[Line]) -> Figures:

@@ -62,6 +62,7 @@ class Step:
     end: When | None = None
     first_end: When | None = None
     finished_on: date | None = None
+    accepted_on: date | None = None
 
     @property
     def is_finished(self) -> bool:
@@ -100,19 +101,19 @@ class Case:
     def steps(self) -> int:
         return len(self.parts)
 
-    @property
+    @cached_property
     def kept(self) -> int:
         return sum(one.is_kept for one in self.parts)
 
-    @property
+    @cached_property
     def claimed(self) -> int:
         return sum(one.is_claim for one in self.parts)
 
-    @property
+    @cached_property
     def late(self) -> int:
         return sum(one.days_late(self.on) > 0 for one in self.parts)
 
-    @property
+    @cached_property
     def days_late(self) -> int:
         """Of its most overdue step."""
         return max((one.days_late(self.on) for one in self.parts), default=0)

@@ -46,6 +46,8 @@ def open_reviews(jurisdiction: Jurisdiction, on: date) -> list[OpenReview]:
     """Return the drafts of a place that anybody may comment on that day."""
     of_place = Q(plan__jurisdiction=jurisdiction) | Q(commitment__plan__jurisdiction=jurisdiction)
     found = plans.public_reviews().filter(of_place, opens_on__lte=on, closes_on__gte=on)
+    if not found.exists():  # on most days none is open, and reading one joins eight tables
+        return []
     return [OpenReview(plans.review_title(one), plans.review_address(one), one.closes_on) for one in found[:DRAFTS]]
 
 

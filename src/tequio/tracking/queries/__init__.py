@@ -21,7 +21,7 @@ from tequio.tracking.queries.aspects import (
     plan_aspects,
 )
 from tequio.tracking.queries.cards import Card, cards, count_unproven, counts_of_plan
-from tequio.tracking.queries.course import course_of
+from tequio.tracking.queries.course import course_of, trace_course
 from tequio.tracking.queries.duties import duties, find_change, last_changes, own_commitments
 from tequio.tracking.queries.evidence import (
     Desk,

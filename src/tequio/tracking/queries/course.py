@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import datetime
 from functools import cached_property
 
 from django.utils.dates import MONTHS_3
@@ -12,14 +13,10 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, npgettext
 
-from tequio.kit.month import Precision, last_day
-from tequio.plans.models import ActionPlan, Milestone
+from tequio.plans.models import ActionPlan
 from tequio.plans.vocab import State
 from tequio.tracking.curve import SERIES, Curve, draw_curve
-from tequio.tracking.vocab import Status
-
-_DATES = ("end", "precision", "key_action__end", "key_action__precision", "original_ends_on")
-_STANDING = tuple(f"standing__{one}" for one in ("status", "is_claim", "finished_on", "finished_at", "since"))
+from tequio.tracking.queries.verdicts import Verdict, verdicts_of
 
 
 @dataclass(frozen=True)
@@ -79,27 +76,22 @@ class Course:
 
 
 def course_of(plan: ActionPlan, *, at: datetime) -> Course:
-    """Read when each step of a plan's published commitments is due, was finished and was verified; one query."""
-    place = plan.jurisdiction
-    today = place.day_of(at)
-    promised: list[date] = []
-    reported: list[date] = []
-    verified: list[date] = []
-    moved = 0
-    leaves = Milestone.objects.filter(commitment__plan=plan, commitment__state=State.PUBLISHED).order_by()
-    rows = leaves.values_list(*_DATES, *_STANDING)
-    for end, precision, above, above_precision, first, status, is_claim, ended_on, ended_at, since in rows:
-        if due := _find_last_day(end, precision) or _find_last_day(above, above_precision):
-            promised.append(due)
-            moved += first not in (None, due)
-        if status == Status.FINISHED:
-            ended_on = min(today, ended_on or place.day_of(ended_at or since or at))
-            reported.append(ended_on)
-            if not is_claim:  # it has had this status since its evidence was accepted
-                verified.append(min(today, max(ended_on, place.day_of(since or at))))
-    curve = Curve(sorted(promised), sorted(reported), sorted(verified), start=plan.start, today=today)
-    return Course(plan, curve, undated=len(rows) - len(promised), moved=moved)
+    """Read how the published commitments of a plan went, in a fixed number of queries."""
+    commitments = plan.commitments.filter(state=State.PUBLISHED).order_by()
+    return trace_course(plan, verdicts_of(commitments, at=at).values(), at=at)
 
 
-def _find_last_day(end: date | None, precision: str | None) -> date | None:
-    return last_day(end.year, end.month) if end and precision == Precision.MONTH else end
+def trace_course(plan: ActionPlan, verdicts: Iterable[Verdict], *, at: datetime) -> Course:
+    """Tell when each step of some commitments is due, was finished and was verified; no query."""
+    today = plan.jurisdiction.day_of(at)
+    steps = [step for one in verdicts for step in one.parts]
+    ended = [(step, min(today, step.finished_on or today)) for step in steps if step.is_finished]
+    curve = Curve(
+        promised=sorted(step.end.last for step in steps if step.end),
+        reported=sorted(day for _step, day in ended),
+        verified=sorted(min(today, max(day, step.accepted_on or day)) for step, day in ended if step.is_kept),
+        start=plan.start,
+        today=today,
+    )
+    moved = sum(step.first_end.last != step.end.last for step in steps if step.end and step.first_end)
+    return Course(plan, curve, undated=len(steps) - len(curve.promised), moved=moved)

@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
+from functools import lru_cache
 from typing import Any
 
 from django.db.models import QuerySet
@@ -206,6 +207,7 @@ def _build_leaf(milestone: Milestone) -> Leaf:
     return _make_leaf(milestone.public_id, milestone.weight, milestone.target, *told)
 
 
+@lru_cache(maxsize=256)  # most leaves of a plan are alike
 def _make_leaf(key: str, weight: Decimal | None, target: Decimal | None, *told: Any) -> Leaf:
     """Make a leaf of what `_TOLD` names of its standing: all None where nobody has reported."""
     status, is_claim, is_confirmed, value, accepted = told

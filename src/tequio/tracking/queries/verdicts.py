@@ -191,6 +191,7 @@ def _make_step(place: Jurisdiction, *values: Any) -> Step:
         end=last,
         first_end=When(first, Precision.MONTH if is_month else Precision.DAY) if first else None,
         finished_on=finished_on or (place.day_of(told) if told else None),
+        accepted_on=place.day_of(since) if since and status == Status.FINISHED and not is_claim else None,
     )
 
 

@@ -51,7 +51,7 @@ def plan(request: Request, public_id: str, slug: str) -> HttpResponse:
     if moved := canonical(request, found, slug):
         return moved
     at = clock.now()
-    search = CommitmentSearch(request.GET, plan=found)
+    search = CommitmentSearch(request.GET, plan=found) if request.GET.keys() & CommitmentSearch.base_fields else None
     (glance,) = queries.glance_at_plans([found], at=at)
     aspects = queries.aspects_of_plan(found, request.actor, at)
     return page(
@@ -60,10 +60,9 @@ def plan(request: Request, public_id: str, slug: str) -> HttpResponse:
         plan=found,
         glance=glance,
         shown=Paginator(_find_verdicts(request, glance, search, at), PER_PAGE).get_page(request.GET.get("page")),
-        course=queries.course_of(found, at=at),
+        course=queries.trace_course(found, glance.verdicts, at=at),
         unproven=queries.count_unproven(found),
         search=search,
-        is_narrowed=search.is_narrowed,
         aspects=aspects,
         urgent=[one for one in aspects if one.is_urgent],
         may_manage=plan_policies.can_manage_plans(request.actor, request.jurisdiction),
@@ -122,21 +121,23 @@ def _find_alerts(plan: ActionPlan, search: AlertSearch, quiet_days: int) -> list
 def _neighbour_plans(plan: ActionPlan, request: Request) -> dict[str, Any]:
     """Return the plan before this one and those after it, where the actor may see them."""
     visible = plan_queries.plans_of(request.jurisdiction, request.actor)
-    rows = list(visible.filter(Q(pk=plan.predecessor_id) | Q(predecessor=plan)))
+    rows = list(visible.select_related(None).filter(Q(pk=plan.predecessor_id) | Q(predecessor=plan)))
+    for one in rows:
+        one.jurisdiction = plan.jurisdiction
     before = next((one for one in rows if one.pk == plan.predecessor_id), None)
     return {"before": before, "after": [one for one in rows if one is not before]}
 
 
 def _find_verdicts(
-    request: Request, glance: queries.Glance, search: CommitmentSearch, at: datetime
+    request: Request, glance: queries.Glance, search: CommitmentSearch | None, at: datetime
 ) -> Sequence[queries.Verdict]:
     """Return the commitments of a plan that were asked for, in the order asked for; to an office, also its drafts."""
-    if not search.is_narrowed and not isinstance(request.actor, Officer):
+    if search is None and not isinstance(request.actor, Officer):
         return glance.verdicts
-    visible = plan_queries.commitments_visible_to(request.actor).filter(plan=glance.plan)
-    late = queries.late_milestones(at=at, jurisdiction=request.jurisdiction)
-    found = list(search.narrow_commitments(visible, late=late))
+    found = plan_queries.commitments_visible_to(request.actor).filter(plan=glance.plan)
+    if search:
+        found = search.narrow_commitments(found, late=queries.late_milestones(at=at, jurisdiction=request.jurisdiction))
     known = {one.commitment.pk: one for one in glance.verdicts}
     known |= queries.verdicts_of((one for one in found if one.pk not in known), at=at)
     verdicts = [known[one.pk] for one in found]
-    return verdicts if search.is_valid() and search.cleaned_data["order"] else queries.sort_by_delay(verdicts)
+    return verdicts if search and search.is_valid() and search.cleaned_data["order"] else queries.sort_by_delay(verdicts)

@@ -281,7 +281,7 @@ def format_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect 
 
 def plan_format_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | None:
     """Tell on a plan's page that its axes are measured by a format; one query."""
-    found = formats_visible_to(actor).filter(plan=plan).first()
+    found = formats_visible_to(actor).select_related(None).filter(plan=plan).first()
     if found is None and not coordinates(actor, plan.jurisdiction_id):
         return None
     url = reverse("tracking:formats", args=[plan.jurisdiction.slug, plan.public_id, plan.slug])
