@@ -55,6 +55,11 @@ def test_every_figure_is_between_nothing_and_all_and_verified_never_exceeds_repo
 
 
 @given(trees())
+def test_the_figures_are_the_sum_of_the_lines_that_explain_them(tree: Tree) -> None:
+    assert progress.measure(tree) == progress.total(progress.lines(tree))
+
+
+@given(trees())
 def test_the_shares_of_a_commitment_make_one_whole(tree: Tree) -> None:
     assert sum(line.share for line in progress.lines(tree)) == 1
 

@@ -7,15 +7,17 @@ from typing import Any
 
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Page, Paginator
-from django.db.models import QuerySet
+from django.db.models import QuerySet, prefetch_related_objects
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import ngettext_lazy
 
 from tequio.evidence.queries import pieces_to_review
 from tequio.kit import clock
 from tequio.kit.policy import require
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, Request
 from tequio.plans import queries as plan_queries
 from tequio.plans.models import Milestone
@@ -23,6 +25,7 @@ from tequio.tracking import exports, policies, queries
 from tequio.tracking.forms import MilestoneSearch, OwnSearch, QuickReportForm, TextSearch
 from tequio.tracking.views.downloads import csv_address, hand_over_records
 from tequio.web.page import page
+from tequio.web.ways import Link
 
 PER_PAGE = 25
 PER_DESK = 10
@@ -31,16 +34,19 @@ _WORDS: dict[str, dict[str, Any]] = {
         "title": _("What is late"),
         "explanation": _("Milestones past their last day that are not finished. The most recent deadline comes first."),
         "nothing": _("Nothing is late"),
+        "counted": ngettext_lazy("%(n)d step is late.", "%(n)d steps are late.", "n"),
     },
     "overdue": {
         "title": _("What is past its original date"),
         "explanation": _("Milestones not finished past the day that was agreed first, even if their date moved."),
         "nothing": _("Nothing is past its original date"),
+        "counted": ngettext_lazy("%(n)d step is past its original date.", "%(n)d steps are past their original date.", "n"),
     },
     "unproven": {
         "title": _("What has no evidence"),
         "explanation": _("Milestones without a single piece of evidence. The earliest deadline comes first."),
         "nothing": _("Every milestone has evidence"),
+        "counted": ngettext_lazy("%(n)d step has no evidence.", "%(n)d steps have no evidence.", "n"),
     },
 }
 
@@ -128,7 +134,7 @@ def _show_list(request: Request, kind: str, found: QuerySet[Milestone]) -> HttpR
         request,
         "tracking/list.html",
         shown=shown,
-        rows=_rows_in_order(shown, at),
+        rows=_add_answerers(_rows_in_order(shown, at), request.jurisdiction),
         search=search,
         is_narrowed=search.is_narrowed,
         csv_url=csv_address(request),
@@ -137,7 +143,7 @@ def _show_list(request: Request, kind: str, found: QuerySet[Milestone]) -> HttpR
             (words["title"], reverse(f"tracking:{name}", args=[request.jurisdiction.slug]) + _search_query(request))
             for name, words in _WORDS.items()
         ],
-        **_WORDS[kind],
+        **_WORDS[kind] | {"counted": _WORDS[kind]["counted"] % {"n": shown.paginator.count}},
     )
 
 
@@ -152,6 +158,13 @@ def _rows_in_order(shown: Page[Milestone], at: datetime) -> list[queries.LeafRow
     keys = [one.pk for one in shown]
     rows = {row.milestone.pk: row for row in queries.leaves(Milestone.objects.filter(pk__in=keys), at=at)}
     return [rows[key] for key in keys]
+
+
+def _add_answerers(rows: list[queries.LeafRow], place: Jurisdiction) -> list[tuple[queries.LeafRow, tuple[Link, ...]]]:
+    """Put beside each row those who answer for it, with the way to their pages."""
+    bodies = [one.institution.current for row in rows for one in row.responsible if one.institution]
+    prefetch_related_objects([one for one in bodies if one.jurisdiction_id != place.pk], "jurisdiction")
+    return [(row, queries.link_answerers(row.responsible, place)) for row in rows]
 
 
 def _quick_form(row: queries.LeafRow) -> QuickReportForm:

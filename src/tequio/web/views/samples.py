@@ -147,10 +147,16 @@ def gallery() -> dict[str, Any]:
 
 def home() -> dict[str, Any]:
     """Return a home page's content."""
+    rows = [
+        ("Innovar para participar con datos abiertos", "Secretaría de Cultura", DATA_LAB, "late", "Atrasado"),
+        ("Una metodología para los seres sintientes", "Secretaría de Salud", BEINGS, "late", "Atrasado"),
+        ("Haciendo transparencia proactiva", "Órgano garante", PROACTIVE, "in-progress", "En marcha"),
+    ]
     return {
-        "data_lab": DATA_LAB,
-        "proactive": PROACTIVE,
-        "beings": BEINGS,
+        "commitments": [
+            (title, who, [thread for row in loom for thread in row.threads], dye, word)
+            for title, who, loom, dye, word in rows
+        ],
         "lines": list(sample_facts()),
         "mark": sample_mark(),
     }

@@ -1,0 +1,106 @@
+"""The pages of a place and of a plan…"""
+
+from __future__ import annotations
+
+import re
+from datetime import datetime
+from decimal import Decimal
+from types import SimpleNamespace
+
+import pytest
+from django.test import Client
+from django.utils import translation
+
+from tequio.people.models import Jurisdiction
+from tequio.plans.models import Commitment
+from tequio.plans.tests import worlds as plans
+from tequio.portal.tests.test_pages import read
+from tequio.tracking import queries as tracking
+from tequio.tracking.tests import worlds
+
+
+@pytest.fixture
+def world(db: None, that_day: datetime) -> SimpleNamespace:
+    return worlds.nuevo_leon(that_day)
+
+
+def add_commitment(world: SimpleNamespace, title: str) -> Commitment:
+    return Commitment.objects.create(plan=world.plan, template=world.lab.template, title=title, state="published")
+
+
+@pytest.mark.parametrize(
+    ("counts", "said"),
+    [
+        ((1, 1, 0, 0), "Su único compromiso está cumplido."),
+        ((1, 0, 1, 0), "Su único compromiso no está cumplido. Va atrasado."),
+        ((1, 0, 0, 0), "Su único compromiso no está cumplido. No va atrasado."),
+        ((2, 2, 0, 0), "Sus 2 compromisos están cumplidos."),
+        ((2, 1, 1, 0), "1 de sus 2 compromisos está cumplido. 1 va atrasado."),
+        ((5, 0, 5, 0), "Ninguno de sus 5 compromisos está cumplido. Los 5 van atrasados."),
+        ((5, 2, 3, 0), "2 de sus 5 compromisos están cumplidos. 3 van atrasados."),
+        (
+            (3, 2, 0, 1),
+            "2 de sus 3 compromisos están cumplidos. Ninguno va atrasado."
+            " 1 se reporta como terminado y espera su revisión.",
+        ),
+        ((0, 0, 0, 0), ""),
+    ],
+)
+def test_say_every_count_in_its_right_number(counts: tuple[int, ...], said: str) -> None:
+    with translation.override("es"):
+        assert tracking.Score(*counts).sentence == said
+
+
+def test_answer_first_and_list_the_longest_delay_first(world: SimpleNamespace, client: Client, at: datetime) -> None:
+    kept = add_commitment(world, "Lo cumplido")
+    worlds.finish(worlds.add_steps(kept, 1)[0], world.coordination, world.monitoring, at)
+    draft = plans.lab(world, world.plan, at, title="Lo que viene")
+    said = ["1 of its 3 commitments is kept. 2 are running late.", world.sheet.title, world.lab.title, kept.title]
+
+    for url in ("/nl/", world.plan.get_absolute_url()):
+        text = read(client, url)
+        assert sorted(said, key=text.index) == said
+        assert draft.title not in text
+        assert f'href="{world.institutions.culture.get_absolute_url()}"' in client.get(url).content.decode()
+
+
+def test_show_the_percentages_that_are_explained_line_by_line(world: SimpleNamespace, at: datetime) -> None:
+    worlds.finish(worlds.activities(world.sheet, "1")[0], world.other_liaison, world.coordination, at)
+    counted = worlds.counted(worlds.milestone(world.lab, "Convenios"), "12")
+    worlds.report(counted, "in-progress", world.liaison, at, value=Decimal(5))
+    add_commitment(world, "Sin pasos")
+    (glance,) = tracking.glance_at_plans([world.plan], at=at)
+
+    assert glance.figures == tracking.plan_progress(world.plan).figures
+    assert 0 < glance.verified < glance.reported
+    assert glance.late_steps == tracking.counts_of_plan(world.plan, at=at)["late_count"]
+
+
+def test_go_on_where_the_other_stops(world: SimpleNamespace, client: Client) -> None:
+    titles = {add_commitment(world, f"Otro compromiso {number:02}").title for number in range(13)}
+    (more,) = re.findall(r'href="([^"]+)">\s*Ver 3 compromisos más', client.get("/nl/").content.decode())
+    first, rest = (set(re.findall(r"Otro compromiso \d+", read(client, url))) for url in ("/nl/", more))
+
+    assert (first | rest, first & rest) == (titles, set())
+    assert 'name="order"' in client.get(f"{world.plan.get_absolute_url()}?q=").content.decode()
+
+
+def test_name_a_few_places_inside_and_search_among_many(world: SimpleNamespace, client: Client) -> None:
+    towns = [
+        Jurisdiction(name=f"Villa {number}", slug=f"villa-{number}", level="municipality", parent=world.jurisdiction)
+        for number in range(570)
+    ]
+    Jurisdiction.objects.bulk_create(towns[:3])
+    assert client.get("/nl/").content.count(b'href="/villa-') == 3
+    Jurisdiction.objects.bulk_create(towns[3:])
+
+    assert b'href="/villa-' not in client.get("/nl/").content
+    assert "Find yours among 570 places" in read(client, "/nl/")
+
+
+@pytest.mark.parametrize("listed", ["atrasados", "fuera-de-fecha", "sin-evidencia"])
+def test_lead_to_lists_that_name_who_answers(listed: str, world: SimpleNamespace, client: Client) -> None:
+    url, culture = f"/nl/{listed}/?q=directorio", world.institutions.culture
+
+    assert re.search(r"\b1 step (is|has) ", read(client, url))
+    assert f'<a href="{culture.get_absolute_url()}">{culture.name}</a>' in client.get(url).content.decode()
