@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from typing import Any
 
 from django.http import HttpRequest
@@ -10,18 +9,15 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import finding
-from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries, in_files
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
-from tequio.plans.models import ActionPlan, Commitment
 from tequio.portal import delays
 from tequio.portal.dataset import PLACES
 from tequio.portal.exports import GROUP_FIELDS
 from tequio.portal.queries.findable import findable_places
-from tequio.tracking import queries as tracking
 from tequio.web import page
 
 
@@ -34,7 +30,6 @@ def fill() -> None:
     page.menu.add(menu)
     page.footer.add(footer)
     dictionaries.add(lambda: [*delays.FIELDS, *delays.STEP_FIELDS])
-    tracking.plan_aspects.add(follow_aspect)
 
 
 def menu(request: HttpRequest) -> list[tuple[Any, str]]:
@@ -61,15 +56,6 @@ def menu(request: HttpRequest) -> list[tuple[Any, str]]:
 def footer(request: HttpRequest) -> list[tuple[Any, str]]:
     """Return the link of every page's foot by which people and programs find everything public."""
     return [(_("Open data"), reverse("portal:data"))]
-
-
-def follow_aspect(thing: ActionPlan | Commitment, actor: Actor, at: datetime) -> Aspect | None:
-    """Offer, on the page of a public plan or commitment, to hear of what moves in it."""
-    if not thing.is_published:
-        return None
-    kind = "plan" if isinstance(thing, ActionPlan) else "commitment"
-    url = reverse("notices:follow", args=[kind, thing.public_id])
-    return Aspect(_("Follow it"), _("By mail, with or without an account, or in a feed reader."), url)
 
 
 def groups_aspect(place: Jurisdiction) -> Aspect:

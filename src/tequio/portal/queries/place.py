@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from tequio.people.models import Jurisdiction
+from tequio.portal import states
 from tequio.portal.queries.front import CARDS, plans_in_force
 from tequio.record import queries as record
 from tequio.tracking import queries as tracking
@@ -27,10 +28,14 @@ class ShownPlan:
 
 @dataclass(frozen=True)
 class Front:
-    """A place's plans in force and their score; how many places lie inside it, and they themselves if they are few."""
+    """A place's plans in force and their score; how many places lie inside it, and they themselves if they are few.
+
+    `state` is the key of the state that it is or lies in: with its name, it tells the place from all others.
+    """
 
     plans: Sequence[ShownPlan]
     score: tracking.Score
+    state: str
     inside: int
     children: Sequence[Jurisdiction]
     mark: record.Mark | None
@@ -48,6 +53,7 @@ def front_of(place: Jurisdiction, *, at: datetime) -> Front:
     return Front(
         plans=plans,
         score=tracking.score_verdicts([verdict for one in glances for verdict in one.verdicts]),
+        state=states.find_key(place),
         inside=inside,
         children=list(place.children.order_by("name")) if 0 < inside <= NAMED else [],
         mark=record.about(place.urn, *subjects),

@@ -28,6 +28,15 @@ def world(transactional_db: None, that_day: datetime) -> SimpleNamespace:
     return made
 
 
+def test_a_place_and_a_plan_answer_on_the_first_screen_of_a_telephone(world: SimpleNamespace, visit: Visit) -> None:
+    first = {"/nl/": (".ask", ".opening .btn.plain", ".verdict"), world.plan.get_absolute_url(): (".opening .btn",)}
+    for path, parts in first.items():
+        page = visit(path)
+        page.set_viewport_size({"width": 320, "height": 640})
+        for part in (".score", *parts):
+            assert page.locator(part).first.evaluate("one => one.getBoundingClientRect().bottom") <= 640, (path, part)
+
+
 def test_every_page_reads_well(
     world: SimpleNamespace, visit: Visit, both_widths: Look, client_of: Callable[[Any], Client]
 ) -> None:

@@ -5,11 +5,14 @@ from __future__ import annotations
 import re
 from datetime import datetime
 from decimal import Decimal
+from html import unescape
+from io import BytesIO
 from types import SimpleNamespace
 
 import pytest
 from django.test import Client
 from django.utils import translation
+from openpyxl import load_workbook
 
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment
@@ -96,6 +99,16 @@ def test_name_a_few_places_inside_and_search_among_many(world: SimpleNamespace, 
 
     assert b'href="/villa-' not in client.get("/nl/").content
     assert "Find yours among 570 places" in read(client, "/nl/")
+    (state,) = re.findall(r'name="estado" value="(\w+)"', client.get("/nl/").content.decode())
+    assert 'href="/villa-569/"' in client.get("/", {"lugar": "villa 569", "estado": state}).content.decode()
+
+
+def test_hand_over_what_is_late_there_as_a_workbook(world: SimpleNamespace, client: Client) -> None:
+    (url,) = re.findall(r'href="(/atrasados\.xlsx[^"]+)"', client.get("/nl/").content.decode())
+    cells = {cell for row in load_workbook(BytesIO(client.get(unescape(url)).content)).worksheets[0].values for cell in row}
+
+    assert "lugar=Nuevo%20Le%C3%B3n" in url
+    assert {world.lab.title, world.sheet.title} <= cells
 
 
 @pytest.mark.parametrize("listed", ["atrasados", "fuera-de-fecha", "sin-evidencia"])

@@ -53,7 +53,6 @@ def plan(request: Request, public_id: str, slug: str) -> HttpResponse:
     at = clock.now()
     search = CommitmentSearch(request.GET, plan=found) if request.GET.keys() & CommitmentSearch.base_fields else None
     (glance,) = queries.glance_at_plans([found], at=at)
-    aspects = queries.aspects_of_plan(found, request.actor, at)
     return page(
         request,
         "tracking/plan.html",
@@ -63,8 +62,7 @@ def plan(request: Request, public_id: str, slug: str) -> HttpResponse:
         course=queries.trace_course(found, glance.verdicts, at=at),
         unproven=queries.count_unproven(found),
         search=search,
-        aspects=aspects,
-        urgent=[one for one in aspects if one.is_urgent],
+        aspects=queries.aspects_of_plan(found, request.actor, at),
         may_manage=plan_policies.can_manage_plans(request.actor, request.jurisdiction),
         mark=record.about(found.urn),
         description=f"{found.name}. {glance.score.sentence}",
