@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
+from tequio.kit.prepared import prepared
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
 from tequio.plans import queries as plans
@@ -44,11 +46,15 @@ class OpenReview:
 
 def open_reviews(jurisdiction: Jurisdiction, on: date) -> list[OpenReview]:
     """Return the drafts of a place that anybody may comment on that day."""
-    of_place = Q(plan__jurisdiction=jurisdiction) | Q(commitment__plan__jurisdiction=jurisdiction)
-    found = plans.public_reviews().filter(of_place, opens_on__lte=on, closes_on__gte=on)
-    if not found.exists():  # on most days none is open, and reading one joins eight tables
-        return []
-    return [OpenReview(plans.review_title(one), plans.review_address(one), one.closes_on) for one in found[:DRAFTS]]
+    keys = [key for key, first, last in _select_reviews(jurisdiction.pk) if first <= on <= last]
+    found = plans.public_reviews().filter(pk__in=keys)[:DRAFTS] if keys else ()
+    return [OpenReview(plans.review_title(one), plans.review_address(one), one.closes_on) for one in found]
+
+
+@prepared
+def _select_reviews(place: int) -> QuerySet[Any, tuple[int, date, date]]:
+    of_place = Q(plan__jurisdiction=place) | Q(commitment__plan__jurisdiction=place)
+    return plans.public_reviews().filter(of_place).order_by().values_list("pk", "opens_on", "closes_on")
 
 
 def places() -> list[tuple[Jurisdiction, ActionPlan | None]]:
@@ -61,7 +67,7 @@ def places() -> list[tuple[Jurisdiction, ActionPlan | None]]:
 
 def plans_in_force(jurisdiction: Jurisdiction, on: date) -> list[ActionPlan]:
     """Return the published plans that run on a day; where none does, the newest."""
-    public = ActionPlan.objects.filter(jurisdiction=jurisdiction, state=State.PUBLISHED).select_related("jurisdiction")
+    public = jurisdiction.plans.filter(state=State.PUBLISHED)
     running = list(public.filter(start__lte=on, end__gte=on).order_by("-start", "-pk")[:PLANS])
     return running or list(public.order_by("-start", "-pk")[:1])
 

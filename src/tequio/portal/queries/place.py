@@ -6,14 +6,19 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from django.db.models import QuerySet
+
+from tequio.kit.prepared import prepared
 from tequio.people.models import Jurisdiction
 from tequio.portal import states
 from tequio.portal.queries.front import CARDS, plans_in_force
 from tequio.record import queries as record
 from tequio.tracking import queries as tracking
+from tequio.tracking.models import StatusChange
 
 # So many places inside are named; more are searched for.
 NAMED = 12
+MOVED = 3
 
 
 @dataclass(frozen=True)
@@ -38,6 +43,7 @@ class Front:
     state: str
     inside: int
     children: Sequence[Jurisdiction]
+    moved: Sequence[StatusChange]
     mark: record.Mark | None
 
 
@@ -56,5 +62,11 @@ def front_of(place: Jurisdiction, *, at: datetime) -> Front:
         state=states.find_key(place),
         inside=inside,
         children=list(place.children.order_by("name")) if 0 < inside <= NAMED else [],
+        moved=_select_moved(place.pk),
         mark=record.about(place.urn, *subjects),
     )
+
+
+@prepared
+def _select_moved(place: int) -> QuerySet[StatusChange]:
+    return tracking.recent_changes().filter(jurisdiction=place)[:MOVED]

@@ -105,7 +105,9 @@ def test_name_a_few_places_inside_and_search_among_many(world: SimpleNamespace, 
 
 def test_hand_over_what_is_late_there_as_a_workbook(world: SimpleNamespace, client: Client) -> None:
     (url,) = re.findall(r'href="(/atrasados\.xlsx[^"]+)"', client.get("/nl/").content.decode())
-    cells = {cell for row in load_workbook(BytesIO(client.get(unescape(url)).content)).worksheets[0].values for cell in row}
+    cells = {
+        cell for row in load_workbook(BytesIO(client.get(unescape(url)).content)).worksheets[0].values for cell in row
+    }
 
     assert "lugar=Nuevo%20Le%C3%B3n" in url
     assert {world.lab.title, world.sheet.title} <= cells

@@ -11,10 +11,7 @@ from tequio.kit.part import keep_used
 from tequio.people.queries import Request
 from tequio.portal import queries
 from tequio.portal.queries.place import front_of
-from tequio.tracking import queries as tracking
 from tequio.web.page import page, place_aspects, sharing
-
-MOVED = 3
 
 
 def place(request: Request) -> HttpResponse:
@@ -26,7 +23,7 @@ def place(request: Request) -> HttpResponse:
         "portal/place.html",
         front=front,
         reviews=queries.open_reviews(here, here.day_of(at)),
-        moved=tracking.recent_changes(jurisdiction=here)[:MOVED],
+        moved=front.moved,
         aspects=keep_used(place_aspects.ask(here)),
         description=f"{here.name}. {front.score.sentence}" if front.score.count else "",
         feed_url=reverse("record:feed") + "?" + urlencode({"lugar": here.public_id}),

@@ -5,7 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Any
 
+from django.db.models import QuerySet
+
+from tequio.kit.prepared import prepared
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.tracking.queries.figures import CommitmentProgress, progress_of
 from tequio.tracking.queries.lists import late_milestones, milestones_without_evidence
@@ -46,4 +50,9 @@ def counts_of_plan(plan: ActionPlan, *, at: datetime) -> dict[str, int]:
 
 def count_unproven(plan: ActionPlan) -> int:
     """Count the public milestones of a plan that have no evidence."""
-    return milestones_without_evidence().filter(commitment__plan=plan).count()
+    return len(_select_unproven(plan.pk))
+
+
+@prepared
+def _select_unproven(plan: int) -> QuerySet[Any, int]:
+    return milestones_without_evidence().filter(commitment__plan=plan).order_by().values_list("pk", flat=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
@@ -137,17 +137,26 @@ def plan_progress(plan: ActionPlan) -> PlanProgress:
     return plans_progress([plan])[plan.pk]
 
 
-def figures_of(commitments: Collection[int]) -> dict[int, Figures]:
+def figures_of(commitments: list[int]) -> dict[int, Figures]:
     """Return only the figures of some commitments, by their keys: two queries of light rows."""
     leaves: dict[tuple[int, int | None], list[Leaf]] = defaultdict(list)
     branches: dict[int, list[Branch]] = defaultdict(list)
-    found = Milestone.objects.filter(commitment__in=commitments).order_by()
-    for commitment, action, *values in found.values_list("commitment", "key_action", "weight", "target", *_STANDING):
+    for commitment, action, *values in _select_told(commitments):
         leaves[commitment, action].append(_make_leaf("", *values))
-    actions = KeyAction.objects.filter(commitment__in=commitments).order_by()
-    for key, commitment, weight in actions.values_list("pk", "commitment", "weight"):
+    for key, commitment, weight in _select_branches(commitments):
         branches[commitment].append(Branch("", _to_fraction(weight), tuple(leaves[commitment, key])))
     return {key: progress.measure(Tree("", (*(branches[key] or leaves[key, None]),))) for key in commitments}
+
+
+@prepared
+def _select_told(commitments: list[int]) -> QuerySet[Milestone, tuple[Any, ...]]:
+    found = Milestone.objects.filter(commitment__in=commitments).order_by()
+    return found.values_list("commitment", "key_action", "weight", "target", *_STANDING)
+
+
+@prepared
+def _select_branches(commitments: list[int]) -> QuerySet[KeyAction, tuple[Any, ...]]:
+    return KeyAction.objects.filter(commitment__in=commitments).order_by().values_list("pk", "commitment", "weight")
 
 
 def by_horizon(measured: CommitmentProgress) -> dict[str, Figures]:

@@ -8,9 +8,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from tequio.kit.prepared import prepared
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.vocab import State
 from tequio.tracking import progress
@@ -96,7 +98,7 @@ class Glance(Measured):
 def glance_at_plans(plans: Iterable[ActionPlan], *, at: datetime) -> list[Glance]:
     """Judge and measure some plans, whose places must be at hand, in a fixed number of queries."""
     rows = {one.pk: one for one in plans}
-    commitments = list(Commitment.objects.filter(plan__in=list(rows), state=State.PUBLISHED).order_by())
+    commitments = _select_published(list(rows))
     for one in commitments:
         one.plan = rows[one.plan_id]
     figures = figures_of([one.pk for one in commitments])
@@ -107,6 +109,11 @@ def glance_at_plans(plans: Iterable[ActionPlan], *, at: datetime) -> list[Glance
         Glance(progress.mean(figures[one.commitment.pk] for one in judged[key]), plan=plan, verdicts=judged[key])
         for key, plan in rows.items()
     ]
+
+
+@prepared
+def _select_published(plans: list[int]) -> QuerySet[Commitment]:
+    return Commitment.objects.filter(plan__in=plans, state=State.PUBLISHED).order_by()
 
 
 def sort_by_delay(verdicts: Iterable[Verdict]) -> list[Verdict]:

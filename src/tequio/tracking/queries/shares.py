@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -96,8 +97,7 @@ def resources_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspe
 
 def unassured_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | None:
     """Count on a plan's page the public commitments whose resources are not assured (R021); one query."""
-    found = plan.commitments.filter(state=State.PUBLISHED, resources_assured__in=(Assured.NO, Assured.PARTLY))
-    count = found.count()
+    count = len(_select_unassured(plan.pk))
     if not count:
         return None
     text = ngettext(
@@ -107,6 +107,12 @@ def unassured_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | N
     )
     url = f"{plan.get_absolute_url()}?resources=unassured"
     return Aspect(title=_("Resources"), sentence=text % {"n": count}, url=url)
+
+
+@prepared
+def _select_unassured(plan: int) -> QuerySet[Commitment, int]:
+    found = Commitment.objects.filter(plan=plan, state=State.PUBLISHED).order_by()
+    return found.filter(resources_assured__in=(Assured.NO, Assured.PARTLY)).values_list("pk", flat=True)
 
 
 def _party_progress(share: Share, measured: CommitmentProgress) -> PartyProgress:

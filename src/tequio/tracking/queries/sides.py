@@ -42,14 +42,19 @@ def plan_sides_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | 
     """Tell of how many commitments somebody else than the government has spoken, in one query."""
     if not plan.is_published:
         return None
-    said = Assessment.objects.filter(commitment__plan=plan, commitment__state=State.PUBLISHED)
-    count = said.exclude(track=Track.GOVERNMENT).values("commitment").distinct().count()
+    count = len(_select_assessed(plan.pk))
     sentence = ngettext(
         "Society or the independent review assessed %(n)s commitment.",
         "Society or the independent review assessed %(n)s commitments.",
         count,
     ) % {"n": count}
     return Aspect(_("Three sides"), sentence, _page_address("plan_assessments", plan))
+
+
+@prepared
+def _select_assessed(plan: int) -> QuerySet[Assessment, int]:
+    said = Assessment.objects.filter(commitment__plan=plan, commitment__state=State.PUBLISHED)
+    return said.exclude(track=Track.GOVERNMENT).order_by().values_list("commitment", flat=True).distinct()
 
 
 def moves_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
@@ -86,7 +91,7 @@ def periods_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | Non
     """Tell which reporting period is open, and how many have closed, in one query."""
     if not plan.is_published:
         return None
-    rows = list(Period.objects.filter(plan=plan).only("name", "opens_on", "closes_on", "closed_at", "plan"))
+    rows = _select_periods(plan.pk)
     today = plan.jurisdiction.day_of(at)
     running = [one for one in rows if one.is_open(on=today)]
     if running:
@@ -100,6 +105,11 @@ def periods_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | Non
         closed = sum(one.is_closed for one in rows)
         sentence = ngettext("%(n)s period has closed.", "%(n)s periods have closed.", closed) % {"n": closed}
     return Aspect(_("Reporting periods"), sentence, _page_address("periods", plan), is_urgent=bool(running))
+
+
+@prepared
+def _select_periods(plan: int) -> QuerySet[Period]:
+    return Period.objects.filter(plan=plan).only("name", "opens_on", "closes_on", "closed_at", "plan")
 
 
 def period_duties(officer: Officer, at: datetime) -> list[Duty]:

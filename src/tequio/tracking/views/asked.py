@@ -22,7 +22,14 @@ from tequio.plans.models import ActionPlan, Commitment, Milestone
 
 def plan_of(request: Request, public_id: str) -> ActionPlan:
     """Return a plan of this place; 404 for whom it does not exist."""
+    for found in _select_public_plan(public_id, request.jurisdiction.pk):
+        return found
     return get_object_or_404(plan_queries.plans_of(request.jurisdiction, request.actor), public_id=public_id)
+
+
+@prepared
+def _select_public_plan(public_id: str, place: int) -> QuerySet[ActionPlan]:
+    return plan_queries.plans_visible_to(Visitor()).filter(public_id=public_id, jurisdiction=place)
 
 
 def commitment_of(request: Request, public_id: str) -> Commitment:

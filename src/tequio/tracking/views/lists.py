@@ -40,7 +40,9 @@ _WORDS: dict[str, dict[str, Any]] = {
         "title": _("What is past its original date"),
         "explanation": _("Milestones not finished past the day that was agreed first, even if their date moved."),
         "nothing": _("Nothing is past its original date"),
-        "counted": ngettext_lazy("%(n)d step is past its original date.", "%(n)d steps are past their original date.", "n"),
+        "counted": ngettext_lazy(
+            "%(n)d step is past its original date.", "%(n)d steps are past their original date.", "n"
+        ),
     },
     "unproven": {
         "title": _("What has no evidence"),

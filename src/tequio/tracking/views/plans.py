@@ -8,11 +8,12 @@ from itertools import chain
 from typing import Any
 
 from django.core.paginator import Page, Paginator
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.http import HttpResponse
 
 from tequio.kit import clock
 from tequio.kit.part import keep_used
+from tequio.kit.prepared import prepared
 from tequio.people.queries import Officer, Request
 from tequio.plans import policies as plan_policies
 from tequio.plans import queries as plan_queries
@@ -118,12 +119,15 @@ def _find_alerts(plan: ActionPlan, search: AlertSearch, quiet_days: int) -> list
 
 def _neighbour_plans(plan: ActionPlan, request: Request) -> dict[str, Any]:
     """Return the plan before this one and those after it, where the actor may see them."""
-    visible = plan_queries.plans_of(request.jurisdiction, request.actor)
-    rows = list(visible.select_related(None).filter(Q(pk=plan.predecessor_id) | Q(predecessor=plan)))
-    for one in rows:
-        one.jurisdiction = plan.jurisdiction
+    keys = _select_neighbours(plan.pk)
+    rows = list(plan_queries.plans_of(request.jurisdiction, request.actor).filter(pk__in=keys)) if keys else []
     before = next((one for one in rows if one.pk == plan.predecessor_id), None)
     return {"before": before, "after": [one for one in rows if one is not before]}
+
+
+@prepared
+def _select_neighbours(plan: int) -> QuerySet[ActionPlan, int]:
+    return ActionPlan.objects.filter(Q(successors=plan) | Q(predecessor=plan)).order_by().values_list("pk", flat=True)
 
 
 def _find_verdicts(
@@ -138,4 +142,6 @@ def _find_verdicts(
     known = {one.commitment.pk: one for one in glance.verdicts}
     known |= queries.verdicts_of((one for one in found if one.pk not in known), at=at)
     verdicts = [known[one.pk] for one in found]
-    return verdicts if search and search.is_valid() and search.cleaned_data["order"] else queries.sort_by_delay(verdicts)
+    return (
+        verdicts if search and search.is_valid() and search.cleaned_data["order"] else queries.sort_by_delay(verdicts)
+    )
