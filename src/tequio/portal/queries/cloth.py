@@ -21,7 +21,6 @@ from tequio.plans.models import Commitment
 from tequio.portal import states
 from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
 from tequio.tracking import queries as tracking
-from tequio.tracking.vocab import Outcome
 
 # A page holds so many places, and they share so many commitments: it costs the same however many there are.
 ROWS, STRIPS = 8, 24
@@ -63,12 +62,7 @@ class Strip:
 
         One that counts as done is not late, though a step that nobody owes any more may be.
         """
-        verdict = self.verdict
-        if verdict.is_kept or verdict.code == Outcome.CLAIMED:
-            return 0
-        if verdict.code == Outcome.OVERDUE and verdict.promised and not verdict.days_late:
-            return (verdict.on - verdict.promised.last).days
-        return verdict.days_late
+        return self.verdict.delay
 
     @property
     def due_on(self) -> date:

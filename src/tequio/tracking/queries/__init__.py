@@ -49,7 +49,6 @@ from tequio.tracking.queries.figures import (
     PlanProgress,
     by_horizon,
     plan_progress,
-    plans_progress,
     progress_of,
 )
 from tequio.tracking.queries.gaps import find_gaps

@@ -141,12 +141,15 @@ def _show_list(request: Request, kind: str, found: QuerySet[Milestone]) -> HttpR
         is_narrowed=search.is_narrowed,
         csv_url=csv_address(request),
         here=reverse(f"tracking:{kind}", args=[request.jurisdiction.slug]) + _search_query(request),
-        tabs=[
-            (words["title"], reverse(f"tracking:{name}", args=[request.jurisdiction.slug]) + _search_query(request))
-            for name, words in _WORDS.items()
-        ],
+        tabs=_name_lists(request),
         **_WORDS[kind] | {"counted": _WORDS[kind]["counted"] % {"n": shown.paginator.count}},
     )
+
+
+def _name_lists(request: Request) -> list[tuple[Any, str]]:
+    """Return the title and the address of each list, narrowed as this one is."""
+    place, query = request.jurisdiction.slug, _search_query(request)
+    return [(words["title"], reverse(f"tracking:{name}", args=[place]) + query) for name, words in _WORDS.items()]
 
 
 def _search_query(request: Request) -> str:

@@ -52,7 +52,7 @@ def plan(request: Request, public_id: str, slug: str) -> HttpResponse:
     if moved := canonical(request, found, slug):
         return moved
     at = clock.now()
-    search = CommitmentSearch(request.GET, plan=found) if request.GET.keys() & CommitmentSearch.base_fields else None
+    search = _open_search(request, found)
     (glance,) = queries.glance_at_plans([found], at=at)
     return page(
         request,
@@ -115,6 +115,11 @@ def _find_alerts(plan: ActionPlan, search: AlertSearch, quiet_days: int) -> list
     found = queries.alerts_of(rows, quiet_days=quiet_days, moved=moved, unlinked=unlinked)
     owed = queries.commitment_alerts.ask(search.narrow(Commitment.objects.filter(plan=plan), "title"), at)
     return queries.gravest_first([*found, *keep_used(chain(*owed))])
+
+
+def _open_search(request: Request, plan: ActionPlan) -> CommitmentSearch | None:
+    """Return the filters of a plan's commitments, to whoever asks for them: most readers never do."""
+    return CommitmentSearch(request.GET, plan=plan) if request.GET.keys() & CommitmentSearch.base_fields else None
 
 
 def _neighbour_plans(plan: ActionPlan, request: Request) -> dict[str, Any]:
