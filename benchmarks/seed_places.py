@@ -3,7 +3,7 @@
     python -m benchmarks.seed_places 2500
 
 Every commitment is late, and has 8 milestones. The first place has 24 commitments and each other 5, so that every size
-fills its pages: the front page shows 24 commitments and the list 20, of one place or of thousands. The institution
+fills its pages: the front page shows 18 commitments and the list 10, of one place or of thousands. The institution
 that is measured answers for those of the first place; each place has its own, and its own rules.
 """
 

@@ -6,7 +6,10 @@ from collections.abc import Container, Iterable, Sequence
 from typing import Any
 
 from django import forms
+from django.forms.utils import flatatt
+from django.utils.html import format_html, format_html_join
 from django.utils.http import urlencode
+from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.text import fold
@@ -61,11 +64,20 @@ class SiteSearch(forms.Form):
         self.kind: str = tipo if tipo in kinds else ""
 
 
+class QuickSelect(forms.Select):
+    """A select without groups, written at once: Django renders two templates for each of its options."""
+
+    def render(self, name: str, value: Any, attrs: Any = None, renderer: Any = None) -> SafeString:
+        rows = ((key, " selected" if key == (value or "") else "", words) for key, words in self.choices)
+        options = format_html_join("", '<option value="{}"{}>{}</option>', rows)
+        return format_html('<select name="{}"{}>{}</select>', name, flatatt(attrs or {}), options)
+
+
 class PlaceSearch(forms.Form):
     """Which places somebody wants to see."""
 
     lugar = forms.CharField(label=_("Name of the place"), required=False, max_length=120)
-    estado = forms.ChoiceField(label=_("State of the Republic"), required=False)
+    estado = forms.ChoiceField(label=_("State of the Republic"), required=False, widget=QuickSelect)
 
     def __init__(self, data: Any, *, states: Iterable[str]) -> None:
         super().__init__(data)
@@ -89,6 +101,7 @@ class LateSearch(PlaceSearch):
     )
     orden = forms.ChoiceField(
         label=_("What comes first"),
+        widget=QuickSelect,
         required=False,
         choices=[
             ("", _("The longest delay")),

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from html import escape
+from typing import Any
 
+from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from tequio.kit.text import fold
@@ -32,6 +34,8 @@ TILES = {
     for row, line in enumerate(_LAYOUT.splitlines())
     for found in re.finditer(r"\d\d", line)
 }
+_SQUARE = '<rect width="38" height="38"/>'
+_LETTERS = {ELSEWHERE: "MX"} | {state.key: re.sub(r"\W", "", state.short) for state in STATES}
 
 _KEYS = {fold(name): state.key for state in STATES for name in (state.name, state.short.strip("."), *state.also)}
 _TITLE = re.compile(r"^(gobierno (del|de la|de) )?(estado (libre y soberano )?de )?")
@@ -56,23 +60,24 @@ def name_within(place: Jurisdiction, key: str) -> str:
     return name_state(key) if is_within else str(place.get_level_display())
 
 
-class Tile(NamedTuple):
-    """A state on the map: where its corner is, and the sums of its places if it has any."""
+def draw_tiles(sums: Mapping[str, Any], chosen: str) -> SafeString:
+    """Draw the map's tiles, of which those with places lead there; nothing if no place lies in a known state.
 
-    key: str
-    name: str
-    letters: str
-    x: int
-    y: int
-    sums: Any
-
-
-def lay_tiles(sums: Mapping[str, Any]) -> list[Tile]:
-    """Return the map, in the order of INEGI's keys; nothing if no place lies in a known state."""
+    `sums` holds those of each state (queries.cloth.Sums). In a template they would cost as much as the cloth.
+    """
     if BY_KEY.keys().isdisjoint(sums):
-        return []
-    return [
-        Tile(key, name_state(key), re.sub(r"\W", "", BY_KEY[key].short) if key in BY_KEY else "MX", x, y, sums.get(key))
-        for key, (x, y) in sorted(TILES.items())
-        if key in BY_KEY or key in sums
-    ]
+        return SafeString()
+    drawn = []
+    for key, (x, y) in sorted(TILES.items()):
+        if one := sums.get(key):
+            current = ' aria-current="true"' if key == chosen else ""
+            drawn.append(
+                f'<a href="/?estado={key}" class="{one.dye}" transform="translate({x} {y})"{current}>'
+                f"<title>{escape(name_state(key))}: {escape(one.in_words)}</title>{_SQUARE}"
+                f'<text x="19" y="15">{_LETTERS[key]}</text>'
+                f'<text x="19" y="31" class="count">{f"{one.late:,}" if one.commitments else "–"}</text></a>'
+            )
+        elif key != ELSEWHERE:
+            letters = f'<text x="19" y="23">{_LETTERS[key]}</text>'
+            drawn.append(f'<g transform="translate({x} {y})" aria-hidden="true">{_SQUARE}{letters}</g>')
+    return SafeString("".join(drawn))

@@ -9,12 +9,14 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from functools import cached_property
 
 from django.db.models import Count, Q, QuerySet
 from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from tequio.kit.prepared import prepared
 from tequio.kit.text import fold
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment
@@ -23,7 +25,10 @@ from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
 from tequio.tracking import queries as tracking
 
 # A page holds so many places, and they share so many commitments: it costs the same however many there are.
-ROWS, STRIPS = 8, 24
+ROWS, STRIPS = 6, 18
+# What a list needs of a commitment, its plan and its place.
+_OWN = ("public_id", "title", "start", "end", "precision", "state", "plan__name", "plan__state")
+_OF_PLACE = ("slug", "name", "level", "parent", "time_zone", "unused_parts")
 
 
 @dataclass(frozen=True)
@@ -42,7 +47,7 @@ class Sums:
             return "none-late" if self.commitments else "bare"
         return "most-late" if 2 * self.late >= self.commitments else "some-late"
 
-    @property
+    @cached_property
     def in_words(self) -> str:
         if not self.commitments:
             return _("nothing published")
@@ -56,7 +61,7 @@ class Strip:
 
     verdict: tracking.Verdict
 
-    @property
+    @cached_property
     def days(self) -> int:
         """How late it is: as its most overdue step or, where no open step has a date, since its own end.
 
@@ -134,15 +139,25 @@ def find_places(*, state: str = "", name: str = "") -> QuerySet[PlaceTally]:
 
 def judge_commitments(keys: Collection[int], *, at: datetime) -> dict[int, Strip]:
     """Read some commitments as they stand now; what is not public any more is left out."""
-    found = Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction").order_by()
-    verdicts = tracking.verdicts_of(filter(tracking.is_public, found), at=at)
+    verdicts = tracking.verdicts_of(filter(tracking.is_public, _select_commitments(list(keys))), at=at)
     return {key: Strip(verdict) for key, verdict in verdicts.items()}
+
+
+@prepared
+def _select_commitments(keys: list[int]) -> QuerySet[Commitment]:
+    found = Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction").order_by()
+    return found.only(*_OWN, *(f"plan__jurisdiction__{name}" for name in _OF_PLACE))
+
+
+@prepared
+def _select_places(keys: list[int]) -> QuerySet[Jurisdiction]:
+    return Jurisdiction.objects.filter(pk__in=keys).only("public_id", *_OF_PLACE).order_by()
 
 
 def weave(places: QuerySet[PlaceTally], counted: Sequence[StateTally], *, at: datetime) -> list[Band]:
     """Return a page of places as rows of the cloth, in a fixed number of queries."""
     rows = list(places)
-    named = Jurisdiction.objects.in_bulk([row.pk for row in rows])
+    named = {one.pk: one for one in _select_places([row.pk for row in rows])}
     shown = _share_strips(rows)
     strips = judge_commitments([key for keys in shown.values() for key in keys], at=at)
     late = CommitmentTally.objects.filter(keep_late(counted), jurisdiction__in=list(named))

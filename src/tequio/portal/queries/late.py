@@ -6,18 +6,20 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Any
 
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import ngettext
 
 from tequio.evidence.vocab import EvidenceState
+from tequio.kit.prepared import prepared
 from tequio.kit.text import fold
 from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
 from tequio.portal.queries.cloth import Strip, find_places, judge_commitments, keep_late
 from tequio.tracking.models import Evidence
 
-PER_PAGE = 20
+PER_PAGE = 10
 ORDERS = {
     "": ("due_on", "commitment_id"),
     "reciente": ("-due_on", "-commitment_id"),
@@ -80,11 +82,16 @@ def read_late(keys: Iterable[int], *, at: datetime) -> list[LateRow]:
     wanted = list(keys)
     strips = judge_commitments(wanted, at=at)
     pieces: dict[int, Counter[str]] = defaultdict(Counter)
-    handed_in = Evidence.objects.filter(milestone__commitment__in=wanted).order_by()
-    for key, state, count in handed_in.values_list("milestone__commitment", "state").annotate(Count("pk")):
+    for key, state, count in _count_pieces(wanted):
         pieces[key][state] = count
     return [
         LateRow(strips[key].verdict, pieces[key][EvidenceState.ACCEPTED], pieces[key][EvidenceState.SUBMITTED])
         for key in wanted
         if key in strips and strips[key].days
     ]
+
+
+@prepared
+def _count_pieces(commitments: list[int]) -> QuerySet[Any, tuple[int, str, int]]:
+    handed_in = Evidence.objects.filter(milestone__commitment__in=commitments).order_by()
+    return handed_in.values_list("milestone__commitment", "state").annotate(Count("pk"))

@@ -86,6 +86,7 @@ def test_the_map_leads_into_a_state_and_says_itself_in_words(world: SimpleNamesp
         ("26", "none-late"),
     ]
     assert "Guanajuato 2 de 3 van atrasados" in read("/")
+    assert '<option value="11" selected>Guanajuato<' in Client().get("/?estado=11").content.decode()
     assert places("/?estado=11") == ["León", "Celaya", "Guanajuato"]
     assert "2 de 3 compromisos van atrasados." in read("/?estado=11")
 
@@ -114,7 +115,7 @@ def test_many_places_are_paged_and_cost_no_more(world: SimpleNamespace, at: date
     assert [len(band.strips) for band in Client().get("/").context["bands"]] == [3] * cloth.ROWS
     seen = [name for page in (1, 2, 3) for name in places(f"/?page={page}")]
     assert seen == [*(f"Villa {n}" for n in range(12)), "León", "Nuevo León", "Celaya", "Sonora", "Guanajuato"]
-    assert len(Client().get("/atrasados/?page=4").context["rows"]) == 64 - 3 * late.PER_PAGE
+    assert len(Client().get("/atrasados/?page=7").context["rows"]) == 64 - 6 * late.PER_PAGE
     assert len(read_csv("/atrasados.csv")) == 64
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from django.core.paginator import Page, Paginator
@@ -39,15 +39,22 @@ def home(request: Request) -> HttpResponse:
         request,
         "portal/home.html",
         sums=sums,
-        state=state,
-        where=state and states.name_state(state),
         today=cloth.find_day(counted),
         form=form if everywhere.places > cloth.ROWS or form.asked or form.errors else None,
-        tiles=states.lay_tiles(by_state),
+        **_describe_map(by_state, state),
         shown=shown,
         bands=bands,
         mark=queries.mark_of_all([(one.place, None) for one in bands]) if bands else None,
     )
+
+
+def _describe_map(by_state: Mapping[str, cloth.Sums], state: str) -> dict[str, Any]:
+    return {
+        "state": state,
+        "where": state and states.name_state(state),
+        "tiles": states.draw_tiles(by_state, state),
+        "by_state": [(f"/?estado={key}", states.name_state(key), one.in_words) for key, one in by_state.items()],
+    }
 
 
 @require_safe
