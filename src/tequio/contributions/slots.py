@@ -82,7 +82,8 @@ def addressed_institutions(urns: Iterable[str]) -> dict[str, frozenset[int]]:
     """Say who answers what is put to an institution: itself, or the one that it was merged into."""
     prefix = record.urn("institution", "")
     asked = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
-    return {one.urn: frozenset({one.current_id}) for one in Institution.objects.listed().filter(public_id__in=asked)}
+    found = Institution.objects.listed().filter(public_id__in=asked) if asked else ()
+    return {one.urn: frozenset({one.current_id}) for one in found}
 
 
 def asked_of_institution(institution: Institution) -> list[Link]:

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable
 from datetime import datetime
+from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet, Value
+from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -200,40 +202,34 @@ def resolve_evidence(urns: Iterable[str]) -> dict[str, Resolved]:
 
 
 def responsible_institutions(urns: Iterable[str]) -> dict[str, frozenset[int]]:
-    """Say which institutions answer for commitments, milestones and evidence; four queries at most."""
+    """Say which institutions answer for commitments, milestones and evidence; three queries at most."""
     wanted = _ids_by_kind(urns)
-    pieces = (
-        Evidence.objects.filter(public_id__in=wanted["evidence"]) if wanted["evidence"] else Evidence.objects.none()
+    # Of each thing: its commitment, its place, its milestone and its key action.
+    leaf = ("commitment", "commitment__plan__jurisdiction", "pk", "key_action")
+    kinds: tuple[tuple[str, QuerySet[Any], tuple[Any, ...]], ...] = (
+        ("commitment", Commitment.objects.all(), ("pk", "plan__jurisdiction", Value(0), Value(-1))),
+        ("milestone", Milestone.objects.all(), leaf),
+        ("evidence", Evidence.objects.all(), tuple(f"milestone__{one}" for one in leaf)),
     )
-    of_piece = dict(pieces.values_list("public_id", "milestone__public_id"))
-    leaves = Milestone.objects.filter(public_id__in={*wanted["milestone"], *of_piece.values()})
-    by_leaf = {leaf.public_id: leaf for leaf in leaves}
-    commitments = Q(commitment__in={leaf.commitment_id for leaf in by_leaf.values()})
-    answerers = queries.find_answerers().parties
-    named = Party.objects.filter(commitments | Q(commitment__public_id__in=wanted["commitment"]), answerers)
-    bodies: dict[tuple[str, int | str], set[int]] = defaultdict(set)
-    for party in named.filter(institution__isnull=False).select_related("commitment", "institution"):
-        for place in _party_scope(party):
-            bodies[place].add(party.institution.current_id if party.institution else 0)
-    found = {name: frozenset(bodies["commitment", key]) for key, name in wanted["commitment"].items()}
-    asked = [
-        *wanted["milestone"].items(),
-        *((of_piece[key], name) for key, name in wanted["evidence"].items() if key in of_piece),
+    reads = [
+        table.filter(public_id__in=wanted[kind]).order_by().values_list(Value(kind), "public_id", *columns)
+        for kind, table, columns in kinds
+        if wanted[kind]
     ]
-    for key, name in asked:
-        if leaf := by_leaf.get(key):
-            whole = bodies["whole", leaf.commitment_id] | bodies["action", leaf.key_action_id or 0]
-            found[name] = frozenset(whole | bodies["milestone", leaf.pk])
-    return found
-
-
-def _party_scope(party: Party) -> list[tuple[str, int | str]]:
-    """Say for what a party answers: a milestone, a key action, or a whole commitment, by its key and its id."""
-    if party.milestone_id:
-        return [("milestone", party.milestone_id)]
-    if party.key_action_id:
-        return [("action", party.key_action_id)]
-    return [("whole", party.commitment_id), ("commitment", party.commitment.public_id)]
+    if not reads:
+        return {}
+    things = {wanted[kind][key]: keys for kind, key, *keys in reads[0].union(*reads[1:], all=True)}
+    rule = queries.find_answerers({keys[1] for keys in things.values()})
+    named = Party.objects.filter(rule.parties, commitment__in={keys[0] for keys in things.values()})
+    rows = named.filter(institution__isnull=False).order_by()
+    bodies: dict[tuple[str, int], set[int]] = defaultdict(set)
+    current = Coalesce("institution__merged_into", "institution")
+    for commitment, step, action, body in rows.values_list("commitment", "milestone", "key_action", current):
+        bodies[("step", step) if step else ("action", action) if action else ("whole", commitment)].add(body)
+    return {
+        name: frozenset(bodies["whole", key] | bodies["action", action] | bodies["step", step])
+        for name, (key, _place, step, action) in things.items()
+    }
 
 
 def _ids_by_kind(urns: Iterable[str]) -> dict[str, dict[str, str]]:

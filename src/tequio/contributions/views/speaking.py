@@ -57,6 +57,7 @@ def _show_thread(
         "contributions/thread.html",
         thing=about,
         thread=found,
+        is_addressed=urn.parse(name).kind == "institution",
         is_review=purpose == Purpose.REVIEW,
         is_past=found.is_past(request.jurisdiction.day_of(at)) if found else False,
         shown=shown,

@@ -75,5 +75,6 @@ def edit_institution(request: Request, public_id: str) -> HttpResponse:
 def _find_institution(request: Request, public_id: str) -> Institution:
     works_here = policies.can_see_unlisted(request.actor, request.jurisdiction)
     known = Institution.objects.with_unlisted() if works_here else Institution.objects.listed()
-    rows = known.select_related("jurisdiction", "merged_into__jurisdiction", "transparency_post__merged_into")
-    return get_object_or_404(rows, public_id=public_id, jurisdiction=request.jurisdiction)
+    found = get_object_or_404(known, public_id=public_id, jurisdiction=request.jurisdiction)
+    found.jurisdiction = request.jurisdiction
+    return found

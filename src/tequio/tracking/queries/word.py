@@ -202,7 +202,7 @@ def _find_naming(bodies: Collection[int]) -> dict[int, Commitment]:
     """Return the public commitments that name some institutions, in whatever list."""
     named = Institution.objects.with_unlisted().filter(Q(pk__in=list(bodies)) | Q(merged_into__in=list(bodies)))
     parties, shares = (rows.filter(institution__in=named).order_by() for rows in (Party.objects, Share.objects))
-    keys = parties.values("commitment").union(shares.values("commitment"))
+    keys: Any = parties.values("commitment").union(shares.values("commitment"))
     found = Commitment.objects.filter(public(), pk__in=keys).select_related("plan__jurisdiction")
     return {one.pk: one for one in found.only(*_SHOWN, *_PLACE).order_by()}
 
@@ -247,7 +247,8 @@ def _assign_steps(
             joined[share.milestones].append(share.body)
     for action, step in _read_owed_steps(commitments, at):
         key = step.commitment.pk
-        yield step, {*nearest_parties(named, (step.pk, key, action)), *joined.get(step.pk, ())} or leads.get(key, set())
+        nearest: Sequence[Any] = nearest_parties(named, (step.pk, key, action))
+        yield step, {*nearest, *joined.get(step.pk, ())} or leads.get(key, set())
 
 
 def _read_owed_steps(commitments: Mapping[int, Commitment], at: datetime) -> Iterator[tuple[int | None, OwedStep]]:

@@ -34,7 +34,7 @@ def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) 
     return "tracking/institution.html", {
         "word": word,
         "description": f"{institution.name}. {word.headline} {word.detail}",
-        "questions": questions_to(institution, [one.commitment.urn for one in word.stakes], at=at),
+        "questions": questions_to(institution, [one.commitment for one in word.stakes], at=at),
         "ask_url": thread_url(place, institution.urn),
         "answer_days": contributions.rules_of(place).answer_days,
         **{f"{one}_url": steps_address(institution, one) for one in ("csv", "json")},

@@ -45,6 +45,7 @@ def test_every_page_reads_well(
     public += [address(name, world.lab) for name in ("commitment", "commitment_progress", "gantt", "evidence")]
     public += [address("milestone", world.waiting), address("commitment_progress", world.sheet)]
     public += [reverse(f"tracking:{name}", args=["nl"]) for name in ("plans", "late", "unproven", "changes")]
+    public += [world.institutions.culture.get_absolute_url() + query for query in ("", "?ver=pasos")]
     for path in public:
         page = visit(path, look=both_widths)
         assert (axe(page), overflow(page)) == ([], 0), path

@@ -151,6 +151,12 @@ def name_link(named: Any, words: Any = None) -> SafeString:
     return _write_link(words or named, getattr(named, "name_url", "")) if named else SafeString()
 
 
+@register.filter
+def name_links(named: Sequence[Any]) -> SafeString:
+    """Write several as name_link does, one after another."""
+    return format_html_join("; ", "{}", ((name_link(one),) for one in named))
+
+
 def _write_link(text: Any, url: str) -> SafeString:
     return format_html('<a href="{}">{}</a>', url, text) if url and leads_on(url) else conditional_escape(text)
 
