@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from django.db.models import TextChoices
-from django.utils.translation import gettext_lazy as _
+from enum import StrEnum
 
 
-class Topic(TextChoices):
-    """The group in which the record's filter offers a fact; its value stands in addresses."""
+class Topic(StrEnum):
+    """A group of the record's filter; its value stands in addresses, its words in record/vocab.py."""
 
-    PROMISES = "promesas", _("What was promised, corrected or withdrawn")
-    DATES = "fechas", _("Changes of dates")
-    PROGRESS = "avances", _("Reports of progress")
-    EVIDENCE = "evidencias", _("Evidence and its review")
-    ASSESSMENTS = "valoraciones", _("Assessments and evaluations")
-    PARTICIPATION = "participacion", _("Questions, opinions and gatherings")
-    PEOPLE = "instituciones", _("Institutions and who takes part")
-    RULES = "reglas", _("Rules of the site and of its record")
+    PROMISES = "promesas"
+    DATES = "fechas"
+    PROGRESS = "avances"
+    EVIDENCE = "evidencias"
+    ASSESSMENTS = "valoraciones"
+    PARTICIPATION = "participacion"
+    PEOPLE = "instituciones"
+    RULES = "reglas"

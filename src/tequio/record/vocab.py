@@ -3,6 +3,8 @@
 from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.topic import Topic
+
 
 class Basis(TextChoices):
     """Why personal data was erased (Ley General de Protección de Datos Personales: derechos ARCO, and its limits)."""
@@ -30,4 +32,16 @@ COLUMNS = {
     "seq": _("its number"),
     "actor": _("who stated it"),
     "leaf_hash": _("its fingerprint"),
+}
+
+# The groups in which the filter offers facts.
+TOPICS = {
+    Topic.PROMISES: _("What was promised, corrected or withdrawn"),
+    Topic.DATES: _("Changes of dates"),
+    Topic.PROGRESS: _("Reports of progress"),
+    Topic.EVIDENCE: _("Evidence and its review"),
+    Topic.ASSESSMENTS: _("Assessments and evaluations"),
+    Topic.PARTICIPATION: _("Questions, opinions and gatherings"),
+    Topic.PEOPLE: _("Institutions and who takes part"),
+    Topic.RULES: _("Rules of the site and of its record"),
 }

@@ -92,7 +92,7 @@ def feed(*, tenant: str = "", type: str = "") -> QuerySet[Entry]:
     entries = Entry.objects.order_by("-id")
     if tenant:
         entries = entries.filter(tenant=tenant)
-    if type in Topic.values:
+    if type in set(Topic):
         kinds = [name for name, event in BY_NAME.items() if issubclass(event, Fact) and event.topic == type]
         return entries.filter(type__in=kinds)
     return entries.filter(type=type) if type else entries

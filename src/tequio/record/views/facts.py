@@ -26,6 +26,7 @@ from tequio.record import exports, queries
 from tequio.record.forms import FeedForm
 from tequio.record.models import Entry
 from tequio.record.queries import beside
+from tequio.record.vocab import TOPICS
 from tequio.tlog import merkle
 from tequio.web.downloads import describe_table
 from tequio.web.page import page
@@ -164,7 +165,7 @@ def _feed_form(request: HttpRequest) -> FeedForm:
 
 def _kinds(asked: str) -> list[tuple[str, str]]:
     """Offer the topics; and one kind of fact where the address names it, by its sentence without its particulars."""
-    offered = [(one.value, str(one.label)) for one in Topic]
+    offered = [(one.value, str(TOPICS[one])) for one in Topic]
     if (event := BY_NAME.get(asked)) and issubclass(event, Fact):
         offered.append((asked, re.sub(r"[“«\"]?%\(\w+\)[sd][”»\"]?", "…", str(event.sentence))))
     return offered
