@@ -82,7 +82,7 @@ class FramingMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         response, match = self.get_response(request), request.resolver_match
         if match and match.view_name == "portal:card" and response.status_code in (200, 304):
-            return _let_frame(lambda _request: response)(request)
+            _let_frame(lambda _request: response)(request)  # the decorators mark the answer
         return response
 
 

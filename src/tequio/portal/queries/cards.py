@@ -116,6 +116,7 @@ def _make_score_card(
 ) -> Card:
     verdicts = tracking.sort_by_delay(one for plan in tracking.glance_at_plans(plans, at=at) for one in plan.verdicts)
     score = tracking.score_verdicts(verdicts)
+    some = _("%(n)s of %(all)s, the most delayed first") if score.late else _("%(n)s of its %(all)s commitments")
     return Card(
         place=place,
         on=place.day_of(at),
@@ -126,7 +127,7 @@ def _make_score_card(
         detail=f"{score.lateness} {score.waiting}".strip() if verdicts else "",
         dye=score.dye,
         rows=[Row(one.commitment.title, one.threads) for one in verdicts[:ROWS]],
-        caption=_("The most delayed first") if score.late and len(verdicts) > ROWS else "",
+        caption=some % {"n": ROWS, "all": f"{len(verdicts):,}"} if len(verdicts) > ROWS else "",
     )
 
 

@@ -44,7 +44,8 @@ WORDS = {
 def table_links(csv_url: str, query: str = "") -> SafeString:
     """Offer a table, by the address of its CSV: first the workbook for people, then the file for programs."""
     csv_url += f"?{query}" if query else ""
-    return format_html('<a href="{}">Excel</a> · <a href="{}">CSV</a>', workbook_address(csv_url), csv_url)
+    links = '<a href="{}" rel="nofollow">Excel</a> · <a href="{}">CSV</a>'
+    return format_html(links, workbook_address(csv_url), csv_url)
 
 
 @register.simple_block_tag(takes_context=True)
