@@ -16,7 +16,6 @@ from django.db.models import Count, Q, QuerySet, Sum
 from django.utils import translation
 
 from tequio.kit.text import fold
-from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
 from tequio.plans.models import ActionPlan, Commitment, Party, Share
@@ -72,9 +71,10 @@ def _find_outdated(sums: Iterable[StateTally], at: datetime) -> set[_Group]:
 
 def _count_subjects(subjects: Collection[str]) -> set[_Group]:
     """Count again what facts about some subjects may have changed. Those of an institution are told of its place."""
-    urns = [parse(subject) for subject in subjects]
+    urns = [subject.rpartition(":") for subject in subjects]  # not parsed: a damaged one must not stop the count
     own, plans, named = (
-        [one.id for one in urns if one.kind == kind] for kind in ("commitment", "plan", "jurisdiction")
+        [key for before, _colon, key in urns if before.endswith(f":{kind}")]
+        for kind in ("commitment", "plan", "jurisdiction")
     )
     touched = Q(public_id__in=own) | Q(plan__in=ActionPlan.objects.filter(public_id__in=plans))
     places = []
@@ -141,7 +141,15 @@ def _fold_name(place: Jurisdiction) -> str:
 
 def _tally_places(keys: Collection[int]) -> Iterable[PlaceTally]:
     found = {
-        place.pk: PlaceTally(place.pk, states.find_key(place), place.time_zone, _fold_name(place), NEVER, 0, 0, [])
+        place.pk: PlaceTally(
+            jurisdiction=place,
+            state=states.find_key(place),
+            time_zone=place.time_zone,
+            words=_fold_name(place),
+            due_on=NEVER,
+            commitments=0,
+            kept=0,
+        )
         for place in Jurisdiction.objects.filter(pk__in=keys).select_related("parent__parent")
     }
     counted = CommitmentTally.objects.filter(jurisdiction__in=keys).order_by("due_on", "is_kept", "commitment_id")

@@ -154,7 +154,7 @@ def _select_places(keys: list[int]) -> QuerySet[Jurisdiction]:
     return Jurisdiction.objects.filter(pk__in=keys).only("public_id", *_OF_PLACE).order_by()
 
 
-def weave(places: QuerySet[PlaceTally], counted: Sequence[StateTally], *, at: datetime) -> list[Band]:
+def weave(places: Iterable[PlaceTally], counted: Sequence[StateTally], *, at: datetime) -> list[Band]:
     """Return a page of places as rows of the cloth, in a fixed number of queries."""
     rows = list(places)
     named = {one.pk: one for one in _select_places([row.pk for row in rows])}

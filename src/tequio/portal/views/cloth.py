@@ -34,7 +34,7 @@ def home(request: Request) -> HttpResponse:
     if everywhere.places == 1 and not form.asked and "page" not in request.GET:
         return redirect("portal:place", found.values_list("jurisdiction__slug", flat=True).get())
     shown = _turn_to_page(request, found, cloth.ROWS, None if name else sums.places)
-    bands = cloth.weave(shown.object_list, counted, at=at)
+    bands = cloth.weave(shown, counted, at=at)
     return page(
         request,
         "portal/home.html",
