@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from django.http import HttpRequest
-from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import finding
 from tequio.kit.aspect import Aspect
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries, in_files
+from tequio.kit.route import address_of
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
 from tequio.portal import delays
@@ -40,27 +40,27 @@ def menu(request: HttpRequest) -> list[tuple[Any, str]]:
         place = actor.office.institution.jurisdiction
     rows: list[tuple[Any, str]] = []
     if place is not None:
-        rows.append((_("Commitments"), reverse("tracking:plans", args=[place.slug])))
-    rows.append((_("Public record"), reverse("record:feed")))
+        rows.append((_("Commitments"), address_of("tracking:plans", place.slug)))
+    rows.append((_("Public record"), address_of("record:feed")))
     here = [place.slug] if place is not None else []
-    rows.append((_("Search"), reverse("portal:search_place" if here else "portal:search", args=here)))
+    rows.append((_("Search"), address_of("portal:search_place" if here else "portal:search", *here)))
     if isinstance(actor, Officer):
-        rows.append((_("My desk"), reverse("portal:desk")))
+        rows.append((_("My desk"), address_of("portal:desk")))
     if actor is not None and getattr(actor, "user", None) is not None:
-        rows.append((_("My account"), reverse("people:account")))
+        rows.append((_("My account"), address_of("people:account")))
     else:
-        rows.append((_("Sign in"), reverse("account_login")))
+        rows.append((_("Sign in"), address_of("account_login")))
     return rows
 
 
 def footer(request: HttpRequest) -> list[tuple[Any, str]]:
     """Return the link of every page's foot by which people and programs find everything public."""
-    return [(_("Open data"), reverse("portal:data"))]
+    return [(_("Open data"), address_of("portal:data"))]
 
 
 def groups_aspect(place: Jurisdiction) -> Aspect:
     """Lead from the front page of a place to its commitments by group."""
     says = _("Which commitments name them, and whether they were kept.")
     return Aspect(
-        _("What was promised to groups in vulnerability"), says, reverse("portal:groups_place", args=[place.slug])
+        _("What was promised to groups in vulnerability"), says, address_of("portal:groups_place", place.slug)
     )

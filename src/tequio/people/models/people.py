@@ -10,7 +10,6 @@ from zoneinfo import ZoneInfo
 from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 from django.utils.text import slugify
 from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
@@ -18,6 +17,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.files.models import File
 from tequio.kit import clock, ids
 from tequio.kit.part import note_unused
+from tequio.kit.route import address_of
 from tequio.kit.text import fold
 from tequio.people.vocab import Branch, ContactKind, Level, Sector
 from tequio.record import queries as record
@@ -162,7 +162,7 @@ class Institution(models.Model):
         """Its public page; needs the jurisdiction at hand, but on the pages of its own place."""
         here = place_at_hand.get()
         place = here if here and here.pk == self.jurisdiction_id else self.jurisdiction
-        return reverse("people:institution", args=[place.slug, self.public_id, self.slug])
+        return address_of("people:institution", place.slug, self.public_id, self.slug)
 
     @property
     def slug(self) -> str:
@@ -323,7 +323,7 @@ class Office(models.Model):
     @property
     def edit_link(self) -> Link:
         """The page that says who holds it; needs its institution and place at hand."""
-        return Link(self.title, reverse("people:people", args=[self.institution.jurisdiction.slug]))
+        return Link(self.title, address_of("people:people", self.institution.jurisdiction.slug))
 
 
 class TenureQuerySet(models.QuerySet["Tenure"]):

@@ -5,11 +5,11 @@ from __future__ import annotations
 from datetime import date
 
 from django.db import models
-from django.urls import reverse
 from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import ids, month
+from tequio.kit.route import address_of
 from tequio.kit.when import When
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.models.template import Template
@@ -49,7 +49,7 @@ class ActionPlan(models.Model):
         return self.name
 
     def get_absolute_url(self) -> str:
-        return reverse("tracking:plan", args=[self.jurisdiction.slug, self.public_id, self.slug])
+        return address_of("tracking:plan", self.jurisdiction.slug, self.public_id, self.slug)
 
     @property
     def slug(self) -> str:
@@ -127,7 +127,7 @@ class Commitment(models.Model):
         return self.title
 
     def get_absolute_url(self) -> str:
-        return reverse("tracking:commitment", args=[self.plan.jurisdiction.slug, self.public_id, self.slug])
+        return address_of("tracking:commitment", self.plan.jurisdiction.slug, self.public_id, self.slug)
 
     @property
     def slug(self) -> str:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from datetime import date
 
 from django.db import models
-from django.urls import reverse
 from django.utils.text import Truncator, slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import ids, month
+from tequio.kit.route import address_of
 from tequio.plans.models.commitment import PRECISIONS, Commitment
 from tequio.plans.vocab import Horizon
 from tequio.record import queries as record
@@ -132,7 +132,7 @@ class Milestone(models.Model):
 
     def get_absolute_url(self) -> str:
         place = self.commitment.plan.jurisdiction.slug
-        return reverse("tracking:milestone", args=[place, self.public_id, self.slug])
+        return address_of("tracking:milestone", place, self.public_id, self.slug)
 
     @property
     def slug(self) -> str:

@@ -9,9 +9,11 @@ from fractions import Fraction
 from typing import Any
 
 from django import template
+from django.template.base import Parser, Token
 from django.template.context import Context
 from django.template.defaultfilters import linebreaksbr
-from django.template.defaulttags import CsrfTokenNode
+from django.template.defaulttags import CsrfTokenNode, URLNode
+from django.template.defaulttags import url as parse_url
 from django.utils import formats
 from django.utils.html import conditional_escape, format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
@@ -21,6 +23,7 @@ from django.utils.translation import gettext as _
 from tequio.kit import text
 from tequio.kit.month import Precision
 from tequio.kit.part import leads_on
+from tequio.kit.route import address_of
 from tequio.kit.share import whole_percent
 from tequio.web import loom as looms
 from tequio.web.excel import workbook_address
@@ -64,6 +67,20 @@ def csrf_token(context: Context) -> SafeString:
     if not token or sign_form is None:
         return SafeString(token)
     return format_html('{}<input type="hidden" name="sent_once" value="{}">', token, sign_form())
+
+
+class _AddressNode(URLNode):
+    def render(self, context: Context) -> str:
+        arguments = [str(one.resolve(context)) for one in self.args]
+        address = address_of(self.view_name.resolve(context), *arguments)
+        return conditional_escape(address) if context.autoescape else address
+
+
+@register.tag
+def url(parser: Parser, token: Token) -> URLNode:
+    """Be Django's {% url %}; its plain form remembers each address."""
+    node = parse_url(parser, token)
+    return node if node.kwargs or node.asvar else _AddressNode(node.view_name, node.args, {}, None)
 
 
 register.simple_tag(find_errors)

@@ -1,0 +1,18 @@
+"""The address of a page, remembered: a page names dozens, and nearly all of them the last page named too."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+
+from django.urls import URLResolver, get_resolver, get_script_prefix, get_urlconf, reverse
+
+
+def address_of(name: str, *arguments: str | int) -> str:
+    """Return what Django's `reverse(name, args=arguments)` does."""
+    return _find_address(get_resolver(get_urlconf()), get_script_prefix(), name, arguments)
+
+
+@lru_cache(maxsize=4096)
+def _find_address(_resolver: URLResolver, _prefix: str, name: str, arguments: tuple[str | int, ...]) -> str:
+    """The first two are all else that an address depends on."""
+    return reverse(name, args=arguments)
