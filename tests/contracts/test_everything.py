@@ -17,7 +17,7 @@ import pytest
 from django.test import Client
 
 from tequio.contributions import actions as moderating
-from tequio.contributions.events import ContributionErased
+from tequio.contributions.events import ContributionErased, ContributionHidden
 from tequio.contributions.models import Contribution
 from tequio.kit import clock
 from tequio.kit.dataset import every_table
@@ -25,6 +25,7 @@ from tequio.kit.dictionary import dictionaries
 from tequio.people import actions as directory
 from tequio.people.models import Contact, User
 from tequio.plans import actions as drafting
+from tequio.plans.events import CommitmentWithdrawn
 from tequio.plans.models import Commitment
 from tequio.portal import dataset
 from tequio.portal.reactions import REACTIONS
@@ -130,10 +131,11 @@ def test_what_is_withdrawn_or_hidden_leaves_it_at_once(world: SimpleNamespace) -
     assert [one for one in (world.lab.title, world.milestone.public_id, world.milestone.title) if one in whole] == []
 
 
-def test_words_that_were_erased_do_not_stay_in_the_kept_file(world: SimpleNamespace, tmp_path: Path) -> None:
+@pytest.mark.parametrize("fact", [ContributionErased, ContributionHidden, CommitmentWithdrawn])
+def test_what_is_public_no_more_does_not_stay_in_the_kept_file(world: SimpleNamespace, tmp_path: Path, fact) -> None:
     download()
 
-    for react in REACTIONS[ContributionErased]:
+    for react in REACTIONS[fact]:
         react(SimpleNamespace(subject=world.lab.urn))  # type: ignore[arg-type]
 
     assert list(tmp_path.rglob("*.zip")) == []

@@ -39,12 +39,11 @@ def prepared(build: Callable[Keys, QuerySet[Any, Row]]) -> Callable[Keys, list[R
 
     @wraps(build)
     def read(*keys: Keys.args, **named: Keys.kwargs) -> list[Row]:
-        lists = [[one] if isinstance(one, int | str) else one for one in keys]
+        lists: list[Any] = [[one] if isinstance(one, int | str) else one for one in keys]
         if named or not all(map(_is_plain, lists)):
             return list(build(*keys, **named))
-        rows: list[Any] = list(lists)
-        shape = tuple((type(row[0]), len(row) if row is one else None) for one, row in zip(keys, rows, strict=True))
-        return prepare(shape).read([value for row in rows for value in row])
+        shape: Shape = tuple((type(row[0]), len(row) if row is keys[at] else None) for at, row in enumerate(lists))
+        return prepare(shape).read([value for row in lists for value in row])
 
     return read
 

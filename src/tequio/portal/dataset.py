@@ -33,7 +33,8 @@ from tequio.plans.models import ActionPlan
 from tequio.record import queries as record
 from tequio.web.page import demo_notice
 
-# With more places and plans than LARGE nobody waits while it is written, and it is kept for STALE whatever moves.
+# With more places and plans than LARGE nobody waits while it is written, and it is kept for STALE, unless something is
+# erased or withdrawn (reactions.py).
 LARGE, STALE = 30, timedelta(hours=1)
 
 _PLACE_FIELDS = (
@@ -77,14 +78,15 @@ def open_download(tag: str, *, site: str, at: datetime) -> IO[bytes] | None:
     if Jurisdiction.objects.count() + ActionPlan.objects.count() > LARGE:
         Thread(target=_write_aside, args=(kept, lock, tag, site, at), daemon=True).start()
         return None
-    with lock:
+    with lock, suppress(FileNotFoundError):  # discarded meanwhile
         _write_download(kept, tag, site, at, grace=timedelta())
         return kept.open("rb")
+    return None
 
 
 def _write_aside(kept: Path, lock: IO[str], tag: str, site: str, at: datetime) -> None:
     """Write it beside the process that serves it: a worker may be on another machine."""
-    with lock, closing(connection):
+    with lock, closing(connection), suppress(FileNotFoundError):
         _write_download(kept, tag, site, at, grace=STALE)
 
 
@@ -98,8 +100,9 @@ def _write_download(kept: Path, tag: str, site: str, at: datetime, *, grace: tim
 
 
 def discard_download() -> None:
-    """Delete the file: it may still hold words that were erased since it was written."""
-    (_find_folder() / "datos.zip").unlink(missing_ok=True)
+    """Delete the file, and one that is being written: they may hold what was erased or withdrawn since."""
+    for name in ("datos.part", "datos.zip"):
+        (_find_folder() / name).unlink(missing_ok=True)
 
 
 def _find_folder() -> Path:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from tequio.contributions.events import ContributionErased, CopiesErased
+from tequio.agreements.events import PledgeWithdrawn
+from tequio.contributions.events import ContributionErased, ContributionHidden, CopiesErased
 from tequio.kit import clock
 from tequio.kit.event import Fact
 from tequio.kit.heard import Heard, Reactions
-from tequio.people.events import PartsChosen
+from tequio.people.events import AllyHidden, OrganisationWithdrawn, PartsChosen
+from tequio.plans.events import CommitmentWithdrawn, PlanWithdrawn
 from tequio.portal import dataset, index, tally
 from tequio.record.events import EntryErased
 
@@ -21,6 +23,11 @@ def forget_words(heard: Heard) -> None:
     dataset.discard_download()
     index.refresh_subject(heard.subject)
     index.forget_for_good()
+
+
+def forget_download(heard: Heard) -> None:
+    """Delete the download of everything: a large site keeps it for a while, but not with what is public no more."""
+    dataset.discard_download()
 
 
 def refresh_parts(heard: Heard) -> None:
@@ -38,5 +45,11 @@ REACTIONS: Reactions = {
     CopiesErased: [forget_words],  # also after a restore, when no fact is stated again
     EntryErased: [forget_words],
     Fact: [refresh_tally, refresh_index],
-    PartsChosen: [refresh_parts],
+    PartsChosen: [refresh_parts, forget_download],
+    AllyHidden: [forget_download],
+    CommitmentWithdrawn: [forget_download],
+    ContributionHidden: [forget_download],
+    OrganisationWithdrawn: [forget_download],
+    PlanWithdrawn: [forget_download],
+    PledgeWithdrawn: [forget_download],
 }
