@@ -119,3 +119,18 @@ def test_lead_to_lists_that_name_who_answers(listed: str, world: SimpleNamespace
 
     assert re.search(r"\b1 step (is|has) ", read(client, url))
     assert f'<a href="{culture.get_absolute_url()}">{culture.name}</a>' in client.get(url).content.decode()
+
+
+def test_let_the_commitments_of_a_plan_be_found_and_ordered(world, client, at) -> None:
+    url = world.plan.get_absolute_url()
+    lab, sheet = world.lab.title, world.sheet.title
+    worlds.report(worlds.milestone(world.lab, "Convenios"), "stuck", world.liaison, at, note="Falta todo.")
+
+    assert read(client, url).index(sheet) < read(client, url).index(lab)  # the longest delay first
+    assert read(client, url + "?order=plan").index(lab) < read(client, url + "?order=plan").index(sheet)
+    assert read(client, url + "?order=end").index(sheet) < read(client, url + "?order=end").index(lab)
+    for asked in ("q=decidir", "status=stuck", f"institution={world.institutions.culture.public_id}"):
+        found = read(client, f"{url}?{asked}")
+        assert lab in found, asked
+        assert sheet not in found, asked
+    assert "No commitment like that" in read(client, url + "?q=xyz")

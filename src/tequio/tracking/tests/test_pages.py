@@ -329,21 +329,6 @@ def test_a_reviewer_sees_what_waits_the_oldest_first(world, client_of: Enter, at
     assert "None like that" in read(client_of(world.coordination), url + "?q=tercera")
 
 
-def test_the_commitments_of_a_plan_can_be_found_and_ordered(world, client, at) -> None:
-    url = world.plan.get_absolute_url()
-    lab, sheet = world.lab.title, world.sheet.title
-    worlds.report(worlds.milestone(world.lab, "Convenios"), "stuck", world.liaison, at, note="Falta todo.")
-
-    assert read(client, url).index(sheet) < read(client, url).index(lab)  # the longest delay first
-    assert read(client, url + "?order=plan").index(lab) < read(client, url + "?order=plan").index(sheet)
-    assert read(client, url + "?order=end").index(sheet) < read(client, url + "?order=end").index(lab)
-    for asked in ("q=decidir", "status=stuck", f"institution={world.institutions.culture.public_id}"):
-        found = read(client, f"{url}?{asked}")
-        assert lab in found, asked
-        assert sheet not in found, asked
-    assert "No commitment like that" in read(client, url + "?q=xyz")
-
-
 def test_the_dictionary_explains_the_columns_of_the_downloads(world, client) -> None:
     text = read(client, reverse("plans:dictionary"))
 
