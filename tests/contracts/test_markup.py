@@ -63,7 +63,8 @@ def test_no_two_kinds_of_pages_have_the_same_description(pages: list[Shown]) -> 
     for page in (one for one in pages if one.is_public):
         told[page.read('meta[@name="description"]/@content')[0]].add(page.name)
 
-    nobody(f"{sorted(names)}: {said}" for said, names in told.items() if len(names) > 1)
+    # A card stands in a frame, and shows the very thing that its page for sharing does.
+    nobody(f"{sorted(names)}: {said}" for said, names in told.items() if len(names - {"portal:card"}) > 1)
 
 
 def test_a_private_or_secret_page_offers_nothing_to_share(pages: list[Shown]) -> None:

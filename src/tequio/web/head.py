@@ -47,7 +47,8 @@ def describe_page(request: HttpRequest, html: str, context: Mapping[str, Any]) -
     if place is not None and place.name not in title:
         title = f"{title} · {place.name}"
     own = _OWN.search(head)
-    said = context.get("description") or (own and unescape(own[1])) or f"{title}. {_read_opening(body)}"
+    stop = "" if title.endswith((".", "?", "!")) else "."
+    said = context.get("description") or (own and unescape(own[1])) or f"{title}{stop} {_read_opening(body)}"
     description = shorten(str(said)[: 2 * LONGEST], LONGEST, placeholder="…")
     address, is_english = write_canonical(request, context), get_language() == "en"
     picture = context.get("share_picture") or static(f"tequio/built/share-{'en' if is_english else 'es-mx'}.png")
