@@ -131,7 +131,7 @@ def history(request: HttpRequest, kind: str, id: str) -> HttpResponse:
     kept = [row.pk for row in rows if row.pk]
     older = kept[PAGE - 1] if len(kept) > PAGE else None
     lines = queries.lines(rows[:-1] if older else rows)
-    named = {"subject": subject, "urn": urn, "kind": kind, "id": id}
+    named: dict[str, Any] = {"subject": subject, "urn": urn, "kind": kind, "id": id}
     return page(request, "record/history.html", **named, lines=lines, older=older, mark=queries.about(urn))
 
 
