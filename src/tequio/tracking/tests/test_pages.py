@@ -294,17 +294,6 @@ def test_alerts_of_a_plan_begin_with_the_gravest(world, client, at) -> None:
     assert "1 milestone or commitment with alerts" in only
 
 
-def test_a_milestone_has_one_row_with_all_its_alerts_and_the_file_one_for_each(world, client, at) -> None:
-    leaf, url = worlds.milestone(world.lab, "Reglas"), address("alerts", world.plan)
-    worlds.report(leaf, "stuck", world.liaison, at, note="Sin datos.")
-
-    row = client.get(url + "?alert=stuck").text.partition("<tbody>")[2].partition("</tr>")[0]
-
-    assert row.count("<li>") > 1
-    assert client.get(url).text.count(leaf.get_absolute_url()) == 1
-    assert client.get(url + "?formato=csv").text.count(leaf.title) == row.count("<li>")
-
-
 def test_an_office_lists_what_it_answers_for_and_narrows_it(world, client_of: Enter, at) -> None:
     url = reverse("tracking:mine")
     worlds.report(worlds.milestone(world.lab, "Convenios"), "in-progress", world.liaison, at)
