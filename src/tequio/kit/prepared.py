@@ -42,7 +42,8 @@ def prepared(build: Callable[Keys, QuerySet[Any, Row]]) -> Callable[Keys, list[R
         lists: list[Any] = [[one] if isinstance(one, int | str) else one for one in keys]
         if named or not all(map(_is_plain, lists)):
             return list(build(*keys, **named))
-        shape: Shape = tuple((type(row[0]), len(row) if row is keys[at] else None) for at, row in enumerate(lists))
+        lengths = [len(one) if isinstance(one, list) else None for one in keys]
+        shape: Shape = tuple(zip((type(row[0]) for row in lists), lengths, strict=True))
         return prepare(shape).read([value for row in lists for value in row])
 
     return read

@@ -34,7 +34,7 @@ DYES = {
 }
 SERIES = {"promised": (INK, "#f8e8e6"), "reported": (INDIGO, "#e8eef6"), "verified": (AGAVE, "#dbe9df")}
 # Each look of a thread: its fill, the colour of its glyph, and the glyph's strokes from -1 to 1.
-FACES = {
+FACES: dict[str, tuple[str, str, Sequence[Sequence[Point]]]] = {
     "accepted": ("#2f7d64", PAPER, []),
     "claim": ("#dbe9df", AGAVE, [[(-1, 0.1), (-0.3, 0.8), (1, -0.7)]]),
     "in-progress": ("#3f6aa6", PAPER, [[(-1, 0), (1, 0)]]),

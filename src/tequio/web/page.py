@@ -60,7 +60,7 @@ def canonical(request: HttpRequest, thing: Any, slug: str) -> HttpResponse | Non
     return redirect(address + (f"?{request.GET.urlencode()}" if request.GET else ""), permanent=True)
 
 
-def sharing(url: str, *, is_public: bool = True) -> dict[str, str]:
+def sharing(url: str, *, is_public: bool = True) -> dict[str, Any]:
     """Return what a page that has a card (portal/views/cards.py) tells its template: its picture, where to share."""
     return {"share_picture": f"{url}tarjeta.png", "share_url": f"{url}compartir/"} if is_public else {}
 

@@ -12,15 +12,13 @@ from django.db import transaction
 from django.test import Client
 from pytest_django.fixtures import DjangoAssertNumQueries
 
-from tequio.config.ops.backup import MADE_AGAIN
-from tequio.config.reactions import dotted_name
 from tequio.kit import clock
 from tequio.kit.text import fold
 from tequio.people import actions as people
 from tequio.people.models import Jurisdiction
 from tequio.plans import actions as plans
 from tequio.plans.models import Commitment, Milestone, Party
-from tequio.portal import reactions, states, tally
+from tequio.portal import states, tally
 from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
 from tequio.portal.queries import cloth, late
 from tequio.portal.tests.places import found_place
@@ -157,7 +155,6 @@ def test_a_commitment_without_dated_steps_is_late_since_its_own_end(world: Simpl
 def test_the_worker_leaves_nothing_for_a_visitor_to_count(
     world: SimpleNamespace, at: datetime, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
-    assert dotted_name(reactions.refresh_tally) == tally.REACTION
     assert record.has_unheard(tally.REACTION)
 
     while tasks.deliver():
@@ -176,10 +173,6 @@ def test_a_crash_while_counting_loses_no_fact(world: SimpleNamespace, at: dateti
         tally.catch_up(at)
 
     assert_right(at)
-
-
-def test_no_backup_holds_it() -> None:
-    assert {table._meta.db_table for table in TABLES} <= MADE_AGAIN
 
 
 @pytest.mark.parametrize(

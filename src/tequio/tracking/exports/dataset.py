@@ -13,7 +13,7 @@ from tequio.files.vocab import Licence
 from tequio.kit.dataset import PAGE, OpenTable
 from tequio.kit.dictionary import Field, column
 from tequio.people.models import Jurisdiction
-from tequio.plans.models import ActionPlan, Commitment, Party
+from tequio.plans.models import ActionPlan, Commitment, Milestone, Party
 from tequio.plans.vocab import PartyRole, Section, State
 from tequio.tracking import queries
 from tequio.tracking.exports import sides, tables
@@ -100,7 +100,8 @@ def _find_pages(plan: ActionPlan) -> dict[object, str]:
     leaves = list(public_leaves(plan).only("public_id", "title", "commitment"))
     for leaf in leaves:
         leaf.commitment = commitments[leaf.commitment_id]
-    return {one.public_id: one.get_absolute_url() for one in (*commitments.values(), *leaves)}
+    things: list[Commitment | Milestone] = [*commitments.values(), *leaves]
+    return {one.public_id: one.get_absolute_url() for one in things}
 
 
 def _public_commitments(plan: ActionPlan) -> QuerySet[Commitment]:
