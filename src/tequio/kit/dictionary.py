@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -11,6 +11,9 @@ from django.utils import translation
 from django.utils.translation import get_language
 
 from tequio.kit.slot import Slot
+
+# A heading keeps its unit, and on whose word it stands.
+_CLAUSE_END = r"[;:]|, (?!según |as reported|according to |(?:en|in) UTC)| \((?!UTC\)|%\))"
 
 
 @dataclass(frozen=True)
@@ -24,6 +27,8 @@ class Field:
     en: str
     codes: Sequence[tuple[str, Any]] = ()  # the values that it may hold, each with its words
     heading: tuple[str, str] | None = None  # what people read above it in a workbook: in Spanish, in English
+    # What a workbook says for it where its value alone would mislead, from the whole record; else nothing.
+    tell: Callable[[Mapping[str, Any]], str] | None = None
 
     @property
     def title(self) -> str:
@@ -58,9 +63,10 @@ def column(
     *,
     heading: tuple[str, str] | None = None,
     codes: Sequence[tuple[str, Any]] = (),
+    tell: Callable[[Mapping[str, Any]], str] | None = None,
 ) -> Field:
     """Describe a column of a file that is named elsewhere."""
-    return Field("", name, type, es, en, codes, heading)
+    return Field("", name, type, es, en, codes, heading, tell)
 
 
 def with_heading(field: Field) -> Field:
@@ -69,7 +75,7 @@ def with_heading(field: Field) -> Field:
 
 
 def _first_clause(meaning: str) -> str:
-    return re.split(r"[;:]|, | \(", meaning, maxsplit=1)[0].rstrip(".")
+    return re.split(_CLAUSE_END, meaning, maxsplit=1)[0].rstrip(".")
 
 
 def in_files(where: str, columns: Iterable[Field]) -> list[Field]:

@@ -18,7 +18,7 @@ from tequio.portal import states
 from tequio.portal.queries import late
 from tequio.tracking import queries as tracking
 from tequio.tracking.models import Evidence
-from tequio.tracking.vocab import STANDING_WORDS, Outcome
+from tequio.tracking.vocab import STANDING_CODES, UNREPORTED, Alert, Outcome
 from tequio.web.downloads import Record
 
 BATCH = 200
@@ -76,7 +76,8 @@ STEP_FIELDS = in_files("pasos-atrasados.csv, atrasados.xlsx", (
     _name_field("step", "text", "Paso / Step", "El paso que va atrasado.", "The step that is late."),
     *_DELAY,
     _name_field("status", "text", "Cómo va / How it stands",
-                "Lo último que se reportó.", "What was reported last.", STANDING_WORDS.items()),
+                "Lo último que se reportó.", "What was reported last.",
+                (*STANDING_CODES, (Alert.NO_REPORT.value, UNREPORTED))),
     _name_field("evidence", "text", "Evidencia / Evidence",
                 "Cada evidencia aceptada, con su dirección.", "Each accepted piece, with its address."),
     *_PROOF,
@@ -120,13 +121,13 @@ def describe_steps(keys: Sequence[int], *, site: str, at: datetime) -> Iterator[
         rows = tracking.leaves(found.prefetch_related(f"commitment__{PARENTS}"), at=at)
         for row in sorted(rows, key=lambda one: order[one.milestone.commitment_id]):
             step = row.milestone
-            answerers = tracking.link_answerers(row.answerers, step.commitment.plan.jurisdiction)
+            answerers = tracking.link_answerers(row.responsible, step.commitment.plan.jurisdiction)
             yield _say_where(step.commitment) | {
                 "step": step.title,
                 "responsible": "; ".join(str(one.text) for one in answerers),
                 "days_late": row.days_late,
                 "due_on": row.ends_on,
-                "status": row.code,
+                "status": row.code if row.is_confirmed else Alert.NO_REPORT.value,
                 "evidence": "\n".join(f"{one.title}: {site}{one.get_absolute_url()}" for one in pieces[step.pk]),
                 "evidence_accepted": row.accepted_count,
                 "evidence_waiting": row.submitted_count,

@@ -92,9 +92,15 @@ class LateSearch(PlaceSearch):
     """Which late commitments somebody wants to see, and in what order."""
 
     field_order = ("q", "estado", "lugar")
+    error_title = _("The list is not narrowed by this. Please mend it:")
 
     q = forms.CharField(label=_("Words of the commitment"), required=False, max_length=120)
-    institucion = forms.CharField(label=_("Institution that answers"), required=False, max_length=200)
+    institucion = forms.CharField(
+        label=_("Institution that answers"),
+        help_text=_("For the commitment, or for one of its late steps. Its name or its initials."),
+        required=False,
+        max_length=200,
+    )
     plan = forms.CharField(label=_("Name of the plan"), required=False, max_length=200)
     dias = NumberField(
         is_whole=True, signs="", label=_("At least so many days late"), required=False, min_value=0, max_value=36_500
@@ -109,3 +115,9 @@ class LateSearch(PlaceSearch):
             ("lugar", _("Places, from A to Z")),
         ],
     )
+
+    @property
+    def narrowed_by(self) -> list[tuple[Any, Any]]:
+        """What leaves commitments out of the list, each with its label."""
+        said = {**self.asked, "estado": name_state(self.asked["estado"])} if "estado" in self.asked else self.asked
+        return [(self.fields[name].label, value) for name, value in said.items() if name != "orden"]

@@ -131,7 +131,7 @@ def _draw_in_one_column(canvas: Canvas, card: Card) -> None:
     _x, y = canvas.write((LEFT, 86), card.title, ("heading", 38), INK, most=2)
     size = 68 if len(card.headline) < 30 else 48 if len(card.headline) < 46 else 40
     _x, y = canvas.write((LEFT, y + 14), card.headline, ("heading", size), DYES.get(card.dye, INK))
-    _x, y = canvas.write((LEFT, y + 8), card.detail, ("text", 28), INK, most=2)
+    _x, y = canvas.write((LEFT, y + 8), card.detail, ("text", 28), COCHINEAL if card.is_warning else INK, most=2)
     _x, y = canvas.write((LEFT, y + 4), card.answerers, ("bold", 28), INK)
     for row in card.rows:
         top = max(y + 18, FOOT - 240)
@@ -143,7 +143,7 @@ def _draw_in_columns(canvas: Canvas, card: Card) -> None:
     right = MIDDLE - 56
     _x, y = canvas.write((LEFT, 92), card.title, ("heading", 36), INK, right, most=3)
     _x, y = canvas.write((LEFT, y + 20), card.headline, ("heading", 48), DYES.get(card.dye, INK), right, most=3)
-    canvas.write((LEFT, y + 14), card.detail, ("text", 27), INK, right, most=3)
+    canvas.write((LEFT, y + 14), card.detail, ("text", 27), COCHINEAL if card.is_warning else INK, right, most=3)
     _x, y = canvas.write((MIDDLE, 98), card.caption, ("bold", 22), INK, most=2)
     if card.course:
         _draw_course(canvas, card.course, y + 44)
@@ -186,7 +186,7 @@ def _draw_thread(canvas: Canvas, face: str, corner: Point, size: Point, *, is_la
 
 
 def _draw_legend(canvas: Canvas, legend: Sequence[tuple[str, str]]) -> None:
-    x, y, size = float(LEFT), FOOT - 46, 19 if len(legend) < 7 else 17
+    x, y, size = float(LEFT), FOOT - 46, min(19, 29 - 2 * len(legend))
     for face, words in legend:
         if face == "late":
             canvas.fill([(x, y + 17), (x + 22, y + 23)], COCHINEAL)

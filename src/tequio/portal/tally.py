@@ -19,7 +19,7 @@ from tequio.kit.text import fold
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
 from tequio.plans.models import ActionPlan, Commitment, Party, Share
-from tequio.portal import states
+from tequio.portal import answerers, states
 from tequio.portal.models import NEVER, CommitmentTally, PlaceTally, StateTally
 from tequio.portal.queries.cloth import STRIPS, Strip
 from tequio.record import actions as outbox
@@ -100,7 +100,8 @@ def _count(places: QuerySet[Jurisdiction], commitments: QuerySet[Commitment]) ->
         moved |= _forget_rows(CommitmentTally.objects.filter(pk__in=keys))
         found = Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction__parent__parent")
         verdicts = tracking.verdicts_of([one for one in found if tracking.is_public(one)], at=_AT_LAST)
-        CommitmentTally.objects.bulk_create(map(_tally_commitment, verdicts.values()))
+        names = answerers.write_answerers(verdicts)
+        CommitmentTally.objects.bulk_create(_tally_commitment(one, names[key]) for key, one in verdicts.items())
     for keys in _cut_keys(places):
         moved |= _forget_rows(PlaceTally.objects.filter(pk__in=keys))
         moved |= {(one.state, one.time_zone) for one in PlaceTally.objects.bulk_create(_tally_places(keys))}
@@ -118,7 +119,7 @@ def _cut_keys(rows: QuerySet[Jurisdiction] | QuerySet[Commitment]) -> list[list[
     return [keys[start : start + BATCH] for start in range(0, len(keys), BATCH)]
 
 
-def _tally_commitment(verdict: tracking.Verdict) -> CommitmentTally:
+def _tally_commitment(verdict: tracking.Verdict, names: str) -> CommitmentTally:
     commitment, strip = verdict.commitment, Strip(verdict)
     plan, place = commitment.plan, commitment.plan.jurisdiction
     return CommitmentTally(
@@ -130,7 +131,7 @@ def _tally_commitment(verdict: tracking.Verdict) -> CommitmentTally:
         is_kept=verdict.is_kept,
         place_words=_fold_name(place),
         plan_words=fold(plan.name),
-        answerer_words="\n".join(fold(str(one.text)) for one in verdict.answerers),
+        answerer_words=names,
         words=fold(f"{commitment.title} {commitment.lede}"),
     )
 

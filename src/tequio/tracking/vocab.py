@@ -24,6 +24,8 @@ class Status(models.TextChoices):
 CLAIM = "claim"
 STANDING_WORDS = {**{one.value: one.label for one in Status}, CLAIM: _("Reported, under review")}
 STANDING_CODES = tuple(STANDING_WORDS.items())
+# What people read instead of the initial "not started", which is no report.
+UNREPORTED = _("No report")
 
 # What may not be reported without saying why.
 NEEDS_REASON = frozenset({Status.STUCK})

@@ -6,6 +6,7 @@ import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime
 from decimal import Decimal
+from operator import itemgetter
 from typing import Any, TypeVar
 
 from django.http import HttpResponse, HttpResponseBase
@@ -105,7 +106,7 @@ def as_xlsx(fields: Sequence[Field], records: Iterable[Record]) -> bytes:
     if any(one.heading for one in fields):
         fields = [with_heading(one) for one in fields]
     shown = [part for one in fields for part in _workbook_columns(one)]
-    body = [[_workbook_cell(say(record[one.name])) for one, _head, say in shown] for record in records]
+    body = [[_workbook_cell(say(record)) for _head, say in shown] for record in records]
     meanings = [
         spreadsheet.Column(_("Column")),
         spreadsheet.Column(_("Type")),
@@ -115,30 +116,29 @@ def as_xlsx(fields: Sequence[Field], records: Iterable[Record]) -> bytes:
     if any(one.heading for one in fields):
         meanings.append(spreadsheet.Column(_("Name in the CSV file")))
         explained = [[*line, one.name] for line, one in zip(explained, fields, strict=True)]
-    data = spreadsheet.Sheet(_("Data"), [head for _one, head, _say in shown], body)
+    data = spreadsheet.Sheet(_("Data"), [head for head, _say in shown], body)
     return spreadsheet.xlsx([data, spreadsheet.Sheet(_("Dictionary"), meanings, explained)], title="Tequio")
 
 
-def _workbook_columns(field: Field) -> list[tuple[Field, spreadsheet.Column, Callable[[Any], Any]]]:
-    """Return the columns in which a field stands, each with the way to say its value."""
+def _workbook_columns(field: Field) -> list[tuple[spreadsheet.Column, Callable[[Record], Any]]]:
+    """Return the columns in which a field stands, each with the way to say it of a record."""
     head = spreadsheet.Column(field.title, _KINDS.get(field.type, "text"))
     if not field.heading:
-        return [(field, head, _as_it_is)]
-    if not field.codes:
-        return [(field, head, _say_yes_or_no)]
+        return [(head, itemgetter(field.name))]
     words = {code: str(label) for code, label in field.codes}
 
-    def say_words(value: Any) -> Any:
+    def say_words(record: Record) -> Any:
+        value = record[field.name]
+        if field.tell and (told := field.tell(record)):
+            return told
+        if not words:
+            return _say_yes_or_no(value)
         return "; ".join(
             words.get(one, str(one)) for one in (value if isinstance(value, list | tuple) else [value or ""])
         )
 
     beside = spreadsheet.Column(_("%(heading)s (code)") % {"heading": field.title})
-    return [(field, head, say_words), (field, beside, _as_it_is)]
-
-
-def _as_it_is(value: Any) -> Any:
-    return value
+    return [(head, say_words), (beside, itemgetter(field.name))] if words else [(head, say_words)]
 
 
 def _say_yes_or_no(value: Any) -> Any:

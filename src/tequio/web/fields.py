@@ -14,6 +14,7 @@ from tequio.kit.when import When
 from tequio.planreader.single_date import NoYear, read_when
 
 _ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
+_DOTTED = re.compile(r"\.\d{3}\s*$")  # 2.000 is read as two, and whoever counts means two thousand
 
 
 class WhenField(forms.CharField):
@@ -58,6 +59,7 @@ class NumberField(forms.DecimalField):
     widget = forms.TextInput
     default_error_messages = {
         "invalid": _("Write only a number, such as 1250 or 3.5."),
+        "uncounted": _("Write only a number, such as 1250, without a point."),
         "broken": _("Write a whole number, without decimals."),
     }
 
@@ -81,9 +83,12 @@ class NumberField(forms.DecimalField):
         try:
             read = number.read(str(value), signs=self.signs)
         except ValueError:
-            raise forms.ValidationError(self.error_messages["invalid"], code="invalid") from None
+            message = self.error_messages["uncounted" if self.is_whole else "invalid"]
+            raise forms.ValidationError(message, code="invalid") from None
         if self.is_whole and read != read.to_integral_value():
             raise forms.ValidationError(self.error_messages["broken"], code="broken")
+        if self.is_whole and abs(read) < 1000 and _DOTTED.search(str(value)):
+            raise forms.ValidationError(self.error_messages["uncounted"], code="invalid")
         return read
 
     def clean(self, value: Any) -> Any:

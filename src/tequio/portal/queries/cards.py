@@ -18,7 +18,7 @@ from tequio.portal.queries.front import plans_in_force
 from tequio.tracking import queries as tracking
 from tequio.tracking.queries.course import Course
 from tequio.tracking.queries.word import words_of
-from tequio.web.loom import Row
+from tequio.web.loom import Row, Thread
 from tequio.web.templatetags.tequio import WORDS
 
 ROWS = 4  # commitments that a card of several names
@@ -40,6 +40,8 @@ class Card:
     rows: Sequence[Row] = ()
     caption: str = ""
     course: Course | None = None
+    undrawn: Sequence[Thread] = ()  # of the commitments that have no row: the legend counts them too
+    is_warning: bool = False  # the bad news is the detail, not the headline
 
     @property
     def sentence(self) -> str:
@@ -55,9 +57,10 @@ class Card:
     @property
     def legend(self) -> list[tuple[str, str]]:
         """The looks of its threads, each with its words and how many have it."""
-        threads = [thread for row in self.rows for thread in row.threads]
+        threads = [thread for row in self.rows for thread in row.threads] + list(self.undrawn)
         counts = Counter(one.face for one in threads) + Counter("late" for one in threads if one.is_late)
         words = {**WORDS, "accepted": _("Verified"), "claim": _("Under review"), "late": _("Late")}
+        words["not-started"] = _("Not started or no report")
         return [(face, f"{words[face]}: {counts[face]:,}") for face in words if counts[face]]
 
 
@@ -96,7 +99,7 @@ def _find_plan_card(place: Jurisdiction, public_id: str, at: datetime) -> Card |
         return None
     card = _make_score_card(place, [plan], at, url=plan.get_absolute_url(), above=place.name, title=plan.name)
     course = tracking.course_of(plan, at=at)
-    return card if course.is_empty else replace(card, course=course, rows=(), caption=course.finding)
+    return card if course.is_empty else replace(card, course=course, rows=(), undrawn=(), caption=course.finding)
 
 
 def _make_place_card(place: Jurisdiction, at: datetime) -> Card:
@@ -125,7 +128,9 @@ def _make_score_card(
         title=title,
         headline=score.headline if verdicts else _("No commitment has been published yet") + ".",
         detail=f"{score.lateness} {score.waiting}".strip() if verdicts else "",
-        dye=score.dye,
+        dye="" if score.late else score.dye,
+        is_warning=bool(score.late),
+        undrawn=[thread for one in verdicts[ROWS:] for thread in one.threads],
         rows=[Row(one.commitment.title, one.threads) for one in verdicts[:ROWS]],
         caption=some % {"n": ROWS, "all": f"{len(verdicts):,}"} if len(verdicts) > ROWS else "",
     )
@@ -145,6 +150,7 @@ def _find_institution_card(place: Jurisdiction, public_id: str, at: datetime) ->
         title=one.name,
         headline=word.headline,
         detail=word.detail,
-        dye=word.dye,
+        dye="" if word.late else word.dye,
+        is_warning=bool(word.late),
         rows=[Row("", word.threads)] if word.steps else [],
     )

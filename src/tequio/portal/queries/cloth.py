@@ -22,6 +22,7 @@ from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.portal import states
 from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
+from tequio.portal.queries.joined import find_joined
 from tequio.tracking import queries as tracking
 
 # A page holds so many places, and they share so many commitments: it costs the same however many there are.
@@ -95,6 +96,7 @@ class Band:
     within: str
     sums: Sums
     strips: Sequence[Strip]
+    joined: int  # in how many commitments of other places it takes part
 
     @property
     def more(self) -> int:
@@ -162,12 +164,14 @@ def weave(places: Iterable[PlaceTally], counted: Sequence[StateTally], *, at: da
     strips = judge_commitments([key for keys in shown.values() for key in keys], at=at)
     late = CommitmentTally.objects.filter(keep_late(counted), jurisdiction__in=list(named))
     counts = Counter(dict(late.values_list("jurisdiction").annotate(Count("pk"))))
+    joined = find_joined(list(named))
     return [
         Band(
             place=named[row.pk],
             within=states.name_within(named[row.pk], row.state),
             sums=Sums(1, row.commitments, row.kept, counts[row.pk]),
             strips=[strips[key] for key in shown[row.pk] if key in strips],
+            joined=len({one.commitment_id for one in joined[row.pk]}),
         )
         for row in rows
     ]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 from django.db.models import Count, Q, QuerySet
@@ -15,6 +15,7 @@ from django.utils.translation import ngettext
 from tequio.evidence.vocab import EvidenceState
 from tequio.kit.prepared import prepared
 from tequio.kit.text import fold
+from tequio.portal.answerers import is_answering
 from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
 from tequio.portal.queries.cloth import Strip, find_places, judge_commitments, keep_late
 from tequio.tracking.models import Evidence
@@ -68,6 +69,11 @@ def find_late(
         found = found.filter(state=estado)
     if lugar:
         found = found.filter(jurisdiction__in=_name_places(lugar, estado).values("jurisdiction"))
+    if called := fold(institucion).split():
+        days = {one.time_zone: one.counted_on for one in counted}
+        rows = found.values_list("pk", "answerer_words", "time_zone")
+        others = [key for key, lines, zone in rows if not is_answering(lines, called, days.get(zone, date.min))]
+        found = found.exclude(pk__in=others)
     return found.order_by(*ORDERS[orden]).values_list("pk", flat=True)
 
 

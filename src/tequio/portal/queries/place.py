@@ -10,8 +10,10 @@ from django.db.models import QuerySet
 
 from tequio.kit.prepared import prepared
 from tequio.people.models import Jurisdiction
+from tequio.plans.models import Share
 from tequio.portal import states
 from tequio.portal.queries.front import CARDS, plans_in_force
+from tequio.portal.queries.joined import find_joined
 from tequio.record import queries as record
 from tequio.tracking import queries as tracking
 from tequio.tracking.models import StatusChange
@@ -44,6 +46,7 @@ class Front:
     inside: int
     children: Sequence[Jurisdiction]
     moved: Sequence[StatusChange]
+    joined: Sequence[Share]
     mark: record.Mark | None
 
 
@@ -63,6 +66,7 @@ def front_of(place: Jurisdiction, *, at: datetime) -> Front:
         inside=inside,
         children=list(place.children.order_by("name")) if 0 < inside <= NAMED else [],
         moved=_select_moved(place.pk),
+        joined=find_joined([place.pk])[place.pk],
         mark=record.about(place.urn, *subjects),
     )
 

@@ -16,6 +16,7 @@ from tequio.kit import clock
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import place_pages
 from tequio.portal.models import Findable
+from tequio.portal.queries.joined import find_joined
 from tequio.record import queries as record
 from tequio.tracking.links.models import LinkVisit
 
@@ -66,6 +67,14 @@ def of_place(request: HttpRequest, named: Mapping[str, str]) -> Told:
     place = _request_place(request)
     below = [one for (one,) in _fetch_rows(_BELOW, place.pk)]
     return Told(subjects=_make_urns("jurisdiction", below), places=(place.urn,))
+
+
+def of_front(request: HttpRequest, named: Mapping[str, str]) -> Told:
+    """Tell of a place, and of the commitments of other places in which it takes part."""
+    told, place = of_place(request, named), _request_place(request)
+    joined = [one.commitment for one in find_joined([place.pk])[place.pk]]
+    around = sorted({urn for one in joined for urn in (one.urn, one.plan.urn, one.plan.jurisdiction.urn)})
+    return replace(told, subjects=(*told.subjects, *around))
 
 
 def of_directory(request: HttpRequest, named: Mapping[str, str]) -> Told:
@@ -195,7 +204,7 @@ TELLERS: dict[str, Teller] = {
     "portal:late": of_all,
     "portal:late_file": of_all,
     "portal:late_steps_csv": of_all,
-    "portal:place": of_place,
+    "portal:place": of_front,
     "portal:groups": of_everything,
     "portal:groups_place": of_place,
     **dict.fromkeys(("portal:share", "portal:card", "portal:card_picture"), of_card),

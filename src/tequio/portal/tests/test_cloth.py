@@ -212,7 +212,7 @@ def test_the_workbook_is_for_people(world: SimpleNamespace) -> None:
     assert (first["Días de retraso"].value, first["Fecha vencida"].value.date()) == (1593, date(2019, 1, 31))
     assert first["Página"].hyperlink.target == first["Página"].value
     assert Client().get(first["Página de la evidencia"].value).status_code == 200
-    assert step["Cómo va"].value == "No iniciado"
+    assert step["Cómo va"].value == "Sin informe"
     assert [page.max_row - 1 for page in book.worksheets[:2]] == [4, 18]
     assert "'=1+1" in read("/atrasados.csv")
 

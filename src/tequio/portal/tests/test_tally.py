@@ -54,7 +54,9 @@ def assert_right(at: datetime) -> None:
     assert cloth.add_up(counted) == cloth.Sums(Jurisdiction.objects.count(), len(live), kept, len(delayed))
     assert list(late.find_late(counted)) == [key for _due, key in delayed]
     for key, words in CommitmentTally.objects.values_list("pk", "answerer_words"):
-        assert words.splitlines() == [fold(str(one.text)) for one in live[key].verdict.answerers]
+        leading = [line for line in words.splitlines() if "\t" not in line]
+        for line, one in zip(leading, live[key].verdict.answerers, strict=True):
+            assert line.startswith(fold(str(one.text)))
     step_by_step = read_tables()
     with transaction.atomic():
         for table in TABLES:

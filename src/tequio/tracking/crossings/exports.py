@@ -54,7 +54,13 @@ CROSSING_FIELDS: Mapping[str, tuple[Field, ...]] = {
         column("groups", "codes", "Grupos elegidos, separados por ;", "Chosen groups, separated by ;"),
     ),
     "stakeholders": (
-        column("institution", "text", "Identificador, si está en el directorio", "Id, if the directory has it"),
+        column(
+            "institution",
+            "text",
+            "Identificador, si está en el directorio",
+            "Id, if the directory has it",
+            heading=("Identificador de la institución", "Institution's id"),
+        ),
         column("name", "text", "Institución u organización", "Institution or organisation"),
         column("sector", "text", "Sector", "Sector"),
         column("roles", "text", "Qué parte tiene", "Part it plays"),

@@ -9,7 +9,6 @@ from tequio.paper import ical
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
 from tequio.tracking.queries import LeafRow
-from tequio.tracking.vocab import STANDING_WORDS
 
 
 def milestones_ics(commitment: Commitment, rows: Iterable[LeafRow], *, base_url: str, at: datetime) -> bytes:
@@ -21,7 +20,7 @@ def milestones_ics(commitment: Commitment, rows: Iterable[LeafRow], *, base_url:
             uid=row.milestone.urn,
             on=row.ends_on,
             title=row.milestone.short,
-            text="\n".join(filter(None, (commitment.title, str(STANDING_WORDS[row.code]), row.end_in_words))),
+            text="\n".join(filter(None, (commitment.title, row.word, row.end_in_words))),
             url=base_url + row.milestone.get_absolute_url(),
             revision=revision,
             changed_at=changed_at,

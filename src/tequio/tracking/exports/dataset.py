@@ -24,6 +24,8 @@ from tequio.tracking.vocab import Outcome
 from tequio.web.downloads import Record
 
 _PLAN, _COMMITMENT = tables.MILESTONE_FIELDS[:2]
+# Every table of the download names its place already.
+_MILESTONE_FIELDS = tuple(one for one in tables.MILESTONE_FIELDS if one.name != "place_name")
 _STARTS = column("starts_on", "date", "Primer día previsto", "First planned day")
 _ENDS = column("ends_on", "date", "Último día en que está a tiempo", "Last day on which it is in time")
 _PLAN_FIELDS = (
@@ -51,9 +53,21 @@ _COMMITMENT_FIELDS = (
 )
 _PARTY_FIELDS = (
     _COMMITMENT,
-    column("milestone", "id", "Hito; vacío: el compromiso o una acción clave", "Milestone; empty: more than one"),
+    column(
+        "milestone",
+        "id",
+        "Hito; vacío: el compromiso o una acción clave",
+        "Milestone; empty: more than one",
+        heading=("Identificador del hito", "Milestone's id"),
+    ),
     column("name", "text", "Institución u organización, como la nombra", "Institution or organisation, as named"),
-    column("institution", "urn", "Su «id» en instituciones.csv, si está", "Its “id” in instituciones.csv, if there"),
+    column(
+        "institution",
+        "urn",
+        "Su «id» en instituciones.csv, si está",
+        "Its “id” in instituciones.csv, if there",
+        heading=("Identificador de la institución", "Institution's id"),
+    ),
     column("section", "code", "Parte de la ficha que la nombra", "Section that names it", codes=Section.choices),
     column("role", "code", "Su papel", "Its role", codes=PartyRole.choices),
 )
@@ -195,7 +209,7 @@ OPEN_TABLES = (
         key="commitment",
     ),
     table_of_plans(
-        "hitos", _("Their steps, and how each stands"), tables.MILESTONE_FIELDS, _read_milestones, key="milestone"
+        "hitos", _("Their steps, and how each stands"), _MILESTONE_FIELDS, _read_milestones, key="milestone"
     ),
     table_of_plans("partes", _("Whom each commitment names"), _PARTY_FIELDS, _read_parties),
     table_of_plans("evidencias", _("Accepted evidence"), _EVIDENCE_FIELDS, _read_evidence),

@@ -2,14 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 
+from django.utils.translation import gettext as _
+
+from tequio.evidence.vocab import EvidenceKind
 from tequio.kit import share
-from tequio.kit.dictionary import column
+from tequio.kit.dictionary import Field, column
 from tequio.tracking.models import StatusChange
 from tequio.tracking.queries import CommitmentProgress, LeafRow, LineDetail
-from tequio.tracking.vocab import STANDING_CODES, Cause
+from tequio.tracking.vocab import STANDING_CODES, UNREPORTED, Cause
 from tequio.web.downloads import Record
+
+
+def _tell_silence(is_reported: str) -> Callable[[Record], str]:
+    return lambda record: str(UNREPORTED) if record["status"] and not record[is_reported] else ""
+
+
+def _describe_kinds(name: str, es: str, en: str) -> Field:
+    def tell(record: Record) -> str:
+        words = {**dict(EvidenceKind.choices), "any": _("Any kind")}
+        return "; ".join(str(words.get(one, one)) for one in record[name].split("; "))
+
+    return column(name, "text", es, en, tell=tell)
+
 
 MILESTONE_FIELDS = (
     column("plan", "id", "Identificador del plan", "Plan's id"),
@@ -25,7 +41,13 @@ MILESTONE_FIELDS = (
     ),
     column("starts_on", "date", "Primer día previsto", "First planned day"),
     column("ends_on", "date", "Último día en que está a tiempo", "Last day on which it is in time"),
-    column("original_ends_on", "date", "Último día acordado, antes de moverlo", "Last day as agreed, before any move"),
+    column(
+        "original_ends_on",
+        "date",
+        "Último día acordado, antes de moverlo",
+        "Last day as agreed, before any move",
+        heading=("Último día acordado al principio", "Last day as first agreed"),
+    ),
     column("slippage_days", "integer", "Días que se recorrió el fin", "Days by which the end moved"),
     column(
         "status",
@@ -34,6 +56,7 @@ MILESTONE_FIELDS = (
         "not-started, in-progress, stuck, finished, incomplete, or claim: reported as finished, under review",
         heading=("Estatus", "Status"),
         codes=STANDING_CODES,
+        tell=_tell_silence("is_confirmed"),
     ),
     column(
         "stated",
@@ -65,9 +88,9 @@ MILESTONE_FIELDS = (
     column("unit", "text", "Unidad de la meta", "Unit of the target"),
     column("value", "decimal", "Valor alcanzado, según se reporta", "Value reached, as reported"),
     column("accepted_value", "decimal", "Parte del valor con evidencia aceptada", "Part with accepted evidence"),
-    column("kinds_announced", "text", "Tipos de evidencia anunciados, separados por ;", "Announced kinds, split by ;"),
-    column("kinds_missing", "text", "Tipos sin ninguna pieza (any: falta una cualquiera)", "Kinds without any piece"),
-    column("kinds_unaccepted", "text", "Tipos sin pieza aceptada", "Kinds without an accepted piece"),
+    _describe_kinds("kinds_announced", "Tipos de evidencia anunciados, separados por ;", "Announced kinds, split by ;"),
+    _describe_kinds("kinds_missing", "Tipos sin ninguna pieza (any: falta una cualquiera)", "Kinds without any piece"),
+    _describe_kinds("kinds_unaccepted", "Tipos sin pieza aceptada", "Kinds without an accepted piece"),
     column("evidence_submitted", "integer", "Piezas en revisión", "Pieces under review"),
     column("evidence_accepted", "integer", "Piezas aceptadas", "Accepted pieces"),
     column("evidence_returned", "integer", "Piezas devueltas", "Returned pieces"),
@@ -79,6 +102,8 @@ MILESTONE_FIELDS = (
         "When its office said that finished_on was its end (UTC)",
         heading=("Cuándo se reportó el fin", "When the end was reported"),
     ),
+    column("place_name", "text", "Lugar", "Place"),
+    column("plan_name", "text", "Nombre del plan", "Plan's name"),
 )
 
 _FRACTION = "fraction"
@@ -120,8 +145,15 @@ PROGRESS_FIELDS = (
         "Status, as in the table of milestones",
         heading=("Estatus", "Status"),
         codes=STANDING_CODES,
+        tell=_tell_silence("is_known"),
     ),
-    column("is_claim", "boolean", "Finalizado según se reporta, en revisión", "Finished as reported, under review"),
+    column(
+        "is_claim",
+        "boolean",
+        "Finalizado según se reporta, en revisión",
+        "Finished as reported, under review",
+        heading=("Espera la revisión de su evidencia", "Awaits the review of its evidence"),
+    ),
     column("is_verified", "boolean", "Finalizado con evidencia aceptada", "Finished with accepted evidence"),
     column("is_known", "boolean", "Alguien ha reportado; si no, «sin dato»", "Somebody reported; if not, “no data”"),
     column("target", "decimal", "Meta numérica, si la tiene", "Numeric target, if any"),
@@ -278,6 +310,8 @@ def _milestone_record(row: LeafRow) -> Record:
         "evidence_returned": row.returned_count,
         "url": leaf.get_absolute_url(),
         "finished_at": row.finished_at,
+        "place_name": leaf.commitment.plan.jurisdiction.name,
+        "plan_name": leaf.commitment.plan.name,
     }
 
 

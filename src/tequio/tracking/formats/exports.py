@@ -30,7 +30,7 @@ FORMAT_FIELDS: tuple[Field, ...] = (
         "code", "code", "Clave de la pregunta, igual en todos los ejes", "Code of the question, the same in all axes"
     ),
     column("question", "text", "Pregunta como se hizo a este eje", "The question as this axis was asked"),
-    column("answer", "text", "Información: la respuesta", "Information: the answer"),
+    column("answer", "text", "Información: la respuesta", "Information: the answer", heading=("Respuesta", "Answer")),
     column("unit", "text", "Unidad de la respuesta", "Unit of the answer"),
     column("evidence", "addresses", "Evidencia aceptada, separada con |", "Accepted evidence, separated by |"),
     column("submitted_at", "instant", "Cuándo se envió, en UTC", "When it was sent, in UTC"),

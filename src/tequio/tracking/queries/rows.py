@@ -21,7 +21,7 @@ from tequio.tracking.models import Evidence, Standing, StatusChange
 from tequio.tracking.queries.answering import Answerer, find_parties
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind
-from tequio.tracking.vocab import SEVERITY, Alert, Cause, Severity, Status
+from tequio.tracking.vocab import SEVERITY, STANDING_WORDS, UNREPORTED, Alert, Cause, Severity, Status
 
 # Where no kind is announced, one piece of any kind is asked for.
 ANY_KIND = ""
@@ -68,6 +68,11 @@ class LeafRow(DatedRow):
     @property
     def is_claim(self) -> bool:
         return self.standing.is_claim
+
+    @property
+    def word(self) -> str:
+        """How it stands, for people: where nobody reported, nobody knows that it has not started."""
+        return str(STANDING_WORDS[self.code] if self.is_confirmed else UNREPORTED)
 
     @property
     def is_confirmed(self) -> bool:

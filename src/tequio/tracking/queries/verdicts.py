@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from django.db.models import F, Q, QuerySet
@@ -52,6 +52,12 @@ class Verdict(Case):
             Thread(one.status, "", is_late=one.days_late(self.on) > 0, is_claim=one.is_claim, is_accepted=one.is_kept)
             for one in self.parts
         ]
+
+    @property
+    def since(self) -> str:
+        """From which day its delay counts: that may be long before its own end."""
+        said = _("its most delayed step was due on %(day)s") if self.days_late else _("it was due on %(day)s")
+        return said % {"day": f"{self.on - timedelta(days=self.delay):%d/%m/%Y}"}
 
     @property
     def is_contradicted(self) -> bool:

@@ -9,7 +9,6 @@ from django.utils.dates import MONTHS_3
 from django.utils.translation import gettext as _
 
 from tequio.tracking import gantt, queries
-from tequio.tracking.vocab import STANDING_WORDS
 
 
 def gantt_bars(rows: Iterable[queries.LeafRow]) -> list[gantt.Bar]:
@@ -22,7 +21,7 @@ def gantt_bars(rows: Iterable[queries.LeafRow]) -> list[gantt.Bar]:
             start=row.milestone.begins_on,
             end=row.ends_on,
             code=row.code,
-            word=str(STANDING_WORDS[row.code]),
+            word=row.word,
             is_late=row.is_late,
             heading=row.heading,
             began=row.began_on,

@@ -108,7 +108,9 @@ def strip(threads: Sequence[looms.Thread]) -> SafeString:
 
 
 def _translate_faces() -> dict[str, str]:
-    return {name: str(said) for name, said in WORDS.items()} | {"late": _("Late"), "milestones": _("Milestones")}
+    """One thread stands for what has not started and for what nobody has reported on."""
+    besides = {"not-started": _("Not started or no report"), "late": _("Late"), "milestones": _("Milestones")}
+    return {name: str(said) for name, said in WORDS.items()} | besides
 
 
 @register.simple_tag
