@@ -109,7 +109,7 @@ class Living:
                 "role": role,
                 "name": name,
                 "institution": self._find_institution(body),
-                "jurisdiction": self.place,
+                "jurisdiction": self.place.children.filter(name=name).first() or self.place,
                 "milestones": [leaves[number - 1] for number in numbers],
                 "minimum": minimum,
                 "note": note,

@@ -19,8 +19,9 @@ from tequio.kit.text import fold
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
 from tequio.plans.models import ActionPlan, Commitment, Party, Share
-from tequio.portal import answerers, states
+from tequio.portal import states
 from tequio.portal.models import NEVER, CommitmentTally, PlaceTally, StateTally
+from tequio.portal.queries import answerers
 from tequio.portal.queries.cloth import STRIPS, Strip
 from tequio.record import actions as outbox
 from tequio.record import queries as record

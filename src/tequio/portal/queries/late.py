@@ -15,8 +15,8 @@ from django.utils.translation import ngettext
 from tequio.evidence.vocab import EvidenceState
 from tequio.kit.prepared import prepared
 from tequio.kit.text import fold
-from tequio.portal.answerers import is_answering
 from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
+from tequio.portal.queries.answerers import is_answering
 from tequio.portal.queries.cloth import Strip, find_places, judge_commitments, keep_late
 from tequio.tracking.models import Evidence
 

@@ -127,3 +127,12 @@ def test_a_card_counts_every_step_and_warns_of_what_is_late(world: SimpleNamespa
     assert card is not None
     assert [words for _face, words in card.legend] == ["Sin empezar o sin informe: 6", "Atrasado: 6"]
     assert (len(card.rows), card.dye, card.is_warning) == (4, "", True)
+
+
+def test_a_place_takes_part_also_through_an_institution_of_the_plans_own_place(world: SimpleNamespace) -> None:
+    Share.objects.create(
+        commitment=world.lab, name="Guanajuato", jurisdiction=world.gto, institution=world.institutions.culture
+    )
+
+    assert LAB in read("/guanajuato/")
+    assert "Participa en compromisos" not in read("/nl/")
