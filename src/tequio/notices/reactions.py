@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tequio.jobs.actions import queue_letter
+from tequio.kit import urn
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.heard import Heard, Reactions
@@ -10,6 +11,7 @@ from tequio.notices import actions
 from tequio.notices.events import FollowAsked
 from tequio.notices.models import Follow
 from tequio.notices.vocab import CONFIRM_WITHIN
+from tequio.people.models import Jurisdiction
 from tequio.record import queries as record
 from tequio.web.letters import write_letter
 
@@ -28,6 +30,8 @@ def send_confirmation(heard: Heard) -> None:
         template="notices/mail/confirm",
         context={"thing": thing, "token": token},
         language=follow.reader.language,
+        # What has no place is a place.
+        place=Jurisdiction.objects.filter(public_id=urn.parse(thing.tenant or follow.subject).id).first(),
     )
     queue_letter(letter, is_asked=True, until=follow.asked_at + CONFIRM_WITHIN)
 

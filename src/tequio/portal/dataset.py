@@ -78,9 +78,11 @@ def open_download(tag: str, *, site: str, at: datetime) -> IO[bytes] | None:
     if Jurisdiction.objects.count() + ActionPlan.objects.count() > LARGE:
         Thread(target=_write_aside, args=(kept, lock, tag, site, at), daemon=True).start()
         return None
-    with lock, suppress(FileNotFoundError):  # discarded meanwhile
-        _write_download(kept, tag, site, at, grace=timedelta())
-        return kept.open("rb")
+    with lock:
+        for _try in range(3):
+            with suppress(FileNotFoundError):  # discarded meanwhile
+                _write_download(kept, tag, site, at, grace=timedelta())
+                return kept.open("rb")
     return None
 
 

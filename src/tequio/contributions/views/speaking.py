@@ -67,7 +67,7 @@ def _show_thread(
         form=form,
         may_speak=policies.can_contribute(request.actor, about, found),
         rules=queries.rules_of(request.jurisdiction),
-        files=[(one, reverse(f"contributions:thread_{one}", args=_url_args(request, name))) for one in FORMS],
+        files={one: reverse(f"contributions:thread_{one}", args=_url_args(request, name)) for one in FORMS},
         mark=record.about(about.subject or name),
     )
 

@@ -11,7 +11,7 @@ from django.db.models import F, Q
 
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import Contribution
-from tequio.contributions.vocab import Origin, State
+from tequio.contributions.vocab import Kind, Origin, State
 from tequio.kit import urn
 from tequio.people.models import Institution
 from tequio.people.queries import institution_and_merged
@@ -39,6 +39,10 @@ class Questions:
 
     waiting: Sequence[Wait]
     answered: Sequence[Contribution]
+
+    @property
+    def has_dispute(self) -> bool:
+        return any(one.contribution.kind == Kind.DISPUTE for one in self.waiting)
 
     @property
     def longest(self) -> Sequence[Wait]:

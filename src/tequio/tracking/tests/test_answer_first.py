@@ -12,6 +12,7 @@ from lxml import html
 
 from tequio.contributions import actions as contributions
 from tequio.contributions.tests import worlds as talk
+from tequio.people.models import Jurisdiction
 from tequio.plans.models import Milestone, Party
 from tequio.tracking import actions
 from tequio.tracking.models import Evidence
@@ -95,7 +96,7 @@ def test_three_voices_stand_on_one_scale_and_their_difference_beside_the_figure(
         [],
     ]
     assert texts(page.find_class("progress")[0].getnext(), "disputed") == [
-        "En disputa. Gobierno: limitado. Sociedad: no iniciado. Revisión independiente: limitado."
+        "Las voces no coinciden. Gobierno: limitado. Sociedad: no iniciado. Revisión independiente: limitado."
     ]
     assert "Mecanismo de Revisión Independiente (IRM" in page.text_content()
 
@@ -114,6 +115,14 @@ def test_a_disagreement_marks_the_step_and_the_piece_that_it_disputes_and_no_oth
     assert texts(own.find_class("step-status")[0], "disputed") == ["En disputa"]
     assert texts(own.get_element_by_id(f"p-{piece.public_id}"), "disputed") == ["En disputa"]
     assert not read(world.stuck).find_class("disputed")
+
+
+def test_a_disagreement_stands_beside_the_answer_of_every_page(world: SimpleNamespace, that_day: datetime) -> None:
+    Jurisdiction.objects.create(name="Guanajuato", slug="gto", level="state")  # one place alone has no cloth
+    disagree(world, world.kept, that_day)
+
+    for path in ("/", "/nl/", world.plan.get_absolute_url(), world.institutions.culture.get_absolute_url()):
+        assert "Hay quien no está de acuerdo." in Client().get(path).content.decode(), path
 
 
 def test_an_answer_softens_the_mark_and_does_not_remove_it(world: SimpleNamespace, that_day: datetime) -> None:
