@@ -17,5 +17,5 @@ def lacks_index() -> bool:
 
 
 def count_commitments() -> None:
-    """Bring the tally of all places up to date, so that no visitor has to wait for it."""
-    tally.catch_up(clock.now())
+    """Make the tally of all places where there is none, so that no visitor has to wait for it."""
+    tally.fill_if_empty(clock.now())

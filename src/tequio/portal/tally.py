@@ -55,6 +55,15 @@ def catch_up(at: datetime) -> list[StateTally]:
         return list(StateTally.objects.all())
 
 
+def fill_if_empty(at: datetime) -> None:
+    """Count everything where nothing is counted. The outbox stays as it is: a restore changes no row of its backup."""
+    with transaction.atomic(), translation.override(settings.LANGUAGE_CODE):
+        _wait_for_turn()
+        if not StateTally.objects.exists():
+            for state, zone in _count(Jurisdiction.objects.all(), Commitment.objects.all()):
+                _sum_state(state, zone, _day_in(zone, at))
+
+
 def _wait_for_turn() -> None:
     """Let one count at a time; on SQLite every transaction waits for that."""
     if connection.vendor == "postgresql":

@@ -138,8 +138,8 @@ def test_what_it_reported_before_stays_under_its_name(world: SimpleNamespace, at
         pages.append(client_of(None).get(sides).content.decode())
     milestone, commitment, said = (" ".join(one.split()) for one in pages)
     assert "Vecinas por los Datos</a> dice:</strong> No llegan los convenios." in milestone
-    assert "Vecinas por los Datos: No llegan los convenios." in commitment
-    assert "Quién ha reportado: Vecinas por los Datos." in said
+    assert "Vecinas por los Datos: No llegan los convenios." in strip_tags(commitment)
+    assert "Quién ha reportado: Vecinas por los Datos." in strip_tags(said)
     assert "El gobierno dice</h2>" not in said
 
 
@@ -179,7 +179,7 @@ def test_whoever_waits_for_a_review_reads_who_can_give_it(
         after = client_of(world.liaison).get(world.leaf.get_absolute_url()).content.decode()
 
     (piece,) = Evidence.objects.all()
-    assert "Quién puede decidir: Coordinación" in " ".join(before.split())
+    assert "Quién puede decidir: Coordinación" in " ".join(strip_tags(before).split())
     assert "Todavía no hay aquí quien pueda decidirlo" in after
     assert queries.reviewers_of(world.leaf, at) == {piece.pk: []}
     assert not policies.can_review_evidence(world.coordination, piece)
@@ -195,7 +195,7 @@ def test_the_same_stands_on_the_page_of_an_indicators_evidence(
         some = client_of(world.liaison).get(filled.get_absolute_url()).content.decode()
         everybody = client_of(None).get(filled.get_absolute_url()).content.decode()
 
-    assert "Quién puede decidir: Coordinación" in " ".join(some.split())
+    assert "Quién puede decidir: Coordinación" in " ".join(strip_tags(some).split())
     assert "Quién puede decidir" not in none + everybody
 
 

@@ -22,8 +22,10 @@ from tequio.plans.models import ActionPlan, Commitment, Milestone
 
 def plan_of(request: Request, public_id: str) -> ActionPlan:
     """Return a plan of this place; 404 for whom it does not exist."""
-    for found in _select_public_plan(public_id, request.jurisdiction.pk):
-        return found
+    if not isinstance(request.actor, Officer):
+        for found in _select_public_plan(public_id, request.jurisdiction.pk):
+            return found
+        raise Http404
     return get_object_or_404(plan_queries.plans_of(request.jurisdiction, request.actor), public_id=public_id)
 
 
