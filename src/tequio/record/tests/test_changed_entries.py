@@ -110,7 +110,7 @@ def test_the_page_of_a_changed_entry_tells_first_what_was_signed(second: Entry, 
 
     shown, _mark, kept = page_of(english, second).partition("What this site keeps today (not what was signed)")
 
-    assert "<h1>This entry was changed</h1>" in shown
+    assert '<h1 class="fact">This entry was changed</h1>' in shown
     assert "rang the bell of the tower 2 times" in shown.partition("</h1>")[2].partition("<h2>")[0]
     assert "777 times" not in shown
     assert "times&quot;: 777" not in shown
@@ -127,7 +127,7 @@ def test_the_entry_after_a_deleted_one_is_not_accused(second: Entry, english: Cl
 
     shown = page_of(english, third)
 
-    assert "<h1>The ringer rang the bell of the tower 3 times" in shown
+    assert '<h1 class="fact">The ringer rang the bell of the tower 3 times' in shown
     assert "The entry before this one is missing, or was changed" in shown
     assert "What this page tells is as it was signed." in shown
     assert "Checked: its bytes match its fingerprint." in shown
@@ -149,7 +149,7 @@ def test_deleted_entries_stand_in_the_history_and_have_their_page(
     assert after.count("This entry is missing from the database. What was signed: The ringer rang") == len(gone)
     for row in rows:
         shown = page_of(english, row)
-        assert "<h1>This entry is missing from the database</h1>" in shown
+        assert '<h1 class="fact">This entry is missing from the database</h1>' in shown
         assert f"rang the bell of the tower {row.seq} times" in shown
         assert "Recorded: number" in shown
         assert english.get(f"/registro/{row.event_id}/hoja.json").content == bytes(row.entry)

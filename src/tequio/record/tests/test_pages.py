@@ -138,7 +138,7 @@ def test_an_entry_that_was_changed_before_it_was_published_tells_nothing(english
 
     shown = text_of(english, reverse("record:entry", args=[row.event_id]))
     assert "9 times" not in shown + text_of(english, "/registro/")
-    assert "<h1>This entry was changed</h1>" in shown
+    assert '<h1 class="fact">This entry was changed</h1>' in shown
     assert "no copy was found in the public log" in shown
     assert "This entry was changed. What it said cannot be known here" in text_of(english, "/registro/")
 

@@ -150,7 +150,7 @@ def test_pages_about_a_damaged_entry_say_so_and_show_what_was_published(
 
     shown = text_of(english, reverse("record:entry", args=[row.event_id]))
 
-    assert "<h1>This entry is damaged</h1>" in shown
+    assert '<h1 class="fact">This entry is damaged</h1>' in shown
     assert "The ringer rang the bell of the tower 2 times" in shown
     assert "&quot;times&quot;: 2" in shown
     for url in ("/registro/", "/registro/atom/", "/historial/tower/0000000001/", "/historial/tower/0000000001/atom/"):
@@ -172,7 +172,7 @@ def test_an_entry_altered_with_its_fingerprint_is_held_against_the_public_log(be
 
     shown = text_of(english, reverse("record:entry", args=[row.event_id]))
 
-    assert "<h1>This entry was changed</h1>" in shown
+    assert '<h1 class="fact">This entry was changed</h1>' in shown
     assert "The ringer rang the bell of the tower 2 times" in shown
 
 
