@@ -7,8 +7,6 @@ Exit codes: 0 fine · 1 a log misbehaved · 2 wrong usage, or a folder that is n
 from __future__ import annotations
 
 import json
-import signal
-import threading
 from collections.abc import Callable, Iterable
 from datetime import UTC, datetime
 from functools import wraps
@@ -21,6 +19,7 @@ from tequio.kit.tongue import spoken
 from tequio.tlog import witness_pull, witness_server
 from tequio.tlog.note import Malformed, VerifierKey, encode_base64
 from tequio.tlog.remote import Unreachable, is_address
+from tequio.tlog.stopping import Stop
 from tequio.tlog.witness import Damaged, NoWitness, Refused, Taken, Watched, Witness
 from tequio.tlog.witness_pull import Lagging, Misbehaved, Wrong
 
@@ -135,14 +134,13 @@ def pull(
     if once and every:
         raise typer.BadParameter(_("Either once, or every so many seconds."), param_hint="--once")
     witness = Witness(folder)
-    stop = threading.Event()
-    if every:
-        for one in (signal.SIGTERM, signal.SIGINT):
-            signal.signal(one, lambda *_: stop.set())
-    while True:
-        code = _pull_all(witness, publish, send=send)
-        if not every or stop.wait(every):
-            return code
+    if not every:
+        return _pull_all(witness, publish, send=send)
+    with Stop() as stop:
+        while True:
+            code = _pull_all(witness, publish, send=send)
+            if stop.wait(every):
+                return code
 
 
 def _pull_all(witness: Witness, publish: Path | None, *, send: bool) -> int:

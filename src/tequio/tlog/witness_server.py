@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import io
 import re
-import signal
 import socket
 import threading
 from collections.abc import Callable
@@ -23,6 +22,7 @@ from typing import Any, NamedTuple
 from tequio.tlog.checkpoint import Checkpoint
 from tequio.tlog.note import Malformed, Note
 from tequio.tlog.remote import PLAIN, Hurried, Hurry
+from tequio.tlog.stopping import Stop
 from tequio.tlog.submission import CALL, SIZE_TYPE, Submission
 from tequio.tlog.witness import Damaged, Elsewhere, Refused, Witness
 from tequio.tlog.witness_page import page
@@ -220,19 +220,15 @@ def serve(
     say: Callable[[str], None] | None = None,
 ) -> None:
     """Serve until SIGTERM or Ctrl-C; raise OSError if the address cannot be listened on."""
-    over = threading.Event()
-    with Server(witness, host, port, say=say) as server:
-        before = {one: signal.signal(one, lambda *_: over.set()) for one in (signal.SIGTERM, signal.SIGINT)}
+    with Server(witness, host, port, say=say) as server, Stop() as stop:
         listening = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.2})
         listening.start()
         try:
             ready(server)
-            over.wait()
+            stop.wait()
         finally:
             server.end()
             listening.join()
-            for one, handler in before.items():
-                signal.signal(one, handler)
 
 
 def _describe_submission(body: bytes) -> str:

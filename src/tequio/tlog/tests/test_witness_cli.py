@@ -40,30 +40,30 @@ def run(*arguments: object, code: int = 0) -> str:
     return result.output
 
 
-def start(*arguments: object) -> subprocess.Popen[str]:
-    """Start a command in a process of its own."""
-    return subprocess.Popen(
+@contextmanager
+def start(*arguments: object) -> Iterator[subprocess.Popen[str]]:
+    """Run a command in a process of its own, which does not outlive its test."""
+    with subprocess.Popen(
         [sys.executable, "-W", "error", "-c", RUN, *map(str, arguments)],
         env={**os.environ, **ENGLISH},
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,
         text=True,
-    )
+    ) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
 
 
 @contextmanager
 def served(folder: Path) -> Iterator[tuple[subprocess.Popen[str], str]]:
     """Serve a witness in a process of its own; yield it and its address."""
-    process = start("serve", folder, "--port", "0")
-    try:
+    with start("serve", folder, "--port", "0") as process:
         assert process.stdout is not None
         line = process.stdout.readline()
         yield process, next(word for word in line.split() if word.startswith("http"))
-    finally:
-        if process.poll() is None:
-            process.kill()
-        process.communicate(timeout=HANG)
 
 
 @pytest.fixture
@@ -189,13 +189,13 @@ def test_a_server_that_is_told_to_end_ends_well(tmp_path: Path, log: Log, how: s
 def test_pulling_again_and_again_ends_when_told(tmp_path: Path, site: Site, log: Log) -> None:
     witness = witness_of(log, tmp_path / "witness", site.url)
 
-    process = start("pull", witness.folder, "--every", "1")
-    assert process.stdout is not None
-    lines = [process.stdout.readline() for _turn in range(2)]
-    process.send_signal(signal.SIGTERM)
-    process.communicate(timeout=HANG)
+    with start("pull", witness.folder, "--every", "1") as process:
+        assert process.stdout is not None
+        lines = [process.stdout.readline() for _turn in range(2)]
+        process.send_signal(signal.SIGTERM)
+        process.communicate(timeout=HANG)
 
-    assert [line.strip().endswith(end) for line, end in zip(lines, ("new: 5.", "new: 0."), strict=True)]
+    assert [line.split()[-2:] for line in lines] == [["new:", "5."], ["new:", "0."]]
     assert process.returncode == 0
 
 
