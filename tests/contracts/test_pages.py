@@ -29,6 +29,7 @@ from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver, reverse
 
 from tequio.config.api import root
+from tequio.portal.dataset import discard_download
 from tequio.record import queries as record
 from tests.contracts import leftovers, rooms
 from tests.contracts import world as worlds
@@ -112,6 +113,7 @@ def answer(row: Row, role: str, world: SimpleNamespace, language: str) -> tuple[
         client.cookies[settings.SESSION_COOKIE_NAME] = world.sessions[role]
     url, sent = asked(row, world)
     statements: list[str] = []
+    discard_download()  # or only whoever asks first would pay for it
     with transaction.atomic(), connection.execute_wrapper(partial(_heard, statements)):
         # A browser's form is never empty: it carries its token, whether or not a test client checks it.
         if row["method"] == "POST":
