@@ -26,7 +26,7 @@ from tequio.paper.writing import Block, Heading, Items, Paragraph
 from tequio.people import queries as people
 from tequio.people.queries import Ability
 from tequio.plans import queries as plans
-from tequio.plans.models import Commitment, Milestone, Party
+from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.tracking import exports, policies, queries
@@ -219,17 +219,28 @@ def responsible_institutions(urns: Iterable[str]) -> dict[str, frozenset[int]]:
     if not reads:
         return {}
     things = {wanted[kind][key]: keys for kind, key, *keys in reads[0].union(*reads[1:], all=True)}
-    rule = queries.find_answerers({keys[1] for keys in things.values()})
-    named = Party.objects.filter(rule.parties, commitment__in={keys[0] for keys in things.values()})
-    rows = named.filter(institution__isnull=False).order_by()
-    bodies: dict[tuple[str, int], set[int]] = defaultdict(set)
-    current = Coalesce("institution__merged_into", "institution")
-    for commitment, step, action, body in rows.values_list("commitment", "milestone", "key_action", current):
-        bodies[("step", step) if step else ("action", action) if action else ("whole", commitment)].add(body)
+    bodies = _read_answering_bodies({keys[0] for keys in things.values()}, {keys[1] for keys in things.values()})
     return {
         name: frozenset(bodies["whole", key] | bodies["action", action] | bodies["step", step])
+        or frozenset(() if step else bodies["parts", key])
         for name, (key, _place, step, action) in things.items()
     }
+
+
+def _read_answering_bodies(commitments: set[int], places: set[int]) -> dict[tuple[str, int], set[int]]:
+    """Read who answers for each whole, key action and step; and for any part, who is asked where no whole has any."""
+    rule, current = queries.find_answerers(places), Coalesce("institution__merged_into", "institution")
+    here = Q(commitment__in=commitments, institution__isnull=False)
+    named = Party.objects.filter(rule.parties, here).order_by()
+    joined = Share.objects.filter(rule.shares, here, milestones__isnull=False).order_by()
+    rows = named.values_list("commitment", "milestone", "key_action", current).union(
+        joined.values_list("commitment", "milestones", Value(0), current), all=True
+    )
+    bodies: dict[tuple[str, int], set[int]] = defaultdict(set)
+    for commitment, step, action, body in rows:
+        bodies[("step", step) if step else ("action", action) if action else ("whole", commitment)].add(body)
+        bodies["parts", commitment].add(body)
+    return bodies
 
 
 def _ids_by_kind(urns: Iterable[str]) -> dict[str, dict[str, str]]:

@@ -8,7 +8,9 @@ import pytest
 from django.test import Client
 
 from tequio.contributions import actions, policies
+from tequio.contributions.queries import answerable_by
 from tequio.plans import actions as plans
+from tequio.plans.models import Party, Share
 from tequio.record import queries as record
 from tequio.tracking import queries, slots
 from tequio.tracking.tests import worlds
@@ -53,6 +55,46 @@ def test_whoever_answers_for_a_milestone_answers_for_its_evidence_too(at: dateti
 
     for thing in (world.lab, leaf, piece):
         assert bool(policies.can_answer(getattr(world, role), ask(world, thing, at))) is may
+
+
+@pytest.mark.parametrize(("role", "may"), [("party", True), ("ally", False)])
+def test_a_party_of_a_transversal_commitment_is_asked_about_its_own_steps(at: datetime, role: str, may: bool) -> None:
+    world = worlds.nuevo_leon(at)
+    leaf, body = worlds.milestone(world.lab, "Reglas"), world.institutions.participation
+    piece = worlds.hand_in(leaf, world.liaison, at, kind="agreement")
+    worlds.accept(piece, world.coordination, at)
+    Share.objects.create(commitment=world.lab, role=role, name=body.name, institution=body).milestones.add(leaf)
+
+    own = {ask(world, thing, at) for thing in (leaf, piece)}
+    others = {ask(world, thing, at) for thing in (world.lab, worlds.milestone(world.lab, "Convenios"))}
+
+    assert set(answerable_by(world.other_liaison)) == (own if may else set())
+    assert {one for one in own | others if policies.can_answer(world.other_liaison, one)} == (own if may else set())
+    assert set(answerable_by(world.liaison)) == own | others
+
+
+def test_a_party_cannot_turn_down_a_disagreement_with_its_own_step(at: datetime) -> None:
+    world = worlds.nuevo_leon(at)
+    leaf, body = worlds.milestone(world.lab, "Reglas"), world.coordination.office.institution
+    dispute = ask(world, leaf, at, kind="dispute")
+    assert policies.can_turn_down(world.coordination, dispute)
+
+    Share.objects.create(commitment=world.lab, name=body.name, institution=body).milestones.add(leaf)
+
+    assert not policies.can_turn_down(world.coordination, dispute)
+
+
+def test_where_nobody_answers_for_the_whole_those_of_its_steps_are_asked_about_it(at: datetime) -> None:
+    world = worlds.nuevo_leon(at)
+    leaf, body = worlds.milestone(world.lab, "Reglas"), world.institutions.participation
+    Party.objects.filter(commitment=world.lab).delete()
+    Share.objects.create(commitment=world.lab, name=body.name, institution=body).milestones.add(leaf)
+
+    about_all = ask(world, world.lab, at)
+    ask(world, worlds.milestone(world.lab, "Convenios"), at)
+
+    assert [one.text for one in queries.verdicts_of([world.lab], at=at)[world.lab.pk].answerers] == [body.name]
+    assert list(answerable_by(world.other_liaison)) == [about_all]
 
 
 def test_who_answers_costs_the_same_for_one_and_for_many(at: datetime, django_assert_num_queries) -> None:
