@@ -13,7 +13,7 @@ from tequio.kit import clock
 from tequio.people.queries import Request
 from tequio.plans import policies as plan_policies
 from tequio.plans.models import Commitment, Milestone
-from tequio.plans.vocab import Horizon
+from tequio.plans.vocab import Horizon, State
 from tequio.record import queries as record
 from tequio.tracking import gantt, queries
 from tequio.tracking.forms import EvidenceSearch, HorizonSearch
@@ -56,6 +56,7 @@ def _tell_how_it_stands(commitment: Commitment, at: datetime) -> dict[str, Any]:
     voices = queries.tracks_from([measured], jurisdiction=commitment.plan.jurisdiction)
     return {
         "verdict": verdict,
+        "dye": "not-started" if commitment.state == State.DRAFT else verdict.dye,
         "description": verdict.sentence,
         "objection": objections.get(commitment.public_id),
         "progress": measured,

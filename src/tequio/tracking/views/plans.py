@@ -147,6 +147,7 @@ def _find_verdicts(
     known = {one.commitment.pk: one for one in glance.verdicts}
     known |= queries.verdicts_of((one for one in found if one.pk not in known), at=at)
     verdicts = [known[one.pk] for one in found]
-    return (
-        verdicts if search and search.is_valid() and search.cleaned_data["order"] else queries.sort_by_delay(verdicts)
-    )
+    if search and search.is_valid() and search.cleaned_data["order"]:
+        return verdicts
+    private = [one for one in verdicts if not one.commitment.is_published]  # which cannot be late
+    return [*queries.sort_by_delay(one for one in verdicts if one.commitment.is_published), *private]
