@@ -21,6 +21,19 @@ from tests.house.sources import nobody
 pytestmark = [pytest.mark.browser, pytest.mark.django_db]
 
 FIRST_VISIT = 60_000
+# Something begins in a second column, or reaches the last quarter; or there is little more than one sentence.
+USES_THE_DESK = """() => {
+    const main = document.querySelector("main"), box = main.getBoundingClientRect(), range = new Range(), drawn = [];
+    for (const texts = document.createTreeWalker(main, NodeFilter.SHOW_TEXT); texts.nextNode();) {
+        if (!texts.currentNode.data.trim() || texts.currentNode.parentElement.closest("h1")) continue;
+        range.selectNode(texts.currentNode);
+        drawn.push(...range.getClientRects());
+    }
+    main.querySelectorAll("table, .threads, .gantt-scroll").forEach(one => drawn.push(one.getBoundingClientRect()));
+    const share = x => (x - box.left) / box.width;
+    const isShort = box.height < 250 || main.querySelector(":scope > .empty:last-child");
+    return Boolean(isShort) || drawn.some(one => share(one.left) > 1 / 3 || share(one.right) > 3 / 4);
+}"""
 
 
 @pytest.fixture(scope="module")
@@ -55,10 +68,12 @@ def find_static(url: str) -> Path | None:
     return Path(found) if found else None
 
 
-def test_axe_finds_nothing_and_nothing_sticks_out(pages: dict[str, Shown], window: Page) -> None:
+def test_axe_finds_nothing_and_each_page_fits_desk_and_telephone(pages: dict[str, Shown], window: Page) -> None:
     found = []
     for page in pages.values():
         window.goto(settings.BASE_URL + page.path)
+        if not page.path.endswith("/tarjeta/") and not window.evaluate(USES_THE_DESK):  # a card's width is its frame's
+            found.append(f"{page.path} leaves the right half of a desk empty")
         window.evaluate("document.querySelectorAll('details').forEach(one => { one.open = true })")
         found += axe(window) + [f"{page.path} is wider than a telephone"] * (overflow(window) > 0)
 
