@@ -102,9 +102,10 @@ def _is_stranger(request: HttpRequest) -> bool:
 
 
 def _is_for_everybody(request: HttpRequest, response: HttpResponse) -> bool:
-    """Tell whether a page carries nothing of one visitor: a form's token, a cookie."""
+    """Tell whether a page may be kept, and carries nothing of one visitor: a form's token, a cookie."""
     has_token = "CSRF_COOKIE_NEEDS_UPDATE" in request.META
-    return response.status_code in (200, 304) and not response.cookies and not has_token
+    is_passing = "no-store" in response.get("Cache-Control", "")
+    return response.status_code in (200, 304) and not response.cookies and not has_token and not is_passing
 
 
 def _entity_tag(request: HttpRequest, told: Told) -> str:

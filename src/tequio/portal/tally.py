@@ -1,17 +1,19 @@
 """The tally of all places: what orders and counts their commitments without reading them all (decision 0025).
 
-It repeats what is public and states nothing, so no action writes it. Whoever reads it calls `catch_up` first. Facts
-are taken from the outbox in the transaction that counts them: a crash leaves them there.
+It repeats what is public and states nothing, so no action writes it. Whoever reads it calls `catch_up` first, or
+`read_sums`. Facts are taken from the outbox in the transaction that counts them: a crash leaves them there.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+import logging
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import contextmanager
 from datetime import UTC, date, datetime
 from zoneinfo import ZoneInfo
 
 from django.conf import settings
-from django.db import connection, transaction
+from django.db import InternalError, OperationalError, connection, transaction
 from django.db.models import Count, Q, QuerySet, Sum
 from django.utils import translation
 
@@ -27,8 +29,11 @@ from tequio.record import actions as outbox
 from tequio.record import queries as record
 from tequio.tracking import queries as tracking
 
+log = logging.getLogger("tequio.web")
+
 REACTION = "tequio.portal.reactions.refresh_tally"
 BATCH = 200
+PATIENCE = 500  # milliseconds that a page waits for other writers: meanwhile its thread answers nobody
 # When every date has passed: how late a commitment would be then says since when, by the one rule that judges it.
 _AT_LAST = datetime(9999, 6, 1, tzinfo=UTC)
 
@@ -53,6 +58,47 @@ def catch_up(at: datetime) -> list[StateTally]:
         for state, zone in moved:
             _sum_state(state, zone, _day_in(zone, at))
         return list(StateTally.objects.all())
+
+
+def read_sums(at: datetime) -> tuple[list[StateTally], bool]:
+    """Catch up for a page; return the sums, and whether some facts are missing in them.
+
+    They are while the database is locked, full or read-only. A midnight never is: that is counted without writing.
+    """
+    is_behind = record.has_unheard(REACTION)
+    sums = list(StateTally.objects.all())
+    if not sums:
+        return catch_up(at), False
+    outdated = _find_outdated(sums, at)
+    if not is_behind and not outdated:
+        return sums, False
+    try:
+        with _write_without_waiting():
+            return catch_up(at), False
+    except (OperationalError, InternalError) as error:  # the latter: a PostgreSQL that only reads
+        log.warning("the tally of all places is shown as it stands, for it cannot be saved: %s", error)
+    for one in sums:
+        if (one.state, one.time_zone) in outdated:
+            one.counted_on = _day_in(one.time_zone, at)
+            one.late = _count_late(one.state, one.time_zone, one.counted_on)
+    return sums, is_behind
+
+
+@contextmanager
+def _write_without_waiting() -> Iterator[None]:
+    """Give up on other writers after PATIENCE."""
+    with connection.cursor() as cursor:
+        if connection.vendor == "postgresql":
+            with transaction.atomic():
+                cursor.execute(f"SET LOCAL lock_timeout = {PATIENCE}")
+                yield
+            return
+        (usual,) = cursor.execute("PRAGMA busy_timeout").fetchone()
+        cursor.execute(f"PRAGMA busy_timeout = {PATIENCE}")
+        try:
+            yield
+        finally:
+            cursor.execute(f"PRAGMA busy_timeout = {usual}")
 
 
 def fill_if_empty(at: datetime) -> None:
@@ -181,5 +227,8 @@ def _sum_state(state: str, zone: str, today: date) -> None:
         places=Count("pk"), commitments=Sum("commitments"), kept=Sum("kept")
     )
     if sums["places"]:
-        late = CommitmentTally.objects.filter(**here, due_on__lt=today).count()
-        StateTally.objects.create(**here, **sums, late=late, counted_on=today)
+        StateTally.objects.create(**here, **sums, late=_count_late(state, zone, today), counted_on=today)
+
+
+def _count_late(state: str, zone: str, today: date) -> int:
+    return CommitmentTally.objects.filter(state=state, time_zone=zone, due_on__lt=today).count()

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import date, datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from django.db import transaction
+from django.core.cache import caches
+from django.db import connection, transaction
 from django.test import Client
 from pytest_django.fixtures import DjangoAssertNumQueries
 
@@ -175,6 +177,72 @@ def test_a_crash_while_counting_loses_no_fact(world: SimpleNamespace, at: dateti
         tally.catch_up(at)
 
     assert_right(at)
+
+
+@contextmanager
+def only_reading() -> Iterator[None]:
+    """Have the database refuse every write, as one does that is full, locked, or a replica."""
+    with transaction.atomic(), connection.cursor() as cursor:
+        is_sqlite = connection.vendor == "sqlite"
+        cursor.execute("PRAGMA query_only = ON" if is_sqlite else "SET LOCAL transaction_read_only = on")
+        try:
+            yield
+        finally:
+            if is_sqlite:
+                cursor.execute("PRAGMA query_only = OFF")
+            transaction.set_rollback(True)
+
+
+@pytest.mark.parametrize("address", ["/", "/atrasados/", "/atrasados.csv"])
+def test_a_midnight_is_counted_though_nothing_can_be_saved(world: SimpleNamespace, at: datetime, address: str) -> None:
+    before = cloth.add_up(tally.catch_up(at)).late
+
+    with clock.frozen(at + timedelta(days=1)):
+        with only_reading():
+            unsaved = Client().get(address)
+        saved = Client().get(address)
+
+    assert (unsaved.status_code, unsaved.content, unsaved["ETag"]) == (200, saved.content, saved["ETag"])
+    assert cloth.add_up(StateTally.objects.all()).late == before + 1
+
+
+@pytest.mark.parametrize("address", ["/", "/atrasados/"])
+def test_a_page_that_could_not_count_a_fact_says_so_and_is_not_kept(
+    world: SimpleNamespace, at: datetime, settings: Any, address: str
+) -> None:
+    settings.CACHES = {**settings.CACHES, "pages": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
+    assert world.lab.title in Client().get(address).text
+    plans.withdraw_commitment(commitment=world.lab, reason="Se repite", actor=world.coordination, at=at)
+
+    with only_reading():
+        behind = Client().get(address)
+        file = Client(raise_request_exception=False).get("/atrasados.csv")
+    later = Client().get(address)
+    caches["pages"].clear()
+
+    assert (behind.status_code, behind["Cache-Control"], behind.get("ETag")) == (200, "private, no-store", None)
+    assert "no incluyen los últimos cambios" in behind.text
+    assert world.lab.title not in behind.text
+    assert file.status_code != 200
+    assert "no incluyen los últimos cambios" not in later.text
+
+
+def test_only_a_page_is_impatient_with_other_writers(world: SimpleNamespace, at: datetime, monkeypatch: Any) -> None:
+    def read_patience() -> str:
+        with connection.cursor() as cursor:
+            cursor.execute("PRAGMA busy_timeout" if connection.vendor == "sqlite" else "SHOW lock_timeout")
+            return str(cursor.fetchone()[0])
+
+    tally.catch_up(at)
+    usual, waited = read_patience(), []
+    monkeypatch.setattr(tally, "_wait_for_turn", lambda: waited.append(read_patience()))
+
+    with transaction.atomic():
+        tally.read_sums(at + timedelta(days=1))
+        transaction.set_rollback(True)
+
+    assert [one.removesuffix("ms") for one in waited] == [str(tally.PATIENCE)]
+    assert read_patience() == usual
 
 
 @pytest.mark.parametrize(

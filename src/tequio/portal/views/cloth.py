@@ -26,7 +26,7 @@ from tequio.web.page import page
 def home(request: Request) -> HttpResponse:
     """Show every place as a row of one cloth, the most delayed first; where there is only one, go to it."""
     at = clock.now()
-    counted = tally.catch_up(at)
+    counted, is_behind = tally.read_sums(at)
     by_state, everywhere = cloth.sum_states(counted), cloth.add_up(counted)
     form = PlaceSearch(request.GET, states=by_state)
     state, name = form.asked.get("estado", ""), form.asked.get("lugar", "")
@@ -35,9 +35,10 @@ def home(request: Request) -> HttpResponse:
         return redirect("portal:place", found.values_list("jurisdiction__slug", flat=True).get())
     shown = _turn_to_page(request, found, cloth.ROWS, None if name else sums.places)
     bands = cloth.weave(shown, counted, at=at)
-    return page(
+    return _show_tally(
         request,
         "portal/home.html",
+        is_behind,
         sums=sums,
         today=cloth.find_day(counted),
         form=form if everywhere.places > cloth.ROWS or form.asked or form.errors else None,
@@ -46,6 +47,14 @@ def home(request: Request) -> HttpResponse:
         bands=bands,
         mark=queries.mark_of_all([(one.place, None) for one in bands]) if bands else None,
     )
+
+
+def _show_tally(request: Request, template: str, is_behind: bool, **context: Any) -> HttpResponse:
+    """Show a page of the tally; one that lacks some facts says so, and nobody keeps it under their tag."""
+    answer = page(request, template, is_behind=is_behind, **context)
+    if is_behind:
+        answer["Cache-Control"] = "private, no-store"
+    return answer
 
 
 def _describe_map(by_state: Mapping[str, cloth.Sums], state: str) -> dict[str, Any]:
@@ -61,14 +70,15 @@ def _describe_map(by_state: Mapping[str, cloth.Sums], state: str) -> dict[str, A
 def late_list(request: Request) -> HttpResponse:
     """Show the late commitments of all places."""
     at = clock.now()
-    counted = tally.catch_up(at)
+    counted, is_behind = tally.read_sums(at)
     form = LateSearch(request.GET, states=cloth.sum_states(counted))
     summed = cloth.add_up(counted, form.asked.get("estado", "")).late
     is_summed = form.asked.keys() <= {"estado", "orden"}
     shown = _turn_to_page(request, late.find_late(counted, **form.asked), late.PER_PAGE, summed if is_summed else None)
-    return page(
+    return _show_tally(
         request,
         "portal/late.html",
+        is_behind,
         form=form,
         shown=shown,
         asked=form.query,
@@ -82,7 +92,9 @@ def late_list(request: Request) -> HttpResponse:
 def late_file(request: Request, shape: str, of_steps: bool = False) -> HttpResponse:
     """Hand over all that the list of what is late shows; if it was asked wrongly, lead to the list, which says why."""
     at = clock.now()
-    counted = tally.catch_up(at)
+    counted, is_behind = tally.read_sums(at)
+    if is_behind:  # a file cannot say that it lacks something
+        counted = tally.catch_up(at)
     form = LateSearch(request.GET, states=cloth.sum_states(counted))
     if form.errors:
         return redirect(f"{reverse('portal:late')}?{request.GET.urlencode()}")
