@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import errno
 import fcntl
 import io
 import json
@@ -17,7 +18,7 @@ import pytest
 from django.test import Client
 
 from tequio.contributions import actions as moderating
-from tequio.contributions.events import ContributionErased, ContributionHidden
+from tequio.contributions.events import CopiesErased
 from tequio.contributions.models import Contribution
 from tequio.kit import clock
 from tequio.kit.dataset import every_table
@@ -25,10 +26,9 @@ from tequio.kit.dictionary import dictionaries
 from tequio.people import actions as directory
 from tequio.people.models import Contact, User
 from tequio.plans import actions as drafting
-from tequio.plans.events import CommitmentWithdrawn
 from tequio.plans.models import Commitment
 from tequio.portal import dataset
-from tequio.portal.reactions import REACTIONS
+from tequio.portal.reactions import REACTIONS, forget_download, forget_words
 from tequio.tracking.tests import worlds as following
 from tests.standing import AT
 
@@ -37,7 +37,7 @@ ADDRESS = "/datos/todo.zip"
 
 @pytest.fixture
 def world(standing: SimpleNamespace, db: None, settings: Any, tmp_path: Path) -> Iterator[SimpleNamespace]:
-    settings.HOME = tmp_path
+    settings.HOME, settings.BASE_URL = tmp_path, "http://testserver"
     with clock.frozen(AT):
         yield standing
 
@@ -131,7 +131,7 @@ def test_what_is_withdrawn_or_hidden_leaves_it_at_once(world: SimpleNamespace) -
     assert [one for one in (world.lab.title, world.milestone.public_id, world.milestone.title) if one in whole] == []
 
 
-@pytest.mark.parametrize("fact", [ContributionErased, ContributionHidden, CommitmentWithdrawn])
+@pytest.mark.parametrize("fact", dataset.TAKEN_BACK)
 def test_what_is_public_no_more_does_not_stay_in_the_kept_file(world: SimpleNamespace, tmp_path: Path, fact) -> None:
     download()
 
@@ -166,16 +166,52 @@ def test_it_is_written_once_and_by_one_at_a_time(
     assert (busy.status_code, busy["Retry-After"]) == (503, "60")
 
 
-def test_nobody_waits_for_that_of_a_large_site_which_is_kept_for_an_hour(world: SimpleNamespace, monkeypatch) -> None:
+def test_it_is_the_same_file_under_every_name_of_the_site(
+    world: SimpleNamespace, django_assert_max_num_queries
+) -> None:
+    first = download()
+
+    with django_assert_max_num_queries(4):
+        assert download(Client(HTTP_HOST="localhost:8443")) == first
+
+
+def test_a_full_disk_is_not_left_with_half_of_it(world: SimpleNamespace, tmp_path: Path, monkeypatch) -> None:
+    def fill_disk(*_given: object) -> None:
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr(dataset, "_describe_package", fill_disk)
+
+    assert Client(raise_request_exception=False).get(ADDRESS).status_code == 503
+    assert [one.name for one in (tmp_path / "downloads").iterdir()] == ["datos.lock"]
+
+
+@pytest.fixture
+def large(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(dataset, "LARGE", 0)
     # A thread would not see this test's transaction.
     monkeypatch.setattr(dataset, "connection", io.StringIO())
     monkeypatch.setattr(dataset, "Thread", lambda target, args, daemon: SimpleNamespace(start=lambda: target(*args)))
 
+
+@pytest.mark.usefixtures("large")
+def test_nobody_waits_for_that_of_a_large_site_which_is_kept_for_an_hour(world: SimpleNamespace) -> None:
     assert Client().get(ADDRESS).status_code == 503
     first = download()
-    drafting.withdraw_commitment(commitment=world.lab, reason="Error.", actor=world.coordination, at=AT)
+    following.report(world.milestone, "stuck", world.liaison, AT, note="Falta una firma.")
     assert download() == first
     with clock.frozen(AT + timedelta(hours=1)):
         assert Client().get(ADDRESS).status_code == 503
-        assert world.lab.title not in download()["compromisos.csv"]
+        assert len(rows(download(), "cambios")) == len(rows(first, "cambios")) + 1
+
+
+@pytest.mark.usefixtures("large")
+def test_a_large_site_hands_over_nothing_withdrawn_though_no_worker_is_here(world: SimpleNamespace) -> None:
+    Client().get(ADDRESS)
+    assert world.lab.title in download()["compromisos.csv"]
+
+    drafting.withdraw_commitment(commitment=world.lab, reason="Error.", actor=world.coordination, at=AT)
+
+    assert Client().get(ADDRESS).status_code == 503
+    assert world.lab.title not in download()["compromisos.csv"]
+    deleting = {fact for fact, heard in REACTIONS.items() if {forget_download, forget_words} & set(heard)}
+    assert deleting == {*dataset.TAKEN_BACK, CopiesErased}  # a trace beside EntryErased

@@ -1,9 +1,9 @@
-"""What the command line asks of this room: the index of the site search and the tally, made again."""
+"""What the command line asks of this room: the search's index, the tally and the download, made again."""
 
 from __future__ import annotations
 
 from tequio.kit import clock
-from tequio.portal import index, tally
+from tequio.portal import dataset, index, tally
 
 
 def rebuild_search() -> int:
@@ -14,6 +14,11 @@ def rebuild_search() -> int:
 def lacks_index() -> bool:
     """Tell whether the index was never made, or only half of it came back with a backup."""
     return index.is_lacking()
+
+
+def discard_download() -> None:
+    """Delete the kept download of everything; whoever asks next has it written again."""
+    dataset.discard_download()
 
 
 def count_commitments() -> None:

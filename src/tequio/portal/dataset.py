@@ -24,18 +24,27 @@ from django.template.loader import render_to_string
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
+from tequio.agreements.events import PledgeWithdrawn
+from tequio.contributions.events import ContributionErased, ContributionHidden
 from tequio.kit import clock, table
 from tequio.kit.dataset import PAGE, OpenTable, every_table
 from tequio.kit.dictionary import DICTIONARY_FIELDS, Field, column, explain
+from tequio.people.events import AllyHidden, OrganisationWithdrawn, PartsChosen
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
+from tequio.plans.events import CommitmentWithdrawn, PlanWithdrawn
 from tequio.plans.models import ActionPlan
 from tequio.record import queries as record
+from tequio.record.events import EntryErased
 from tequio.web.page import demo_notice
 
 # With more places and plans than LARGE nobody waits while it is written, and it is kept for STALE, unless something is
-# erased or withdrawn (reactions.py).
+# TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
 LARGE, STALE = 30, timedelta(hours=1)
+TAKEN_BACK = (
+    AllyHidden, CommitmentWithdrawn, ContributionErased, ContributionHidden, EntryErased, OrganisationWithdrawn,
+    PartsChosen, PlanWithdrawn, PledgeWithdrawn,
+)  # fmt: skip
 
 _PLACE_FIELDS = (
     column("place", "id", "Identificador del lugar", "Place's id"),
@@ -93,12 +102,20 @@ def _write_aside(kept: Path, lock: IO[str], tag: str, site: str, at: datetime) -
 
 
 def _write_download(kept: Path, tag: str, site: str, at: datetime, *, grace: timedelta) -> None:
-    part = kept.with_suffix(".part")
-    with translation.override("es"), zipfile.ZipFile(part, "w", zipfile.ZIP_DEFLATED) as book:
-        _write_files(book, site, at)
-        until = (clock.now() + grace).timestamp() if grace else 0
-        book.comment = json.dumps({"tag": tag, "site": site, "until": until}).encode()
-    part.replace(kept)
+    part, said = kept.with_suffix(".part"), {"tag": tag, "site": site, "taken_back": _count_taken_back()}
+    kept.unlink(missing_ok=True)  # nobody gets it any more
+    try:
+        with translation.override("es"), zipfile.ZipFile(part, "w", zipfile.ZIP_DEFLATED) as book:
+            _write_files(book, site, at)
+            until = (clock.now() + grace).timestamp() if grace else 0
+            book.comment = json.dumps(said | {"until": until}).encode()
+        part.replace(kept)
+    finally:
+        part.unlink(missing_ok=True)  # half a file must not keep a disk full
+
+
+def _count_taken_back() -> int:
+    return record.count_entries(*(one.name for one in TAKEN_BACK))
 
 
 def discard_download() -> None:
@@ -118,11 +135,15 @@ def _open_current(kept: Path, tag: str, site: str, at: datetime) -> IO[bytes] | 
         return None
     with suppress(zipfile.BadZipFile), zipfile.ZipFile(file) as book:
         said = json.loads(book.comment)
-        if said["site"] == site and (said["tag"] == tag or at.timestamp() < said["until"]):
+        if said["site"] == site and (said["tag"] == tag or _is_in_grace(said, at)):
             file.seek(0)
             return file
     file.close()
     return None
+
+
+def _is_in_grace(said: Mapping[str, Any], at: datetime) -> bool:
+    return bool(at.timestamp() < said["until"] and said.get("taken_back") == _count_taken_back())
 
 
 def _write_files(book: zipfile.ZipFile, site: str, at: datetime) -> None:

@@ -20,6 +20,7 @@ from tequio.config.ops.archive import Manifest, Reader
 from tequio.config.ops.progress import Progress, silent
 from tequio.files import cli as files
 from tequio.kit.policy import Refused
+from tequio.portal import cli as portal
 from tequio.record import cli as log
 from tequio.record import queries as record
 from tequio.tlog.folder import settle
@@ -52,6 +53,7 @@ def restore(source: Path, *, force: bool = False, opened: bytes = b"", progress:
         _place_log(backup)
         # Before the rows that they open: a site that is still here only learns of some more old keys.
         secret_files.put_secrets_back(_take_secrets(backup, opened), keeps_own=keeps_own)
+        portal.discard_download()  # it tells of the database that goes
         with _replace_database():
             _fill_tables(backup, progress)
         # The database is in its place. A crash from here on is mended by `tequio migrate`.

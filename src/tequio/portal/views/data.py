@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from hashlib import sha256
 
+from django.conf import settings
 from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseBase
 from django.views.decorators.http import require_safe
 
@@ -28,7 +29,7 @@ def everything(request: HttpRequest) -> HttpResponseBase:
     """Hand over everything public, the same for whoever asks."""
     at, days = clock.now(), [clock.today(zone).isoformat() for zone in list_zones()]
     tag = sha256(f"{identify_build()} {of_all(request, {}).mark()} {days}".encode()).hexdigest()
-    file = open_download(tag, site=request.build_absolute_uri("/").rstrip("/"), at=at)
+    file = open_download(tag, site=settings.BASE_URL, at=at)
     if file is None:
         answer = page(request, "portal/data.html", status=503, tables=every_table(), is_busy=True)
         answer["Retry-After"] = AGAIN

@@ -1,6 +1,7 @@
 """Reads of the record: what things are called, their entries, the sentences that tell them, and how far they came."""
 
 from tequio.record.queries.entries import (
+    count_entries,
     entries_after,
     entries_of,
     entry,

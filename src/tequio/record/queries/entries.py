@@ -108,6 +108,11 @@ def newest_number() -> int:
     return Entry.objects.order_by("-id").values_list("id", flat=True).first() or 0
 
 
+def count_entries(*types: str) -> int:
+    """Count the entries of some kinds, in all places."""
+    return Entry.objects.filter(type__in=types).count()
+
+
 def entries_after(event_id: str, *, type: str = "", subject: str = "", tenant: str = "") -> QuerySet[Entry]:
     """Return the entries that follow one, oldest first; from the first where it is empty."""
     asked = {"type": type, "subject": subject, "tenant": tenant}
