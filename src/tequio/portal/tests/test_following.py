@@ -21,6 +21,7 @@ from tequio.kit.actor import SYSTEM
 from tequio.notices import actions, queries, tasks
 from tequio.notices.models import Follow, Reader
 from tequio.people.models import Jurisdiction
+from tequio.people.tests import worlds as people_worlds
 from tequio.plans import actions as drafting
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
@@ -339,3 +340,12 @@ def test_whoever_leaves_gets_no_mail_that_still_waits(world, smtp: Mailbox, clie
     actions.leave(reader=Reader.objects.get(), actor=worlds.STRANGER, at=at, has_link=True)
 
     assert not Row.objects.exists()
+
+
+def test_a_confirmation_comes_in_the_name_of_the_place_that_is_followed(world, smtp: Mailbox, client_of: Enter, at):
+    other = people_worlds.mexico(at).jurisdiction
+
+    for thing in (world.lab, other):
+        subscribe(client_of(None), smtp, thing, email=f"{thing.public_id}@example.org")
+
+    assert [str(mail["Subject"]).partition(":")[0] for mail in smtp.mails] == [world.jurisdiction.name, other.name]
