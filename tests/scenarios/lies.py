@@ -1,8 +1,6 @@
 """Every kind of lie that we thought of, each as one small change of what a site keeps, and which finding names it.
 
-NAMED are those that the monitor names. UNSEEN are those that it cannot: each stands, in plain words, on the page that
-says what is proven. UNHELD says of each field of the interface that no fact tells which lie of those it is, or why it
-is none.
+Those of verdicts and sums stand in test_answers_held.py; those that the monitor cannot name, in unseen.py.
 """
 
 from __future__ import annotations
@@ -13,13 +11,10 @@ from typing import Any, NamedTuple
 
 from tequio.contributions.models import Moderation, Point
 from tequio.gatherings.models import Attendance
-from tequio.kit.reach import Outcome
-from tequio.plans.models import Baseline, KeyAction, Party, Resource, Template, Term
+from tequio.plans.models import Baseline, KeyAction, Party, Resource
 from tequio.questionnaires.models import Question
 from tequio.tracking.evaluations.models import Occasion, Score
-from tequio.tracking.formats.models import ObservationWindow
-from tequio.tracking.links.models import CheckedLink
-from tequio.tracking.models import AssessmentReply, PeriodReason, Review, Rules, Snapshot, Standing, StatusChange
+from tequio.tracking.models import AssessmentReply, PeriodReason, Review, Snapshot, Standing, StatusChange
 from tests.scenarios.lying import Change, add, drop, edit, forge, invent, swap
 
 Tell = Callable[[Any], Change]
@@ -32,14 +27,6 @@ class Lie(NamedTuple):
     tell: Tell
     code: str = "says"
     field: str = ""
-
-
-class Unseen(NamedTuple):
-    """What is told, how, and the sentence that owns up to it."""
-
-    words: str
-    tell: Tell
-    sentence: str
 
 
 def one(model: Any, **values: Any) -> Any:
@@ -243,105 +230,3 @@ VOICES = (
     ),
 )
 NAMED = (*PLACES, *PLANS, *PROGRESS, *VOICES)
-
-_EVIDENCE = (
-    "Evidence: its title, its author, its licence and its date; files that are kept private; and what a milestone "
-    "said before its evidence was given back."
-)
-_SOURCES = (
-    "Assessments, lessons and proposed dates: their sources, their answers, and when a recommendation was seen to."
-)
-_PERIODS = "Reporting periods that are still open: their names, their dates and what is reported in them."
-_PUBLISHED = (
-    "Publications: that a draft was open to comments, if the site hides it; why something withdrawn was published "
-    "again; and evaluations without a public report."
-)
-_QUESTIONNAIRES = (
-    "Questionnaires and indicator formats: their names and purposes, who answers, for which period, by when, and "
-    "how long they could be observed, in words."
-)
-_VOICES = (
-    "Questions and comments: on which page they stand, signatures that the site leaves out, files handed in with "
-    "them, and comments that came in a document."
-)
-_DIRECTORIES = (
-    "Directories: posts, offices, organisations, their names included, and whom a network approached; of "
-    "institutions, their other names."
-)
-_PLACES = (
-    "Places: what their pages carry at their head, the rules by which they measure and, until they first change "
-    "their settings, their holidays."
-)
-_WORDS = "Forms, topics and links: what forms and topics are called, and which links were found broken."
-
-UNSEEN = (
-    Unseen("evidence shows more", lambda w: edit(w.accepted, title="Convenio firmado por todas"), _EVIDENCE),
-    Unseen("a file is private", lambda w: edit(w.file.file, is_private=True), _EVIDENCE),
-    Unseen("evidence of an indicator shows more", lambda w: edit(w.proof, title="Todo"), _EVIDENCE),
-    Unseen("an assessment rests on something else", lambda w: edit(w.assessment, references="Nada"), _SOURCES),
-    Unseen("a proposal cites another session", lambda w: edit(w.proposal, reference="Sesión 99"), _SOURCES),
-    Unseen("somebody else taught it", lambda w: edit(w.learned, source="Un libro"), _SOURCES),
-    Unseen("it went better", lambda w: edit(one(Standing, milestone=w.undone), note="Va mejor."), _EVIDENCE),
-    Unseen("it was seen to earlier", lambda w: edit(w.lesson, settled_on=date(2023, 1, 1)), _SOURCES),
-    Unseen("a post is called otherwise", lambda w: edit(w.merge.kept_post, title="Otra"), _DIRECTORIES),
-    Unseen("an office is called otherwise", lambda w: edit(w.coordination.office, title="Otra"), _DIRECTORIES),
-    Unseen("an institution has one more name", lambda w: edit(w.unused, aliases=["Otra"]), _DIRECTORIES),
-    Unseen("an organisation is called otherwise", lambda w: edit(w.organisation, name="Otra"), _DIRECTORIES),
-    Unseen("an organisation does something else", lambda w: edit(w.organisation, about="Otra cosa"), _DIRECTORIES),
-    Unseen("another organisation joined", lambda w: edit(w.approach, name="Otro colectivo"), _DIRECTORIES),
-    Unseen("an open period is called otherwise", lambda w: edit(w.period, name="Otro"), _PERIODS),
-    Unseen("the report of an open period is another", lambda w: edit(w.report, summary="Ya está."), _PERIODS),
-    Unseen("a questionnaire has another purpose", lambda w: edit(w.questionnaire, purpose="Otro"), _QUESTIONNAIRES),
-    Unseen("a format is due later", lambda w: edit(w.filled, due_on=date(2030, 1, 1)), _QUESTIONNAIRES),
-    Unseen("a filled format is of another period", lambda w: edit(w.filled, label="Otro"), _QUESTIONNAIRES),
-    Unseen("members had longer to observe", lambda w: edit(one(ObservationWindow), stated="Un año"), _QUESTIONNAIRES),
-    Unseen("a comment of a document is another", lambda w: edit(w.brought, text="Muy bien."), _VOICES),
-    Unseen("a file of a question is another", lambda w: swap(w.signed.files.get().file.public_copy, ""), _VOICES),
-    Unseen("a comment stands elsewhere", lambda w: edit(w.silenced.thread, purpose="review"), _VOICES),
-    Unseen("a name was left out", lambda w: edit(w.signed, name=""), _VOICES),
-    Unseen(
-        "something was published again for another reason",
-        lambda w: edit(w.sheet.publications.get(number=1), reason="Porque sí."),
-        _PUBLISHED,
-    ),
-    Unseen("silence is no alert", lambda w: add(Rules, jurisdiction=w.jurisdiction, quiet_days=900), _PLACES),
-    Unseen("a first holiday is another", lambda w: edit(w.other.jurisdiction, holidays=["2023-06-13"]), _PLACES),
-    Unseen(
-        "a link is broken",
-        lambda w: add(CheckedLink, url=w.link.url, outcome=Outcome.FAILED, failed_days=9, checked_at=w.at),
-        _WORDS,
-    ),
-    Unseen("a form asks something else", lambda w: edit(one(Template), name_es="Otro formulario"), _WORDS),
-    Unseen("a topic is called otherwise", lambda w: edit(one(Term), name_es="Otro tema"), _WORDS),
-    Unseen("a place has another motto", lambda w: edit(w.jurisdiction, motto="Otro lema"), _PLACES),
-    Unseen("a draft was never open", lambda w: edit(w.review, withdrawn_at=w.at), _PUBLISHED),
-    Unseen("an open evaluation is of another thing", lambda w: edit(w.evaluation_open, thing="Otra"), _PUBLISHED),
-)
-
-_DERIVED = "It follows from what facts tell."
-UNHELD = {
-    "approaches": {"happened_on role state organisation": _DIRECTORIES, "jurisdiction": _DERIVED},
-    "assessments": {"references source_on source_url": _SOURCES},
-    "contributions": {"purpose": _VOICES, "waited_days disclosures": _DERIVED},
-    "evaluations": {"criteria document_url": _DERIVED},
-    "evidence": {"title credit dated_on licence is_shown": _EVIDENCE},
-    "filled-formats": {"due_on format period": _QUESTIONNAIRES},
-    "formats": {"filled questionnaire title": _QUESTIONNAIRES},
-    "indicator-evidence": {"title is_shown": _EVIDENCE},
-    "institutions": {"aliases branch is_obliged short_name": _DIRECTORIES},
-    "lessons": {"precision": _DERIVED},
-    "milestones": {"is_late responsible status_name": _DERIVED},
-    "moves": {"days first_ends_on": _DERIVED},
-    "networks": {"results": _DERIVED},
-    "occasions": {"kind on precision state": _DERIVED},
-    "organisations": {"about framework groups is_interested name topics website": _DIRECTORIES},
-    "periods": {"closes_on name opens_on": _PERIODS, "snapshot_url": _DERIVED},
-    "pledges": {"jurisdiction progress stated": _DERIVED},
-    "posts": {"ends_on institution jurisdiction level starts_on title unit": _DIRECTORIES},
-    "proposals": {"answer reference state": _SOURCES},
-    "questionnaires": {"audience is_public purpose title": _QUESTIONNAIRES},
-    "response-times": {"answered in_time median_days overdue received waiting": _DERIVED},
-    "responses": {"answers": _DERIVED},
-    "reviews": {"opens_on": _DERIVED},
-    "versions": {"kind text_url": _DERIVED},
-}

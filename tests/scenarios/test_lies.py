@@ -22,7 +22,8 @@ from tests.chance import IS_SOAK, dice
 from tests.contracts.test_shown import every, facts, lists
 from tests.house.sources import nobody
 from tests.scenarios import lying
-from tests.scenarios.lies import NAMED, UNHELD, UNSEEN, Lie
+from tests.scenarios.lies import NAMED, Lie
+from tests.scenarios.unseen import UNHELD, UNSEEN
 from tests.standing import AT
 
 OF_FILES = frozenset({"file", "paper"})  # making every paper of a site takes half a minute

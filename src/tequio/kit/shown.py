@@ -92,6 +92,8 @@ class Text:
     # Takes out of a text what its pages may say otherwise, because a directory keeps it.
     held: Callable[[Mapping[str, Any]], Mapping[str, Any]] = dict
     papers: tuple[Paper, ...] = ()
+    # What no list repeats, and is needed to work out what follows from the record (replay/promises.py).
+    notes: Mapping[str, Written] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)

@@ -12,7 +12,7 @@ from typing import Any
 from tequio.kit import month
 from tequio.kit.month import Precision
 from tequio.kit.shown import Paper, Part, Text
-from tequio.plans.vocab import TEXTS
+from tequio.plans.vocab import TEXTS, ShareRole
 
 _Said = Mapping[str, Any]
 _TEMPLATES = Path(__file__).resolve().parent / "data"
@@ -52,6 +52,12 @@ def _find_key_action(leaf: _Said, text: _Said) -> _Said:
 def _describe_parties(text: _Said) -> list[dict[str, Any]]:
     said = ("section", "role", "name", "institution", "unit")
     return [{name: party[name] for name in said} for party in text["parties"]]
+
+
+def _describe_shares(text: _Said) -> list[dict[str, Any]]:
+    """Return what each party of a transversal commitment owes."""
+    parties = [one for one in text.get("shares", ()) if one["role"] == ShareRole.PARTY]
+    return [{"milestones": one["milestones"], "minimum": one["minimum"]} for one in parties]
 
 
 def _same_names(*names: str) -> dict[str, str]:
@@ -153,4 +159,5 @@ COMMITMENT = Text(
         Paper("{plan_url}/plan.xlsx", _say_everything),
         Paper("{plan_url}/plan.pdf", _say_in_plan),
     ),
+    notes={"shares": _describe_shares},
 )

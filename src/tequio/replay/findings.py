@@ -32,6 +32,11 @@ _OTHERWISE = {  # the worst first
     "page-says": _(
         "%(name)s, %(what)s: the record says “%(was)s” (entry #%(entry)s), and a page shows “%(now)s”: %(url)s"
     ),
+    "page-concludes": _("%(name)s, %(what)s: by the record it is “%(was)s”, and a page shows “%(now)s”: %(url)s"),
+    "figure": _("%(name)s, %(what)s: by the record it is “%(was)s”, and the site shows “%(now)s”: %(url)s"),
+    "late-unlisted": _(
+        "%(name)s: by the record it was due on %(was)s, and the list of what is late leaves it out: %(url)s"
+    ),
     "page-unsaid": _("%(name)s: a page shows it, and the record says nothing of it: %(url)s"),
     "file-missing": _("%(name)s: entry #%(entry)s cites a file that does not open: %(url)s"),
     "page-missing": _("%(name)s: the site lists it, and its page does not open: %(url)s"),
@@ -50,9 +55,12 @@ _AHEAD = _(
 )
 
 
-def findings(told: Compared, fold: Fold, *, pages: int, entries: int, files: int = 0) -> Iterator[Finding]:
+def findings(
+    told: Compared, fold: Fold, *, pages: int, entries: int, files: int = 0, figures: int = 0
+) -> Iterator[Finding]:
     """Say what was found."""
     yield from _agreement_findings(told, pages=pages, entries=entries, files=files)
+    yield _judge_figures(told, figures)
     yield from _unproven_findings(told, fold)
     names = Names(told.names, fold)
     yield from (_finding(one, names) for one in told.differences)
@@ -84,6 +92,19 @@ def _agreement_findings(told: Compared, *, pages: int, entries: int, files: int)
         "%(n)s files that anybody downloads hold what the record cites; others are read at each look",
     )
     yield matches("files-match", says, n=max(0, files - len(bad)))
+
+
+def _judge_figures(told: Compared, count: int) -> Finding:
+    if not count:
+        says = _("how many commitments the site counts as kept or late: no such figure could be compared")
+        return unproven("figures-unread", says)
+    says_agreed = ngettext(
+        "%(n)s figure of the front page and of the list of what is late follows from the record",
+        "%(n)s figures of the front page and of the list of what is late follow from the record",
+    )
+    return matches(
+        "figures-match", says_agreed, n=max(0, count - sum(one.code == "figure" for one in told.differences))
+    )
 
 
 def _unproven_findings(told: Compared, fold: Fold) -> Iterator[Finding]:

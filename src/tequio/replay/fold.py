@@ -32,6 +32,7 @@ Book = Mapping[str, Sequence[Shown]]  # by the type of a fact, where it is shown
 
 _ERASED = "record.entry-erased"
 _OPENED = "record.log-opened"
+_NOTES = "notes"  # the place of words that no list shows
 _FILE = "replay.sqlite3"
 _ADDRESS = "text/uri-list"  # what a fact cites is the address itself
 DISCLOSED = "disclosures"
@@ -163,8 +164,9 @@ class Fold:
     def learn(self, thing: Thing, text: Text, body: Mapping[str, Any]) -> None:
         """Take in the published text behind a thing, whose hash was verified."""
         index = thing.since
-        for name, source in text.says.items():
-            self._keep_word(thing.place, thing.key, name, source(body) if callable(source) else body.get(source), index)
+        for place, sources in ((thing.place, text.says), (_NOTES, text.notes)):
+            for name, source in sources.items():
+                self._keep_word(place, thing.key, name, source(body) if callable(source) else body.get(source), index)
         for part in text.parts:
             self._learn_part(thing, part, body)
         done = [thing.cited, thing.place, thing.key]
@@ -174,6 +176,10 @@ class Fold:
         """Return what is known of a row of a list."""
         found = self._base.execute(statements.ONE, [place, key]).fetchone()
         return _thing(found) if found else None
+
+    def list_things(self, place: str) -> list[Thing]:
+        """Return the rows that a list holds, if what they are a part of is public."""
+        return [_thing(row) for row in self._base.execute(statements.LISTED, [place])]
 
     def words(self, place: str, key: str) -> list[Word]:
         """Return all that a row of a list must say."""

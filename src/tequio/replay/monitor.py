@@ -160,7 +160,7 @@ class _Watching:
         self._compare(look)
         if look.is_saved:
             most = {"most": self.asked.pages, "most_files": self.asked.files}
-            self.findings += replay(self.site, fold, **most, listen=lambda: self._listen(fold))
+            self.findings += replay(self.site, fold, **most, listen=lambda: self._listen(fold), now=self.now)
             fold.commit()
         else:
             says = _("what the site shows: its log must be verified first")

@@ -1,7 +1,7 @@
 """What pages for people say to programs: <span data-urn="urn:…" data-says="status" data-value="claim">…</span>.
 
 Without `data-value`, the words within are what it says. A page must say of its own thing what the record says, and of
-whatever else it names.
+whatever else it names; and what follows from the record, where no fact states it (promises.py).
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from typing import Any
 
 from tequio.replay.compare import Compared, Difference, format_word, holds
 from tequio.replay.fold import Fold
+from tequio.replay.promises import Promises, coarsen
 from tequio.replay.site import Site
 from tequio.replay.values import value_text
 from tequio.tlog.remote import Unreachable
@@ -72,7 +73,9 @@ def choose(pages: Sequence[tuple[str, str, str]], most: int) -> list[tuple[str, 
     return list(pages) if len(pages) <= most else _CHANCE.sample(pages, most)
 
 
-def compare(site: Site, fold: Fold, pages: Sequence[tuple[str, str, str]], told: Compared) -> int:
+def compare(
+    site: Site, fold: Fold, pages: Sequence[tuple[str, str, str]], told: Compared, promises: Promises | None = None
+) -> int:
     """Hold pages (list, urn, address) against the record, adding to what was told; return how many were read."""
     count = 0
     for place, urn, url in pages:
@@ -89,8 +92,18 @@ def compare(site: Site, fold: Fold, pages: Sequence[tuple[str, str, str]], told:
         if all(named != urn for named, _field, _value in said):
             told.differences.append(Difference("page-silent", thing=urn, **page))
         found = [_compare_value(fold, named, field, value, page) for named, field, value in said]
+        found += [_compare_answer(promises, *one, page) for one in said if promises]
         told.differences += [one for one in dict.fromkeys(found) if one]
     return count
+
+
+def _compare_answer(promises: Promises, urn: str, field: str, value: str, page: dict[str, Any]) -> Difference | None:
+    """Hold one thing that a page concludes against what follows from the record."""
+    allowed = promises.allow(urn, field)
+    if not allowed or coarsen(field, value) in allowed:
+        return None
+    shown = value_text(coarsen(field, value))
+    return Difference("page-concludes", thing=urn, field=field, recorded=allowed[0], shown=shown, **page)
 
 
 def _compare_value(fold: Fold, urn: str, field: str, value: str, page: dict[str, Any]) -> Difference | None:

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
+from datetime import datetime
 from functools import partial
 
-from tequio.replay import entries, files, pages
+from tequio.kit import clock
+from tequio.replay import entries, figures, files, pages
 from tequio.replay.compare import Compared, Comparison, places_in
 from tequio.replay.findings import findings
 from tequio.replay.fold import Fold
+from tequio.replay.promises import Promises
 from tequio.replay.site import Site
 from tequio.tlog.finding import Finding
 from tequio.tlog.remote import Unreachable
@@ -21,7 +24,13 @@ _OF_FILES = frozenset({"file", "file-missing", "paper"})
 
 
 def replay(
-    site: Site, fold: Fold, *, most: int = PAGES, most_files: int = FILES, listen: Callable[[], None]
+    site: Site,
+    fold: Fold,
+    *,
+    most: int = PAGES,
+    most_files: int = FILES,
+    listen: Callable[[], None],
+    now: Callable[[], datetime] = clock.now,
 ) -> list[Finding]:
     """Compare a site with what its log says. At most so many pages for people and files are read, and texts again.
 
@@ -29,24 +38,31 @@ def replay(
     site may have gone on while it was read.
     """
     places = {place.name: place for place in places_in(fold.book)}
+    counted = figures.read_figures(site)
     told = Comparison(site, fold, texts=most).run(places.values())
-    read = pages.compare(site, fold, pages.choose(told.pages, most), told)
+    promises = Promises(fold, now)
+    sums = figures.compare_figures(counted, promises, told)
+    read = pages.compare(site, fold, pages.choose(told.pages, most), told, promises)
     held = _read_files(site, told, partial(files.choose, fold, most=most_files))
     shown = _entries(site, fold, told)
     if told.differences:
         listen()
+        is_miscounted = any(one.code in figures.CODES for one in told.differences)
+        counted = figures.read_figures(site) if is_miscounted else figures.Figures()
         concerned = {one.place for one in told.differences}
         things = {one.thing for one in told.differences}
         comparison = Comparison(site, fold, texts=most, doubtful=things)
         again = comparison.run(one for one in places.values() if one.name in concerned)
+        promises = Promises(fold, now)
+        figures.compare_figures(counted, promises, again)
         doubtful = {one.url for one in told.differences if one.code.startswith("page-")}
-        pages.compare(site, fold, [one for one in again.pages if one[2] in doubtful], again)
+        pages.compare(site, fold, [one for one in again.pages if one[2] in doubtful], again, promises)
         doubtful = {one.url for one in told.differences if one.code in _OF_FILES}
         _read_files(site, again, lambda urls: [url for url in urls if url in doubtful])
         if entries.LIST in concerned:
             _entries(site, fold, again)
         told = _merge_looks(told, again)
-    return list(findings(told, fold, pages=read, entries=shown, files=held))
+    return list(findings(told, fold, pages=read, entries=shown, files=held, figures=sums))
 
 
 def _read_files(site: Site, told: Compared, choose: Callable[[Sequence[str]], Sequence[str]]) -> int:

@@ -9,6 +9,7 @@ from typing import Any
 from tequio.kit.tongue import Phrase, Value
 from tequio.kit.tongue import gettext_noop as _
 from tequio.replay.fold import Fold
+from tequio.replay.promises import EVERYWHERE
 from tequio.replay.values import canonical_text, cut_alike, value_text
 
 _LONGEST = 80  # letters of a name
@@ -52,6 +53,9 @@ _FIELDS = {
     "accepted": _("accepted"),
     "accepted_value": _("amount that evidence proves"),
     "addressee": _("whom it is for"),
+    "all_commitments": _("how many commitments there are"),
+    "all_kept": _("how many commitments are kept"),
+    "all_late": _("how many commitments are late"),
     "answer_by": _("last day to answer"),
     "answered_at": _("day of the answer"),
     "answers": _("answers"),
@@ -93,6 +97,7 @@ _FIELDS = {
     "lede": _("summary"),
     "means": _("means of verification"),
     "milestones": _("milestones"),
+    "missed_on": _("date that it missed"),
     "name": _("name"),
     "note": _("note"),
     "number": _("number"),
@@ -100,11 +105,13 @@ _FIELDS = {
     "office": _("office"),
     "opened": _("whether it opened government"),
     "opens_on": _("first day"),
+    "outcome": _("whether it was kept"),
     "parties": _("who answers for it"),
     "people": _("people who came"),
     "points": _("points"),
     "practices": _("practices"),
     "problem": _("problem"),
+    "promised_on": _("last day as first agreed"),
     "question": _("question"),
     "questions": _("questions"),
     "reason": _("reason"),
@@ -152,6 +159,12 @@ _CODES = {
     "finished": _("finished"),
     "incomplete": _("incomplete"),
     "claim": _("reported as finished, under review"),
+    "kept": _("kept in time"),
+    "kept-late": _("kept, but late"),
+    "claimed": _("reported as finished, under review"),
+    "failed": _("not kept"),
+    "late": _("not kept yet, and late"),
+    "open": _("not kept yet, and not late"),
     "limited": _("limited"),
     "substantial": _("substantial"),
     "complete": _("complete"),
@@ -239,6 +252,8 @@ class Names:
 
     def name_thing(self, place: str, key: str) -> str:
         """Return what a thing is and what it is called."""
+        if key == EVERYWHERE:
+            return Phrase(_("the whole site"))
         place = self.rows[key][0] if key in self.rows else place
         return Phrase(_LISTS[place][1] if place in _LISTS else "“%(name)s”", name=self.find_name(key.partition(" ")[0]))
 

@@ -1,0 +1,173 @@
+"""What follows from the record of each commitment: whether it was kept, and since when it is late.
+
+No fact states that, so it is worked out again, from the log alone and with none of the site's code. The rules are those
+of tracking/verdict.py, told coarsely; tests/scenarios/test_answers_held.py holds the two together.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import UTC, date, datetime, timedelta
+from functools import cached_property
+from typing import Any
+
+from tequio.kit.month import Precision, last_day
+from tequio.replay.fold import Fold, Thing
+
+LIST = "commitments"
+EVERYWHERE = ""  # what a page names instead of a urn, where it counts the whole site
+COUNTS = ("commitments", "kept", "late")
+# Days are judged in the zone of a place, for which the site's word is not taken: any day that it is on earth will do.
+_ZONES = (timedelta(hours=-12), timedelta(hours=14))
+_KEPT, _ENDED = frozenset({"finished"}), frozenset({"finished", "claim"})
+_COARSE = {"overdue": "late", **{code: code for code in ("late", "kept", "kept-late", "claimed", "failed")}}
+_OPEN = "open"
+# All of a site's steps are in memory at once, so only with these words.
+_NEEDED = frozenset(
+    {"end", "precision", "jurisdiction", "status", "ends_on", "first_ends_on", "finished_on", "finished_at", "since"}
+)
+_Words = Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Promise:
+    """A commitment as the record tells it: its last day, the words of its steps by their urns, and its parties."""
+
+    end: date | None
+    steps: Mapping[str, _Words]
+    shares: Sequence[_Words] = ()
+    place: str = ""
+
+    @cached_property
+    def is_kept(self) -> bool:
+        return self._is_done(_KEPT)
+
+    @cached_property
+    def promised_on(self) -> date | None:
+        """When it had to end, as it was agreed first."""
+        ends = [_read_day(one.get("first_ends_on") or one.get("ends_on")) for one in self.steps.values()]
+        return max(filter(None, [self.end, *ends]), default=None)
+
+    @cached_property
+    def due_on(self) -> date | None:
+        """The last day on which it is in time; none where no day can make it late."""
+        if not self.steps or self._is_done(_ENDED):
+            return None
+        ends = [_read_day(one.get("ends_on")) for one in self.steps.values() if one["status"] not in _ENDED]
+        return min(filter(None, ends), default=None if self._is_given_up else self.promised_on)
+
+    def is_late(self, at: datetime) -> tuple[bool, bool]:
+        """Tell whether it is late where the day begins last, and where it begins first."""
+        surely, maybe = (self.due_on is not None and self.due_on < _day_in(zone, at) for zone in _ZONES)
+        return surely, maybe
+
+    def list_outcomes(self, at: datetime) -> list[str]:
+        """Return what a page may answer of it, as `coarsen` says it: one thing, but around a midnight."""
+        if self.is_kept:
+            return ["kept-late" if self._has_ended_late(zone) else "kept" for zone in _ZONES]
+        if self._is_done(_ENDED):
+            return ["claimed"]
+        if self.steps and self._is_given_up:
+            return ["failed"]
+        return ["late" if is_late else _OPEN for is_late in self.is_late(at)]
+
+    def check(self, at: datetime) -> object:
+        """Work out all that is asked of it, so that words which are no dates or statuses raise now."""
+        return self.promised_on, self.due_on, self.list_outcomes(at)
+
+    @property
+    def _is_given_up(self) -> bool:
+        return all(one["status"] in _ENDED or one["status"] == "incomplete" for one in self.steps.values())
+
+    def _is_done(self, statuses: frozenset[str]) -> bool:
+        """Tell whether every step is, or as many as each party owes and all that are nobody's."""
+        done = {urn for urn, one in self.steps.items() if one["status"] in statuses}
+        if len(done) == len(self.steps):
+            return bool(done)
+        taken = {urn for share in self.shares for urn in share["milestones"]}
+        return all(_complies(share, done) for share in self.shares) and done >= self.steps.keys() - taken
+
+    def _has_ended_late(self, zone: timedelta) -> bool:
+        days = [_find_end(one, zone) for one in self.steps.values() if one["status"] in _KEPT]
+        return self.promised_on is not None and any(day > self.promised_on for day in days if day)
+
+
+class Promises:
+    """All public commitments of a log. One whose text could not be read may count as anything."""
+
+    def __init__(self, fold: Fold, now: Callable[[], datetime]) -> None:
+        self.fold, self.now = fold, now
+        self.known: dict[str, Promise] = {}
+        self.unknown: set[str] = set()
+        steps: dict[str, dict[str, _Words]] = defaultdict(dict)
+        for one in fold.list_things("milestones"):
+            steps[one.under][one.key] = self._read_words(one)
+        for one in fold.list_things(LIST):
+            if fold.is_public(one.under):
+                self._add(one, steps[one.key])
+
+    def allow(self, urn: str, field: str) -> list[str]:
+        """Return all that a page may say of a field that no fact states; nothing where nothing follows."""
+        if self.fold.is_sequel:  # an earlier log tells the rest
+            return []
+        if field in COUNTS:
+            here = [one for one in self.known.values() if urn in (EVERYWHERE, one.place)]
+            least, most = self._count(here, field)
+            return [str(count) for count in range(least, most + len(self.unknown) + 1)]
+        if urn in self.known and field == "outcome":
+            return self.known[urn].list_outcomes(self.now())
+        if urn in self.known and field == "promised_on":
+            return [str(self.known[urn].promised_on or "")]
+        return []
+
+    def _count(self, promises: Sequence[Promise], field: str) -> tuple[int, int]:
+        if field == "late":
+            at = self.now()
+            late = [one.is_late(at) for one in promises]
+            return sum(surely for surely, _maybe in late), sum(maybe for _surely, maybe in late)
+        count = sum(one.is_kept for one in promises) if field == "kept" else len(promises)
+        return count, count
+
+    def _add(self, thing: Thing, steps: Mapping[str, _Words]) -> None:
+        words, shares = self._read_words(thing), self.fold.plain_word(thing.key, "shares")
+        try:
+            end = _read_day(words["end"])
+            end = last_day(end.year, end.month) if end and words["precision"] == Precision.MONTH else end
+            promise = Promise(end, steps, shares.value if shares else (), words["jurisdiction"])
+            promise.check(self.now())
+        except (LookupError, TypeError, ValueError, OverflowError):  # whoever signs a log may write anything into it
+            self.unknown.add(thing.key)
+            return
+        if thing.learned == thing.cited:
+            self.known[thing.key] = promise
+        else:
+            self.unknown.add(thing.key)
+
+    def _read_words(self, thing: Thing) -> _Words:
+        return {one.field: one.value for one in self.fold.words(thing.place, thing.key) if one.field in _NEEDED}
+
+
+def coarsen(field: str, value: str) -> str:
+    """Return what a page says as `allow` would: the ways of being neither done nor late are one."""
+    return _COARSE.get(value, _OPEN) if field == "outcome" else value
+
+
+def _complies(share: _Words, done: Iterable[str]) -> bool:
+    own = set(share["milestones"])
+    owed = len(own) if share["minimum"] is None else min(share["minimum"], len(own))
+    return bool(own) and len(own.intersection(done)) >= owed
+
+
+def _find_end(step: _Words, zone: timedelta) -> date | None:
+    told = step.get("finished_at") or step.get("since")
+    return _read_day(step.get("finished_on")) or (_day_in(zone, datetime.fromisoformat(told)) if told else None)
+
+
+def _read_day(text: str | None) -> date | None:
+    return date.fromisoformat(text) if text else None
+
+
+def _day_in(zone: timedelta, at: datetime) -> date:
+    return (at.astimezone(UTC) + zone).date()
