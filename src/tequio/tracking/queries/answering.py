@@ -19,7 +19,7 @@ from tequio.plans.queries import milestones_visible_to, parties_with_posts
 from tequio.plans.vocab import PartyRole, Section
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.lists import public
-from tequio.tracking.queries.rules import Answerers, find_answerers
+from tequio.tracking.queries.rules import Answerers, find_answerers, find_answerers_of
 from tequio.tracking.vocab import Status
 
 # Whoever answers for a milestone: named by a form, or as a party of a transversal commitment.
@@ -158,7 +158,7 @@ def is_answering(actor: Officer, milestone: Milestone) -> bool:
 
 def answering_bodies(commitment: Commitment) -> set[int]:
     """Return the institutions that answer for a commitment or for any part of it, merged ones as one; three queries."""
-    return find_answerers().find_bodies(Q(commitment=commitment), Q(commitment=commitment))
+    return find_answerers_of([commitment.pk]).find_bodies(Q(commitment=commitment), Q(commitment=commitment))
 
 
 def bodies_of_milestone(milestone: Milestone) -> set[int]:
@@ -166,7 +166,8 @@ def bodies_of_milestone(milestone: Milestone) -> set[int]:
     named = Q(milestone=None, key_action=None) | Q(milestone=milestone)
     if milestone.key_action_id:
         named |= Q(key_action=milestone.key_action_id)
-    return find_answerers().find_bodies(named & Q(commitment=milestone.commitment_id), Q(milestones=milestone))
+    rule = find_answerers_of([milestone.commitment_id])
+    return rule.find_bodies(named & Q(commitment=milestone.commitment_id), Q(milestones=milestone))
 
 
 def responsible_of(milestones: QuerySet[Milestone]) -> dict[int, Sequence[Answerer]]:
@@ -186,7 +187,8 @@ def find_parties(leaves: Sequence[_Leaf]) -> dict[int, Parties]:
     Its own parties answer; where none of them does, those of its key action; else those of its commitment. Whoever
     joined a transversal commitment answers beside them for the milestones that it took.
     """
-    rule, commitments = find_answerers(), {one[1] for one in leaves}
+    commitments = {one[1] for one in leaves}
+    rule = find_answerers_of(commitments)
     is_answering = Case(When(rule.parties, then=Value(True)), default=Value(False))
     parties = parties_with_posts().filter(commitment__in=commitments).annotate(is_answering=is_answering)
     named: dict[_Leaf, list[Party]] = defaultdict(list)

@@ -16,7 +16,7 @@ from tequio.people.models import Institution, Invitation, Jurisdiction, Tenure
 from tequio.people.vocab import COORDINATION, LIAISON
 from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.plans.queries import Gap
-from tequio.tracking.queries.rules import find_answerers
+from tequio.tracking.queries.rules import find_answerers_of
 from tequio.tracking.vocab import Status
 from tequio.web.ways import Link
 
@@ -54,7 +54,8 @@ def _find_invited(offered: Iterable[tuple[int, str]]) -> dict[int, bool]:
 
 def _find_named(leaves: Sequence[Milestone]) -> dict[Milestone, _Named]:
     """Return who answers for each of some milestones: first whoever does for the most, whom to look for first."""
-    answerers, commitments = find_answerers(), {leaf.commitment_id for leaf in leaves}
+    commitments = {leaf.commitment_id for leaf in leaves}
+    answerers = find_answerers_of(commitments)
     parties = Party.objects.filter(answerers.parties, commitment__in=commitments).select_related(
         "institution__merged_into", "milestone", "key_action", "commitment__template", "commitment__plan__jurisdiction"
     )

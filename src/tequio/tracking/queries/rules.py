@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from tequio.kit.prepared import prepared
 from tequio.people.models import Institution, Jurisdiction
-from tequio.plans.models import Party, Share
+from tequio.plans.models import Commitment, Party, Share
 from tequio.plans.vocab import Section
 from tequio.tracking.models import Rules
 from tequio.tracking.queries.lists import public
@@ -68,7 +68,16 @@ def _answering_parties(codes: Collection[str]) -> Q:
 
 def find_answerers(places: Collection[int] | None = None) -> Answerers:
     """Return who answers for milestones in some places, or in every one; one query."""
-    rows = Rules.objects.all() if places is None else Rules.objects.filter(jurisdiction__in=places)
+    return _read_answerers(Rules.objects.all() if places is None else Rules.objects.filter(jurisdiction__in=places))
+
+
+def find_answerers_of(commitments: Collection[int]) -> Answerers:
+    """Return who answers in the places of some commitments, however many others have rules; one query."""
+    places = Commitment.objects.filter(pk__in=commitments).values("plan__jurisdiction")
+    return _read_answerers(Rules.objects.filter(jurisdiction__in=places))
+
+
+def _read_answerers(rows: QuerySet[Rules]) -> Answerers:
     return Answerers({place: codes for place, codes in rows.values_list("jurisdiction", "answerers") if codes})
 
 
