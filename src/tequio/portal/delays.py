@@ -119,6 +119,8 @@ def describe_steps(keys: Sequence[int], *, site: str, at: datetime) -> Iterator[
         for piece in tracking.evidence_visible_to(SYSTEM).filter(milestone__in=found).order_by("pk"):
             pieces[piece.milestone_id].append(piece)
         rows = tracking.leaves(found.prefetch_related(f"commitment__{PARENTS}"), at=at)
+        bodies = [one.institution.current for row in rows for one in row.responsible if one.institution]
+        prefetch_related_objects(bodies, "jurisdiction")  # which their addresses name
         for row in sorted(rows, key=lambda one: order[one.milestone.commitment_id]):
             step = row.milestone
             answerers = tracking.link_answerers(row.responsible, step.commitment.plan.jurisdiction)

@@ -15,13 +15,17 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from tequio.paper import spreadsheet
+from tequio.people.models import Institution
 from tequio.plans import actions as plans
 from tequio.plans import exports
-from tequio.plans.models import Commitment
+from tequio.plans.models import Commitment, Party
 from tequio.plans.tests import worlds as drafting
 from tequio.portal.queries import cloth, late
 from tequio.portal.tests.places import found_place
+from tequio.portal.views import cloth as views
+from tequio.tracking.models import Rules
 from tequio.tracking.tests import worlds
+from tequio.tracking.vocab import ANSWERERS
 
 SHEET, LAB = "Información que se encuentra", "Datos para decidir juntas"
 LEON, CELAYA = "Promesa 1 de León", "Promesa 1 de Celaya"
@@ -226,3 +230,43 @@ def test_a_sheet_has_no_more_links_than_excel_opens(monkeypatch: pytest.MonkeyPa
     ]
 
     assert [bool(cell.hyperlink) for cell in page["A"]] == [False, True, True, False]
+
+
+def test_the_late_steps_of_a_state_cost_the_same_whatever_other_places_there_are(
+    world: SimpleNamespace, at: datetime
+) -> None:
+    def found_town(name: str, parent: object) -> None:
+        place = found_place(world, name, at, date(2020, 1, 1), parent=parent)
+        Rules.objects.create(jurisdiction=place, answerers=list(ANSWERERS))
+        body = Institution.objects.create(jurisdiction=place, name=f"Tesorería de {name}", sector="government")
+        promised = Commitment.objects.get(plan__jurisdiction=place)
+        Party.objects.create(commitment=promised, section="government", name=body.name, institution=body, role="lead")
+
+    def ask() -> list[str]:
+        Client().get("/")
+        with CaptureQueriesContext(connection) as asked:
+            assert "Tesorería de Silao" in {row["responsible"] for row in read_csv("/pasos-atrasados.csv?estado=11")}
+        return [one["sql"] for one in asked]
+
+    found_town("Silao", world.gto)
+    before = ask()
+
+    found_town("Apodaca", world.jurisdiction)
+    assert [one for one in ask() if "plans_party" in one] == [one for one in before if "plans_party" in one]
+    found_town("Irapuato", world.gto)
+    assert len(ask()) == len(before)
+
+
+def test_long_files_are_written_one_at_a_time(world: SimpleNamespace, monkeypatch: pytest.MonkeyPatch) -> None:
+    write, meanwhile = views.delays.write_workbook, []
+
+    def write_slowly(*given: object, **named: object) -> bytes:
+        meanwhile.extend(Client().get(url).status_code for url in ("/atrasados.csv", "/atrasados.csv?estado=11", "/"))
+        return write(*given, **named)
+
+    monkeypatch.setattr(views, "LONG", 2)
+    monkeypatch.setattr(views.delays, "write_workbook", write_slowly)
+
+    assert Client().get("/atrasados.xlsx").status_code == 200
+    assert meanwhile == [503, 200, 200]
+    assert len(read_csv("/atrasados.csv")) == 4

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+from threading import Lock
 from typing import Any
 
 from django.core.paginator import Page, Paginator
@@ -19,8 +21,13 @@ from tequio.people.queries import Request
 from tequio.portal import delays, queries, states, tally
 from tequio.portal.forms import LateSearch, PlaceSearch
 from tequio.portal.queries import cloth, late
+from tequio.portal.views.data import ask_for_patience
 from tequio.web.downloads import Record, answer_file, hand_over
 from tequio.web.page import page
+
+# A file of more commitments takes seconds or minutes. A process writes one at a time: pages need threads too.
+LONG = 500
+_writing = Lock()
 
 
 def home(request: Request) -> HttpResponse:
@@ -98,9 +105,22 @@ def late_file(request: Request, shape: str, of_steps: bool = False) -> HttpRespo
     form = LateSearch(request.GET, states=cloth.sum_states(counted))
     if form.errors:
         return redirect(f"{reverse('portal:late')}?{request.GET.urlencode()}")
-    keys, site = list(late.find_late(counted, **form.asked)), request.build_absolute_uri("/").rstrip("/")
+    keys = list(late.find_late(counted, **form.asked))
+    turn = _writing if len(keys) > LONG else Lock()
+    if not turn.acquire(blocking=False):
+        return ask_for_patience(request)
+    try:
+        return _write_late(request, keys, form.query, shape=shape, of_steps=of_steps, at=at)
+    finally:
+        turn.release()
+
+
+def _write_late(
+    request: Request, keys: Sequence[int], query: str, *, shape: str, of_steps: bool, at: datetime
+) -> HttpResponse:
+    site = request.build_absolute_uri("/").rstrip("/")
     if shape == "xlsx":
-        source = f"{site}{reverse('portal:late')}{form.query}"
+        source = f"{site}{reverse('portal:late')}{query}"
         return answer_file(shape, "atrasados", delays.write_workbook(keys, site=site, source=source, at=at))
     if of_steps:
         return _hand_over_csv("pasos-atrasados", delays.STEP_FIELDS, delays.describe_steps(keys, site=site, at=at))

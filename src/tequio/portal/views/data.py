@@ -31,8 +31,13 @@ def everything(request: HttpRequest) -> HttpResponseBase:
     tag = sha256(f"{identify_build()} {of_all(request, {}).mark()} {days}".encode()).hexdigest()
     file = open_download(tag, site=settings.BASE_URL, at=at)
     if file is None:
-        answer = page(request, "portal/data.html", status=503, tables=every_table(), is_busy=True)
-        answer["Retry-After"] = AGAIN
-        return answer
+        return ask_for_patience(request)
     headers = {"Access-Control-Allow-Origin": "*"}
     return FileResponse(file, as_attachment=True, filename=f"datos-{min(days)}.zip", headers=headers)
+
+
+def ask_for_patience(request: HttpRequest) -> HttpResponse:
+    """Say that a download cannot be had yet, and when to ask again."""
+    answer = page(request, "portal/data.html", status=503, tables=every_table(), is_busy=True)
+    answer["Retry-After"] = AGAIN
+    return answer
