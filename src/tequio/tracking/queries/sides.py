@@ -137,7 +137,7 @@ def period_duties(officer: Officer, at: datetime) -> list[Duty]:
             what=_("Close the period “%(name)s”") % {"name": one.name},
             url=_period_address(one),
             about=one.plan.name,
-            step=_("Close it"),
+            step=_("Close the period"),
         )
         for one in periods_to_close(place, on=today)
     ]

@@ -154,7 +154,9 @@ def test_its_page_names_each_gap_before_it_closes_for_ever(world: SimpleNamespac
     with clock.frozen(DUE):
         browser = client_of(world.coordination)
         seen, refused = browser.get(url).content.decode(), browser.post(close, {"close-reason": ""}).content.decode()
+        desk = browser.get("/escritorio/").content.decode()
 
+    assert "Cerrar el periodo" in desk
     for one in bodies:
         assert f"{one.name} no ha informado" in seen
         assert refused.count(f"{one.name} no ha informado") == 1

@@ -13,6 +13,7 @@ from django.test import Client
 from django.urls import reverse
 
 from tequio.kit import clock
+from tequio.plans.tests import worlds as plans
 from tequio.tracking.tests import worlds
 from tests.browser import Look, Visit, axe, overflow
 
@@ -64,6 +65,23 @@ def test_every_page_reads_well(
         for name in names:
             page = visit(known[name], look=both_widths, cookies=signed_in)
             assert (axe(page), overflow(page)) == ([], 0), name
+
+
+def test_on_a_desk_what_must_be_read_first_stands_above_the_button(
+    world: SimpleNamespace, visit: Visit, client_of: Callable[[Any], Client]
+) -> None:
+    signed_in = {"sessionid": client_of(world.coordination).cookies["sessionid"].value}
+    draft = plans.lab(world, world.plan, clock.now(), title="Un borrador")
+    for path, words in (
+        (reverse("plans:delete_draft", args=["nl", draft.public_id]), "main .notice"),
+        (reverse("people:delete-account"), "main > ul"),
+        (reverse("account_email"), "main h1"),
+    ):
+        page = visit(path, cookies=signed_in)
+        above, form = page.locator(words).first.bounding_box(), page.locator("main form").first.bounding_box()
+        assert above
+        assert form
+        assert form["y"] >= above["y"] + above["height"], path
 
 
 def test_a_refused_report_reads_well_without_javascript(
