@@ -215,3 +215,25 @@ def test_a_large_site_hands_over_nothing_withdrawn_though_no_worker_is_here(worl
     assert world.lab.title not in download()["compromisos.csv"]
     deleting = {fact for fact, heard in REACTIONS.items() if {forget_download, forget_words} & set(heard)}
     assert deleting == {*dataset.TAKEN_BACK, CopiesErased}  # a trace beside EntryErased
+
+
+@pytest.mark.parametrize(
+    ("action", "more"),
+    [
+        (directory.publish_contact, {"is_public": False}),
+        (directory.end_contact, {"ends_on": AT.date() - timedelta(days=1)}),
+        (directory.forget_contact, {}),
+    ],
+)
+@pytest.mark.usefixtures("large")
+def test_a_large_site_hands_over_no_contact_that_is_public_no_more(
+    world: SimpleNamespace, action: Any, more: dict[str, Any]
+) -> None:
+    contact = Contact.objects.create(post=world.contact.post, kind="email", value="enlace@example.org", is_public=True)
+    Client().get(ADDRESS)
+    assert contact.value in download()["directorio.csv"]
+
+    action(contact=contact, **more, actor=world.coordination, at=AT)
+
+    assert Client().get(ADDRESS).status_code == 503
+    assert contact.value not in download()["directorio.csv"]

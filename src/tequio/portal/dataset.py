@@ -29,7 +29,16 @@ from tequio.contributions.events import ContributionErased, ContributionHidden
 from tequio.kit import clock, table
 from tequio.kit.dataset import PAGE, OpenTable, every_table
 from tequio.kit.dictionary import DICTIONARY_FIELDS, Field, column, explain
-from tequio.people.events import AllyHidden, OrganisationWithdrawn, PartsChosen
+from tequio.people.events import (
+    AllyHidden,
+    ContactEnded,
+    ContactForgotten,
+    ContactPublished,
+    InstitutionRemoved,
+    OrganisationWithdrawn,
+    PartsChosen,
+    PostRemoved,
+)
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
 from tequio.plans.events import CommitmentWithdrawn, PlanWithdrawn
@@ -42,8 +51,9 @@ from tequio.web.page import demo_notice
 # TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
-    AllyHidden, CommitmentWithdrawn, ContributionErased, ContributionHidden, EntryErased, OrganisationWithdrawn,
-    PartsChosen, PlanWithdrawn, PledgeWithdrawn,
+    AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
+    ContributionHidden, EntryErased, InstitutionRemoved, OrganisationWithdrawn, PartsChosen, PlanWithdrawn,
+    PledgeWithdrawn, PostRemoved,
 )  # fmt: skip
 
 _PLACE_FIELDS = (
@@ -114,8 +124,10 @@ def _write_download(kept: Path, tag: str, site: str, at: datetime, *, grace: tim
         part.unlink(missing_ok=True)  # half a file must not keep a disk full
 
 
-def _count_taken_back() -> int:
-    return record.count_entries(*(one.name for one in TAKEN_BACK))
+def _count_taken_back() -> list[int]:
+    """Count the facts; of traces, which do not last, also name the newest."""
+    names = [one.name for one in TAKEN_BACK]
+    return [record.count_entries(*names), *record.count_traces(*names)]
 
 
 def discard_download() -> None:

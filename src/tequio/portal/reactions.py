@@ -7,7 +7,16 @@ from tequio.contributions.events import ContributionErased, ContributionHidden, 
 from tequio.kit import clock
 from tequio.kit.event import Fact
 from tequio.kit.heard import Heard, Reactions
-from tequio.people.events import AllyHidden, OrganisationWithdrawn, PartsChosen
+from tequio.people.events import (
+    AllyHidden,
+    ContactEnded,
+    ContactForgotten,
+    ContactPublished,
+    InstitutionRemoved,
+    OrganisationWithdrawn,
+    PartsChosen,
+    PostRemoved,
+)
 from tequio.plans.events import CommitmentWithdrawn, PlanWithdrawn
 from tequio.portal import dataset, index, tally
 from tequio.record.events import EntryErased
@@ -48,8 +57,13 @@ REACTIONS: Reactions = {
     PartsChosen: [refresh_parts, forget_download],
     AllyHidden: [forget_download],
     CommitmentWithdrawn: [forget_download],
+    ContactEnded: [forget_download],
+    ContactForgotten: [forget_download],
+    ContactPublished: [forget_download],  # also when it is made private
     ContributionHidden: [forget_download],
+    InstitutionRemoved: [forget_download],
     OrganisationWithdrawn: [forget_download],
     PlanWithdrawn: [forget_download],
     PledgeWithdrawn: [forget_download],
+    PostRemoved: [forget_download],
 }

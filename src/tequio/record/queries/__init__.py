@@ -2,6 +2,7 @@
 
 from tequio.record.queries.entries import (
     count_entries,
+    count_traces,
     entries_after,
     entries_of,
     entry,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from django.db import connection
-from django.db.models import QuerySet
+from django.db.models import Count, Max, QuerySet
 
 from tequio.kit.event import BY_NAME, Fact
 from tequio.kit.topic import Topic
@@ -111,6 +111,12 @@ def newest_number() -> int:
 def count_entries(*types: str) -> int:
     """Count the entries of some kinds, in all places."""
     return Entry.objects.filter(type__in=types).count()
+
+
+def count_traces(*types: str) -> tuple[int, int]:
+    """Return how many private traces of some kinds are kept, in all places, and the number of the newest."""
+    found = Trail.objects.filter(type__in=types).aggregate(count=Count("pk"), newest=Max("pk", default=0))
+    return found["count"], found["newest"]
 
 
 def entries_after(event_id: str, *, type: str = "", subject: str = "", tenant: str = "") -> QuerySet[Entry]:
