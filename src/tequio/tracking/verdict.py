@@ -87,7 +87,7 @@ class Case:
     """A commitment on a day of its place.
 
     In a transversal one each party may owe only some of its steps: `is_enough_kept` and `is_enough_claimed` say that
-    every party did what it had to.
+    every party did what it had to, and `enough_on` by which day: what was done after it makes nothing late.
     """
 
     parts: Sequence[Step]
@@ -96,6 +96,7 @@ class Case:
     end: When | None = None
     is_enough_kept: bool = False
     is_enough_claimed: bool = False
+    enough_on: date | None = None
 
     @property
     def steps(self) -> int:
@@ -194,7 +195,8 @@ class Case:
 
     @property
     def _ended_on(self) -> date | None:
-        return max(filter(None, (one.finished_on for one in self.parts if one.is_kept)), default=None)
+        days = (one.finished_on for one in self.parts if one.is_kept)
+        return self.enough_on or max(filter(None, days), default=None)
 
     def _say_when(self) -> str:
         ended_on, due = self._ended_on, self.promised

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.db.models import F, Q, QuerySet
@@ -112,8 +112,7 @@ def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int,
             on=one.plan.jurisdiction.day_of(at),
             begins_on=one.start,
             end=when(one.end, one.precision),
-            is_enough_kept=_is_enough(shares[key], steps[key], "is_kept"),
-            is_enough_claimed=_is_enough(shares[key], steps[key], "is_finished"),
+            **_judge_shares(shares[key], steps[key]),
             commitment=one,
             answerers=_name_answerers(parties[key], list(shares[key]), one.plan.jurisdiction),
             disputes=tuple(disputes[key]),
@@ -216,9 +215,22 @@ def _read_shares(commitments: Collection[int]) -> Mapping[int, dict[Share, list[
     return found
 
 
-def _is_enough(shares: Mapping[Share, list[int]], steps: Mapping[int, Step], quality: str) -> bool:
+def _judge_shares(shares: Mapping[Share, list[int]], steps: Mapping[int, Step]) -> dict[str, Any]:
+    """Return what a Case is told of the parties of a transversal commitment; nothing of any other."""
+    if not shares:
+        return {}
+    kept = {key: one.finished_on or date.min for key, one in steps.items() if one.is_kept}
+    by_day = ((day, {key for key in kept if kept[key] <= day}) for day in sorted(set(kept.values()) - {date.min}))
+    is_kept = _is_enough(shares, steps, set(kept))
+    return {
+        "is_enough_kept": is_kept,
+        "is_enough_claimed": _is_enough(shares, steps, {key for key, one in steps.items() if one.is_finished}),
+        "enough_on": next((day for day, done in by_day if _is_enough(shares, steps, done)), None) if is_kept else None,
+    }
+
+
+def _is_enough(shares: Mapping[Share, list[int]], steps: Mapping[int, Step], done: set[int]) -> bool:
     """Tell whether each party did as many steps as it must, and every step that is nobody's is done too."""
-    done = {key for key, one in steps.items() if getattr(one, quality)}
     taken = {key for keys in shares.values() for key in keys}
     parts = [Part(share.name, tuple(key in done for key in keys), share.minimum) for share, keys in shares.items()]
     return is_complete(parts) and done >= steps.keys() - taken

@@ -129,3 +129,17 @@ def test_kept_is_disputed_where_another_voice_says_less(world: SimpleNamespace, 
     keep(world, world.lab.milestones.all(), at)
     assert verdict(world.lab, at).is_kept
     assert verdict(world.lab, at).is_contradicted
+
+
+@pytest.mark.parametrize(("in_time", "code"), [((0, 4), Outcome.KEPT), ((0, 1), Outcome.KEPT_LATE)])
+def test_a_transversal_one_ended_when_the_last_party_reached_its_minimum_whatever_was_done_after(
+    world: SimpleNamespace, at: datetime, in_time: tuple[int, ...], code: Outcome
+) -> None:
+    leaves, later = list(world.lab.milestones.all()), at + timedelta(days=900)
+    for name, taken in (("Norte", leaves[:4]), ("Sur", leaves[4:])):
+        Share.objects.create(commitment=world.lab, name=name, minimum=1).milestones.set(taken)
+
+    for number, leaf in enumerate(leaves):
+        keep(world, [leaf], at if number in in_time else later)
+
+    assert verdict(world.lab, later).code == code
