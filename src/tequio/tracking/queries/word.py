@@ -30,7 +30,8 @@ from tequio.web.loom import Thread
 _BODY = Coalesce("institution__merged_into", "institution")
 _SHOWN = ("public_id", "title", "order", "plan__name", "plan__start")
 _PLACE = tuple(f"plan__jurisdiction__{one}" for one in ("slug", "name", "time_zone"))
-_STEP = ("pk", "commitment", "key_action", "public_id", "title", "standing__status", "standing__is_claim", "is_proven")
+_STEP = ("pk", "commitment", "key_action", "public_id", "title", "is_proven")
+_STANDING = ("standing__status", "standing__is_claim", "standing__is_confirmed")
 _DATES = ("end", "precision", "key_action__end", "key_action__precision")
 _IN_ORDER = ("key_action__order", "key_action", "objective__order", "objective", "order", "pk")
 
@@ -47,6 +48,7 @@ class OwedStep(NamedTuple):
     has_evidence: bool
     ends_on: date | None
     days_late: int
+    is_silent: bool = False  # nobody has reported on it
 
     @property
     def is_kept(self) -> bool:
@@ -255,9 +257,10 @@ def _read_owed_steps(commitments: Mapping[int, Commitment], at: datetime) -> Ite
     days = {key: one.plan.jurisdiction.day_of(at) for key, one in commitments.items()}
     is_proven = Exists(Evidence.objects.standing().filter(milestone=OuterRef("pk")))
     found = Milestone.objects.filter(commitment__in=list(commitments)).annotate(is_proven=is_proven)
-    rows = found.order_by(*_IN_ORDER).values_list(*_STEP, *_DATES)
-    for pk, key, action, public_id, title, said, is_claim, has_evidence, *dates in rows:
+    rows = found.order_by(*_IN_ORDER).values_list(*_STEP, *_STANDING, *_DATES)
+    for pk, key, action, public_id, title, has_evidence, said, is_claim, is_reported, *dates in rows:
         end = when(*dates[:2]) or when(*dates[2:])
         last, status = end.last if end else None, said or Status.NOT_STARTED
         late = max(0, (days[key] - last).days) if last and status != Status.FINISHED else 0
-        yield action, OwedStep(pk, public_id, title, commitments[key], status, bool(is_claim), has_evidence, last, late)
+        how = (status, bool(is_claim), has_evidence, last, late, not is_reported)
+        yield action, OwedStep(pk, public_id, title, commitments[key], *how)

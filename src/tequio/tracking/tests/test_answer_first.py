@@ -137,3 +137,34 @@ def test_somebody_always_answers_for_a_milestone(world: SimpleNamespace) -> None
     said = read(world.stuck).get_element_by_id("who").text_content()
 
     assert " ".join(said.split()) == "Responde: la coordinación de Nuevo León."
+
+
+def test_those_for_whom_the_answer_has_no_room_stand_where_it_leads(world: SimpleNamespace) -> None:
+    Party.objects.filter(commitment=world.lab).delete()
+    names = [f"Dirección General de Archivos y Datos de la Región {one}" for one in ("Norte", "Sur", "Centro")]
+    for name in names:
+        Party.objects.create(commitment=world.lab, milestone=world.stuck, section="milestone", name=name)
+
+    page = read(world.lab)
+
+    (more,) = page.get_element_by_id("who").xpath("a[.='y 2 más']/@href")
+    assert all(name in page.get_element_by_id(more.removeprefix("#")).text_content() for name in names)
+
+
+@pytest.mark.parametrize("listed", ["/nl/atrasados/", "/nl/sin-evidencia/", "{body}?ver=pasos"])
+def test_a_list_of_steps_tells_silence_from_a_report_that_it_has_not_started(
+    world: SimpleNamespace, that_day: datetime, listed: str
+) -> None:
+    leaf, address = (
+        worlds.milestone(world.lab, "Directorio"),
+        listed.format(body=world.institutions.culture.get_absolute_url()),
+    )
+
+    def read_status() -> list[str]:
+        page = html.fromstring(Client().get(address).text)
+        (line,) = page.xpath("//li[.//a[@href=$url]]", url=leaf.get_absolute_url())
+        return texts(line, "status")
+
+    assert read_status() == ["Sin informe"]
+    worlds.report(leaf, "not-started", world.liaison, that_day, note="Falta la firma.")
+    assert read_status() == ["No iniciado"]
