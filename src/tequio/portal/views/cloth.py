@@ -16,13 +16,13 @@ from django.views.decorators.http import require_safe
 
 from tequio.kit import clock
 from tequio.kit.dictionary import Field
-from tequio.kit.table import MARK
 from tequio.people.queries import Request
 from tequio.portal import delays, queries, states, tally
 from tequio.portal.forms import LateSearch, PlaceSearch
 from tequio.portal.queries import cloth, late
 from tequio.portal.views.data import ask_for_patience
 from tequio.web.downloads import Record, answer_file, hand_over
+from tequio.web.excel import put_mark
 from tequio.web.page import page
 
 # A file of more commitments takes seconds or minutes. A process writes one at a time: pages need threads too.
@@ -129,9 +129,7 @@ def _write_late(
 
 def _hand_over_csv(name: str, fields: Sequence[Field], records: Iterable[Record]) -> HttpResponse:
     """Begin with the byte order mark: these files never were without it."""
-    answer = hand_over("csv", name, fields, records)
-    answer.content = MARK.encode() + answer.content
-    return answer
+    return put_mark(hand_over("csv", name, fields, records))
 
 
 def _turn_to_page(request: Request, found: Any, size: int, count: int | None) -> Page[Any]:
