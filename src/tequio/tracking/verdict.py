@@ -16,7 +16,7 @@ from django.utils.translation import get_language, gettext_lazy, ngettext
 from django.utils.translation import gettext as _
 
 from tequio.kit.month import Precision
-from tequio.kit.when import When
+from tequio.kit.when import When, when
 from tequio.tracking.vocab import Outcome, Status
 
 HEADLINES = {
@@ -51,6 +51,16 @@ DYES = {
 DONE = (Outcome.KEPT, Outcome.KEPT_LATE, Outcome.CLAIMED)
 
 
+def find_end(end: date | None, precision: str, above: date | None, above_precision: str) -> When | None:
+    """Return the end of a milestone from bare columns, as `Milestone.ends_on` does: its own, or its key action's."""
+    return when(end, precision) or when(above, above_precision)
+
+
+def count_days_late(last_day: date | None, status: str, on: date) -> int:
+    """Count the days since the last one of a milestone. One reported as finished is not late, even under review."""
+    return max(0, (on - last_day).days) if last_day and status != Status.FINISHED else 0
+
+
 @dataclass(frozen=True)
 class Step:
     """A milestone, as far as the rules need it. `first_end` is its end as agreed first, if that moved."""
@@ -75,7 +85,7 @@ class Step:
 
     def days_late(self, on: date) -> int:
         """Count the days since its last one, while it is not finished."""
-        return max(0, (on - self.end.last).days) if self.end and not self.is_finished else 0
+        return count_days_late(self.end.last if self.end else None, self.status, on)
 
     def is_postponed(self, on: date) -> bool:
         """Tell whether it is unfinished past the day that was agreed first."""

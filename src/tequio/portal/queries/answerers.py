@@ -11,7 +11,6 @@ from datetime import date
 from django.db.models import Q
 
 from tequio.kit.text import fold
-from tequio.kit.when import when
 from tequio.people.models import Institution
 from tequio.plans.models import Milestone, Party, Share
 from tequio.tracking import queries as tracking
@@ -57,8 +56,8 @@ def _list_owed(commitments: Collection[int]) -> Iterator[tuple[int, str, date]]:
     steps = Milestone.objects.filter(commitment__in=list(commitments)).exclude(standing__status=Status.FINISHED)
     rows = list(steps.order_by().values_list("pk", "commitment", "key_action", *_DATES))
     parties = name_parties([(row[0], row[1], row[2]) for row in rows])
-    for step, key, _action, own, precision, above, above_precision in rows:
-        if end := when(own, precision) or when(above, above_precision):
+    for step, key, _action, *dates in rows:
+        if end := tracking.find_end(*dates):
             for one in parties[step][1]:
                 body = one.institution.current if one.institution else None
                 yield key, _join_names(body.names if body and body.is_listed else [one.name]), end.last

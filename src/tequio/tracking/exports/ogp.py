@@ -8,7 +8,8 @@ from django.utils.text import Truncator
 
 from tequio.kit.dictionary import column
 from tequio.plans.models import Commitment, Party
-from tequio.plans.vocab import Scheme, Section
+from tequio.plans.vocab import Scheme
+from tequio.tracking.queries.answering import choose_leads
 from tequio.tracking.queries.tracks import Side, Tracks
 from tequio.tracking.vocab import Track
 from tequio.web.downloads import Record
@@ -133,9 +134,8 @@ def _ogp_record(one: Commitment, irm: Side, years: dict[int, int], base: str) ->
 
 
 def _split_lead(parties: list[Party]) -> tuple[str, list[str]]:
-    """Tell the institution that leads from those that support it: the first of the government's list leads."""
-    listed = [party for party in parties if party.section == Section.GOVERNMENT] or parties
-    if not listed:
+    """Tell the institution that leads from those that support it; the table has room for one, the first."""
+    if not parties:
         return "", []
-    lead = next((party for party in listed if party.role == "lead"), listed[0])
+    lead = (choose_leads(parties) or parties)[0]
     return lead.name, list(dict.fromkeys(party.name for party in parties if party.name != lead.name))

@@ -96,6 +96,7 @@ from tequio.tracking.queries.rows import (
     leaf,
     leaves,
     leaves_of,
+    link_speakers,
 )
 from tequio.tracking.queries.rules import find_added_answerers, find_answerers, name_answerers, rules_of
 from tequio.tracking.queries.shares import resources_aspect, shares_aspect, unassured_aspect
@@ -109,7 +110,7 @@ from tequio.tracking.queries.sides import (
     workload_aspect,
 )
 from tequio.tracking.queries.snapshots import Comparison, compare_snapshots, link_gaps, snapshot_of
-from tequio.tracking.queries.steps import Objection, find_objections, link_speakers, list_steps
+from tequio.tracking.queries.steps import Objection, find_objections, list_steps
 from tequio.tracking.queries.talk import plan_questions_aspect, questions_aspect
 from tequio.tracking.queries.tracks import (
     Side,
@@ -127,3 +128,4 @@ from tequio.tracking.queries.tracks import (
 from tequio.tracking.queries.unjudged import unjudged_duties
 from tequio.tracking.queries.verdicts import Verdict, link_answerers, verdicts_of
 from tequio.tracking.queries.weaving import loom
+from tequio.tracking.verdict import find_end

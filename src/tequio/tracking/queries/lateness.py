@@ -14,6 +14,7 @@ from django.utils.translation import ngettext
 
 from tequio.plans.models import Milestone
 from tequio.tracking.models import Standing
+from tequio.tracking.verdict import count_days_late
 from tequio.tracking.vocab import Status
 
 
@@ -31,8 +32,7 @@ def is_late(milestone: Milestone, standing: Standing | None, *, on: date) -> boo
 
     Late is no status. One reported as finished is not late while its claim is under review.
     """
-    is_open = standing is None or standing.status != Status.FINISHED
-    return is_open and (count_days(milestone.ends_on, standing, on=on) or 0) > 0
+    return count_days_late(milestone.ends_on, standing.status if standing else Status.NOT_STARTED, on) > 0
 
 
 @dataclass(frozen=True)
@@ -91,7 +91,7 @@ class DatedRow:
 
     @property
     def days_late(self) -> int:
-        return (count_days(self.ends_on, self.standing, on=self.on) or 0) if self.is_late else 0
+        return count_days_late(self.ends_on, self.standing.status, self.on)
 
     @property
     def days_from_agreed(self) -> int | None:

@@ -12,7 +12,8 @@ from django.utils.translation import gettext as _
 from tequio.kit.prepared import prepared
 from tequio.kit.text import natural
 from tequio.plans.models import Baseline, Classification, Commitment, Party, Publication, SdgLink, Share, ValueLink
-from tequio.plans.vocab import PartyRole, Scheme, Section
+from tequio.plans.vocab import Scheme, Section
+from tequio.tracking.queries.answering import choose_leads
 
 _NAMED = (Section.GOVERNMENT, Section.NONGOVERNMENT, Section.CORESPONSIBLE, Section.OTHER)
 _BODY = ("institution__jurisdiction", "institution__merged_into")
@@ -55,16 +56,15 @@ def promise_of(commitment: Commitment) -> Promise:
 
 
 def leads_of(parties: Iterable[Party]) -> list[str]:
-    """Name the leads once each; where no party leads, the responsible institutions."""
-    responsible = [party for party in parties if party.section == Section.GOVERNMENT]
-    leading = [party for party in responsible if party.role == PartyRole.LEAD] or responsible
+    """Name once each whoever leads a commitment, of its parties."""
+    leading = choose_leads(list(parties))
     return list(dict.fromkeys(str(party.institution) if party.institution else party.name for party in leading))
 
 
 def leads_by_commitment(commitments: Iterable[int]) -> dict[int, str]:
     """Name the leads of many commitments, in one query."""
     found: dict[int, list[Party]] = {}
-    parties = Party.objects.filter(commitment__in=list(commitments), section=Section.GOVERNMENT)
+    parties = Party.objects.filter(commitment__in=list(commitments), section__in=_NAMED)
     for party in parties.select_related("institution").order_by("order", "pk"):
         found.setdefault(party.commitment_id, []).append(party)
     return {key: " · ".join(leads_of(rows)) for key, rows in found.items()}

@@ -14,7 +14,9 @@ from django.db.models import Max, QuerySet
 from django.utils.translation import gettext as _
 
 from tequio.evidence.vocab import STANDING_PIECES, EvidenceState
+from tequio.kit.prepared import prepared
 from tequio.kit.share import whole_percent
+from tequio.people.models import Institution
 from tequio.plans.models import Commitment, Milestone
 from tequio.tracking import progress
 from tequio.tracking.models import Evidence, Standing, StatusChange
@@ -22,6 +24,7 @@ from tequio.tracking.queries.answering import Answerer, find_parties
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind
 from tequio.tracking.vocab import SEVERITY, STANDING_WORDS, UNREPORTED, Alert, Cause, Severity, Status
+from tequio.web.ways import Link
 
 # Where no kind is announced, one piece of any kind is asked for.
 ANY_KIND = ""
@@ -279,11 +282,29 @@ def day_of_undone_end(milestone: Milestone) -> date | None:
 
 
 def speakers_of(rows: Collection[LeafRow]) -> dict[int, str]:
-    """Name the institution that wrote the note of each row, by the key of its milestone; one query."""
-    told = StatusChange.objects.filter(milestone__in=[row.milestone.pk for row in rows if row.note]).exclude(note="")
-    columns = ("milestone", "note", "office__institution__name")
-    who = {(leaf, note): name for leaf, note, name in told.order_by("pk").values_list(*columns)}
-    return {row.milestone.pk: who.get((row.milestone.pk, row.note), "") for row in rows}
+    """Say what link_speakers() does in mere words; none for a row without a note."""
+    links = link_speakers(rows)
+    return {row.milestone.pk: "" for row in rows} | {key: str(one.text) for key, one in links.items()}
+
+
+def link_speakers(rows: Iterable[LeafRow]) -> dict[int, Link]:
+    """Name the institution that wrote the note of each row that has one, by the key of its milestone; two queries."""
+    notes = {row.milestone.pk: row.note for row in rows if row.note}
+    who = {leaf: body for leaf, note, body in _select_notes(list(notes)) if note == notes[leaf]}
+    links = {one.pk: Link(one.name, one.name_url) for one in _select_speakers(list(set(who.values())))}
+    return {leaf: links[body] for leaf, body in who.items()}
+
+
+@prepared
+def _select_notes(milestones: list[int]) -> QuerySet[StatusChange, tuple[int, str, int]]:
+    told = StatusChange.objects.filter(milestone__in=milestones).exclude(note="")
+    return told.order_by("pk").values_list("milestone", "note", "office__institution")
+
+
+@prepared
+def _select_speakers(institutions: list[int]) -> QuerySet[Institution]:
+    bodies = Institution.objects.with_unlisted().filter(pk__in=institutions)
+    return bodies.select_related("jurisdiction", "merged_into__jurisdiction")
 
 
 def last_moved(milestones: QuerySet[Milestone]) -> dict[int, datetime]:

@@ -7,17 +7,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import QuerySet
-
 from tequio.contributions.queries import Dispute
 from tequio.kit import urn
-from tequio.kit.prepared import prepared
-from tequio.people.models import Institution
-from tequio.tracking.models import Evidence, StatusChange
+from tequio.tracking.models import Evidence
 from tequio.tracking.queries.figures import CommitmentProgress
 from tequio.tracking.queries.proof import count_proof
 from tequio.tracking.queries.rows import LeafRow, standing_of
-from tequio.web.ways import Link
 
 
 @dataclass(frozen=True)
@@ -59,23 +54,3 @@ def find_objections(disputes: Iterable[Dispute]) -> Mapping[str, Objection]:
         if name.id in proves:
             found[proves[name.id]].append(one)
     return {key: Objection(rows) for key, rows in found.items()}
-
-
-def link_speakers(rows: Sequence[LeafRow]) -> dict[int, Link]:
-    """Name the institution that wrote the note of each row that has one, by the key of its milestone; two queries."""
-    notes = {row.milestone.pk: row.note for row in rows if row.note}
-    who = {leaf: body for leaf, note, body in _select_notes(list(notes)) if note == notes[leaf]}
-    links = {one.pk: Link(one.name, one.name_url) for one in _select_speakers(list(set(who.values())))}
-    return {leaf: links[body] for leaf, body in who.items()}
-
-
-@prepared
-def _select_notes(milestones: list[int]) -> QuerySet[StatusChange, tuple[int, str, int]]:
-    told = StatusChange.objects.filter(milestone__in=milestones).exclude(note="")
-    return told.order_by("pk").values_list("milestone", "note", "office__institution")
-
-
-@prepared
-def _select_speakers(institutions: list[int]) -> QuerySet[Institution]:
-    bodies = Institution.objects.with_unlisted().filter(pk__in=institutions)
-    return bodies.select_related("jurisdiction", "merged_into__jurisdiction")

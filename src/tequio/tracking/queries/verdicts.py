@@ -23,7 +23,7 @@ from tequio.plans.queries.shares import Part, is_complete
 from tequio.plans.vocab import PartyRole, Section, ShareRole
 from tequio.tracking.models import Assessment
 from tequio.tracking.queries.answering import Answerer, choose_leads
-from tequio.tracking.verdict import DONE, Case, Step
+from tequio.tracking.verdict import DONE, Case, Step, find_end
 from tequio.tracking.vocab import ORGANISED_SOCIETY, Completion, Status, Track
 from tequio.web.loom import Thread
 from tequio.web.ways import Link
@@ -33,7 +33,7 @@ _BODY = ("institution__jurisdiction", "institution__merged_into__jurisdiction")
 _OWN = ("pk", "commitment", "start", "end", "precision", "original_ends_on")
 _INHERITED = ("key_action__start", "key_action__end", "key_action__precision")
 _STANDING = ("status", "is_claim", "is_confirmed", "finished_on", "finished_at", "since")
-_IN_ORDER = ("key_action__order", "key_action", "objective__order", "objective", "order", "pk")
+STEP_ORDER = ("key_action__order", "key_action", "objective__order", "objective", "order", "pk")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -151,7 +151,7 @@ def _name_answerers(parties: Sequence[Party], shares: Sequence[Share], place: Ju
 @prepared
 def _select_steps(commitments: list[int]) -> QuerySet[Any, tuple[Any, ...]]:
     columns = (*_OWN, *_INHERITED, *(f"standing__{one}" for one in _STANDING))
-    return Milestone.objects.filter(commitment__in=commitments).order_by(*_IN_ORDER).values_list(*columns)
+    return Milestone.objects.filter(commitment__in=commitments).order_by(*STEP_ORDER).values_list(*columns)
 
 
 @prepared
@@ -185,7 +185,7 @@ def _read_steps(commitments: Mapping[int, Commitment]) -> Mapping[int, dict[int,
 def _make_step(place: Jurisdiction, *values: Any) -> Step:
     start, end, precision, first, above_start, above_end, above_precision = values[:7]
     status, is_claim, is_confirmed, finished_on, finished_at, since = values[7:]
-    last = when(end, precision) or when(above_end, above_precision)
+    last = find_end(end, precision, above_end, above_precision)
     is_month = first and last and last.precision == Precision.MONTH and first == last_day(first.year, first.month)
     told = (finished_at or since) if status == Status.FINISHED else None
     return Step(

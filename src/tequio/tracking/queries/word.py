@@ -17,13 +17,14 @@ from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from tequio.kit.when import when
 from tequio.people.models import Institution
 from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.answering import choose_leads, nearest_parties
 from tequio.tracking.queries.lists import public
 from tequio.tracking.queries.rules import Answerers, find_answerers
+from tequio.tracking.queries.verdicts import STEP_ORDER
+from tequio.tracking.verdict import count_days_late, find_end
 from tequio.tracking.vocab import Status
 from tequio.web.loom import Thread
 
@@ -33,7 +34,6 @@ _PLACE = tuple(f"plan__jurisdiction__{one}" for one in ("slug", "name", "time_zo
 _STEP = ("pk", "commitment", "key_action", "public_id", "title", "is_proven")
 _STANDING = ("standing__status", "standing__is_claim", "standing__is_confirmed")
 _DATES = ("end", "precision", "key_action__end", "key_action__precision")
-_IN_ORDER = ("key_action__order", "key_action", "objective__order", "objective", "order", "pk")
 
 
 class OwedStep(NamedTuple):
@@ -257,10 +257,9 @@ def _read_owed_steps(commitments: Mapping[int, Commitment], at: datetime) -> Ite
     days = {key: one.plan.jurisdiction.day_of(at) for key, one in commitments.items()}
     is_proven = Exists(Evidence.objects.standing().filter(milestone=OuterRef("pk")))
     found = Milestone.objects.filter(commitment__in=list(commitments)).annotate(is_proven=is_proven)
-    rows = found.order_by(*_IN_ORDER).values_list(*_STEP, *_STANDING, *_DATES)
+    rows = found.order_by(*STEP_ORDER).values_list(*_STEP, *_STANDING, *_DATES)
     for pk, key, action, public_id, title, has_evidence, said, is_claim, is_reported, *dates in rows:
-        end = when(*dates[:2]) or when(*dates[2:])
+        end = find_end(*dates)
         last, status = end.last if end else None, said or Status.NOT_STARTED
-        late = max(0, (days[key] - last).days) if last and status != Status.FINISHED else 0
-        how = (status, bool(is_claim), has_evidence, last, late, not is_reported)
+        how = (status, bool(is_claim), has_evidence, last, count_days_late(last, status, days[key]), not is_reported)
         yield action, OwedStep(pk, public_id, title, commitments[key], *how)

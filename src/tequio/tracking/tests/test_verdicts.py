@@ -2,18 +2,24 @@
 
 from __future__ import annotations
 
+import csv
+import io
 from datetime import date, datetime, timedelta
 from types import SimpleNamespace
 
 import pytest
+from django.test import Client
+from django.urls import reverse
 
 from tequio.contributions import actions as contributions
 from tequio.contributions.models import Contribution
 from tequio.contributions.tests import worlds as talk
 from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.tracking import actions, queries
+from tequio.tracking.queries.rows import speakers_of
 from tequio.tracking.tests import worlds
 from tequio.tracking.vocab import Alert, Outcome
+from tequio.web.ways import Link
 
 
 @pytest.fixture
@@ -143,3 +149,26 @@ def test_a_transversal_one_ended_when_the_last_party_reached_its_minimum_whateve
         keep(world, [leaf], at if number in in_time else later)
 
     assert verdict(world.lab, later).code == code
+
+
+def test_who_only_supervises_leads_in_no_page_card_or_file(world: SimpleNamespace, at: datetime) -> None:
+    Party.objects.filter(commitment=world.lab, milestone=None).delete()
+    for order, (name, role) in enumerate([("Contraloría", "supervision"), ("Archivo", "")]):
+        Party.objects.create(commitment=world.lab, section="government", name=name, role=role, order=order)
+
+    table = Client().get(reverse("tracking:place_ogp_csv", args=["nl"])).text
+
+    assert [one.text for one in verdict(world.lab, at).answerers] == ["Archivo"]
+    assert (
+        queries.promise_of(world.lab).leads == [one.leads for one in queries.cards([world.lab], at=at)] == ["Archivo"]
+    )
+    assert "Archivo" in [row["Lead Institution"] for row in csv.DictReader(io.StringIO(table))]
+
+
+def test_the_name_of_who_wrote_a_note_is_that_of_its_link(world: SimpleNamespace, at: datetime) -> None:
+    told, silent = (worlds.milestone(world.lab, name) for name in ("Reglas", "Directorio"))
+    worlds.report(told, "stuck", world.liaison, at, note="Falta gente.")
+    rows, culture = [queries.leaf(one, at=at) for one in (told, silent)], world.institutions.culture
+
+    assert queries.link_speakers(rows) == {told.pk: Link(culture.name, culture.get_absolute_url())}
+    assert speakers_of(rows) == {told.pk: culture.name, silent.pk: ""}
