@@ -91,6 +91,19 @@ def test_what_was_kept_late_cannot_pass_for_kept_in_time(world: SimpleNamespace)
     assert said["outcome"]["thing"] == world.lab.urn
 
 
+def test_a_step_beyond_the_minimum_makes_nothing_late_for_the_site_or_the_monitor(world: SimpleNamespace) -> None:
+    shares = [{"role": "party", "name": "Norte", "minimum": 1, "milestones": list(world.lab.milestones.all())}]
+    with clock.frozen(LATER):
+        drafting.save_shares(
+            commitment=world.lab, rows=shares, revision=None, reason="Se sumó.", actor=world.coordination, at=LATER
+        )
+        worlds.finish(world.under_way, world.liaison, world.coordination, LATER)
+        keeper.settle(at=LATER)
+
+        assert (world.lab.urn, "outcome", "kept") in pages.read(Client().get(world.lab.get_absolute_url()).text)
+        assert named(look(world)) == []
+
+
 def test_a_sum_that_is_ahead_of_the_log_is_no_lie(world: SimpleNamespace) -> None:
     drafting.publish_commitment(
         commitment=plans.lab(world, world.plan, MONDAY, title="Otro más"), actor=world.coordination, at=MONDAY

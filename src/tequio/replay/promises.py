@@ -82,16 +82,20 @@ class Promise:
         return all(one["status"] in _ENDED or one["status"] == "incomplete" for one in self.steps.values())
 
     def _is_done(self, statuses: frozenset[str]) -> bool:
-        """Tell whether every step is, or as many as each party owes and all that are nobody's."""
-        done = {urn for urn, one in self.steps.items() if one["status"] in statuses}
+        return self._is_enough({urn for urn, one in self.steps.items() if one["status"] in statuses})
+
+    def _is_enough(self, done: set[str]) -> bool:
+        """Tell whether every step is done, or as many as each party owes and all that are nobody's."""
         if len(done) == len(self.steps):
             return bool(done)
         taken = {urn for share in self.shares for urn in share["milestones"]}
         return all(_complies(share, done) for share in self.shares) and done >= self.steps.keys() - taken
 
     def _has_ended_late(self, zone: timedelta) -> bool:
-        days = [_find_end(one, zone) for one in self.steps.values() if one["status"] in _KEPT]
-        return self.promised_on is not None and any(day > self.promised_on for day in days if day)
+        """Tell whether what was kept in time is not enough."""
+        days = {urn: _find_end(one, zone) for urn, one in self.steps.items() if one["status"] in _KEPT}
+        last = self.promised_on
+        return last is not None and not self._is_enough({urn for urn, day in days.items() if not day or day <= last})
 
 
 class Promises:
