@@ -20,7 +20,7 @@ from tequio.plans.tests import worlds as plans
 from tequio.portal import tally
 from tequio.portal.models import NEVER, CommitmentTally, PlaceTally, StateTally
 from tequio.record import keeper
-from tequio.replay import pages
+from tequio.replay import figures, pages
 from tequio.replay.promises import Promise, coarsen
 from tequio.tracking.tests import worlds
 from tequio.tracking.verdict import Case, Step
@@ -102,6 +102,15 @@ def test_a_step_beyond_the_minimum_makes_nothing_late_for_the_site_or_the_monito
 
         assert (world.lab.urn, "outcome", "kept") in pages.read(Client().get(world.lab.get_absolute_url()).text)
         assert named(look(world)) == []
+
+
+def test_of_very_many_that_are_late_only_the_number_is_compared(world: SimpleNamespace, monkeypatch: Any) -> None:
+    monkeypatch.setattr(figures, "MOST_LATE", 0)
+    with clock.frozen(LATER):
+        tally.catch_up(LATER)
+        edit(one(CommitmentTally, commitment=world.lab), due_on=NEVER)
+
+        assert {(said["code"], said["field"]) for said in named(look(world, pages=0))} == {("figure", "all_late")}
 
 
 def test_a_sum_that_is_ahead_of_the_log_is_no_lie(world: SimpleNamespace) -> None:

@@ -24,6 +24,7 @@ CODES = frozenset({"figure", "late-unlisted"})
 _PAGES = ("/?page=1", "/atrasados/")  # asked for no page, a site of one place leads to that place
 _LATE = "/atrasados.csv"
 _MOST_BYTES = 200_000_000
+MOST_LATE = 1000  # a file of more keeps a site busy for too long: then only how many they are is compared
 
 
 @dataclass
@@ -40,6 +41,8 @@ def read_figures(site: Site) -> Figures:
     """Read what a site counts. One of an earlier release has none of it."""
     found = Figures(late_url=site.url + _LATE)
     for url in [*(site.url + path for path in _PAGES), found.late_url]:
+        if url == found.late_url and _says_too_many(found):
+            break
         try:
             text = site.get(url, most_bytes=_MOST_BYTES).decode("utf-8-sig", "replace")
             if url == found.late_url:
@@ -51,6 +54,11 @@ def read_figures(site: Site) -> Figures:
         except Unreachable as error:
             found.silent[url] = str(error)
     return found
+
+
+def _says_too_many(found: Figures) -> bool:
+    counts = [value for said in found.said.values() for _urn, name, value in said if name == "late"]
+    return any(one.isdecimal() and int(one[:12]) > MOST_LATE for one in counts)
 
 
 def _read_late(url: str, text: str) -> dict[str, str]:
