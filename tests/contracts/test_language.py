@@ -24,8 +24,8 @@ from tests.house.sources import ROOT, nobody
 
 def test_no_template_holds_words_that_are_never_translated() -> None:
     """Also in the branches that no page of the tables takes."""
-    unsaid = r"{% (comment|blocktranslate)\b.*?{% end\1 %}|{% block main_class %}[^{]*|{% templatetag openbrace %}\w+"
-    tags = re.compile(unsaid + r"|{%.*?%}|{{.*?}}|{#.*?#}", re.DOTALL)
+    unsaid = r"{% (comment|blocktranslate)\b.*?{% end\1 %}|{% block main_class %}.*?{% endblock %}"
+    tags = re.compile(unsaid + r"|{% templatetag openbrace %}\w+|{%.*?%}|{{.*?}}|{#.*?#}", re.DOTALL)
     paths = [one for one in (ROOT / "src").glob("tequio/*/templates/**/*.html") if not one.name.startswith(SAMPLES)]
     said = {one: texts_of(f"<body>{tags.sub(' ', one.read_text(encoding='utf-8'))}</body>") for one in paths}
 
