@@ -2,22 +2,11 @@
 
 from __future__ import annotations
 
-from tequio.agreements.events import PledgeWithdrawn
-from tequio.contributions.events import ContributionErased, ContributionHidden, CopiesErased
+from tequio.contributions.events import ContributionErased, CopiesErased
 from tequio.kit import clock
 from tequio.kit.event import Fact
 from tequio.kit.heard import Heard, Reactions
-from tequio.people.events import (
-    AllyHidden,
-    ContactEnded,
-    ContactForgotten,
-    ContactPublished,
-    InstitutionRemoved,
-    OrganisationWithdrawn,
-    PartsChosen,
-    PostRemoved,
-)
-from tequio.plans.events import CommitmentWithdrawn, PlanWithdrawn
+from tequio.people.events import PartsChosen
 from tequio.portal import dataset, index, tally
 from tequio.record.events import EntryErased
 
@@ -50,20 +39,10 @@ def refresh_tally(heard: Heard) -> None:
 
 
 REACTIONS: Reactions = {
+    **{event: [forget_download] for event in dataset.TAKEN_BACK},
     ContributionErased: [forget_words],
     CopiesErased: [forget_words],  # also after a restore, when no fact is stated again
     EntryErased: [forget_words],
     Fact: [refresh_tally, refresh_index],
     PartsChosen: [refresh_parts, forget_download],
-    AllyHidden: [forget_download],
-    CommitmentWithdrawn: [forget_download],
-    ContactEnded: [forget_download],
-    ContactForgotten: [forget_download],
-    ContactPublished: [forget_download],  # also when it is made private
-    ContributionHidden: [forget_download],
-    InstitutionRemoved: [forget_download],
-    OrganisationWithdrawn: [forget_download],
-    PlanWithdrawn: [forget_download],
-    PledgeWithdrawn: [forget_download],
-    PostRemoved: [forget_download],
 }
