@@ -73,7 +73,8 @@ def per_second(port: int, address: str, seconds: float, *, anew: bool = False, t
 
     With `anew` every address is another, so that nothing remembered can answer; with `tag` the asker holds the page.
     """
-    until = time.monotonic() + seconds
+    began = time.monotonic()
+    until = began + seconds
     counts = [0] * CONNECTIONS
     wrong: list[bytes] = []
     held = f"If-None-Match: {tag}\r\n" if tag else ""
@@ -102,4 +103,4 @@ def per_second(port: int, address: str, seconds: float, *, anew: bool = False, t
         thread.join()
     if wrong:
         raise RuntimeError(f"{address} answered {wrong[0]!r}")
-    return sum(counts) / seconds
+    return sum(counts) / (time.monotonic() - began)  # the last answers come after `until`
