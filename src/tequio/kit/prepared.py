@@ -13,9 +13,11 @@ and `__in`, and must read nothing else that changes: no clock, no language, no `
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import nullcontext
 from copy import copy
 from functools import lru_cache, wraps
 from itertools import count
+from threading import RLock
 from typing import Any, ParamSpec, TypeVar
 
 from django.db import DEFAULT_DB_ALIAS, connections
@@ -28,6 +30,9 @@ Shape = tuple[tuple[type, int | None], ...]
 
 LONGEST = 64  # a longer list is asked as ever: its rows cost more than its SQL
 _FIRST = 2_111_000_000  # of the stand-ins: a number that fits any column, and that no constant of a query is
+# Python's sqlite3 lets go of the interpreter at every cell, and threads that read at once spend their time handing it
+# to each other. So they take turns. Its readers wait for no writer (WAL), so that no turn is long.
+_turn = RLock()
 
 
 def prepared(build: Callable[Keys, QuerySet[Any, Row]]) -> Callable[Keys, list[Row]]:
@@ -62,6 +67,8 @@ class _Statement:
         self.queryset = build(*(row if length else row[0] for row, (_kind, length) in zip(lists, shape, strict=True)))
         self.compiler = self.queryset.query.get_compiler(DEFAULT_DB_ALIAS)
         self.sql, self.parameters = self.compiler.as_sql()
+        columns = [one[0] for one in self.compiler.select[: self.compiler.col_count]]
+        self.converters = self.compiler.get_converters(columns)
         self.stand_ins = [value for row in lists for value in row]
         if any(one not in self.parameters for one in self.stand_ins):
             raise TypeError(f"{build.__qualname__} changes or leaves out a key, so it cannot be prepared")
@@ -73,6 +80,8 @@ class _Statement:
         compiler: Any = copy(self.compiler)
         compiler.connection = connections[DEFAULT_DB_ALIAS]
         compiler.as_sql = lambda: (self.sql, parameters)
+        compiler.get_converters = lambda _columns: self.converters
         queryset: Any = self.queryset.all()
         queryset.query.get_compiler = lambda *_args, **_kwargs: compiler
-        return list(queryset)
+        with _turn if compiler.connection.vendor == "sqlite" else nullcontext():
+            return list(queryset)

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime
 
 import pytest
+from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group, Permission
 from django.db import connections
 from django.db.models import Count
@@ -54,6 +56,15 @@ def test_brings_what_was_selected_with_it(django_assert_num_queries) -> None:
 
     with django_assert_num_queries(1):
         assert read(one.pk)[0].content_type.model == one.content_type.model
+
+
+def test_gives_instants_and_truths_as_such(at: datetime) -> None:
+    get_user_model().objects.create(email="enlace@example.org", last_login=at)
+    read = prepared(lambda email: get_user_model().objects.filter(email=email).values_list("last_login", "is_active"))
+
+    for _turn in range(2):
+        ((instant, is_active),) = read("enlace@example.org")
+        assert (instant, type(is_active)) == (at, bool)
 
 
 def test_uses_the_connection_of_the_thread_that_asks() -> None:
