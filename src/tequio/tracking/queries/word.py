@@ -12,11 +12,12 @@ from datetime import date, datetime
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from django.db.models import Case, Exists, OuterRef, Q, Value, When
+from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Value, When
 from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from tequio.kit.prepared import prepared
 from tequio.people.models import Institution
 from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.tracking.models import Evidence
@@ -174,7 +175,7 @@ class Word(Tally):
 def words_of(institutions: Iterable[Institution], *, at: datetime) -> dict[int, Word]:
     """Return the word of some institutions, with what was merged into them; five queries, whatever their number."""
     stakes: dict[int, dict[int, Stake]] = {one.pk: {} for one in institutions}
-    commitments = _find_naming(stakes)
+    commitments = {one.pk: one for one in _select_naming(list(stakes))}
     if commitments:
         rule = find_answerers({one.plan.jurisdiction_id for one in commitments.values()})
         parties, shares = _read_light_parties(commitments, rule), _read_light_shares(commitments, rule)
@@ -200,13 +201,14 @@ def _rank_stake(stake: Stake) -> tuple[int, ...]:
     )
 
 
-def _find_naming(bodies: Collection[int]) -> dict[int, Commitment]:
+@prepared
+def _select_naming(bodies: list[int]) -> QuerySet[Commitment]:
     """Return the public commitments that name some institutions, in whatever list."""
-    named = Institution.objects.with_unlisted().filter(Q(pk__in=list(bodies)) | Q(merged_into__in=list(bodies)))
+    named = Institution.objects.with_unlisted().filter(Q(pk__in=bodies) | Q(merged_into__in=bodies))
     parties, shares = (rows.filter(institution__in=named).order_by() for rows in (Party.objects, Share.objects))
     keys: Any = parties.values("commitment").union(shares.values("commitment"))
     found = Commitment.objects.filter(public(), pk__in=keys).select_related("plan__jurisdiction")
-    return {one.pk: one for one in found.only(*_SHOWN, *_PLACE).order_by()}
+    return found.only(*_SHOWN, *_PLACE).order_by()
 
 
 def _read_light_parties(commitments: Collection[int], rule: Answerers) -> list[Any]:
@@ -255,11 +257,16 @@ def _assign_steps(
 
 def _read_owed_steps(commitments: Mapping[int, Commitment], at: datetime) -> Iterator[tuple[int | None, OwedStep]]:
     days = {key: one.plan.jurisdiction.day_of(at) for key, one in commitments.items()}
-    is_proven = Exists(Evidence.objects.standing().filter(milestone=OuterRef("pk")))
-    found = Milestone.objects.filter(commitment__in=list(commitments)).annotate(is_proven=is_proven)
-    rows = found.order_by(*STEP_ORDER).values_list(*_STEP, *_STANDING, *_DATES)
+    rows = _select_owed_steps(list(commitments))
     for pk, key, action, public_id, title, has_evidence, said, is_claim, is_reported, *dates in rows:
         end = find_end(*dates)
         last, status = end.last if end else None, said or Status.NOT_STARTED
         how = (status, bool(is_claim), has_evidence, last, count_days_late(last, status, days[key]), not is_reported)
         yield action, OwedStep(pk, public_id, title, commitments[key], *how)
+
+
+@prepared
+def _select_owed_steps(commitments: list[int]) -> QuerySet[Any, tuple[Any, ...]]:
+    is_proven = Exists(Evidence.objects.standing().filter(milestone=OuterRef("pk")))
+    found = Milestone.objects.filter(commitment__in=commitments).annotate(is_proven=is_proven)
+    return found.order_by(*STEP_ORDER).values_list(*_STEP, *_STANDING, *_DATES)
