@@ -70,7 +70,6 @@ def test_silence_is_not_told_as_not_started(world: SimpleNamespace, at: datetime
         for name in ("hitos", "avance"):
             rows = read_book(f"{world.plan.get_absolute_url()}{name}.csv?formato=xlsx")
             assert [row["Estatus"] for row in rows if row["Hito o actividad"] == step.title] == [word]
-        assert Client().get(f"/api/v1/milestones/{step.public_id}").json()["status_name"] == word
     for address in ("/", "/nl/", "/nl/tarjeta/"):
         assert "sin empezar o sin informe" in read(address).lower()
         assert "no iniciado:" not in Client().get(address).content.decode().lower()

@@ -19,7 +19,7 @@ from tequio.plans.models import Milestone
 from tequio.record import queries as record
 from tequio.tracking import queries
 from tequio.tracking.models import Evidence, StatusChange
-from tequio.tracking.vocab import Status
+from tequio.tracking.vocab import STANDING_WORDS, Status
 from tequio.web.api import (
     ID,
     ONE_ID,
@@ -59,7 +59,7 @@ class MilestoneOut(Thing):
     ends_on: date | None = Field(description="Last day on which it is in time")
     first_ends_on: date | None = Field(description="That day as it was agreed first, before any move")
     status: str = Field(description="not-started, in-progress, stuck, finished, incomplete, or claim: under review")
-    status_name: str = Field(description="The same in words, in the language asked for, or that nobody reported")
+    status_name: str = Field(description="The same in words, in the language asked for")
     is_confirmed: bool = Field(description="Somebody reported it; if not, it is the initial status")
     since: datetime | None = Field(description="Since when it has this status (UTC)")
     began_at: datetime | None = Field(description="When it was reported to have begun (UTC)")
@@ -231,7 +231,7 @@ def _standing_fields(row: queries.LeafRow) -> dict[str, Any]:
         "ends_on": row.ends_on,
         "first_ends_on": row.first_ends_on,
         "status": row.code,
-        "status_name": row.word,
+        "status_name": str(STANDING_WORDS[row.code]),
         "is_confirmed": row.is_confirmed,
         "since": row.since,
         "began_at": row.began_at,
