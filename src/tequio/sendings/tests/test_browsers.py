@@ -86,8 +86,9 @@ def test_two_clicks_make_one_thing_and_back_asks_nothing(world: SimpleNamespace,
 
 
 def test_a_session_that_ends_costs_a_password_and_a_code(
-    world: SimpleNamespace, visit: Visit, picture: Path, both_widths: Look
+    world: SimpleNamespace, visit: Visit, picture: Path, both_widths: Look, settings
 ) -> None:
+    settings.MFA_TOTP_TOLERANCE = 1  # the half minute may end between making the code and sending it
     user = world.coordination.user
     user.set_password(PASSWORD)
     user.save()
