@@ -8,7 +8,7 @@ note     header-below-title  The header stands in row 4; the 3 rows above it are
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
 
@@ -39,6 +39,8 @@ class Finding:
     """One thing that was found. `count` is how many rows or cells it stands for, `column` is empty for the whole file.
 
     `code` never changes once published. `values` fill the sentence; they never hold a personal value.
+    `is_loss` tells that the table lacks something that the file holds, or may say it otherwise: a row, a sheet, the
+    currency of an amount. Whoever hands the table on says so.
     """
 
     code: str
@@ -48,6 +50,11 @@ class Finding:
     count: int = 1
     column: str = ""
     examples: tuple[Example, ...] = ()
+    is_loss: bool = False
+
+    def as_loss(self) -> Finding:
+        """Return the same finding, of something that the table lacks or may say otherwise than its file."""
+        return replace(self, is_loss=True)
 
     def say(self, tongue: Tongue = ENGLISH) -> str:
         """Return the sentence; `column` and `n` (the count) are among its values."""

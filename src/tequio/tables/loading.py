@@ -324,7 +324,7 @@ def _long_findings(aside: Sequence[Row], width: int) -> list[Finding]:
         "%(n)s rows have more cells than the header, which has %(width)s. They were set aside: mend them in the file.",
     )
     at = (Example(number, _row_text(cells)) for number, cells in aside[:MOST_EXAMPLES])
-    return [error("long-rows", says, count=len(aside), at=at, width=width)]
+    return [error("long-rows", says, count=len(aside), at=at, width=width).as_loss()]
 
 
 def _row_text(cells: Sequence[str | None]) -> str:
