@@ -23,7 +23,7 @@ from typer.testing import CliRunner
 
 from tequio import __version__
 from tequio.config.api import root
-from tequio.config.cli import app
+from tequio.config.cli.whole import app
 from tequio.contributions import actions as speaking
 from tequio.kit import clock
 from tequio.people import actions as people

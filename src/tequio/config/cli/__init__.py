@@ -1,35 +1,19 @@
 """The command `tequio`."""
 
+import gc
 import sys
 
-from tequio.config.cli import (
-    copies,
-    custody,
-    data,
-    deploying,
-    entering,
-    erasing,
-    founding,
-    record,
-    serving,
-    site,
-    watching,
-)
-from tequio.config.cli.frame import app
 from tequio.kit import renames
-from tequio.tlog import witness_cli
-
-app.add_typer(witness_cli.app)
-
-# As an operator meets them; what is not here follows.
-_ORDER = (
-    "init", "serve", "doctor", "backup", "restore", "migrate", "deploy", "recovery_key", "new_secret_key",
-    "remove_second_step", "work", "search", "import_documents", "export", "demo", "manage", "version",
-)  # fmt: skip
-_PLACES = {name: number for number, name in enumerate(_ORDER)}
-app.registered_commands.sort(key=lambda one: _PLACES.get(getattr(one.callback, "__name__", ""), len(_ORDER)))
 
 
 def main() -> None:
-    """Run the command line."""
-    app(renames.respelled(sys.argv[1:]), prog_name="tequio")
+    """Run the command line. The commands for tables are typed often and wait for no other (decision 0027)."""
+    words = renames.respelled(sys.argv[1:])
+    if words[:1] == ["data"]:
+        gc.set_threshold(50_000)  # modules come in and none goes: to look for rubbish among them is time lost
+        from tequio.config.cli import data
+    else:
+        from tequio.config.cli import whole
+    from tequio.config.cli.frame import app
+
+    app(words, prog_name="tequio")

@@ -5,11 +5,11 @@ from __future__ import annotations
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
-from rich.console import Console
-from rich.progress import BarColumn, TaskID, TextColumn, TimeElapsedColumn
-from rich.progress import Progress as Bars
+if TYPE_CHECKING:
+    from rich.progress import Progress as Bars
+    from rich.progress import TaskID
 
 
 class Progress(Protocol):
@@ -31,6 +31,10 @@ def show_progress(*, quiet: bool = False) -> Iterator[Progress]:
     if quiet:
         yield silent
     elif sys.stderr.isatty():
+        from rich.console import Console
+        from rich.progress import BarColumn, TextColumn, TimeElapsedColumn
+        from rich.progress import Progress as Bars
+
         stage, count = TextColumn("{task.description}"), TextColumn("{task.fields[count]}")
         with Bars(stage, BarColumn(), count, TimeElapsedColumn(), console=Console(stderr=True)) as bars:
             yield _Drawn(bars)

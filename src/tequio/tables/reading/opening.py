@@ -1,17 +1,21 @@
-"""Any file as a table: by its content, whatever its name says."""
+"""Any file as a table: by its content, whatever its name says. Only the reader that it needs is imported."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from tequio.tables.limits import DEFAULT, Limits
-from tequio.tables.reading import archive, geo, geojson, jsonlines, jsons, workbook
 from tequio.tables.reading.delimited import Delimited, open_delimited
 from tequio.tables.reading.sheet import Sheet
 from tequio.tables.reading.sniffing import Kind, kind_of
 
+if TYPE_CHECKING:
+    from tequio.tables.reading.archive import Unpacked
+
 Source = Delimited | Sheet
+
+_PACKED = (Kind.GZIP, Kind.ZIP)
 
 
 def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DEFAULT) -> Source:
@@ -21,29 +25,42 @@ def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DE
     """
     kind = kind_of(path)
     if kind in _PACKED:
-        unpacked = _PACKED[kind](path, scratch, part, limits)
+        unpacked = _unpack(kind, path, scratch, part, limits)
         source = open_table(unpacked.path, scratch=scratch, limits=limits)
         source.findings[:0] = unpacked.findings
         return source
     if kind is Kind.DELIMITED:
         return open_delimited(path, scratch=scratch, limits=limits)
-    return _SHEETS[kind](path, part, limits)
+    return _read_sheet(kind, path, part, limits)
 
 
-_PACKED: dict[Kind, Callable[[Path, Path, str, Limits], archive.Unpacked]] = {
-    Kind.GZIP: lambda path, scratch, _part, limits: archive.gunzip(path, scratch, limits=limits),
-    Kind.ZIP: lambda path, scratch, part, limits: archive.unzip(path, scratch, member=part, limits=limits),
-}
-_SHEETS: dict[Kind, Callable[[Path, str, Limits], Sheet]] = {
-    Kind.XLSX: lambda path, part, limits: workbook.read(path, sheet=_tab(part), limits=limits),
-    Kind.ODS: lambda path, part, limits: workbook.read(path, sheet=_tab(part), limits=limits),
-    Kind.JSON: lambda path, _part, limits: jsons.read(path, limits=limits),
-    Kind.NDJSON: lambda path, _part, limits: jsonlines.read(path, limits=limits),
-    Kind.GEOJSON: lambda path, _part, limits: geojson.read(path, limits=limits),
-    Kind.SHAPEFILE: lambda path, part, limits: geo.read(path, layer=part, limits=limits),
-    Kind.GPKG: lambda path, part, limits: geo.read(path, layer=part, limits=limits),
-}
+def _unpack(kind: Kind, path: Path, scratch: Path, part: str, limits: Limits) -> Unpacked:
+    from tequio.tables.reading import archive
+
+    if kind is Kind.ZIP:
+        return archive.unzip(path, scratch, member=part, limits=limits)
+    return archive.gunzip(path, scratch, limits=limits)
 
 
-def _tab(part: str) -> str | int | None:
-    return int(part) if part.isdecimal() else part or None
+def _read_sheet(kind: Kind, path: Path, part: str, limits: Limits) -> Sheet:
+    match kind:
+        case Kind.JSON:
+            from tequio.tables.reading import jsons
+
+            return jsons.read(path, limits=limits)
+        case Kind.NDJSON:
+            from tequio.tables.reading import jsonlines
+
+            return jsonlines.read(path, limits=limits)
+        case Kind.GEOJSON:
+            from tequio.tables.reading import geojson
+
+            return geojson.read(path, limits=limits)
+        case Kind.SHAPEFILE | Kind.GPKG:
+            from tequio.tables.reading import geo
+
+            return geo.read(path, layer=part, limits=limits)
+        case _:
+            from tequio.tables.reading import workbook
+
+            return workbook.read(path, sheet=int(part) if part.isdecimal() else part or None, limits=limits)

@@ -191,7 +191,7 @@ def _row(chance: random.Random, number: int) -> list[str]:
         f"{north + chance.uniform(-0.1, 0.1):.6f}",
         f"{east + chance.uniform(-0.1, 0.1):.6f}",
         "sí" if chance.random() < 0.2 else "no",
-        _asked(chance),
+        write_request(chance),
     ]
 
 
@@ -204,7 +204,7 @@ def _day(day: date, chance: random.Random) -> str:
     return f"{day.day} de {_MONTHS[day.month - 1]} de {day.year}"
 
 
-def _asked(chance: random.Random) -> str:
+def write_request(chance: random.Random) -> str:
     parts = [f"{chance.choice(_ASKS)} {chance.choice(_TOPICS)}, {chance.choice(_TAILS)}."]
     parts += [
         f"{chance.choice(_ASKS)} {chance.choice(_TOPICS)}, {chance.choice(_TAILS)}."
