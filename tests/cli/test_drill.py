@@ -9,7 +9,6 @@ import json
 import re
 import socket
 import subprocess
-import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
@@ -19,8 +18,8 @@ from urllib.error import HTTPError
 from urllib.parse import urljoin
 
 import pytest
-from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value
 
+from tequio.people.tests.worlds import make_code
 from tests.cli.installation import Installation, installation
 from tests.cli.test_cloned_site import Neighbour
 from tests.cli.test_deploy import PROXIES, make_certificate
@@ -105,11 +104,6 @@ def is_answered(port: int) -> bool:
         return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
-def code_of(secret: str) -> str:
-    """Return what an authenticator application shows."""
-    return str(format_hotp_value(hotp_value(secret, int(time.time()) // 30)))
-
-
 @dataclass
 class People:
     """Those who work at a site, each with a browser of their own."""
@@ -130,7 +124,7 @@ class People:
         visit.open("/cuenta/login/")
         visit.send("Entrar", login=FOUNDING["email"], password=password)
         (secret,) = (one.value for one in visit.page.iter("input") if re.fullmatch("[A-Z2-7]{32}", one.value or ""))
-        visit.send("Activar", code=code_of(secret))
+        visit.send("Activar", code=make_code(secret))
         assert "Códigos de recuperación" in visit.text
         return str(secret)
 
@@ -198,7 +192,7 @@ class People:
         self.coordinator, self.liaison = self.visitor(), self.visitor()
         self.coordinator.open("/cuenta/login/")
         self.coordinator.send("Entrar", login=FOUNDING["email"], password=password)
-        self.coordinator.send("Iniciar sesión", code=code_of(secret))
+        self.coordinator.send("Iniciar sesión", code=make_code(secret))
         assert "Qué te espera" in self.coordinator.text
         self.liaison.open("/cuenta/login/")
         self.liaison.send("Entrar", login="enlace@cultura.example", password=PASSWORD)

@@ -27,8 +27,6 @@ print(user.email)
 """
 # Enter with the password and the code of the second step; print what each page answers.
 ENTER = """
-import time
-from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value
 from django.core.cache import cache
 from django.test import Client
 from tequio.people.models import User
@@ -37,7 +35,7 @@ cache.clear()
 client = Client(SERVER_NAME="localhost")
 asked = client.post("/cuenta/login/", {{"login": {email!r}, "password": {password!r}}})
 print(asked["Location"])
-code = format_hotp_value(hotp_value(worlds.SECRET, int(time.time()) // 30))
+code = worlds.make_code()
 answer = client.post("/cuenta/2fa/authenticate/", {{"code": code}})
 print(answer.status_code, client.get("/nl/personas/").status_code)
 if answer.status_code != 302:

@@ -9,7 +9,7 @@ import pytest
 from allauth.mfa.adapter import get_adapter
 from allauth.mfa.models import Authenticator
 from allauth.mfa.recovery_codes.internal.auth import RecoveryCodes
-from allauth.mfa.totp.internal.auth import TOTP, format_hotp_value, hotp_value, yield_hotp_counters_from_time
+from allauth.mfa.totp.internal.auth import TOTP
 from django.core.cache import cache
 
 from tequio.kit.policy import Denied
@@ -51,5 +51,5 @@ def _count_by_seal() -> dict[Seal, int]:
 
 def _enters(user: Any) -> bool:
     cache.clear()
-    code = format_hotp_value(hotp_value(worlds.SECRET, next(iter(yield_hotp_counters_from_time()))))
+    code = worlds.make_code()
     return bool(TOTP(Authenticator.objects.get(user=user, type="totp")).validate_code(code))

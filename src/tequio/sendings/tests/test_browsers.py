@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from pathlib import Path
@@ -11,7 +10,6 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value
 from django.core.cache import cache
 from django.db import connection
 from django.test import Client
@@ -106,7 +104,7 @@ def test_a_session_that_ends_costs_a_password_and_a_code(
     page.fill("[name=login]", user.email)
     page.fill("[name=password]", PASSWORD)
     page.click(f"{SEND} >> nth=0")
-    page.fill("[name=code]", format_hotp_value(hotp_value(worlds.SECRET, int(time.time()) // 30)))
+    page.fill("[name=code]", worlds.make_code())
     page.click(f"{SEND} >> nth=0")
 
     assert page.url.endswith("/nl/reglas/")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -13,7 +12,7 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 from allauth.mfa.models import Authenticator
 from allauth.mfa.recovery_codes.internal.auth import RecoveryCodes
-from allauth.mfa.totp.internal.auth import TOTP, format_hotp_value, hotp_value
+from allauth.mfa.totp.internal.auth import TOTP
 from django.contrib.sessions.models import Session
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
@@ -42,7 +41,7 @@ def sign_in(client: Client, user: User, address: str) -> Any:
     (following,) = parse_qs(urlsplit(address).query)["next"]
     answer = client.post(LOGIN, {"login": user.email, "password": PASSWORD, "next": following})
     if answer["Location"].startswith("/cuenta/2fa/"):
-        code = format_hotp_value(hotp_value(worlds.SECRET, int(time.time()) // 30))
+        code = worlds.make_code()
         answer = client.post(answer["Location"], {"code": code})
     return answer
 
