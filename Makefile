@@ -16,7 +16,10 @@ venv: $(STAMP) ## Make the virtual environment with the pinned dependencies
 $(STAMP): requirements/dev.txt pyproject.toml build_catalogue.py build_look.py $(CATALOGUES)
 	@test -x $(BIN)/python || $(PYTHON) -m venv $(VENV)
 	@$(BIN)/python -c "import uv" 2>/dev/null || $(BIN)/pip install -q --require-hashes -r requirements/uv.txt
+	@# What a site runs is compiled, as pip leaves it: a shell may forbid Python to keep that, and every start would pay.
+	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --require-hashes --compile-bytecode -r requirements/base.txt
 	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --require-hashes -r requirements/dev.txt
+	@$(BIN)/python -m compileall -q -j 0 -x /tests/ src/tequio
 	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --no-deps --no-build-isolation -e .
 	@touch $@
 
