@@ -41,6 +41,10 @@ class Table:
         chance = random.Random(1)
         return (self.make_row(chance, number) for number in count(1))
 
+    def count_spoilt(self, rows: int) -> int:
+        """Return how many of its first rows break a rule."""
+        return rows // _SPOILT
+
     def write(self, path: Path, *, megabytes: int) -> int:
         """Write about so much as CSV, and return how many rows it has."""
         with path.open("w", encoding="utf-8", newline="") as file:

@@ -67,7 +67,7 @@ def _beside_duckdb(folder: Path) -> list[str]:
 def _beside_frictionless(folder: Path) -> list[str]:
     file = folder / "20.csv"
     planted.write(file, most_bytes=20_000_000)
-    python = _installed(folder / "peer", FRICTIONLESS)
+    python = install_peer(folder / "peer", FRICTIONLESS)
     if python is None:
         print(f"  {FRICTIONLESS} could not be installed: NOT MEASURED")
         return ["frictionless was not measured"]
@@ -80,7 +80,7 @@ def _beside_frictionless(folder: Path) -> list[str]:
     times = theirs["seconds"] / ours
     print(f"20 MB, the same schema ({time.perf_counter() - began:.0f} s in all):")
     print(f"  {FRICTIONLESS:<46} {theirs['seconds']:6.2f} s, {theirs['errors']:,} errors")
-    print(f"  tequio data check                              {ours:6.2f} s  {times:.1f} × faster (at least {PEER:.0f})")
+    print(f"  read, counted, rules, profile, keys            {ours:6.2f} s  {times:.1f} × faster (at least {PEER:.0f})")
     return [f"checking is only {times:.1f} × faster than frictionless"] if times < PEER else []
 
 
@@ -103,11 +103,12 @@ print(json.dumps({"seconds": seconds, "errors": report.stats["errors"]}))
 """
 
 
-def _installed(place: Path, what: str) -> str | None:
+def install_peer(place: Path, what: str) -> str | None:
+    """Install a peer in an environment of its own, compiled as pip leaves it; return its Python, or None."""
     python = place / "bin" / "python"
     for command in (
         [sys.executable, "-m", "venv", str(place)],
-        [sys.executable, "-m", "uv", "pip", "install", "-q", "--python", str(python), what],
+        [sys.executable, "-m", "uv", "pip", "install", "-q", "--compile-bytecode", "--python", str(python), what],
     ):
         if subprocess.run(command, capture_output=True).returncode:
             return None
