@@ -80,7 +80,7 @@ def assess(
     hidden = {one.column for one in suspicions if one.needs_decision}
     columns = [_mask_profile(one) if one.name in hidden else one for one in profile.profile_columns(on, checked)]
     findings = [
-        *table.findings,
+        *(_without_rows(one, table.first) if hidden else one for one in table.findings),
         *(_lacking_column(name) for name in lacking),
         *(one for result in checked.results if (one := finding_of(result)) is not None),
         *(one for name, guessed in guesses.items() for one in _guess_findings(name, guessed)),
@@ -114,6 +114,13 @@ def _mask_profile(column: Column) -> Column:
 def _without_values(finding: Finding) -> Finding:
     """Leave the rows of a finding, and not what stands in them: its column holds personal data."""
     return replace(finding, examples=tuple(Example(one.row) for one in finding.examples))
+
+
+def _without_rows(finding: Finding, first: int) -> Finding:
+    """Leave out the text of whole rows below the header: in one set aside, any cell may be the personal one."""
+    is_whole = not finding.column
+    shown = tuple(Example(one.row) if is_whole and one.row >= first else one for one in finding.examples)
+    return replace(finding, examples=shown)
 
 
 def _lacking_column(column: str) -> Finding:

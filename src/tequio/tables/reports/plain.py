@@ -5,15 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from tequio.kit.tongue import ENGLISH, Tongue
+from tequio.kit.tongue import ENGLISH, Tongue, sentence
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.assessment import Assessment
-from tequio.tables.finding import Finding
+from tequio.tables.checked import Verdict
+from tequio.tables.finding import Example, Finding
 from tequio.tables.profiling import Column
 from tequio.tables.quality import scores
 
 _SAYS = _("%(rows)s rows, %(columns)s columns")
 _ROWS = _("rows")
+_ROW = _("row %(row)s")
+_AS_IT_IS = "%(text)s"
 _FINE = _("Nothing to mend was found.")
 
 
@@ -31,7 +34,46 @@ def lines(assessment: Assessment, tongue: Tongue = ENGLISH) -> Iterator[str]:
     if not assessment.findings:
         yield tongue.gettext(_FINE)
     for finding in assessment.findings:
-        yield f"{tongue.gettext(str(finding.severity)):<11}{finding.say(tongue)}{_places(finding, tongue)}"
+        yield _finding_line(finding, tongue) + _places(finding, tongue)
+
+
+def verdict_lines(verdict: Verdict, tongue: Tongue = ENGLISH) -> Iterator[str]:
+    """Yield the short report on one table of several: its name and size, then what was found."""
+    name, found = escape_text(verdict.name), verdict.found
+    size = found and tongue.gettext(_SAYS) % {"rows": f"{found.rows:,}", "columns": len(found.columns)}
+    yield f"{name}: {size}" if size else f"{name}:"
+    if not verdict.findings:
+        yield f"  {tongue.gettext(_FINE)}"
+    for finding in verdict.findings:
+        yield f"  {_finding_line(finding, tongue)}{_places(finding, tongue)}"
+
+
+def spell_finding(finding: Finding, tongue: Tongue = ENGLISH) -> Iterator[str]:
+    """Yield a finding, and below it each of its places with what stands there."""
+    yield _finding_line(finding, tongue)
+    for one in finding.examples:
+        place = [tongue.gettext(_ROW) % {"row": one.row}] if one.row else []
+        yield "  " + ": ".join([*place, *([escape_text(one.text)] if one.text else [])])
+    if finding.count > len(finding.examples) > 0:
+        yield "  …"
+
+
+def escape_text(text: str) -> str:
+    """Return what a file holds on one line, without a character that could deceive a terminal."""
+    return sentence(_AS_IT_IS, {"text": text.encode(errors="backslashreplace").decode()})
+
+
+def verdict_json(verdict: Verdict, tongue: Tongue = ENGLISH) -> dict[str, Any]:
+    """Return the report on a table with its name; `refused` is the code of why it was not read, or null."""
+    about = {"file": escape_text(str(verdict.file)), "part": verdict.part or None}
+    if verdict.found:
+        return {**about, "refused": None, **as_json(verdict.found, tongue)}
+    return {
+        **about,
+        "refused": verdict.refusal and verdict.refusal.code,
+        "findings": [one.as_json(tongue) for one in verdict.findings],
+        "worst": verdict.worst and str(verdict.worst),
+    }
 
 
 def as_json(assessment: Assessment, tongue: Tongue = ENGLISH) -> dict[str, Any]:
@@ -73,9 +115,18 @@ def _profile(column: Column) -> dict[str, Any]:
     }
 
 
+def _finding_line(finding: Finding, tongue: Tongue) -> str:
+    severity = tongue.gettext(str(finding.severity))
+    return f"{severity:<10} {finding.say(tongue)}"
+
+
+def _place_text(one: Example) -> str:
+    return f"{one.row} ({escape_text(one.text)})" if one.text else str(one.row)
+
+
 def _places(finding: Finding, tongue: Tongue) -> str:
     if not finding.examples:
         return ""
-    said = ", ".join(f"{one.row}" + (f" ({one.text})" if one.text else "") for one in finding.examples[:3])
+    said = ", ".join(map(_place_text, finding.examples[:3]))
     more = "…" if finding.count > 3 else ""
     return f"  [{tongue.gettext(_ROWS)} {said}{more}]"

@@ -1,0 +1,132 @@
+"""What the data commands do that hand a table on. Each says what it lacks of its file."""
+
+from __future__ import annotations
+
+import csv
+import shutil
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass, replace
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import typer
+
+from tequio.config.cli.data import WARNED
+from tequio.config.cli.data_checking import print_json, tell_doubts
+from tequio.config.cli.frame import _, complain, tongue
+from tequio.tables import checked
+from tequio.tables.checked import Held, Terms
+from tequio.tables.store.files import hash_file
+from tequio.tables.store.publishing import Version, publish
+
+
+@dataclass(frozen=True)
+class _Typed:
+    """The typed table of a file; `is_short` if it lacks something that the file holds."""
+
+    held: Held
+    version: Version
+    is_short: bool
+
+
+def run_convert(file: Path, to: Path, part: str, terms: Terms, aside: Path | None) -> int:
+    """Write a table in another form, whole or not at all."""
+    if to.suffix not in (".csv", ".parquet", ".duckdb"):
+        raise typer.BadParameter(_("Its name ends with .csv, .parquet or .duckdb"), param_hint="TO")
+    _refuse_taken({"TO": to, "--aside": aside})
+    with _type_table(file, part, terms) as typed, ExitStack() as drafts:
+        version = typed.version
+        _write_version(drafts.enter_context(_draft_file(to)), version)
+        if aside:
+            from tequio.tables.store.aside import write_aside
+
+            write_aside(typed.held, version, drafts.enter_context(_draft_file(aside)))
+    said = {"rows": f"{version.rows:,}", "file": to, "unread": f"{version.unread:,}"}
+    typer.echo(_("%(rows)s rows were written to %(file)s.") % said)
+    if version.unread:
+        typer.echo(_("Cells that could not be read as their column says, and have no value there: %(unread)s.") % said)
+    if typed.is_short and not aside:
+        complain(_("What was written lacks something of the file. --aside FILE lists its rows and cells."))
+    return WARNED if typed.is_short else 0
+
+
+def _write_version(to: Path, version: Version) -> None:
+    if to.suffix == ".csv":
+        from tequio.tables.store.exporting import as_csv
+
+        as_csv(version.database, to)
+    else:
+        shutil.copyfile(version.parquet if to.suffix == ".parquet" else version.database, to)
+
+
+def run_query(file: Path, sql: str, part: str, *, as_json: bool) -> int:
+    """Print the answer to a question, and nothing else, on standard output."""
+    from tequio.tables.query.sandbox import Sandbox
+
+    with TemporaryDirectory(prefix="tequio-data-") as folder:
+        with _type_table(file, part, checked.USUAL, Path(folder)) as typed:
+            database = typed.version.database
+        with Sandbox(workers=1) as sandbox:
+            answer = sandbox.ask(database, sql)
+    if as_json:
+        print_json([dict(zip(answer.columns, row, strict=True)) for row in answer.rows])
+    else:
+        writer = csv.writer(sys.stdout, lineterminator="\n")
+        writer.writerow(answer.columns)
+        writer.writerows(answer.rows)
+    if answer.is_cut:
+        complain(_("Only the first rows are shown."))
+    return WARNED if typed.is_short else 0
+
+
+def run_diff(files: Sequence[Path], key: tuple[str, ...], terms: Terms, csv_: Path | None, *, as_json: bool) -> int:
+    """Say what differs between two tables."""
+    from tequio.tables.reports import differing
+    from tequio.tables.store.diff import diff
+
+    _refuse_taken({"--csv": csv_})
+    with TemporaryDirectory(prefix="tequio-data-") as folder:
+        databases = []
+        for side, file in zip(("before", "after"), files, strict=True):
+            with _type_table(file, "", terms, Path(folder) / side) as typed:
+                databases.append(typed.version.database)
+        found = diff(databases[0], databases[1], key)
+        if csv_:
+            with _draft_file(csv_) as draft:
+                found.write_csv(draft)
+    if as_json:
+        print_json(differing.as_json(found))
+    else:
+        typer.echo("\n".join(differing.lines(found, tongue())))
+    return 0
+
+
+@contextmanager
+def _type_table(file: Path, part: str, terms: Terms, into: Path | None = None) -> Iterator[_Typed]:
+    """Make a version of a file, in a folder or for as long as the block lasts, and tell the doubts about it."""
+    with checked.hold_file(file, replace(terms, is_personal=False), part=part) as held:
+        version = publish(held.table, held.found, into or held.scratch / "version", source=hash_file(file), sort=())
+        is_short = tell_doubts(file, [*held.found.findings, *version.findings])
+        yield _Typed(held, version, is_short or bool(version.unread))
+
+
+def _refuse_taken(targets: dict[str, Path | None]) -> None:
+    """Refuse to write over a file, or two things to one."""
+    taken = set()
+    for hint, path in targets.items():
+        if path is None:
+            continue
+        if path.exists() or path.resolve() in taken:
+            raise typer.BadParameter(_("%(file)s is there already.") % {"file": path}, param_hint=hint)
+        taken.add(path.resolve())
+
+
+@contextmanager
+def _draft_file(to: Path) -> Iterator[Path]:
+    """Give a place to write a file, which gets its name only if the block ends well."""
+    to.parent.mkdir(parents=True, exist_ok=True)
+    with TemporaryDirectory(prefix=".tequio-", dir=to.parent) as folder:
+        yield Path(folder) / to.name
+        (Path(folder) / to.name).replace(to)
