@@ -9,7 +9,7 @@ from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Example, Finding, Severity, error, note, warning
 from tequio.tables.kinds.inference import Guess, guess
-from tequio.tables.kinds.reading import Kind
+from tequio.tables.kinds.reading import Kind, Reading
 from tequio.tables.loading import Loaded
 from tequio.tables.mexico.lists import LISTS
 from tequio.tables.personal import findings as personal
@@ -76,7 +76,7 @@ def assess(
     profile = Profile(table.columns, readings, *sample_values(on, readings, table.columns))
     lists = {**LISTS, **(catalogues or {})}
     checked = checking.check(on, rules, readings, catalogues=lists, measures=profile, number=table.number)
-    suspicions = scan(table.connection, number=table.number) if is_personal else []
+    suspicions = _suspect(table, readings, checked) if is_personal else []
     hidden = {one.column for one in suspicions if one.needs_decision}
     columns = [_mask_profile(one) if one.name in hidden else one for one in profile.profile_columns(on, checked)]
     findings = [
@@ -92,6 +92,14 @@ def assess(
     order = {severity: place for place, severity in enumerate(Severity)}
     findings.sort(key=lambda one: order[one.severity])
     return Assessment(columns, checked.rows, checked.results, findings, suspicions, checked.odd)
+
+
+def _suspect(table: Loaded, readings: Mapping[str, Reading], checked: checking.Checked) -> list[Suspicion]:
+    """Look for personal data, with what the check has learned: days and short numbers hide nothing."""
+    read = {one.rule.columns[0] for one in checked.results if isinstance(one.rule.test, Readable) and not one.count}
+    longest = {Kind.DATE: 40, Kind.DATETIME: 40, Kind.INTEGER: 12, Kind.NUMBER: 12}
+    values = {one for one in read if (checked.measured[one]["longest"] or 0) <= longest.get(readings[one].kind, 0)}
+    return scan(table.connection, number=table.number, few=checked.few, values=values)
 
 
 def _guesses(on: Engine, columns: Sequence[str], rows: int) -> dict[str, Guess]:

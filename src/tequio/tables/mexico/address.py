@@ -36,6 +36,7 @@ _MONTHS = "enero|febrero|marzo|abril|mayo|junio|julio|agosto|septiembre|octubre|
 _DATE = r"(?: de (?:" + _MONTHS + r"))?"
 _NUMBERED_STREET = r" +[0-9]{1,3}[A-Za-z]?,? *" + _MARK + " *" + _NUMBER  # Calle 10 #125
 SHAPE = _STREET + r"(?:" + _NAME + r",? *" + _MARK + r"? *" + _NUMBER + "|" + _NUMBERED_STREET + r")" + _DATE
+HINT = _STREET + r" [^0-9]*[0-9]"
 # Where the column's name says that addresses stand in it, the street needs no word of its own.
 NAMED = (
     r"[A-Za-zÁÉÍÓÚÜÑáéíóúüñ]{3}[" + _LETTERS + r"]*(?: [" + _LETTERS + r"]+){0,5},? +" + _MARK + r"? *" + _NUMBER

@@ -56,6 +56,7 @@ _BEFORE = (
     r"|[Bb]eneficiari[oa]|[Pp]aciente|[Qq]uejos[oa])[:, ]{1,3}(?:(?:el|la|C\.|Lic\.|Ing\.|Dra?\.) ?){0,3}"
 )
 TOLD = _BEFORE + NAME
+HINT = "^ *" + _WORD + "(?:,? (?:" + _WORD + "|[deloasy]{1,3}))+ *$|" + _BEFORE + "[" + _CAPITAL + "]"
 
 _ANNOUNCED = re.compile(_BEFORE)
 _NOT_LETTERS = re.compile(r"[^a-z]+")

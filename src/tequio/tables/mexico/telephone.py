@@ -30,6 +30,7 @@ TOLD = (
     r"\b(?:[Tt][Ee][Ll](?:[ÉéEe][Ff][Oo][Nn][Oo])?[Ss]?|[Cc][Ee][Ll](?:[Uu][Ll][Aa][Rr])?|[Mm][ÓóOo][Vv][Ii][Ll]"
     r"|[Ww][Hh][Aa][Tt][Ss] ?[Aa][Pp][Pp])\b[ .:#]{0,3}(?:(?:es|de|el|del|al|n[úu]m(?:ero)?\.?)[ :]{1,2}){0,3}"
 ) + SHAPE
+HINT = r"[A-Za-z+(][ .:#+(]*(?:[0-9][ .()-]*){9}|[0-9]{2}[ -][0-9]{3,4}[ -][0-9]{4}"
 
 _PUNCTUATION = re.compile(r"[\s().+-]+")
 _NATIONAL = re.compile(r"(?:521?|01|044|045)?([2-9][0-9]{9})")

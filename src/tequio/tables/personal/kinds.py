@@ -38,7 +38,8 @@ class Kind:
     """One kind. `named` is its shape in a column whose name announces it, `unnamed` elsewhere, "" where none is sought.
 
     What only its check digit or a common word speaks for is believed where at least `steady` of all that has the shape
-    passes. `announces` says whether a column of its name without a cell of its shape is worth a note.
+    passes. `announces` says whether a column of its name without a cell of its shape is worth a note. `hint` is a small
+    expression that matches wherever `unnamed` does, and in little else.
     """
 
     code: str
@@ -49,6 +50,7 @@ class Kind:
     not_header: re.Pattern[str] | None = None
     steady: float = 0.0
     announces: bool = False
+    hint: str = ""
 
     def place(self, words: str) -> Place:
         """Read a column's name, given as plain words."""
@@ -135,8 +137,9 @@ _ACCOUNT = (
     r"(?:\b(?:[Cc][Ll][Aa][Bb][Ee]|[Cc]uenta|CUENTA|[Tt]ransfer(?:ir|encia)|[Dd]ep[óo]sit(?:o|ar))\b[^0-9]{0,40})?"
     + clabe.SHAPE
 )
+_KEY = r"[A-Za-z&Ññ]{3}[ -]?[0-9]{6}"
 
-CURP = Kind("curp", re.compile(curp.HEADER), curp.SHAPE, curp.SHAPE, _curp, announces=True)
+CURP = Kind("curp", re.compile(curp.HEADER), curp.SHAPE, curp.SHAPE, _curp, announces=True, hint=_KEY)
 RFC = Kind(
     "rfc",
     re.compile(rfc.HEADER),
@@ -145,11 +148,14 @@ RFC = Kind(
     _rfc,
     steady=0.5,
     announces=True,
+    hint=_KEY,
 )
 RFC_COMPANY = Kind("rfc-company", re.compile(rfc.HEADER), rfc.COMPANY, "", _rfc_company)
-CLABE = Kind("clabe", re.compile(clabe.HEADER), _ACCOUNT, _ACCOUNT, _clabe, steady=0.5, announces=True)
-INE = Kind("ine", re.compile(ine.HEADER), ine.SHAPE, ine.SHAPE, _ine, announces=True)
-EMAIL = Kind("email", re.compile(email.HEADER), email.SHAPE, email.SHAPE, _email, announces=True)
+CLABE = Kind(
+    "clabe", re.compile(clabe.HEADER), _ACCOUNT, _ACCOUNT, _clabe, steady=0.5, announces=True, hint=clabe.SHAPE
+)
+INE = Kind("ine", re.compile(ine.HEADER), ine.SHAPE, ine.SHAPE, _ine, announces=True, hint=_KEY)
+EMAIL = Kind("email", re.compile(email.HEADER), email.SHAPE, email.SHAPE, _email, announces=True, hint="@")
 TELEPHONE = Kind(
     "telephone",
     re.compile(telephone.HEADER),
@@ -157,6 +163,7 @@ TELEPHONE = Kind(
     f"(?:{telephone.TOLD}|{telephone.WRITTEN})",
     _telephone,
     announces=True,
+    hint=telephone.HINT,
 )
 NAME = Kind(
     "name",
@@ -166,6 +173,7 @@ NAME = Kind(
     _name,
     not_header=re.compile(names.NOT_HEADER),
     steady=0.3,
+    hint=names.HINT,
 )
 ADDRESS = Kind(
     "address",
@@ -174,6 +182,7 @@ ADDRESS = Kind(
     address.SHAPE,
     _judge_address,
     not_header=re.compile(address.NOT_HEADER),
+    hint=address.HINT,
 )
 KINDS = (CURP, RFC, RFC_COMPANY, CLABE, INE, EMAIL, TELEPHONE, NAME, ADDRESS)
 

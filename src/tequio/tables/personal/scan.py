@@ -1,24 +1,27 @@
 """Look for personal data in every column of a table, inside longer texts too.
 
-One pass over the table counts, in each column, the cells that hold any of the shapes. Only where there are some are
-the candidates taken out, each different text once, and judged: by check digit, by the words beside them, by the name
-of the column. So the counts are exact, unless a column has more different candidates than MOST_CANDIDATES.
+One pass over the table sifts out the cells that may hold any of the shapes. Of those the candidates are taken out, each
+different text once, and judged: by check digit, by the words beside them, by the name of the column. So the counts are
+exact, unless a column has more different candidates than MOST_CANDIDATES.
 """
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Sequence
-from dataclasses import dataclass, field
+import heapq
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 
 import duckdb
 
 from tequio.tables import engine
 from tequio.tables.mexico.shape import words
 from tequio.tables.personal import kinds
-from tequio.tables.personal.kinds import KINDS, Kind, Place
+from tequio.tables.personal.kinds import KINDS
 from tequio.tables.personal.rows import Number, below_header, source_with_places
+from tequio.tables.personal.sifting import Sought, find_candidates, select_few, select_rows
 from tequio.tables.personal.suspicion import Confidence, Suspicion, Verdict
+from tequio.tables.personal.tally import Tally, judge_candidates
+from tequio.tables.rules.scan import Scan
 
 MOST_CANDIDATES = 200_000  # different texts of one kind in one column
 MOST_ROWS = 5  # numbers of rows that are told as examples
@@ -32,32 +35,24 @@ def scan(
     sample: int | None = None,
     most: int = MOST_CANDIDATES,
     number: Number = below_header,
+    few: Mapping[str, Scan] | None = None,
+    values: Collection[str] = (),
 ) -> list[Suspicion]:
     """Return what is suspected, column by column in the table's order.
 
     `sample` looks at about so many rows, evenly spread, and counts only those. `number` turns the place of a row in the
     table (from 0) into the number that people know it by; without it, 1 is the first row below the header.
+
+    What is known already saves time: `few` are the different cells of the columns that have few, and `values` the
+    columns that hold nothing but days, or numbers of at most twelve characters.
     """
     looking = _Look(connection, table, columns, most, number)
-    looking.thin(sample)
-    suspicions = [one for column in looking.promising_columns() for one in looking.judge(column)]
+    if sample is not None:
+        looking.thin(sample)
+    suspicions = looking.suspect_columns(few if few and sample is None else {}, values)
     suspicions += looking.suspect_homes(suspicions)
     order = {column: place for place, column in enumerate(looking.columns)}
     return sorted(suspicions, key=lambda one: order[one.column])
-
-
-@dataclass
-class _Column:
-    """A column that holds something: how its text is taken, and the shape of each kind in it."""
-
-    name: str
-    text: str
-    filled: int
-    places: dict[str, Place]
-    sought: list[Kind] = field(default_factory=list)  # what it may hold
-
-    def shape(self, kind: Kind) -> str:
-        return kind.named if self.places[kind.code].named else kind.unnamed
 
 
 class _Look:
@@ -65,96 +60,65 @@ class _Look:
         self, connection: duckdb.DuckDBPyConnection, table: str, only: Sequence[str] | None, most: int, number: Number
     ) -> None:
         self.connection, self.most, self.number = connection, most, number
-        described = connection.execute(f"DESCRIBE {engine.quote_name(table)}").fetchall()
+        described = connection.execute(f"SELECT * FROM {engine.quote_name(table)} LIMIT 0").description or []
         self.source, self.place = source_with_places(table, (str(row[0]) for row in described))
         self.types = {str(row[0]): str(row[1]) for row in described if only is None or row[0] in only}
         self.columns = list(self.types)
 
-    def thin(self, sample: int | None) -> None:
+    def thin(self, sample: int) -> None:
         """Look at every n-th row only."""
         rows = self._read_counts("count(*)")[0]
-        if sample is not None and rows > sample:
+        if rows > sample:
             step = -(-rows // max(1, sample))
             self.source = f"(SELECT *, {self.place} FROM {self.source} WHERE {self.place} % {step} = 0)"
 
-    def promising_columns(self) -> list[_Column]:
-        """Return the columns, each with what it may hold."""
-        counts = self._read_counts(*(f"count(*) FILTER (WHERE {self._text_sql(one)} <> '')" for one in self.columns))
-        columns = [self._make_column(name, filled) for name, filled in zip(self.columns, counts, strict=True)]
-        self._sift(columns)
-        return columns
+    def suspect_columns(self, few: Mapping[str, Scan], values: Collection[str]) -> list[Suspicion]:
+        """Return what is suspected in each column, and a note where its name announces what is not in it.
 
-    def _sift(self, columns: list[_Column]) -> None:
-        """Ask of each column, in one pass over all, whether any shape is in it; in another, which."""
-        asked = [(column, group) for column in columns if column.filled for group in _group_kinds(column)]
-        single = [(column, [kind]) for column, group in self._filter_present(asked) for kind in group]
-        for column, group in self._filter_present(single):
-            column.sought += group
-
-    def _filter_present(self, asked: list[tuple[_Column, list[Kind]]]) -> list[tuple[_Column, list[Kind]]]:
-        counts = self._read_counts(*(_count_sql(column, group) for column, group in asked))
-        return [one for one, cells in zip(asked, counts, strict=True) if cells]
-
-    def judge(self, column: _Column) -> list[Suspicion]:
-        """Return what is suspected in a column, and a note where its name announces what is not in it."""
-        found = [one for kind in column.sought for one in self._suspicions(column, kind)]
-        told = {one.kind.removesuffix("-company") for one in found}
+        A column of few different cells is tried by these; only if they hold something are its rows looked for.
+        """
+        every = [self._make_column(name, has_words=name not in values) for name in self.columns]
+        sought = [one for one in every if one.is_named or one.name not in values]
+        tried = [one for one in sought if one.name in few and not one.is_named]
+        holding = {one.column for one in self._judge(tried, [select_few(one, few[one.name]) for one in tried])}
+        sought = [one for one in sought if one.is_named or one.name not in few or one.name in holding]
+        found = self._judge(sought, [select_rows(one, self.source, self.place, few.get(one.name)) for one in sought])
+        told = {(one.column, one.kind.removesuffix("-company")) for one in found}
         found += [
-            Suspicion(kind.code, column.name, 0, column.filled, Confidence.POSSIBLE)
+            Suspicion(kind.code, column.name, 0, 0, Confidence.POSSIBLE)
+            for column in every
             for kind in KINDS
-            if kind.announces and column.places[kind.code].named and kind.code not in told
+            if kind.announces and column.places[kind.code].named and (column.name, kind.code) not in told
         ]
-        return found
+        names = list(dict.fromkeys(one.column for one in found))
+        counts = self._read_counts(*(f"count(nullif({self._text_sql(one)}, ''))" for one in names))
+        filled = dict(zip(names, counts, strict=True))
+        return [replace(one, filled=filled[one.column]) for one in found]
 
-    def _suspicions(self, column: _Column, kind: Kind) -> list[Suspicion]:
-        tally = self._tally(column, kind)
-        certain, likely, possible = tally.sort_verdicts(kind.steady)
-        cells = sum(tally.cells[one] for one in (*certain, *likely, *possible))
+    def _judge(self, columns: Sequence[Sought], selects: Sequence[str]) -> list[Suspicion]:
+        return [
+            one
+            for column, found in find_candidates(self.connection, columns, selects, self.most)
+            for one in self._suspicions(column.name, judge_candidates(found, column.places[found.kind.code]))
+        ]
+
+    def _suspicions(self, column: str, tally: Tally) -> list[Suspicion]:
+        """Return what a tally speaks for; how many cells are filled is not known yet."""
+        code, verdicts = tally.kind.code, tally.sort_verdicts()
+        believed = [one for some in verdicts for one in some]
         found = []
-        if cells or tally.unchecked:
-            best = next((label for label, verdicts in zip(Confidence, (certain, likely, possible), strict=True)
-                         if any(tally.cells[one] for one in verdicts)), Confidence.POSSIBLE)  # fmt: skip
-            found.append(
-                Suspicion(
-                    kind=kind.code,
-                    column=column.name,
-                    cells=cells,
-                    filled=column.filled,
-                    confidence=best,
-                    proven=sum(tally.cells[one] for one in certain),
-                    unchecked=tally.unchecked,
-                    rows=self._row_numbers(tally, (*certain, *likely, *possible)),
-                )
-            )
+        if (cells := tally.count(believed)) or tally.unchecked:
+            labels = (label for label, some in zip(Confidence, verdicts, strict=True) if tally.count(some))
+            best, rows = next(labels, Confidence.POSSIBLE), self._row_numbers(tally, believed)
+            found.append(Suspicion(code, column, cells, 0, best, tally.count(verdicts[0]), tally.unchecked, rows=rows))
         if official := tally.cells[Verdict.OFFICIAL]:
             rows = self._row_numbers(tally, (Verdict.OFFICIAL,))
-            found.append(
-                Suspicion(kind.code, column.name, official, column.filled, Confidence.LIKELY, official=True, rows=rows)
-            )
+            found.append(Suspicion(code, column, official, 0, Confidence.LIKELY, official=True, rows=rows))
         return found
 
-    def _row_numbers(self, tally: _Tally, verdicts: Sequence[Verdict]) -> tuple[int, ...]:
-        rows = sorted(row for verdict in verdicts for row in tally.rows.get(verdict, ()))
-        return tuple(self.number(row) for row in rows[:MOST_ROWS])
-
-    def _tally(self, column: _Column, kind: Kind) -> _Tally:
-        """Judge every different set of candidates that a cell of the column holds."""
-        shape = engine.quote_text(column.shape(kind))
-        found = self.connection.execute(
-            f"SELECT found, count(*), min(place) FROM ("
-            f"SELECT {self.place} AS place, list_distinct(regexp_extract_all({column.text}, {shape})) AS found "
-            f"FROM {self.source} WHERE regexp_matches({column.text}, {shape})) GROUP BY found ORDER BY min(place)"
-        )
-        tally, place = _Tally(), column.places[kind.code]
-        judged = 0
-        while rows := found.fetchmany(10_000):
-            for candidates, cells, row in rows:
-                if judged < self.most:
-                    tally.add(max([kind.judge(one, place) for one in candidates]), cells, row)
-                    judged += len(candidates)
-                else:
-                    tally.unchecked += cells
-        return tally
+    def _row_numbers(self, tally: Tally, verdicts: Sequence[Verdict]) -> tuple[int, ...]:
+        places = (place for verdict in verdicts for place in tally.places.get(verdict, ()))
+        return tuple(map(self.number, heapq.nsmallest(MOST_ROWS, places)))
 
     def suspect_homes(self, suspicions: Sequence[Suspicion]) -> list[Suspicion]:
         """Suspect the place of a home where the same table has somebody: exact coordinates, a street and a number."""
@@ -184,9 +148,10 @@ class _Look:
         rows = tuple(self.number(row) for (row,) in found.fetchall())
         return [Suspicion(kind, name, cells, filled, Confidence.POSSIBLE, rows=rows)]
 
-    def _make_column(self, name: str, filled: int) -> _Column:
+    def _make_column(self, name: str, *, has_words: bool) -> Sought:
         plain = words(name)
-        return _Column(name, self._text_sql(name), filled, {kind.code: kind.place(plain) for kind in KINDS})
+        sought = [kind for kind in KINDS if has_words or kind not in (kinds.NAME, kinds.ADDRESS)]
+        return Sought(name, self._text_sql(name), {kind.code: kind.place(plain) for kind in KINDS}, sought)
 
     def _text_sql(self, column: str) -> str:
         quoted = engine.quote_name(column)
@@ -198,43 +163,3 @@ class _Look:
             return []
         found = self.connection.execute(f"SELECT {', '.join(expressions)} FROM {self.source}").fetchone()
         return [int(one) for one in found or ()]
-
-
-class _Tally:
-    """How many cells got which verdict, and the first rows of each."""
-
-    def __init__(self) -> None:
-        self.cells: Counter[Verdict] = Counter()
-        self.rows: dict[Verdict, list[int]] = {}
-        self.unchecked = 0
-
-    def add(self, verdict: Verdict, cells: int, row: int) -> None:
-        """Count cells that were judged alike; they come by their first rows, in order."""
-        self.cells[verdict] += cells
-        rows = self.rows.setdefault(verdict, [])
-        if len(rows) < MOST_ROWS:
-            rows.append(row)
-
-    def sort_verdicts(self, steady: float) -> tuple[list[Verdict], list[Verdict], list[Verdict]]:
-        """Return which verdicts count, as certain, likely and possible.
-
-        A right check digit is believed where most have one: serial numbers have it in one of ten.
-        """
-        passed = sum(cells for verdict, cells in self.cells.items() if verdict >= Verdict.CHECKED)
-        shaped = passed + self.cells[Verdict.UNKNOWN] + self.cells[Verdict.NO]
-        certain, likely = [Verdict.CERTAIN], [Verdict.LIKELY]
-        if passed and steady and passed >= steady * shaped:
-            likely.append(Verdict.UNKNOWN)
-            (certain if self.cells[Verdict.CHECKED] >= 3 else likely).append(Verdict.CHECKED)
-        return certain, likely, [Verdict.POSSIBLE]
-
-
-def _group_kinds(column: _Column) -> list[list[Kind]]:
-    """Return the kinds that are asked for at once: identifiers are rare, names look like much else."""
-    sought = [kind for kind in KINDS if column.shape(kind)]
-    return [[kind for kind in sought if kind is not kinds.NAME], [kinds.NAME]]
-
-
-def _count_sql(column: _Column, group: Sequence[Kind]) -> str:
-    shape = "|".join(f"(?:{column.shape(kind)})" for kind in group)
-    return f"count(*) FILTER (WHERE regexp_matches({column.text}, {engine.quote_text(shape)}))"

@@ -1,0 +1,142 @@
+"""The few cells of a table that are worth a closer look, gathered in one pass.
+
+A large regular expression costs milliseconds to compile and a fifth of a microsecond for each cell. So every cell meets
+only one small expression, the hints of all kinds; numbers and short cells not even that; and a column of few different
+cells is sifted by these. The shapes themselves are compiled only where a hint was seen.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from typing import NamedTuple
+
+import duckdb
+
+from tequio.tables.engine import quote_name, quote_text
+from tequio.tables.personal.kinds import KINDS, Kind, Place
+from tequio.tables.rules.scan import Scan
+
+_SIFTED = quote_name("sifted  cells")
+_AT_ONCE = 50  # columns in one statement
+_SHORTEST = 6  # bytes: a@b.mx
+_HINTS = list(dict.fromkeys(kind.hint for kind in KINDS if kind.unnamed))
+_ANY = quote_text("|".join(f"(?:{hint})" for hint in _HINTS))
+
+
+@dataclass(frozen=True)
+class Sought:
+    """A column: its name, the SQL of its text, what its name says of each kind, and the kinds that it may hold."""
+
+    name: str
+    text: str
+    places: Mapping[str, Place]
+    kinds: Sequence[Kind]
+
+    @property
+    def is_named(self) -> bool:
+        """Whether its name announces some kind, of which there is then no hint."""
+        return any(self.places[kind.code].named for kind in self.kinds)
+
+    def shape(self, kind: Kind) -> str:
+        """Return what a kind looks like in it."""
+        return kind.named if self.places[kind.code].named else kind.unnamed
+
+
+class Candidate(NamedTuple):
+    """What has a kind's shape in some cells, how many they are, the first of them, and whether they hold only that."""
+
+    texts: list[str]
+    cells: int
+    place: int
+    is_bare: bool
+
+
+class Candidates(NamedTuple):
+    """The candidates of a kind in a column, those within longer texts first; and how many cells were left over."""
+
+    kind: Kind
+    taken: list[Candidate]
+    left: int
+
+
+def select_rows(column: Sought, source: str, place: str, few: Scan | None = None) -> str:
+    """Return the SQL of a column's cells that are worth a look: text, how many times, first place."""
+    where = _worth_sql(column)
+    if few:
+        where = f"{column.text} IN (SELECT {column.text} FROM {few.source} WHERE {where})"
+        return f"SELECT {column.text}, count(*), min({place}) FROM {source} WHERE {where} GROUP BY 1"
+    return f"SELECT {column.text}, 1, {place} FROM {source} WHERE {where}"
+
+
+def select_few(column: Sought, few: Scan) -> str:
+    """Return the same of a column's different cells, of which no place is known."""
+    return f"SELECT {column.text}, {few.times}, 0 FROM {few.source} WHERE {_worth_sql(column)}"
+
+
+def _worth_sql(column: Sought) -> str:
+    """Unannounced, nothing is a number of less than a CLABE's 18 digits (but for +52…), nor a short amount."""
+    text = column.text
+    if column.is_named:
+        return f"{text} <> ''"
+    return (
+        f"CASE WHEN strlen({text}) < {_SHORTEST} THEN false "
+        f"WHEN strlen({text}) < 12 AND {text} >= '$' AND {text} < '%' THEN contains({text}, '@') "
+        f"WHEN strlen({text}) < 18 AND {text} >= '-' AND {text} < ':' AND TRY_CAST({text} AS DOUBLE) IS NOT NULL "
+        f"THEN false ELSE regexp_matches({text}, {_ANY}) END"
+    )
+
+
+def find_candidates(
+    connection: duckdb.DuckDBPyConnection, columns: Sequence[Sought], selects: Sequence[str], most: int
+) -> Iterator[tuple[Sought, Candidates]]:
+    """Yield the candidates of each kind in each column, at most `most` different ones; `selects` give their cells."""
+    if not columns:
+        return
+    with _gather(connection, selects):
+        seen = ", ".join(f"bool_or(regexp_matches(text, {quote_text(hint)}))" for hint in _HINTS)
+        asked: dict[tuple[str, str], list[int]] = {}
+        for at, *flags in connection.execute(f"SELECT at_, {seen} FROM {_SIFTED} GROUP BY 1 ORDER BY 1").fetchall():
+            column, hinted = columns[at], dict(zip(_HINTS, flags, strict=True))
+            for kind in column.kinds:
+                if column.places[kind.code].named or (kind.unnamed and hinted[kind.hint]):
+                    asked.setdefault((kind.code, column.shape(kind)), []).append(at)
+        for kind in KINDS:
+            for shape in dict.fromkeys((kind.named, kind.unnamed)):
+                if among := asked.get((kind.code, shape)):
+                    for at, found in _extract(connection, kind, shape, among, most).items():
+                        yield columns[at], found
+
+
+@contextmanager
+def _gather(connection: duckdb.DuckDBPyConnection, selects: Sequence[str]) -> Iterator[None]:
+    connection.execute(f"CREATE OR REPLACE TEMP TABLE {_SIFTED} (at_ INT, text VARCHAR, times BIGINT, place BIGINT)")
+    try:
+        numbered = [f"SELECT {at}, * FROM ({select})" for at, select in enumerate(selects)]
+        for start in range(0, len(numbered), _AT_ONCE):
+            connection.execute(f"INSERT INTO {_SIFTED} {' UNION ALL '.join(numbered[start : start + _AT_ONCE])}")
+        yield
+    finally:
+        with suppress(duckdb.Error):  # what interrupted the search is what is told
+            connection.execute(f"DROP TABLE {_SIFTED}")
+
+
+def _extract(
+    connection: duckdb.DuckDBPyConnection, kind: Kind, shape: str, among: Sequence[int], most: int
+) -> dict[int, Candidates]:
+    """Take out every different set of candidates that a cell holds, in all columns where a kind has this shape."""
+    rows = connection.execute(
+        "SELECT at_, sum(cells) OVER (PARTITION BY at_), found, cells, place, bare FROM ("
+        "SELECT at_, found, sum(times) AS cells, min(place) AS place, bool_and(found[1] = text) AS bare FROM ("
+        f"SELECT *, regexp_extract_all(text, {quote_text(shape)}) AS found "
+        f"FROM {_SIFTED} WHERE at_ IN ({', '.join(map(str, among))})) WHERE len(found) > 0 GROUP BY at_, found) "
+        f"QUALIFY row_number() OVER (PARTITION BY at_ ORDER BY bare, place, found[1]) <= {max(1, int(most))} "
+        "ORDER BY at_, bare, place, found[1]"
+    ).fetchall()
+    taken: dict[int, list[Candidate]] = {}
+    left: dict[int, int] = {}
+    for at, all_, found, cells, place, is_bare in rows:
+        taken.setdefault(at, []).append(Candidate(found, cells, place, is_bare))
+        left[at] = left.get(at, all_) - cells
+    return {at: Candidates(kind, taken[at], left[at]) for at in taken}

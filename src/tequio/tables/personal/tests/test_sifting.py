@@ -1,0 +1,72 @@
+"""What makes the search fast loses nothing: not by its hints, nor by what a check already knows of a column."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from stdnum.mx import curp as their_curp
+from stdnum.mx import rfc as their_rfc
+
+from tequio.tables.mexico import curp, rfc
+from tequio.tables.personal.kinds import KINDS, Kind
+from tequio.tables.personal.scan import scan
+from tequio.tables.personal.tests import made_up
+from tequio.tables.personal.tests.made_up import table
+from tequio.tables.rules.local import Local
+from tequio.tables.tests.brought import bring
+from tests.chance import tries
+
+
+@pytest.mark.parametrize("kind", [kind for kind in KINDS if kind.unnamed], ids=lambda kind: kind.code)
+@tries(25)
+@given(data=st.data())
+def test_a_hint_is_wherever_its_shape_is(kind: Kind, data: st.DataObject) -> None:
+    text = data.draw(st.from_regex(re.compile(kind.unnamed.replace(r"\b", "")), fullmatch=True))
+
+    assert kind.hint
+    assert re.search(kind.hint.replace(r"\b", ""), text)
+
+
+@tries(50)
+@given(st.text("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ&", min_size=17, max_size=17))
+def test_check_digits_agree_with_python_stdnum(first: str) -> None:
+    assert curp.check_digit(first) == their_curp.calc_check_digit(first)
+    for key in (first[:11], first[:12], "Ñ" + first[:11]):
+        assert rfc.check_digit(key) == their_rfc.calc_check_digit(key)
+
+
+@pytest.mark.parametrize(
+    ("kind", "cell"),
+    [("curp", made_up.a_curp(1)), ("email", "1@b.mx"), ("email", "$ a@b.mx"), ("telephone", "+528123456789")],
+)
+@pytest.mark.parametrize("others", ["i", "'$' || i || '.50'", "'2025-01-0' || i % 9 + 1", "'Sin novedad ' || i % 3"])
+def test_one_cell_among_thousands_is_found_in_its_row(kind: str, cell: str, others: str) -> None:
+    with table({"nada": []}) as connection:
+        connection.execute(
+            f"CREATE TABLE many AS SELECT CASE WHEN i = 11111 THEN ? ELSE ({others})::VARCHAR END AS dato "
+            "FROM range(12000) AS numbers(i)",
+            [cell],
+        )
+        [one] = scan(connection, "many", few=Local(connection, "many").few(["dato"]))
+
+    assert (one.kind, one.cells, one.filled, one.rows) == (kind, 1, 12_000, (11_112,))
+
+
+def test_a_check_finds_a_person_in_a_column_of_numbers() -> None:
+    cells = [made_up.an_email(1) if n == 150 else str(n) for n in range(200)]
+
+    [one] = bring("cantidad,otra\n" + "".join(f"{cell},1\n" for cell in cells)).said("personal-email")
+
+    assert (one.column, [at.row for at in one.examples]) == ("cantidad", [152])
+
+
+def test_serial_numbers_beyond_the_cap_need_no_decision_and_hide_no_account() -> None:
+    folios = [f"{330_000_000_000_000_000 + n * 7}" for n in range(3_000)]
+
+    with table({"a": folios, "b": [*folios[1:], f"pago a la cuenta {made_up.a_clabe(1)}"]}) as connection:
+        [one] = scan(connection, most=2_500)
+
+    assert (one.column, one.kind, one.cells, one.rows) == ("b", "clabe", 1, (3_000,))
