@@ -7,33 +7,58 @@ The rules, and why. They look at what is filled and at the kind of what is writt
    with a label (“Dependencia:”), so that no row of data can be taken for a title.
 2. *Group headings need what is below them.* A row joins the header if it names the gaps or tells apart the repeated
    names of its neighbour, or if its cells are merged over several columns. A row above a header that is whole without
-   it is a title.
-3. *A header names.* If the first wide row has numbers or dates, and every cell of it is of the same kind as the
-   column below, it is data and the file has no header. Years and 1, 2, 3… are names (“Municipio, 2019, 2020”).
-4. *Totals and footers stand at the end.* From the last row upwards: blank rows, rows of one or two cells that begin
-   with a footer's word (“Fuente:”), and rows that begin with a total's word and have only numbers besides. If the same
-   word stands in that column among the data too, it is a category and no total.
+   it is a title; a row below it that could be data is data.
+3. *A header names.* If the first wide row has a number, a date, a key or a person like those of the column below, and
+   no word above a column of numbers, it is data and the file has no header. Years and 1, 2, 3… are names
+   (“Municipio, 2019, 2020”).
+
+What stands at the end is told by ending.py, what stands among the rows by body.py.
 """
 
 from __future__ import annotations
 
 import re
-from collections import Counter, deque
-from collections.abc import Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
-from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, Severity, note, warning
+from tequio.kit.tongue import ngettext
+from tequio.tables.finding import Example, Finding, Severity, note, warning
+from tequio.tables.mexico.names import is_name
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
-from tequio.tables.reading.sheet import Row
+from tequio.tables.reading.ending import TAIL, Tail, in_tens, tail, tail_findings, without_tail
+from tequio.tables.reading.likeness import (
+    NEAR,
+    TYPED,
+    column_of,
+    could_name,
+    is_filler,
+    named_columns,
+    recurring_columns,
+    row_text,
+    usual_kinds,
+)
+
+__all__ = [
+    "SAMPLE",
+    "TAIL",
+    "Layout",
+    "Span",
+    "Tail",
+    "find_header",
+    "header_findings",
+    "names",
+    "tail",
+    "tail_findings",
+    "without_tail",
+]
 
 SAMPLE = 60  # rows at the top that find_header wants to see
-TAIL = 200  # rows at the end that tail wants to see
 _DEEPEST = 4  # rows of a header
 _WIDE = 0.6
-_LONGEST = 10_000  # characters of a row that a finding keeps
+_ADDRESS = re.compile(r"\S+@\S+\.\w+|https?://\S+")
 
 
 @dataclass(frozen=True)
@@ -59,14 +84,6 @@ class Layout:
     title_rows: tuple[int, ...]
 
 
-@dataclass(frozen=True)
-class Tail:
-    """Which rows at the end are no data, by their numbers in the file."""
-
-    totals: tuple[int, ...] = ()
-    footers: tuple[int, ...] = ()
-
-
 # ---------------------------------------------------------------- the header
 
 
@@ -79,13 +96,13 @@ def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
         return Layout((), 0, ())
     if _is_data(seen[start], seen[start + 1 :]):
         above = start - 1
-        if above >= 0 and len(where_filled(seen[above])) >= 2 and _could_name(seen[above]):
+        if above >= 0 and len(where_filled(seen[above])) >= 2 and could_name(seen[above]):
             return Layout((above,), start, tuple(range(above)))
         return Layout((), start, tuple(range(start)))
     top, bottom = start, start
     while top > 0 and bottom - top < _DEEPEST - 1 and _heads(seen[top - 1], seen[top], _spans_over(spans, top - 1)):
         top -= 1
-    while _goes_on(seen, bottom, spans) and bottom - top < _DEEPEST - 1:
+    while _goes_on(seen, top, bottom, spans) and bottom - top < _DEEPEST - 1:
         bottom += 1
     return Layout(tuple(range(top, bottom + 1)), bottom + 1, tuple(range(top)))
 
@@ -99,7 +116,12 @@ def names(rows: Sequence[Cells], layout: Layout, merged: Iterable[Span] = ()) ->
         row.extend([None] * (width - len(row)))
     for depth, index in enumerate(layout.header_rows[:-1]):
         _spread(header[depth], header[depth + 1], [span for span in spans if span.top <= index <= span.bottom])
-    return [_join_names([row[column] for row in header]) for column in range(width)]
+    found = [_join_names([row[column] for row in header]) for column in range(width)]
+    # “#clave” is a header written as a comment; “# de casos” is a number of cases.
+    if len(found) > 1 and not any(name.startswith("#") for name in found[1:]):
+        has_comments = any(_is_comment(row) for index, row in enumerate(rows) if index not in layout.header_rows)
+        found[0] = re.sub(r"^# ?(?!de )(?=[^\W\d])" if has_comments else r"^#(?=[^\W\d])", "", found[0])
+    return found
 
 
 def _spread(upper: list[str | None], lower: Cells, spans: Sequence[Span]) -> None:
@@ -128,10 +150,30 @@ def _first_wide(rows: Sequence[Cells]) -> int | None:
         return None
     # One ragged row must not make all others look narrow: the widest count that is seen twice.
     width = max((count for count, times in often.items() if times > 1), default=max(often))
+    # Where rows are sparse, only the header tells the width: it names columns that the rows below fill by turns.
+    widest = counts.index(max(counts))
+    used = {column for row in rows[widest + 1 :] for column in where_filled(row)}
+    if could_name(rows[widest]) and widest < _DEEPEST * 2 and max(counts[:widest], default=0) < width:
+        width = max(width, len(used & set(where_filled(rows[widest]))))
     least = max(1, min(2, width), width * _WIDE)
     wide = [index for index, count in enumerate(counts) if count >= least]
-    unlabelled = [index for index in wide if not _is_label(rows[index])]
+    unlabelled = [index for index in wide if not _is_label(rows[index]) and not _is_remark(rows, index, width)]
     return (unlabelled or wide)[0]
+
+
+def _is_comment(row: Cells) -> bool:
+    return bool(row) and text_of(row[0]).startswith("#")
+
+
+def _is_remark(rows: Sequence[Cells], index: int, width: int) -> bool:
+    """Say whether a row that begins with “#” is a comment above the header, and not the header itself or data."""
+    row = rows[index]
+    if not _is_comment(row) or not re.match(r"#+\s*[^\W\d]", text_of(row[0])):
+        return False
+    below = [one for one in rows[index + 1 :] if where_filled(one) and not _is_comment(one)]
+    if len(below) < 2 or not could_name(below[0]):
+        return False
+    return bool(named_columns(below[0], below[1:])) or len(where_filled(row)) != width == len(where_filled(below[0]))
 
 
 def _is_label(row: Cells) -> bool:
@@ -142,7 +184,7 @@ def _is_label(row: Cells) -> bool:
 def _heads(upper: Cells, lower: Cells, spans: Sequence[Span]) -> bool:
     """Say whether a row is the upper part of the header that another row begins."""
     over, under = where_filled(upper), where_filled(lower)
-    if not over or not _could_name(upper) or len(over) >= len(set(over) | set(under)):
+    if not over or _is_comment(upper) or not could_name(upper) or len(over) >= len(set(over) | set(under)):
         return False
     last = max(*over, *under)
     grouped = [span for span in spans if span.right > span.left and (span.left, span.right) != (0, last)]
@@ -166,29 +208,38 @@ def _needs(lower: Cells, upper: Cells) -> bool:
     return len(set(whole)) == len(whole)
 
 
-def _goes_on(rows: Sequence[Cells], index: int, spans: Sequence[Span]) -> bool:
-    """Say whether the row below belongs to the header too."""
+def _goes_on(rows: Sequence[Cells], top: int, index: int, spans: Sequence[Span]) -> bool:
+    """Say whether the row below belongs to the header that reaches from one row to another."""
     if index + 1 >= len(rows):
         return False
     upper, lower = rows[index], rows[index + 1]
-    is_name = _could_name(lower) or not where_filled(lower)
-    if is_name and any(span.top <= index < span.bottom and _text_at(rows, span) for span in spans):
+    is_names = could_name(lower) or _counts_up(lower) or not where_filled(lower)
+    if is_names and any(span.top <= index < span.bottom and _text_at(rows, span) for span in spans):
         return True
     over, under = set(where_filled(upper)), set(where_filled(lower))
-    if not under or not _could_name(lower) or not _heads(upper, lower, _spans_over(spans, index)):
+    if not over or not under or not could_name(lower) or not could_name(upper):
         return False
-    gaps = set(range(min(over | under), max(over | under) + 1)) - over
-    # A row of data fills what the header names; the second row of a header fills what the first left open.
-    return bool(gaps) and gaps <= under and (bool(over - under) or not _is_like(lower, rows[index + 2 :]))
+    # A row of data fills what the header names; the next row of a header fills what the one above left open.
+    named = {column for row in rows[top : index + 1] for column in where_filled(row)}
+    gaps = {column for column in under - over if column > min(over) or column not in named}
+    heads = {column for column in over if column + 1 in gaps}
+    if not gaps or not heads <= under or set(range(min(named | under), max(under))) - named - under:
+        return False
+    below = [row for row in rows[index + 2 :] if where_filled(row)]
+    if (gaps | heads) & set(named_columns(lower, below)):
+        return True
+    if not heads or (gaps | heads) & set(recurring_columns(lower, below)):
+        return False
+    parts = [text_of(lower[column]) for column in gaps | heads]
+    repeats = len(heads) > 1 and 1 < len(set(parts)) < len(parts)
+    is_merged = any(span.left in heads and span.right > span.left for span in _spans_over(spans, index))
+    first = min(named | under)
+    lacks_first = first not in under and len(column_of(below, first)) == len(below[:NEAR]) > 0
+    return repeats or lacks_first or (is_merged and over & under == heads)
 
 
 def _text_at(rows: Sequence[Cells], span: Span) -> bool:
     return span.left < len(rows[span.top]) and bool(text_of(rows[span.top][span.left]))
-
-
-def _is_like(row: Cells, below: Sequence[Cells]) -> bool:
-    kinds = _kinds_below(below, len(row))
-    return all(kind_of(row[column]) in {kinds[column], "year"} for column in where_filled(row) if kinds[column])
 
 
 def _spans_over(spans: Sequence[Span], row: int) -> list[Span]:
@@ -199,19 +250,35 @@ def _span_columns(span: Span, row: Cells) -> range:
     return range(span.left, min(span.right + 1, len(row)))
 
 
-def _could_name(row: Cells) -> bool:
-    """Say whether a row could name columns: texts, years and small numbers, one text at least unless all are years."""
-    kinds = [kind_of(row[column]) for column in where_filled(row)]
-    return bool(kinds) and all(kind in {"text", "year"} for kind in kinds)
-
-
 def _is_data(row: Cells, below: Sequence[Cells]) -> bool:
-    filled = where_filled(row)
-    kinds = [kind_of(row[column]) for column in filled]
-    if not {"number", "date"} & set(kinds) or _counts_up(row):
+    """Say whether the first wide row is like those below it: something speaks for it, and nothing against."""
+    below = [one for one in below if where_filled(one)]
+    usual = usual_kinds(below, len(row))
+    kinds = {column: kind_of(row[column]) for column in where_filled(row) if not is_filler(row[column])}
+    if _counts_up(row) or any(usual[at] in TYPED and kind not in {usual[at], "year"} for at, kind in kinds.items()):
         return False
-    usual = _kinds_below(below, len(row))
-    return all(("number" if kind == "year" else kind) == usual[at] for kind, at in zip(kinds, filled, strict=True))
+    if any(kind in TYPED and kind == usual[column] for column, kind in kinds.items()):
+        return not any(kind in TYPED and usual[column] == "text" for column, kind in kinds.items())
+    if named_columns(row, below):
+        return False
+    is_alike = any(_is_one_of(text_of(row[column]), column_of(below, column)) for column in kinds)
+    return is_alike or len(recurring_columns(row, below)) >= max(2, len(kinds) / 3)
+
+
+def _is_one_of(text: str, column: Sequence[str]) -> bool:
+    """Say whether a text is a year, a key, an address or a person, as most of a column are."""
+    sort = _sort_of(text)
+    return bool(sort) and len(column) > 1 and sum(_sort_of(one) == sort for one in column) * 2 > len(column)
+
+
+def _sort_of(text: str) -> str:
+    if _ADDRESS.fullmatch(text):
+        return "address"
+    if kind_of(text) == "year":
+        return "year"
+    if sum(map(str.isdecimal, text[:100])) > 2:
+        return re.sub(r"\d", "9", re.sub(r"[^\W\d]+", "a", text[:100]))
+    return "person" if len(text) < 60 and " " in text and is_name(text) else ""
 
 
 def _counts_up(row: Cells) -> bool:
@@ -223,110 +290,6 @@ def _counts_up(row: Cells) -> bool:
     return all(int(after) == int(before) + 1 for before, after in pairwise(numbers))
 
 
-def _kinds_below(rows: Sequence[Cells], width: int) -> list[str]:
-    """Return the kind that each column has in more than half of the rows; "" where none has, or rows are too few."""
-    found: list[Counter[str]] = [Counter() for _each in range(width)]
-    for row in rows[:30]:
-        for column, cell in enumerate(row[:width]):
-            kind = kind_of(cell)
-            if kind:
-                found[column]["number" if kind == "year" else kind] += 1
-    usual = [counts.most_common(1)[0] if counts else ("", 0) for counts in found]
-    return [kind if times * 2 > sum(found[i].values()) and times > 1 else "" for i, (kind, times) in enumerate(usual)]
-
-
-# ---------------------------------------------------------------- the end
-
-_TOTAL = re.compile(
-    r"(?:(?:gran|grand)\s+)?(?:sub\s?-?)?(?:total(?:es)?|sumas?|sum)"
-    r"(?:\s+(?:general(?:es)?|global|nacional|estatal|municipal|anual|final|acumulado))?\s*[:.=]?",
-    re.IGNORECASE,
-)
-_FOOTER = re.compile(
-    r"(?:fuentes?|notas?|source|notes?|elabor[oó]|elaborad[oa]s?(?:\s+por)?|elaboraci[oó]n|revis[oó]|autoriz[oó]|"
-    r"vo\.?\s*bo\.?|responsable|observaci[oó]n(?:es)?|cifras|corte\s+al?|con\s+corte|fecha\s+de\s+(?:corte|"
-    r"actualizaci[oó]n|elaboraci[oó]n|publicaci[oó]n)|[uú]ltima\s+actualizaci[oó]n|actualizad[oa]s?|consultad[oa]s?|"
-    r"incluye|excluye|p[aá]gina|fin\s+del?\s+(?:archivo|documento|reporte))\b"
-    r"|\*|\d{1,2}/\s|\([\da-z]{1,2}\)\s|[a-z]/\s|[¹²³⁴⁵⁶⁷⁸⁹]|©",
-    re.IGNORECASE,
-)
-
-
-def tail(rows: Sequence[Row], width: int) -> Tail:
-    """Find totals and footers among the last rows; `width` is the number of columns. Give it TAIL rows and the end."""
-    totals: list[int] = []
-    footers: list[int] = []
-    lone: list[int] = []
-    end = len(rows)
-    for index in range(len(rows) - 1, -1, -1):
-        number, cells = rows[index]
-        filled = where_filled(cells)
-        if not filled:
-            footers += lone  # a blank row parts a lone line below it from the table
-            lone = []
-            continue
-        if _is_footer(cells, filled, width):
-            footers += [*lone, number]
-            lone = []
-        elif _is_total(cells, filled):
-            totals.append(number)
-            footers += lone
-            lone = []
-        elif _is_lone(cells, filled, width):
-            lone.append(number)  # below a total, a footer or a blank row it is a footer, below data it is ragged data
-            continue
-        else:
-            end = index + 1
-            break
-    else:
-        end = 0
-    if not end:  # everything would go: then nothing here is sure
-        return Tail()
-    cells_of = dict(rows)
-    categories = {_first_label(cells) for _number, cells in rows[:end] if where_filled(cells)}
-    if any(_first_label(cells_of[number]) in categories for number in totals):
-        return Tail((), tuple(sorted(number for number in footers if number > max(totals))))
-    return Tail(tuple(sorted(totals)), tuple(sorted(footers)))
-
-
-def _is_footer(cells: Cells, filled: Sequence[int], width: int) -> bool:
-    few = len(filled) == 1 or (len(filled) == 2 and width > 3)
-    return width > 1 and few and filled[0] <= 1 and bool(_FOOTER.match(text_of(cells[filled[0]])))
-
-
-def _is_total(cells: Cells, filled: Sequence[int]) -> bool:
-    if not _TOTAL.fullmatch(text_of(cells[filled[0]])):
-        return False
-    return len(filled) > 1 and all(kind_of(cells[column]) in {"number", "year"} for column in filled[1:])
-
-
-def _is_lone(cells: Cells, filled: Sequence[int], width: int) -> bool:
-    return width > 2 and len(filled) == 1 and filled[0] == 0 and kind_of(cells[0]) == "text"
-
-
-def _first_label(cells: Cells) -> tuple[int, str]:
-    first = where_filled(cells)[0]
-    return first, text_of(cells[first]).casefold().rstrip(" :.=")
-
-
-def without_tail(rows: Iterable[Row], width: int, findings: list[Finding]) -> Iterator[Row]:
-    """Yield the rows of data; totals and footers at the end go to the findings instead, with their words.
-
-    It holds the last TAIL rows back, so that nothing else must be read twice.
-    """
-    held: deque[Row] = deque()
-    for row in rows:
-        held.append(row)
-        if len(held) > TAIL:
-            yield held.popleft()
-    found = tail(list(held), width)
-    aside = {number: cells for number, cells in held if number in found.totals or number in found.footers}
-    findings += tail_findings(found, aside.items())
-    for row in held:
-        if row[0] not in aside:
-            yield row
-
-
 # ---------------------------------------------------------------- what is said
 
 
@@ -335,15 +298,21 @@ def header_findings(rows: Sequence[Cells], layout: Layout, numbers: Sequence[int
     at = numbers if numbers is not None else range(1, len(rows) + 1)
     found: list[Finding] = []
     titles = [(at[index], rows[index]) for index in layout.title_rows if where_filled(rows[index])]
-    if titles:
-        row = at[layout.header_rows[0]] if layout.header_rows else at[layout.first_data]
+    row = at[layout.header_rows[0] if layout.header_rows else layout.first_data] if titles else 0
+    if _holds_table([cells for _number, cells in titles]):
+        says_above = _(
+            "The table that was read begins in row %(row)s. The rows above it seem another table, and are not in the "
+            "data. Put each table in a file or sheet of its own."
+        )
+        found += (one.as_loss() for one in in_tens("table-above", Severity.WARNING, says_above, titles, row=row))
+    elif titles:
         says = ngettext(
             "The table begins in row %(row)s; the row above it is kept as a title.",
             "The table begins in row %(row)s; the %(n)s rows above it are kept as a title.",
         )
-        found += _in_tens("header-below-title", says, titles, row=row)
+        found += in_tens("header-below-title", Severity.NOTE, says, titles, row=row)
     if len(layout.header_rows) > 1:
-        parts = [Example(at[index], _row_text(rows[index])) for index in layout.header_rows]
+        parts = [Example(at[index], row_text(rows[index])) for index in layout.header_rows]
         says_parts = _("The header has %(n)s rows; their names are joined with “ / ”.")
         found.append(note("header-of-several-rows", says_parts, count=len(parts), at=parts))
     if not layout.header_rows and layout.first_data < len(rows) and where_filled(rows[layout.first_data]):
@@ -354,33 +323,11 @@ def header_findings(rows: Sequence[Cells], layout: Layout, numbers: Sequence[int
     return found
 
 
-def tail_findings(found: Tail, rows: Iterable[Row]) -> list[Finding]:
-    """Say which rows at the end were set aside, with their words."""
-    cells = dict(rows)
-    totals = ngettext(
-        "1 row at the end has totals. It was taken out of the data.",
-        "%(n)s rows at the end have totals. They were taken out of the data.",
-    )
-    footers = ngettext(
-        "1 row at the end is a footer. It was taken out of the data.",
-        "%(n)s rows at the end are footers. They were taken out of the data.",
-    )
-    return [
-        *_in_tens("totals-row", totals, [(number, cells[number]) for number in found.totals]),
-        *_in_tens("footer-row", footers, [(number, cells[number]) for number in found.footers]),
-    ]
-
-
-def _in_tens(code: str, says: Says, rows: Sequence[tuple[int, Cells]], **values: str | int) -> list[Finding]:
-    """Keep the words of every row: a finding has room for ten."""
-    found = []
-    for start in range(0, len(rows), MOST_EXAMPLES):
-        some = rows[start : start + MOST_EXAMPLES]
-        at = tuple(Example(number, _row_text(cells)) for number, cells in some)
-        found.append(Finding(code, Severity.NOTE, says, values, count=len(some), examples=at))
-    return found
-
-
-def _row_text(cells: Cells) -> str:
-    whole = " | ".join(text_of(cell) for cell in cells if text_of(cell))
-    return whole if len(whole) <= _LONGEST else f"{whole[:_LONGEST]}…"
+def _holds_table(rows: Sequence[Cells]) -> bool:
+    """Say whether rows that were taken for a title have names, and numbers or dates below them."""
+    wide = [row for row in rows if len(where_filled(row)) > 1 and not _is_label(row) and not _is_comment(row)]
+    for index, row in enumerate(wide[:-2]):
+        below = wide[index + 1 :]
+        if any("text" not in map(kind_of, column_of(below, column)) for column in named_columns(row, below)):
+            return True
+    return False

@@ -11,6 +11,17 @@ Row = tuple[int, list[str | None]]
 
 
 @dataclass
+class Margins:
+    """What the reader of a grid knows besides the rows of data; whole once they have been read.
+
+    `aside` are the rows at the end that it took out, `headings` the numbers of those merged over the whole table.
+    """
+
+    aside: list[Row] = field(default_factory=list)
+    headings: list[int] = field(default_factory=list)
+
+
+@dataclass
 class Sheet:
     """One table of a file.
 
@@ -19,9 +30,11 @@ class Sheet:
     number in the file (1 is the first row, whatever it holds; in a spreadsheet, the number that the program shows).
     A cell is text, None if it is empty: dates as ISO 8601, numbers as plain decimals, yes and no as true and false.
     It is read once, from beginning to end; `findings` is whole only then.
+    With `margins` people laid it out, and some of its rows may be no data; without, each row is a record.
     """
 
     name: str
     header: list[str]
     rows: Iterable[Row] | Iterator[Row]
     findings: list[Finding] = field(default_factory=list)
+    margins: Margins | None = None

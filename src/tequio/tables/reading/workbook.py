@@ -21,7 +21,7 @@ from tequio.tables.reading.grid import Grid, GridSeen, Tab, letters_of
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.ods import Ods
 from tequio.tables.reading.package import Package, too_wide
-from tequio.tables.reading.sheet import Row, Sheet
+from tequio.tables.reading.sheet import Margins, Row, Sheet
 from tequio.tables.reading.xlsx import Xlsx
 
 _LONGEST_GAP = 1_000  # blank rows that are given one by one
@@ -88,7 +88,7 @@ def _begin(package: Package, book: Xlsx | Ods, tab: Tab) -> Sheet | None:
     if not reading.begin():
         return None
     findings = [*_of_tabs(tab, book.tabs), *reading.findings]
-    return Sheet(tab.name, reading.header, _close_after(reading.rows(findings), package), findings)
+    return Sheet(tab.name, reading.header, _close_after(reading.rows(findings), package), findings, reading.margins)
 
 
 def _close_after(rows: Iterator[Row], package: Package) -> Iterator[Row]:
@@ -125,6 +125,7 @@ class _Reading:
     limits: Limits
     header: list[str] = field(default_factory=list)
     findings: list[Finding] = field(default_factory=list)
+    margins: Margins = field(default_factory=Margins)
     left: int = 0
     first: int = 1  # the first row of data
     top: list[tuple[int, dict[int, str]]] = field(default_factory=list)
@@ -162,7 +163,7 @@ class _Reading:
     def rows(self, findings: list[Finding]) -> Iterator[Row]:
         """Yield the rows of the table; what was seen is added to the findings at the end."""
         below = (row for row in itertools.chain(self.top, self.grid) if row[0] >= self.first)
-        kept = layout.without_tail(self._cut_rows(below), self.width, findings)
+        kept = layout.without_tail(self._cut_rows(below), self.width, findings, self.margins.aside)
         yield from self._fill_merged(kept)
         findings += self.seen.findings({self.left + place: name for place, name in enumerate(self.header)})
 
@@ -190,6 +191,7 @@ class _Reading:
                 value = row[span.left - self.left] if span.left >= self.left else None
                 if value and span.left <= self.left and span.right - self.left >= self.width - 1 and self.width > 1:
                     self.seen.add("section-row", number)
+                    self.margins.headings.append(number)
                 elif value:
                     for column in range(span.left, min(span.right + 1, self.left + self.width)):
                         under[column - self.left] = (span.bottom, value)

@@ -1,0 +1,200 @@
+"""Which rows at the end of a table are no data: totals, footers, and what a spreadsheet left behind.
+
+From the last row upwards, until a row of data:
+
+- A *footer* says so itself (“Fuente: INEGI”, “Elaboración propia”). A word is not enough: “Fuentes Brotantes” is a
+  place and “Elaboración del manual” a task. Any other lone text is a footer only below a total, a footer or a blank
+  row, or in a column of numbers or dates.
+- A *total* begins with a total's word and has only numbers besides. If the same word stands in that column among the
+  data too, it is a category and no total.
+- A *stray* row has nothing but a zero, where the rows above are filled.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import deque
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+
+from tequio.kit.tongue import Says, ngettext
+from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, Severity
+from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
+from tequio.tables.reading.likeness import TYPED, is_filler, row_text, usual_kinds
+from tequio.tables.reading.sheet import Row
+
+TAIL = 200  # rows at the end that tail wants to see
+
+TOTAL = re.compile(
+    r"(?:(?:gran|grand)\s+)?(?:sub\s?-?)?(?:total(?:es)?|sumas?|sum)"
+    r"(?:\s+(?:general(?:es)?|global|nacional|estatal|municipal|anual|final|acumulado|total))?\s*[:.=]?",
+    re.IGNORECASE,
+)
+_FOOTER = re.compile(
+    r"(?:fuentes?|notas?|sources?|notes?|elaboraci[oó]n|responsable|observaci[oó]n(?:es)?|actualizaci[oó]n|corte|"
+    r"actualizad[oa]s?|consultad[oa]s?|incluye|excluye)(?:\s+(?:de\s+(?:los\s+)?(?:datos|informaci[oó]n)|\d+))?"
+    r"\s*(?::|\.-|\.\s)|(?:fuentes?|notas?)(?:\s+\d{1,2})?$"
+    r"|(?:elabor[oó]|revis[oó]|autoriz[oó])\s*(?::|$)|(?:elaboró|revisó|autorizó|vo\.?\s*bo|elaborad[oa]s?\s+(?:por|con)|"
+    r"elaboraci[oó]n\s+propia|cifras\s+(?:preliminares|provisionales|revisadas|estimadas|al|en|a)|con\s+corte|"
+    r"fecha\s+de\s+(?:corte|consulta|actualizaci[oó]n|elaboraci[oó]n|publicaci[oó]n)|[uú]ltima\s+actualizaci[oó]n|"
+    r"(?:corte|actualizad[oa]s?|consultad[oa]s?)\s+(?:al?|el)\s+\d+|p[aá]gina\s+\d+|"
+    r"fin\s+del?\s+(?:archivo|documento|reporte))\b",
+    re.IGNORECASE,
+)
+# These say it only where they stand alone in their row.
+_FOOTNOTE = re.compile(
+    r"\*|\d{1,2}/\s|\([\da-z]{1,2}\)\s|[a-z]/\s|[¹²³⁴⁵⁶⁷⁸⁹©]|Fuentes?\s+[A-Z]{3,}\b|\(?\d+ (?:rows?|filas?)\b"
+)
+_NOTHING = re.compile(r"\$?\s*0+(?:[.,]0+)?\s*%?|\x1a")  # the second ends a file of DOS
+
+
+@dataclass(frozen=True)
+class Tail:
+    """Which rows at the end are no data, by their numbers in the file."""
+
+    totals: tuple[int, ...] = ()
+    footers: tuple[int, ...] = ()
+    strays: tuple[int, ...] = ()
+
+    @property
+    def numbers(self) -> set[int]:
+        """All of them."""
+        return {*self.totals, *self.footers, *self.strays}
+
+
+def tail(rows: Sequence[Row], width: int) -> Tail:
+    """Find totals and footers among the last rows; `width` is the number of columns. Give it TAIL rows and the end."""
+    data = _Data(rows, width)
+    totals: list[int] = []
+    footers: list[int] = []
+    strays: list[int] = []
+    loose: list[Row] = []  # below a total or a footer they are footers, below data they are ragged data
+    for index in range(len(rows) - 1, -1, -1):
+        number, cells = rows[index]
+        filled = where_filled(cells)
+        if not filled:
+            if all(data.is_parted(one) for _number, one in loose):
+                footers += dict(loose)
+                loose = []
+        elif (is_total := _is_total(cells, filled)) or data.is_footer(cells, filled):
+            (totals if is_total else footers).append(number)
+            footers += dict(loose)
+            loose = []
+        elif not loose and data.is_stray(cells, filled):
+            strays.append(number)
+        elif len(filled) * 2 <= width and all(kind_of(cells[column]) == "text" for column in filled):
+            loose.append((number, cells))
+        else:
+            break
+    gone = {*totals, *footers, *strays}
+    categories = {_first_label(cells) for number, cells in rows if number not in gone and where_filled(cells)}
+    if not categories:  # everything would go: then nothing here is sure
+        return Tail()
+    cells_of = dict(rows)
+    if any(_first_label(cells_of[number]) in categories for number in totals):
+        totals, footers = [], [number for number in footers if number > max(totals)]
+    return Tail(tuple(sorted(totals)), tuple(sorted(footers)), tuple(sorted(strays)))
+
+
+class _Data:
+    """What the rows of data near the end are like, to tell others from them."""
+
+    def __init__(self, rows: Sequence[Row], width: int) -> None:
+        counts = [len(where_filled(cells)) for _number, cells in rows]
+        wide = [index for index, count in enumerate(counts) if count > 1]
+        counts = counts[: wide[-1] + 1] if wide else []
+        self.width = width
+        self.kinds = usual_kinds([rows[index][1] for index in wide[-30:]], width)
+        self.is_dense = bool(wide) and counts.count(1) * 4 <= len(wide)
+        gaps = sum(1 for before, count in pairwise(counts) if before and not count)
+        self.is_spaced = gaps > 1 and gaps * 2 > len(wide)
+
+    def is_footer(self, cells: Cells, filled: Sequence[int]) -> bool:
+        first, text = filled[0], text_of(cells[filled[0]])
+        if self.width < 2 or kind_of(text) != "text":
+            return False
+        if len(filled) == 1:
+            is_strange = first == 0 and self.kinds[0] in TYPED and text[0].isalpha() and not is_filler(text)
+            return is_strange or bool(_FOOTER.match(text) or (first <= 1 and _FOOTNOTE.match(text)))
+        is_sentence = all((cells[column] or "").startswith(" ") for column in filled[1:]) and ":" in text
+        is_few = len(filled) * 2 <= self.width or (len(filled) == 2 and text.endswith(":"))
+        return first <= 1 and (is_few or is_sentence) and bool(_FOOTER.match(text))
+
+    def is_parted(self, cells: Cells) -> bool:
+        """Say whether a blank row above it is enough to part a row from the table."""
+        return len(where_filled(cells)) == 1 and self.is_dense and not self.is_spaced
+
+    def is_stray(self, cells: Cells, filled: Sequence[int]) -> bool:
+        is_few = len(filled) * 2 < self.width and (len(filled) == 1 or filled[0] > 0)
+        is_nothing = all(_NOTHING.fullmatch(text_of(cells[column])) for column in filled)
+        return is_nothing and self.is_dense and (is_few or cells[0] == "\x1a")
+
+
+def _is_total(cells: Cells, filled: Sequence[int]) -> bool:
+    if not TOTAL.fullmatch(text_of(cells[filled[0]])):
+        return False
+    texts = [text_of(cells[column]) for column in filled]
+    others = [text for text in texts if not is_filler(text) and not TOTAL.fullmatch(text)]
+    return bool(others) and all(kind_of(text) in {"number", "year"} for text in others)
+
+
+def _first_label(cells: Cells) -> tuple[int, str]:
+    first = where_filled(cells)[0]
+    return first, text_of(cells[first]).casefold().rstrip(" :.=")
+
+
+def without_tail(
+    rows: Iterable[Row], width: int, findings: list[Finding], aside: list[Row] | None = None
+) -> Iterator[Row]:
+    """Yield the rows of data; totals and footers at the end go to the findings instead, and whole to `aside`.
+
+    It holds the last TAIL rows back, so that nothing else must be read twice.
+    """
+    held: deque[Row] = deque()
+    for row in rows:
+        held.append(row)
+        if len(held) > TAIL:
+            yield held.popleft()
+    found = tail(list(held), width)
+    gone = found.numbers
+    findings += tail_findings(found, held)
+    if aside is not None:
+        aside += (row for row in held if row[0] in gone)
+    yield from (row for row in held if row[0] not in gone)
+
+
+def tail_findings(found: Tail, rows: Iterable[Row]) -> list[Finding]:
+    """Say which rows at the end were set aside, with their words."""
+    cells = dict(rows)
+    totals = ngettext(
+        "1 row at the end has totals. It was taken out of the data.",
+        "%(n)s rows at the end have totals. They were taken out of the data.",
+    )
+    footers = ngettext(
+        "1 row at the end is a footer. It was taken out of the data.",
+        "%(n)s rows at the end are footers. They were taken out of the data.",
+    )
+    strays = ngettext(
+        "1 row at the end has nothing but a zero or an end mark. It was taken out of the data: delete it in the file.",
+        "%(n)s rows at the end have nothing but a zero or an end mark. They were taken out of the data: delete them "
+        "in the file.",
+    )
+    told = (("totals-row", totals, found.totals), ("footer-row", footers, found.footers))
+    return [
+        one.as_loss()
+        for code, says, numbers in (*told, ("stray-row", strays, found.strays))
+        for one in in_tens(code, Severity.WARNING, says, [(number, cells[number]) for number in numbers])
+    ]
+
+
+def in_tens(
+    code: str, severity: Severity, says: Says, rows: Sequence[tuple[int, Cells]], **values: int
+) -> list[Finding]:
+    """Keep the words of every row: a finding has room for ten."""
+    found = []
+    for start in range(0, len(rows), MOST_EXAMPLES):
+        some = rows[start : start + MOST_EXAMPLES]
+        at = tuple(Example(number, row_text(cells)) for number, cells in some)
+        found.append(Finding(code, severity, says, values, count=len(some), examples=at))
+    return found

@@ -1,0 +1,70 @@
+"""Whether a row is like those around it: what tells a header, a heading or a footer from data."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+
+from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
+
+TYPED = frozenset({"number", "date"})
+NEAR = 30  # rows that tell what a column is like
+_LONGEST = 10_000  # characters of a row that a finding keeps
+_FILLER = re.compile(
+    r"[-–—_.*?x\s]+|[ns][./ ]?[acdefinp]\.?|\\N|nan|null|none|nulo|#.*[!?]|#n/[ad]|ningun[oa]|desconocid[oa]|"
+    r"(?:no|sin|por) \w+(?: \w+)?|en (?:proceso|tr[aá]mite|curso|revisi[oó]n|espera)|pendientes?|"
+    r"(?:cancelad|reservad|suspendid|gratuit|exent|indefinid)[oa]|confidencial|gratis|permanente|variable",
+    re.IGNORECASE,
+)
+
+
+def is_filler(cell: str | None) -> bool:
+    """Say whether a text is what people write where they have no number or date: it names nothing."""
+    return bool(_FILLER.fullmatch(text_of(cell)))
+
+
+def could_name(row: Cells) -> bool:
+    """Say whether a row could name columns: it has texts and years only."""
+    kinds = [kind_of(row[column]) for column in where_filled(row)]
+    return bool(kinds) and all(kind in {"text", "year"} for kind in kinds)
+
+
+def column_of(rows: Sequence[Cells], column: int) -> list[str]:
+    """Return the texts that the first rows have in a column."""
+    return [text for row in rows[:NEAR] if column < len(row) and (text := text_of(row[column]))]
+
+
+def usual_kinds(rows: Sequence[Cells], width: int) -> list[str]:
+    """Return the kind that each column has in more than half of the first rows; "" where none has."""
+    found = []
+    for column in range(width):
+        kinds = Counter("number" if kind == "year" else kind for kind in map(kind_of, column_of(rows, column)))
+        kind, times = kinds.most_common(1)[0] if kinds else ("", 0)
+        found.append(kind if times * 2 > kinds.total() else "")
+    return found
+
+
+def named_columns(row: Cells, data: Sequence[Cells]) -> list[int]:
+    """Return the columns of numbers or dates in which a row has a word, or a year that the data have not."""
+    kinds = usual_kinds(data, len(row))
+    found = []
+    for column in where_filled(row):
+        kind = kind_of(row[column])
+        is_word = kind == "text" and not is_filler(row[column])
+        is_year = kind == "year" and "year" not in map(kind_of, column_of(data, column))
+        if kinds[column] in TYPED and (is_word or is_year):
+            found.append(column)
+    return found
+
+
+def recurring_columns(row: Cells, data: Sequence[Cells]) -> list[int]:
+    """Return the columns in which the data say what a row says; the row itself, if it comes again, is none of them."""
+    others = [one for one in data[:NEAR] if list(one) != list(row)]
+    return [column for column in where_filled(row) if text_of(row[column]) in column_of(others, column)]
+
+
+def row_text(cells: Cells) -> str:
+    """Return the words of a row, for a finding."""
+    whole = " | ".join(text_of(cell) for cell in cells if text_of(cell))
+    return whole if len(whole) <= _LONGEST else f"{whole[:_LONGEST]}…"
