@@ -2,28 +2,39 @@
 
 from __future__ import annotations
 
+import errno
+import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 import duckdb
 
-from tequio.tables.limits import DEFAULT, Limits
+from tequio.kit.tongue import gettext_noop as _
+from tequio.tables.limits import DEFAULT, Limits, Unreadable
 
 MEMORY = ":memory:"
+_BLOCK, _LEAST_BLOCK = 262_144, 16_384  # bytes: the largest that DuckDB knows, and the smallest
+_VECTOR, _GROUP = 2_048, 122_880  # rows that it handles at once, and that it stores together
+_NO_DISK = ("max_temp_directory_size", os.strerror(errno.ENOSPC), os.strerror(errno.EDQUOT))
+_NARROW = 32  # columns for which these are right
 
 
 @contextmanager
 def open_database(
-    database: Path | str = MEMORY, *, scratch: Path, limits: Limits = DEFAULT, read_only: bool = False
+    database: Path | str = MEMORY, *, scratch: Path, limits: Limits = DEFAULT, read_only: bool = False, width: int = 1
 ) -> Iterator[duckdb.DuckDBPyConnection]:
-    """Open a database for as long as the block lasts; what does not fit in memory goes to a scratch folder."""
+    """Open a database for as long as the block lasts; what does not fit in memory goes to a scratch folder.
+
+    `width` is how many columns its table has. Raises Unreadable where memory or the disk do not suffice.
+    """
     scratch.mkdir(parents=True, exist_ok=True)
     connection = duckdb.connect(
         str(database),
         read_only=read_only,
         config={
             "memory_limit": f"{limits.memory}B",
+            "default_block_size": block_bytes(width),
             "threads": limits.threads,
             "temp_directory": str(scratch),
             "autoinstall_known_extensions": False,
@@ -34,8 +45,32 @@ def open_database(
     try:
         connection.execute("SET enable_progress_bar = false")  # it would write on stdout
         yield connection
+    except duckdb.Error as error:
+        if refusal := _refuse_for_room(error, limits):
+            raise refusal from error
+        raise
     finally:
         connection.close()
+
+
+def _refuse_for_room(error: duckdb.Error, limits: Limits) -> Unreadable | None:
+    is_of_room = isinstance(error, duckdb.OperationalError | duckdb.FatalException)  # others may quote a cell
+    if is_of_room and any(words in str(error) for words in _NO_DISK):
+        return Unreadable("no-disk", _("The disk has no room to work on this table. Make room, or split the table."))
+    if isinstance(error, duckdb.OutOfMemoryException):
+        says = _("The table needs more than %(megabytes)s MB of memory. Split it into fewer columns or fewer rows.")
+        return Unreadable("no-memory", says, megabytes=limits.memory // 1_000_000)
+    return None
+
+
+def block_bytes(width: int) -> int:
+    """Return the size of a block for a table of so many columns: whoever reads or writes it holds one of each."""
+    return max(_LEAST_BLOCK, _BLOCK >> ((max(width, 1) - 1) // _NARROW).bit_length())
+
+
+def group_rows(width: int) -> int:
+    """Return how many rows of a table of so many columns are stored together: whoever writes it holds a group."""
+    return max(_VECTOR, _GROUP * _NARROW // max(width, _NARROW) // _VECTOR * _VECTOR)
 
 
 def quote_name(column: str) -> str:

@@ -61,7 +61,7 @@ class Loaded:
 @contextmanager
 def load_table(source: Delimited | Sheet, *, scratch: Path, limits: Limits = DEFAULT) -> Iterator[Loaded]:
     """Hold a file as a table for as long as the block lasts: in memory, and in a scratch folder where it is larger."""
-    with engine.open_database(scratch=scratch / "spill", limits=limits) as connection:
+    with engine.open_database(scratch=scratch / "spill", limits=limits, width=len(source.header)) as connection:
         if isinstance(source, Sheet):
             columns, said = name_columns(source.header)
             made = _load_rows(connection, source.rows, None, columns, scratch)

@@ -52,13 +52,18 @@ _LISTS = {
 
 
 def write_parquet(
-    connection: duckdb.DuckDBPyConnection, query: str, to: Path, about: Mapping[str, Any] | None = None
+    connection: duckdb.DuckDBPyConnection,
+    query: str,
+    to: Path,
+    about: Mapping[str, Any] | None = None,
+    *,
+    width: int = 1,
 ) -> None:
     """Write the rows of a query, the same bytes each time, with what is told about them."""
     told = f", KV_METADATA {{tequio: {engine.quote_text(json.dumps(about, ensure_ascii=False))}}}" if about else ""
     connection.execute(
         f"COPY ({query}) TO {engine.quote_text(str(to))} "
-        f"(FORMAT parquet, COMPRESSION zstd, ROW_GROUP_SIZE {GROUP}{told})"
+        f"(FORMAT parquet, COMPRESSION zstd, ROW_GROUP_SIZE {min(GROUP, engine.group_rows(width))}{told})"
     )
 
 
@@ -93,12 +98,13 @@ def _scan(path: Path) -> str:
 
 
 @contextmanager
-def attach_database(connection: duckdb.DuckDBPyConnection, path: Path) -> Iterator[None]:
+def attach_database(connection: duckdb.DuckDBPyConnection, path: Path, *, width: int = 1) -> Iterator[None]:
     """Write a database, called `published` as long as the block lasts."""
     # Long texts as zstd, the others by dictionary: trying fsst on all of them takes longer than all else.
     connection.execute("SET disabled_compression_methods = 'fsst,dict_fsst'")
     connection.execute(f"SET zstd_min_string_length = {_LONG}")
-    connection.execute(f"ATTACH {engine.quote_text(str(path))} AS {OUT}")
+    shape = f"BLOCK_SIZE {engine.block_bytes(width)}, ROW_GROUP_SIZE {engine.group_rows(width)}"
+    connection.execute(f"ATTACH {engine.quote_text(str(path))} AS {OUT} ({shape})")
     try:
         yield
     finally:
@@ -121,8 +127,10 @@ def provide_database(path: Path) -> Path:
         return path
     aside = Path(tempfile.mkdtemp(prefix=".publishing-", dir=path.parent))
     try:
-        with engine.open_database(scratch=aside) as connection, attach_database(connection, aside / path.name):
-            copy_tables(connection, parquet)
+        with engine.open_database(scratch=aside) as connection:
+            width = len(connection.execute(f"DESCRIBE FROM {_scan(parquet)}").fetchall())
+            with attach_database(connection, aside / path.name, width=width):
+                copy_tables(connection, parquet)
         place_file(aside / path.name, path)
     finally:
         shutil.rmtree(aside)

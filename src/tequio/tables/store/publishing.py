@@ -2,15 +2,18 @@
 
 The id covers them all: the source's hash, the readings, the descriptions and the hashes of the other files stand in the
 metadata of the typed rows. There is no clock in any file.
+
+Columns are typed a few at a time, and then laid side by side: each typed column is joined to what is known of its
+cells, and DuckDB sets some megabytes aside for every join of a query, however few its rows.
 """
 
 from __future__ import annotations
 
 import shutil
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
-from functools import cached_property
 from pathlib import Path
 from typing import Any
 
@@ -21,13 +24,14 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import engine
 from tequio.tables.assessment import Assessment
 from tequio.tables.finding import Finding, warning
-from tequio.tables.kinds.reading import TEXT, Kind
+from tequio.tables.kinds.reading import TEXT, Kind, Reading
 from tequio.tables.loading import Loaded
 from tequio.tables.profiling import MOST_CATEGORIES, Column
 from tequio.tables.store import casting, files
 from tequio.tables.store.casting import ORIGIN, Cast, Casting
-from tequio.tables.store.files import OUT
 
+_BATCH = 8  # columns that are typed together
+_ORIGIN = f"{casting.CELLS}.{ORIGIN}"
 _LEAST_GROUP = 20  # rows that a value of the sorting category has on average
 _MOSTLY = 0.5  # of a column has a value
 
@@ -75,18 +79,15 @@ def publish(
     order = tuple(choose_order(assessment.columns) if sort is None else sort)
     readings = [(name, profile[name].reading if name in profile else TEXT) for name in table.columns]
     into.mkdir(parents=True, exist_ok=True)
-    aside = Path(tempfile.mkdtemp(prefix=".publishing-", dir=into))
     few = {one.name for one in assessment.columns if not one.is_estimated}
-    made = Casting()
+    draft = _Draft(table, readings, few, [table.columns.index(name) for name in order], source, descriptions or {})
+    aside = Path(tempfile.mkdtemp(prefix=".publishing-", dir=into))
     try:
-        made = casting.choose_types(table.connection, readings, few)
-        draft = _Draft(table, made, [table.columns.index(name) for name in order], source, descriptions or {})
         unread, missing = draft.write(aside)
         name, database, parquet = _keep_files(aside, into)
     finally:
-        casting.forget(table.connection, made)
         shutil.rmtree(aside)
-    findings = tuple(_text_finding(one) for one in made.casts if one.is_kept_as_text)
+    findings = tuple(_text_finding(one) for one in draft.casts if one.is_kept_as_text)
     return Version(name, database, parquet, table.rows, draft.stored_columns, order, unread, missing, findings)
 
 
@@ -117,50 +118,89 @@ class _Draft:
     """The files while they are written."""
 
     table: Loaded
-    casting: Casting
+    readings: Sequence[tuple[str, Reading]]
+    few: set[str]
     order: Sequence[int]
     source: str
     descriptions: Mapping[str, str]
+    casts: list[Cast] = field(default_factory=list)
 
     @property
     def stored_columns(self) -> tuple[Stored, ...]:
         """The columns as they are told to readers."""
         return tuple(
-            Stored(one.name, one.reading.kind, one.type, self.descriptions.get(one.name, ""))
-            for one in self.casting.casts
+            Stored(one.name, one.reading.kind, one.type, self.descriptions.get(one.name, "")) for one in self.casts
         )
 
     def write(self, folder: Path) -> tuple[int, int]:
         """Write all; return how many cells are listed as unread and as missing."""
         connection, parquet = self.table.connection, folder / "version.parquet"
-        with files.attach_database(connection, folder / "version.duckdb"):
-            self._write_rows(folder / "version.rows.parquet")
+        starts = range(0, len(self.readings), _BATCH)
+        parts = [f"part{start}" for start in starts]
+        self.casts.clear()
+        with self._scratch_tables(["ordering", "listed", "names", "gaps", *parts]):
+            self._write_numbers(folder / "version.rows.parquet")
+            connection.execute("CREATE TABLE listed (origin BIGINT, place INTEGER, said VARCHAR, missing BOOLEAN)")
+            for start, part in zip(starts, parts, strict=True):
+                with self._type_columns(self.readings[start : start + _BATCH]) as made:
+                    self._write_part(made, part)
+                    self._list_cells(made, start)
+                    self.casts += made.casts
             unread, missing = self._write_cells(folder / "version.cells.parquet")
-            files.write_parquet(connection, f"SELECT * FROM {OUT}.data", parquet, self._describe_version(folder))
+            rows = f"SELECT * FROM {' POSITIONAL JOIN '.join(parts)}"
+            files.write_parquet(connection, rows, parquet, self._describe_version(folder), width=len(self.casts))
+        with files.attach_database(connection, folder / "version.duckdb", width=len(self.casts)):
             files.copy_tables(connection, parquet)
         return unread, missing
 
-    def _write_rows(self, numbers: Path) -> None:
-        """Write the typed rows into the database, in their order, and the number of each in a file."""
-        connection, made = self.table.connection, self.casting
-        names = {one.casefold() for one in self.table.columns}
-        origin = engine.quote_name(next(name for name in _free_names(ORIGIN) if name not in names))
-        columns = ", ".join(f"{one.value()} AS {engine.quote_name(one.name)}" for one in made.casts)
-        keys = [f"{place + 2} NULLS LAST" for place in self.order]  # by place: names might be mistaken
-        connection.execute(
-            f"CREATE TABLE {OUT}.data AS SELECT {casting.CELLS}.{ORIGIN} AS {origin}, {columns} "
-            f"FROM {made.source()} ORDER BY {', '.join([*keys, '1'])}"
-        )
-        if (written := _count_rows(connection, f"{OUT}.data")) != self.table.rows:
-            raise RuntimeError(f"{self.table.rows} rows were to be published, and {written} were")
-        number, passed = self._row_number
-        cells = f"(SELECT rowid AS place, {origin} AS origin FROM {OUT}.data) AS cells"
-        files.write_parquet(connection, f'SELECT {number} AS "row" FROM {cells} {passed} ORDER BY place', numbers)
-        connection.execute(f"ALTER TABLE {OUT}.data DROP COLUMN {origin}")
+    @contextmanager
+    def _scratch_tables(self, names: Sequence[str]) -> Iterator[None]:
+        try:
+            yield
+        finally:
+            self.table.connection.execute("; ".join(f"DROP TABLE IF EXISTS {name}" for name in names))
 
-    @cached_property
+    @contextmanager
+    def _type_columns(self, readings: Sequence[tuple[str, Reading]]) -> Iterator[Casting]:
+        made = casting.choose_types(self.table.connection, readings, self.few)
+        try:
+            yield made
+        finally:
+            casting.forget(self.table.connection, made)
+
+    def _write_numbers(self, to: Path) -> None:
+        """Settle the order of the rows, and write for each in that order the number that it has in the file."""
+        connection, places = self.table.connection, "SELECT rowid AS place, rowid AS origin FROM data"
+        if self.order:
+            with self._type_columns([self.readings[place] for place in self.order]) as made:
+                keys = ", ".join(f"{one.value()} NULLS LAST" for one in made.casts)
+                connection.execute(f"CREATE TABLE ordering AS SELECT {_ORIGIN} FROM {made.source()} ORDER BY {keys}, 1")
+            places = f"SELECT rowid AS place, {ORIGIN} AS origin FROM ordering"
+        number, passed = self._row_number()
+        in_order = "ORDER BY place" if passed else ""  # only a join changes it
+        files.write_parquet(connection, f'SELECT {number} AS "row" FROM ({places}) AS cells {passed} {in_order}', to)
+
+    def _write_part(self, made: Casting, part: str) -> None:
+        """Make a table of the typed rows of some columns, in their order."""
+        columns = ", ".join(f"{one.value()} AS {engine.quote_name(one.name)}" for one in made.casts)
+        in_order = f"ORDER BY {_ORIGIN}" if any(one.join() for one in made.casts) else ""
+        if self.order:
+            in_order = f"JOIN ordering ON ordering.{ORIGIN} = {_ORIGIN} ORDER BY ordering.rowid"
+        self.table.connection.execute(f"CREATE TABLE {part} AS SELECT {columns} FROM {made.source()} {in_order}")
+        if (written := _count_rows(self.table.connection, part)) != self.table.rows:
+            raise RuntimeError(f"{self.table.rows} rows were to be published, and {written} were")
+
+    def _list_cells(self, made: Casting, start: int) -> None:
+        """List the cells of some columns that have no value and are not simply empty."""
+        for one in made.casts:
+            for missing, where in _without_value(one):
+                self.table.connection.execute(
+                    f"INSERT INTO listed SELECT {_ORIGIN}, {start + one.place}, {one.cell}, {missing} "
+                    f"FROM {made.cells()} WHERE {one.cell} <> '' AND {where}"
+                )
+
     def _row_number(self) -> tuple[str, str]:
-        """The number in the file of a row of `cells`, and what must be joined to know it."""
+        """Return the number in the file of a row of `cells`, and what must be joined to know it."""
         if not self.table.gaps:
             return f"(cells.origin + {self.table.first})", ""
         thresholds = {-1: self.table.first}
@@ -173,21 +213,13 @@ class _Draft:
         return "(cells.origin + gaps.passed)", "ASOF JOIN gaps ON cells.origin >= gaps.since"
 
     def _write_cells(self, to: Path) -> tuple[int, int]:
-        """Write the cells that have no value and are not simply empty; count the unread and the missing."""
-        connection, source = self.table.connection, self.casting.cells()
-        found = [
-            f"SELECT {casting.CELLS}.{ORIGIN} AS origin, {one.place} AS place, {one.cell} AS said, "
-            f"{missing} AS missing FROM {source} WHERE {one.cell} <> '' AND {where}"
-            for one in self.casting.casts
-            for missing, where in _without_value(one)
-        ]
-        empty = "SELECT 0::BIGINT AS origin, 0 AS place, '' AS said, false AS missing WHERE false"
-        connection.execute(f"CREATE OR REPLACE TABLE listed AS {' UNION ALL '.join([empty, *found])}")
+        """Write the cells that were listed; count the unread and the missing."""
+        connection = self.table.connection
         connection.execute(
             "CREATE OR REPLACE TABLE names AS SELECT unnest(?::INTEGER[]) AS place, unnest(?::VARCHAR[]) AS name",
             [list(range(len(self.table.columns))), list(self.table.columns)],
         )
-        number, passed = self._row_number
+        number, passed = self._row_number()
         told = (
             f'SELECT {number} AS "row", names.name AS "column", said AS "text", missing AS is_missing '
             f"FROM listed AS cells {passed} JOIN names ON names.place = cells.place ORDER BY cells.origin, cells.place"
@@ -195,14 +227,13 @@ class _Draft:
         files.write_parquet(connection, told, to)
         missing = _count_rows(connection, "listed WHERE missing")
         unread = _count_rows(connection, "listed") - missing
-        connection.execute("DROP TABLE listed; DROP TABLE names; DROP TABLE IF EXISTS gaps")
         return unread, missing
 
     def _describe_version(self, folder: Path) -> dict[str, Any]:
         columns = [
             {"name": one.name, "kind": one.reading.kind, "type": one.type, "missing": one.reading.missing}
             | {"description": self.descriptions.get(one.name, "")}
-            for one in self.casting.casts
+            for one in self.casts
         ]
         return {
             "format": files.FORMAT,
@@ -220,12 +251,6 @@ def _without_value(cast: Cast) -> list[tuple[str, str]]:
         return [("true", cast.is_missing())]
     silent = f"{cast.cell} IN (SELECT cell FROM {cast.dictionary} WHERE said IS NULL AND "
     return [("true", f"{silent} is_missing)"), ("false", f"{silent} NOT is_missing)")] if cast.odd else []
-
-
-def _free_names(name: str) -> Any:
-    yield name
-    for number in range(2**31):
-        yield f"{name}_{number}"
 
 
 def _count_rows(connection: duckdb.DuckDBPyConnection, table: str) -> int:
