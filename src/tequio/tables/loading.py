@@ -1,7 +1,7 @@
 """From a file to a table of text: every row of the file is in the table, or set aside and listed.
 
     data     the rows, all text, in the order of the file; no cell is changed
-    aside    rows that have more cells than the header, with their numbers
+    aside    rows that are no data (totals, footers, comments…) or have more cells than the header, with their numbers
 
 A plain delimited file is read by DuckDB, and believed only if its rows, those set aside and the blank ones are as many
 as an independent count says; everything else is read row by row.
@@ -20,12 +20,13 @@ import duckdb
 
 from tequio.kit.tongue import ngettext
 from tequio.tables import engine
+from tequio.tables.aside import Held
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.limits import DEFAULT, Limits
-from tequio.tables.reading import layout
+from tequio.tables.reading import body
 from tequio.tables.reading.delimited import Delimited
 from tequio.tables.reading.dialect import rows_of
-from tequio.tables.reading.sheet import Row, Sheet
+from tequio.tables.reading.sheet import Margins, Row, Sheet
 
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
 _LONGEST = 1_000  # characters of a row that a finding shows
@@ -58,40 +59,97 @@ class Loaded:
             yield from rows
 
 
+@dataclass
+class _Read:
+    """A table as it was read, with the rows that did not fit: blank and short ones by their numbers."""
+
+    made: Loaded
+    blank: list[int]
+    long: list[Row]
+    short: list[int] = field(default_factory=list)
+
+
 @contextmanager
-def load_table(source: Delimited | Sheet, *, scratch: Path, limits: Limits = DEFAULT) -> Iterator[Loaded]:
-    """Hold a file as a table for as long as the block lasts: in memory, and in a scratch folder where it is larger."""
+def load_table(
+    source: Delimited | Sheet, *, scratch: Path, limits: Limits = DEFAULT, keeps_inner: bool = False
+) -> Iterator[Loaded]:
+    """Hold a file as a table for as long as the block lasts: in memory, and in a scratch folder where it is larger.
+
+    With `keeps_inner` only totals and footers at the end are taken out: a second table, headings and comments stay,
+    for whoever must search all that a file says.
+    """
     with engine.open_database(scratch=scratch / "spill", limits=limits, width=len(source.header)) as connection:
         if isinstance(source, Sheet):
-            columns, said = name_columns(source.header)
-            made = _load_rows(connection, source.rows, None, columns, scratch)
-            findings = source.findings  # its reader knows where the table ends
+            read = _load_rows(connection, source.rows, None, name_columns(source.header)[0], scratch)
+            margins = source.margins
         else:
-            made, source, said = _load_delimited(connection, source, scratch)
-            findings = source.findings
-        made.findings += [*findings, *said]
+            read, source = _load_delimited(connection, source, scratch)
+            margins = Margins()
+        made = read.made
+        _set_aside(connection, [*read.long, *(margins.aside if margins else ())])
+        told = _take_out(read, source.header, margins, keeps_inner=keeps_inner) if margins else []
+        if margins:
+            told += _drop_unused(made, source.header)
+        # The reader of a sheet kept its headings, and said so.
+        has_sections = any(one.code == "section-row" for one in told)
+        made.findings += [
+            *_blank_findings(read.blank),
+            *_short_findings(read.short),
+            *_long_findings(read.long, len(source.header)),
+            *told,
+            *(one for one in source.findings if not (has_sections and one.code == "section-row")),
+            *name_columns(source.header[: len(made.columns)])[1],
+        ]
         yield made
 
 
-def _load_delimited(
-    connection: duckdb.DuckDBPyConnection, source: Delimited, scratch: Path
-) -> tuple[Loaded, Delimited, list[Finding]]:
+def _load_delimited(connection: duckdb.DuckDBPyConnection, source: Delimited, scratch: Path) -> tuple[_Read, Delimited]:
     """Try the fast reader while the bytes are still being counted; where it is not to be believed, read with care."""
-    columns, said = name_columns(source.header)
+    columns = name_columns(source.header)[0]
     fast = _Fast(source, connection, columns)
-    if source.seems_plain and fast.read() and source.is_plain and (made := fast.verify()) is not None:
-        return made, source, said
+    if source.seems_plain and fast.read() and source.is_plain and (read := fast.verify()) is not None:
+        return read, source
     connection.execute(
         "DROP TABLE IF EXISTS data; DROP TABLE IF EXISTS reject_errors; DROP TABLE IF EXISTS reject_scans"
     )
     if (settled := source.settle_encoding(scratch=scratch)) is not source:
         return _load_delimited(connection, settled, scratch)
-    tail: list[Finding] = []
-    made = _load_rows(
-        connection, layout.without_tail(source.rows(), len(columns), tail), source.first_data, columns, scratch
+    return _load_rows(connection, source.rows(), source.first_data, columns, scratch), source
+
+
+def _take_out(read: _Read, header: Sequence[str], margins: Margins, *, keeps_inner: bool) -> list[Finding]:
+    """Set aside what is no data; of those rows it is no longer said that they are short or long."""
+    made = read.made
+    held = Held(
+        made.connection, made.columns, made.first, made.gaps, made.number, read.long, made.rows + len(read.blank)
     )
-    made.findings += tail
-    return made, source, said
+    found = (
+        body.judge_end(held, len(header), read.blank)
+        if keeps_inner
+        else body.judge(held, header, read.blank, set(margins.headings))
+    )
+    findings = held.move(found)
+    if findings:
+        made.rows = _count_rows(made.connection)
+        read.long = found.without(read.long)
+        read.short = [number for number in read.short if number < found.second and number not in found.numbers]
+    return findings
+
+
+def _drop_unused(made: Loaded, header: Sequence[str]) -> list[Finding]:
+    """Leave out the last columns if they have neither a name nor a cell: lines often end with a separator."""
+    while made.rows and len(made.columns) > 1 and not header[len(made.columns) - 1].strip():
+        last = engine.quote_name(made.columns[-1])
+        if made.connection.execute(f"SELECT 1 FROM data WHERE {last} IS NOT NULL LIMIT 1").fetchall():
+            break
+        made.columns.pop()
+        made.connection.execute(f"ALTER TABLE data DROP COLUMN {last}")
+    says = ngettext(
+        "1 column at the end has neither a name nor a value. It was left out.",
+        "%(n)s columns at the end have neither a name nor a value. They were left out.",
+    )
+    count = len(header) - len(made.columns)
+    return [note("blank-columns", says, count=count)] if count else []
 
 
 def name_columns(header: Sequence[str]) -> tuple[list[str], list[Finding]]:
@@ -140,7 +198,7 @@ class _Fast:
             return False
         return True
 
-    def verify(self) -> Loaded | None:
+    def verify(self) -> _Read | None:
         """Return the table, or None where the reader and the count do not agree."""
         first, counted = self.source.first_data, self.source.scanned.count
         kept, aside = _count_rows(self.connection), self._refused_rows()
@@ -148,13 +206,9 @@ class _Fast:
             return None
         if aside and self.source.foreign:  # it looked at the letters of what it kept only
             return None
-        _set_aside(self.connection, aside)
         gaps = sorted([*counted.blank, *(number for number, _cells in aside)])
-        made = Loaded(self.connection, self.columns, kept, first, gaps, _long_findings(aside, len(self.columns)))
-        blank = sorted([*counted.blank, *_take_blank(made)])
-        made.findings += _blank_findings(blank)
-        _take_tail(made)
-        return made
+        made = Loaded(self.connection, self.columns, kept, first, gaps)
+        return _Read(made, sorted([*counted.blank, *_take_blank(made)]), aside)
 
     def _scan(self) -> str:
         skip = self.source.first_data - 1
@@ -192,7 +246,7 @@ class _Fast:
 
 def _load_rows(
     connection: duckdb.DuckDBPyConnection, rows: Iterable[Row], first: int | None, columns: list[str], scratch: Path
-) -> Loaded:
+) -> _Read:
     """Write the rows that fit as a plain file, and let DuckDB read that. Without `first`, the first row says it."""
     clean = scratch / "clean.csv"
     fit = _Fit(len(columns), first)
@@ -204,9 +258,7 @@ def _load_rows(
     clean.unlink()
     if (read := _count_rows(connection)) != fit.kept:
         raise RuntimeError(f"{fit.kept} rows were written and {read} were read")
-    _set_aside(connection, fit.aside)
-    findings = [*_blank_findings(fit.blank), *_short_findings(fit), *_long_findings(fit.aside, len(columns))]
-    return Loaded(connection, columns, fit.kept, fit.first or 1, fit.gaps, findings)
+    return _Read(Loaded(connection, columns, fit.kept, fit.first or 1, fit.gaps), fit.blank, fit.aside, fit.short)
 
 
 class _Fit:
@@ -215,11 +267,11 @@ class _Fit:
     def __init__(self, width: int, first: int | None) -> None:
         self.width = width
         self.first = self.next = first
-        self.kept = self.longest = self.short = 0
+        self.kept = self.longest = 0
         self.gaps: list[int] = []
         self.blank: list[int] = []
         self.aside: list[Row] = []
-        self.filled: list[Example] = []
+        self.short: list[int] = []
 
     def fit_rows(self, rows: Iterable[Row]) -> Iterator[Sequence[str | None]]:
         """Yield the rows that fit, each as wide as the header."""
@@ -242,9 +294,7 @@ class _Fit:
 
     def _fit_row(self, number: int, cells: list[str | None]) -> list[str | None] | None:
         if len(cells) < self.width:
-            self.short += 1
-            if len(self.filled) < MOST_EXAMPLES:
-                self.filled.append(Example(number))
+            self.short.append(number)
             return cells + [None] * (self.width - len(cells))
         if any(cells[self.width :]):
             self.aside.append((number, cells))
@@ -287,33 +337,19 @@ def _take_blank(made: Loaded) -> list[int]:
     return [made.number(one) for one in ids]
 
 
-def _take_tail(made: Loaded) -> None:
-    """Set totals and footers at the end of the table aside, as the careful reader does while it reads."""
-    ids = f"SELECT rowid FROM data ORDER BY rowid DESC LIMIT {layout.TAIL}"  # alone, they are found at once
-    numbers = ", ".join(str(row) for (row,) in made.connection.execute(ids).fetchall()) or "NULL"
-    last = made.connection.execute(f"SELECT rowid, * FROM data WHERE rowid IN ({numbers}) ORDER BY rowid").fetchall()
-    rows = [(made.number(row), list(cells)) for row, *cells in last]
-    found = layout.tail(rows, len(made.columns))
-    gone = {*found.totals, *found.footers}
-    if not gone:
-        return
-    made.findings += layout.tail_findings(found, [row for row in rows if row[0] in gone])
-    doomed = [row for row, *_cells in last if made.number(row) in gone]
-    made.connection.execute(f"DELETE FROM data WHERE rowid IN ({', '.join(map(str, doomed))})")
-    made.rows -= len(doomed)
-
-
 def _blank_findings(numbers: Sequence[int]) -> list[Finding]:
     says = ngettext("1 row is blank. It was left out.", "%(n)s rows are blank. They were left out.")
     return [note("blank-rows", says, count=len(numbers), at=map(Example, numbers))] if numbers else []
 
 
-def _short_findings(fit: _Fit) -> list[Finding]:
+def _short_findings(numbers: Sequence[int]) -> list[Finding]:
     says = ngettext(
         "1 row has fewer cells than the header has columns. What is missing was left empty.",
         "%(n)s rows have fewer cells than the header has columns. What is missing was left empty.",
     )
-    return [warning("short-rows", says, count=fit.short, at=fit.filled)] if fit.short else []
+    return (
+        [warning("short-rows", says, count=len(numbers), at=map(Example, numbers[:MOST_EXAMPLES]))] if numbers else []
+    )
 
 
 def _long_findings(aside: Sequence[Row], width: int) -> list[Finding]:

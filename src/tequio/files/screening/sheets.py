@@ -50,7 +50,7 @@ def _hold(source: Source, depth: Depth, until: float, scratch: Path) -> Iterator
     rows = _Rows(source.rows, depth.rows, until) if isinstance(source, Sheet) else None
     if isinstance(source, Sheet) and rows is not None:
         source = replace(source, rows=rows.read())
-    with loading.load_table(source, scratch=scratch, limits=_LIMITS) as table:
+    with loading.load_table(source, scratch=scratch, limits=_LIMITS, keeps_inner=True) as table:
         clock = Timer(max(0.1, until - time.monotonic()), table.connection.interrupt)
         clock.start()
         try:

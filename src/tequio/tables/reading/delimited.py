@@ -10,21 +10,23 @@ from __future__ import annotations
 import codecs
 import csv
 import io
+import re
 from collections import deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
 from functools import cached_property
-from itertools import islice
+from itertools import dropwhile, islice, takewhile
 from pathlib import Path
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Example, Finding, note, warning
 from tequio.tables.limits import Limits, Unreadable
-from tequio.tables.reading import layout
+from tequio.tables.reading import fixed, layout
+from tequio.tables.reading.cells import Cells, text_of, where_filled
 from tequio.tables.reading.counting import Counter
-from tequio.tables.reading.dialect import Dialect, detect
+from tequio.tables.reading.dialect import TOLD, Dialect, detect
 from tequio.tables.reading.encoding import Encoding, decode_lines, detect_mark, guess_encoding
 from tequio.tables.reading.layout import Layout
 from tequio.tables.reading.sheet import Row
@@ -34,6 +36,11 @@ SAMPLE = 1 << 20  # bytes
 _FOREIGN_LINES = 20_000  # looked at to choose an encoding
 _OPEN_QUOTE = 1_000  # lines in one record beyond which its quote was never meant to open
 _MOST_PLACES = 100
+_MOST_ROWS = 0.8  # of them must be wider than their header, for it to lack names
+_COUNTING = re.compile(
+    r"(?:id|folio|n[oº°]?|nro|n[uú]m|n[uú]mero|clave|cve|c[oó]d|consecutivo|orden|[ií]ndice|c[oó]digo)(?![a-z])|.*_id$|#",
+    re.I,
+)
 
 
 @dataclass
@@ -55,6 +62,7 @@ class Delimited:
     scan: Future[Counter]
     limits: Limits
     findings: list[Finding] = field(default_factory=list)
+    cuts: tuple[int, ...] = ()  # where the columns of a file of fixed width begin
 
     @property
     def first_data(self) -> int:
@@ -70,17 +78,20 @@ class Delimited:
     def foreign(self) -> list[bytes]:
         """Lines that are no UTF-8, and others beside them; one more pass over the bytes, which a fast reader spares."""
         found: list[bytes] = []
+        valid: list[bytes] = []
         for block in blocks(self.text, self.limits):
             if not _is_utf8(block):  # blocks end with a line: no letter is cut in two
                 found += islice((one for one in block.splitlines() if not one.isascii()), _FOREIGN_LINES)
+            elif not valid and not block.isascii():
+                valid += islice((one for one in block.splitlines() if not one.isascii()), 1)
             if len(found) >= _FOREIGN_LINES:
                 break
-        return found
+        return found and [*found, *valid]
 
     @property
     def seems_plain(self) -> bool:
         """Tell whether it is worth giving it to a fast reader, which skips lines, not records."""
-        return self.dialect.is_plain and not self.is_odd_above and len(self.header) > 1
+        return self.dialect.is_plain and not self.is_odd_above and len(self.header) > 1 and not self.cuts
 
     @property
     def is_plain(self) -> bool:
@@ -97,7 +108,10 @@ class Delimited:
 
     def records(self) -> Iterator[Row]:
         """Yield every record of the file with its number, read with care; `findings` tell what care had to mend."""
-        yield from _read_records(self.text, self.skipped, self.dialect, self.findings)
+        if self.cuts:
+            yield from fixed.read_records(self.text, self.skipped, self.cuts, self.findings)
+        else:
+            yield from _read_records(self.text, self.skipped, self.dialect, self.findings)
 
     def rows(self) -> Iterator[Row]:
         """Yield the records below the header."""
@@ -140,7 +154,14 @@ def _open_text(path: Path, text: Path, encoding: Encoding, skipped: int, head: b
         raise Unreadable("too-many-columns", says, n=widest, most=limits.most_columns)
     if not any(cell for row in first for cell in row):
         raise Unreadable("empty", _("The file has no rows. Choose the file that holds the data."))
-    found = layout.find_header(first)
+    if TOLD.match(sample):
+        first[0] = []
+    aligned = fixed.find(sample) if dialect.is_one_column else None
+    if aligned is None:
+        found = layout.find_header(first)
+        header, findings = _name_all(first, found, sample), layout.header_findings(first, found)
+    else:
+        found, header, findings = aligned.layout, aligned.header, aligned.findings
     beside = ThreadPoolExecutor(1)
     scan = beside.submit(_scan, text, skipped, counter, limits)
     beside.shutdown(wait=False)
@@ -152,13 +173,48 @@ def _open_text(path: Path, text: Path, encoding: Encoding, skipped: int, head: b
         ends="\r\n" if sample.partition("\n")[0].endswith("\r") else "\n",
         skipped=skipped,
         layout=found,
-        header=layout.names(first, found) if found.header_rows else [""] * widest,
+        header=header,
         is_odd_above=not _is_utf8(_whole_lines(head[skipped:]))
         or any("\n" in (cell or "") for cells in first[: found.first_data] for cell in cells),
         scan=scan,
         limits=limits,
-        findings=layout.header_findings(first, found),
+        findings=findings,
+        cuts=aligned.cuts if aligned else (),
     )
+
+
+def _name_all(rows: Sequence[Cells], found: Layout, sample: str) -> list[str]:
+    """Return the header, with "" for the columns that nearly all rows have besides those that it names."""
+    if not found.header_rows:
+        return [""] * max(map(len, rows))
+    header = layout.names(rows, found)
+    below = dropwhile(lambda row: not where_filled(row), rows[found.first_data :])
+    data = [row for row in takewhile(where_filled, below) if len(where_filled(row)) > 1]
+    wider = [row for row in data if len(row) > len(header)]
+    widths = [len(row) for row in wider]
+    if len(wider) < max(2, _MOST_ROWS * len(data)):
+        return header
+    usual = max(sorted(set(widths)), key=widths.count)
+    wider = [row for row in wider if len(row) == usual]
+    if not any(any(row[len(header) :]) for row in wider):
+        return header  # lines that end with a separator
+    if usual == len(header) + 1 and _has_row_names(header, wider, sample):
+        return ["", *header]
+    return header + [""] * (usual - len(header))
+
+
+def _has_row_names(header: Sequence[str], rows: Sequence[Cells], sample: str) -> bool:
+    """Say whether the column without a name is the first: R writes the numbers, or the names, of its rows so."""
+    firsts = [text_of(row[0]) for row in rows]
+    if len(set(firsts)) < len(firsts):
+        return False
+    # It quotes them even where they are numbers, which it does with no other number.
+    has_bare_numbers = re.search(
+        r'^"[^"\n]*"[,;\t](?:.*[,;\t])?-?\d[\d.,]*(?:[,;\t]|\r?$)', sample[:10_000], re.MULTILINE
+    )
+    if all(map(str.isdecimal, firsts)) and has_bare_numbers:
+        return True
+    return firsts == [str(n + 1) for n in range(len(firsts))] and not _COUNTING.match(header[0])
 
 
 def blocks(path: Path, limits: Limits) -> Iterator[bytes]:
@@ -197,7 +253,7 @@ def _is_utf8(data: bytes) -> bool:
 
 def _transcode(path: Path, to: Path, encoding: Encoding, skipped: int) -> list[Finding]:
     """Write a file again as UTF-8; say which lines were read in another encoding than the rest."""
-    if encoding.name.startswith("utf-16"):
+    if encoding.name.startswith(("utf-16", "utf-32")):
         with path.open("rb") as file:
             file.seek(skipped)
             reader = codecs.getreader(encoding.name)(file, "replace")

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from itertools import islice
 
 DELIMITERS = (",", ";", "\t", "|")
+TOLD = re.compile(r'"?sep=([,;\t|:^~ ])"?[,;\t]*(?:[\r\n]|$)', re.IGNORECASE)  # a first line that Excel obeys
 _ROWS = 1_000  # parsed to choose
 _LETTERS = 200_000
 _LEAST = 0.5
@@ -35,6 +36,11 @@ class Dialect:
         """Tell whether it is that of RFC 4180, but for the delimiter."""
         return self.quote == '"' and not self.escape and not self.skips_spaces
 
+    @property
+    def is_one_column(self) -> bool:
+        """Tell whether nothing parts the cells of a line."""
+        return self.delimiter == _NONE
+
     def options(self) -> dict[str, object]:
         """Return it as the csv module takes it."""
         return {
@@ -51,6 +57,8 @@ def detect(sample: str) -> Dialect:
     sample = sample[:_LETTERS]
     quote = _quote(sample)
     escape = _escape(sample, quote)
+    if told := TOLD.match(sample):
+        return Dialect(told[1], quote, escape, _skips(sample, told[1], quote))
     found = [Dialect(one, quote, escape, _skips(sample, one, quote)) for one in DELIMITERS]
     best = max(found, key=lambda one: _regularity(rows_of(sample, one)))
     # A column of sentences, some of which hold a comma, is one column.
@@ -68,6 +76,7 @@ def rows_of(sample: str, dialect: Dialect, most: int = _ROWS) -> list[list[str]]
 
 def _regularity(rows: Sequence[Sequence[str]]) -> float:
     """Tell how much like a table the rows are: the share of the commonest width, and whether the rows begin with it."""
+    rows = [row for row in rows if row and not row[0].startswith("#")] or rows  # comments are of any width
     widths = Counter(len(row) for row in rows if any(cell.strip() for cell in row))
     wide = {width: count for width, count in widths.items() if width > 1}
     if not wide:

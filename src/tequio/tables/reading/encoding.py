@@ -4,20 +4,26 @@ A byte order mark decides; else UTF-8 if all of it is valid; else whichever of c
 most Spanish and the least of anything else. The libraries for this guess languages that nobody here writes.
 
 Some files have been glued together from two systems: UTF-8, with lines of another encoding among them. Each line is
-then read in its own.
+then read in its own; in a line of UTF-8 that somebody mended with another program, only the stray bytes are.
 """
 
 from __future__ import annotations
 
 import codecs
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 SINGLE_BYTE = ("cp1252", "mac_roman", "cp850")
 _SPANISH = frozenset("áéíóúüñÁÉÍÓÚÜÑ¿¡ºª°")
 _ALSO = frozenset("€“”‘’–—…•«»·´²³½¼¾×÷§©®ç\u00a0")
+# Latin letters and punctuation in UTF-8: bytes that stand side by side in no other encoding.
+_SURELY_UTF8 = re.compile(rb"[\xc2\xc3][\x80-\xbf]|\xe2[\x80-\x84][\x80-\xbf]")
+_ESCAPED = re.compile("[\udc80-\udcff]")
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
+    (codecs.BOM_UTF32_LE, "utf-32-le"),  # which begins as that of UTF-16
+    (codecs.BOM_UTF32_BE, "utf-32-be"),
     (codecs.BOM_UTF16_LE, "utf-16-le"),
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
@@ -41,7 +47,10 @@ def detect_mark(head: bytes) -> Encoding | None:
     """Return what a byte order mark says, or the zeros that UTF-16 leaves beside Latin letters without one."""
     for mark, name in _MARKS:
         if head.startswith(mark):
-            return Encoding(name, mark)
+            times = 1  # each program that saved it may have added one
+            while head.startswith(mark, times * len(mark)):
+                times += 1
+            return Encoding(name, mark * times)
     if len(head) >= 8:
         even, odd = head[0::2].count(0) / len(head[0::2]), head[1::2].count(0) / len(head[1::2])
         if max(even, odd) > 0.7 and min(even, odd) < 0.1:
@@ -51,15 +60,22 @@ def detect_mark(head: bytes) -> Encoding | None:
 
 def guess_encoding(lines: Iterable[bytes]) -> Encoding:
     """Choose for lines that hold some byte which is not UTF-8; lines of plain ASCII say nothing and may be left out."""
-    foreign, valid = bytearray(), 0
+    foreign: list[bytes] = []
+    valid = 0
     for line in lines:
         try:
             line.decode("utf-8")
         except UnicodeDecodeError:
-            foreign += line
+            foreign.append(line)
         else:
             valid += not line.isascii()
-    best = max(SINGLE_BYTE, key=lambda name: score(foreign.decode(name, "replace")))
+    mended = [line for line in foreign if _SURELY_UTF8.search(line)]
+    valid += len(mended) * 2 > len(foreign)
+    whole = b"\n".join(line for line in foreign if not _SURELY_UTF8.search(line))
+    best = max(
+        SINGLE_BYTE,
+        key=lambda name: score(whole.decode(name, "replace")) + sum(score(_decode_strays(one, name)) for one in mended),
+    )
     # One accent that is valid UTF-8 is no accident: two Latin letters that make one are not written side by side.
     return Encoding("utf-8", other=best) if valid else Encoding(best)
 
@@ -85,7 +101,13 @@ def decode_lines(lines: Iterable[bytes], encoding: Encoding) -> Iterator[tuple[s
         try:
             yield line.decode(encoding.name), False
         except UnicodeDecodeError:
-            yield _decode_line(line, encoding.other or encoding.name), True
+            is_mended = encoding.other and _SURELY_UTF8.search(line)
+            yield (_decode_strays if is_mended else _decode_line)(line, encoding.other or encoding.name), True
+
+
+def _decode_strays(line: bytes, name: str) -> str:
+    text = line.decode("utf-8", "surrogateescape")
+    return _ESCAPED.sub(lambda found: _decode_byte(found[0].encode("utf-8", "surrogateescape"), name), text)
 
 
 def _decode_line(line: bytes, name: str) -> str:

@@ -10,6 +10,7 @@ from tequio.tables import loading
 from tequio.tables.finding import Finding
 from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading.delimited import open_delimited
+from tequio.tables.reading.opening import Source, open_table
 
 
 @dataclass
@@ -30,9 +31,19 @@ def read(data: bytes, limits: Limits = DEFAULT) -> Read:
     with TemporaryDirectory() as folder:
         path = Path(folder) / "data.csv"
         path.write_bytes(data)
-        source = open_delimited(path, scratch=Path(folder), limits=limits)
-        with loading.load_table(source, scratch=Path(folder), limits=limits) as table:
-            rows = table.connection.execute("SELECT * FROM data ORDER BY rowid").fetchall()
-            ids = [row for (row,) in table.connection.execute("SELECT rowid FROM data ORDER BY rowid").fetchall()]
-            aside = table.connection.execute("SELECT * FROM aside ORDER BY 1").fetchall()
-            return Read(table.columns, rows, [table.number(one) for one in ids], aside, table.findings)
+        return _hold(open_delimited(path, scratch=Path(folder), limits=limits), Path(folder), limits)
+
+
+def read_file(path: Path) -> Read:
+    """Read a file of any kind."""
+    with TemporaryDirectory() as folder:
+        return _hold(open_table(path, scratch=Path(folder)), Path(folder), DEFAULT)
+
+
+def _hold(source: Source, scratch: Path, limits: Limits) -> Read:
+    with loading.load_table(source, scratch=scratch, limits=limits) as table:
+        found = table.connection.execute("SELECT rowid, * FROM data ORDER BY rowid").fetchall()
+        aside = table.connection.execute("SELECT * FROM aside ORDER BY 1").fetchall()
+        assert table.rows == len(found)
+        numbers = [table.number(row[0]) for row in found]
+        return Read(table.columns, [row[1:] for row in found], numbers, aside, table.findings)

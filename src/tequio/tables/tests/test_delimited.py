@@ -184,7 +184,7 @@ def test_what_is_too_much_is_a_clear_error(data: bytes, code: str) -> None:
 
 
 # Findings that hold the words of the rows that they name.
-LISTED = {"header-below-title", "header-of-several-rows", "totals-row", "footer-row"}
+LISTED = {"header-below-title", "header-of-several-rows", "table-above"}
 
 
 def letters(data: bytes) -> Counter[str]:
@@ -252,3 +252,30 @@ def test_what_was_written_well_comes_back_cell_by_cell(rows: list[list[str]]) ->
 
     expected = [tuple(cell or None for cell in row) for row in rows if any(row)]
     assert table.rows == [("x", "y", "z"), *expected, ("x", "y", "z")]
+
+
+LINES = st.sampled_from(
+    [
+        *("León,1,2", "Silao,3,4", "7,8,9", "Romita,,", "Romita", "a,b,c,d", "", ",,", "m,n,o", "Año,Meta,", "0,,"),
+        *("# nota", "# a, b, c, d", ",pesos,%", "NORTE,,", "Subtotal,4,6", "Total,4,6", "Fuente: x", ",,Sur"),
+    ]
+)
+
+
+@tries(60, soak=20_000)
+@given(st.lists(LINES, max_size=10))
+@example(["León,1,2", ",,", "Silao,3,4", "a,b,c,d", "", "Año,Meta,", "7,8,9", ",,", "7,8,9", "a,b,c,d"])
+def test_every_row_is_in_the_table_or_above_it_or_set_aside_and_named(below: list[str]) -> None:
+    lines = ["m,n,o", *below]
+
+    table = read("\n".join(lines).encode())
+
+    above = {at.row for one in table.findings if one.code in LISTED for at in one.examples}
+    placed = [*table.numbers, *(number for number, _cells in table.aside)]
+    unplaced = {number for number, line in enumerate(lines, start=1) if line.strip(",")} - above - set(placed)
+    assert len(unplaced) <= 1  # a header of one row
+    assert all(number < min(placed, default=99) for number in unplaced)
+    assert len(set(placed)) == len(placed)
+    for number, kept in [*zip(table.numbers, table.rows, strict=True), *table.aside]:
+        assert ",".join(cell or "" for cell in kept).rstrip(",") == lines[number - 1].rstrip(",")
+    assert sum(one.count for one in table.findings if one.is_loss and one.code not in LISTED) == len(table.aside)

@@ -1,0 +1,143 @@
+"""Moves the rows that are no data from the table `data` to the table `aside`, and says which they were.
+
+What they are is told by reading/body.py; here the rows are found for it, in one look at the first two columns.
+"""
+
+from __future__ import annotations
+
+import bisect
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+
+import duckdb
+
+from tequio.kit.tongue import Says, ngettext
+from tequio.tables.engine import quote_name, quote_text
+from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, warning
+from tequio.tables.reading import ending
+from tequio.tables.reading.body import END, Body
+from tequio.tables.reading.likeness import row_text
+from tequio.tables.reading.sheet import Row
+
+_MOST_SUSPECTS = 10_000  # of each sort: more of them are what the table is like
+_MOST_CELLS = 400_000  # of them that are fetched
+_SAYS: Mapping[str, Says] = {
+    "header-repeated": ngettext(
+        "1 row repeats the header. It was taken out of the data: delete it in the file.",
+        "%(n)s rows repeat the header. They were taken out of the data: delete them in the file.",
+    ),
+    "comment-rows": ngettext(
+        "1 row is a comment: it begins with “#”. It was taken out of the data.",
+        "%(n)s rows are comments: they begin with “#”. They were taken out of the data.",
+    ),
+    "units-row": ngettext(
+        "1 row below the header tells units or formats. It was taken out of the data: say them in the names of the "
+        "columns.",
+        "%(n)s rows below the header tell units or formats. They were taken out of the data: say them in the names of "
+        "the columns.",
+    ),
+    "subtotal-rows": ngettext(
+        "1 row is a subtotal: it adds up the rows above it. It was taken out of the data.",
+        "%(n)s rows are subtotals: they add up the rows above them. They were taken out of the data.",
+    ),
+    "section-row": ngettext(
+        "1 row is the heading of a section. It was taken out of the data: write what it says in a column of its own.",
+        "%(n)s rows are headings of sections. They were taken out of the data: write what they say in a column of its "
+        "own.",
+    ),
+}
+_SECOND = ngettext(
+    "A second table begins in row %(row)s, below a blank row. Its row was set aside: put each table in a file or sheet "
+    "of its own.",
+    "A second table begins in row %(row)s, below a blank row. Its %(n)s rows were set aside: put each table in a file "
+    "or sheet of its own.",
+)
+
+
+@dataclass
+class Held:
+    """The rows below a header: those of `data`, and the `long` ones that did not fit in it.
+
+    The first row of `data` is row `first` of the file, and `gaps` are the numbers that none of its rows has.
+    """
+
+    connection: duckdb.DuckDBPyConnection
+    columns: Sequence[str]
+    first: int
+    gaps: Sequence[int]
+    number: Callable[[int], int]
+    long: Sequence[Row]
+    last: int  # no row of `data` has a greater rowid
+
+    def between(self, start: int, stop: int, most: int, *, from_end: bool = False) -> list[Row]:
+        """Return the first, or the last, rows from one number to before another, in their order."""
+        low, high = self._rowid(start), min(self._rowid(stop), self.last + 1)
+        rows: list[Row] = []
+        step = most
+        while low < high and len(rows) < most:  # more than once only where blank rows were deleted
+            begin, end = (max(low, high - step), high) if from_end else (low, min(high, low + step))
+            order = "DESC" if from_end else "ASC"
+            rows += self._fetch(f"rowid >= {begin} AND rowid < {end} ORDER BY rowid {order} LIMIT {most}")
+            low, high, step = (low, begin, step * 8) if from_end else (end, high, step * 8)
+        places = [bisect.bisect_left(self.long, one, key=lambda row: row[0]) for one in (start, stop)]
+        rows = sorted([*rows, *self.long[places[0] : places[1]]], key=lambda row: row[0])
+        return rows[-most:] if from_end else rows[:most]
+
+    def suspects(self, beginnings: Collection[str]) -> list[Row]:
+        """Return the rows of one cell, and those whose first or second cell has one of some beginnings."""
+        first, second, *others = map(quote_name, self.columns)
+        lone = " AND ".join([f"({first} IS NULL OR {second} IS NULL)", *(f"{one} IS NULL" for one in others)])
+        starts = [
+            f"starts_with({at}, {quote_text(one)})" for at in (first, second) for one in beginnings if "\0" not in one
+        ]
+        most = min(_MOST_SUSPECTS, _MOST_CELLS // len(self.columns))
+        found = {
+            rowid
+            for where in (lone, " OR ".join(starts))
+            for (rowid,) in self.connection.execute(f"SELECT rowid FROM data WHERE {where} LIMIT {most}").fetchall()
+        }
+        rows = self._fetch(f"rowid IN (SELECT {_unnest(found)})") if found else []
+        comments = [row for row in self.long if (row[1][0] or "").startswith("#")]
+        return sorted([*rows, *comments], key=lambda row: row[0])
+
+    def move(self, body: Body) -> list[Finding]:
+        """Move what is no data, and return what is to be said of it."""
+        findings = [_finding(code, _SAYS[code], rows, len(rows)) for code, rows in body.parts.items()]
+        findings += ending.tail_findings(body.tail, body.end)
+        long = dict(self.long)
+        if ids := [self._rowid(number) for number in body.numbers if number not in long]:
+            self._move(f"rowid IN (SELECT {_unnest(ids)})")
+        if body.second != END:
+            rows = self.between(body.second, END, MOST_EXAMPLES)
+            count = self._move(f"rowid >= {self._rowid(body.second)}") + sum(one >= body.second for one in long)
+            findings.append(_finding("second-table", _SECOND, rows, count, row=body.second))
+        return findings
+
+    def _move(self, where: str) -> int:
+        cells = ", ".join(map(quote_name, self.columns))
+        # From which rowid on how many gaps lie above.
+        steps = {0: 0} | {gap - self.first - passed: passed + 1 for passed, gap in enumerate(self.gaps)}
+        self.connection.execute(
+            f"INSERT INTO aside SELECT {self.first} + place + passed, cells "
+            f"FROM (SELECT rowid AS place, [{cells}] AS cells FROM data WHERE {where}) "
+            f"ASOF JOIN (SELECT {_unnest(steps)} AS step, {_unnest(steps.values())} AS passed) ON place >= step"
+        )
+        ((count,),) = self.connection.execute(f"DELETE FROM data WHERE {where}").fetchall()
+        return int(count)
+
+    def _rowid(self, number: int) -> int:
+        """Return the rowid of a row or, if it is not in the table, of the next."""
+        return max(0, number - self.first - bisect.bisect_left(self.gaps, number))
+
+    def _fetch(self, where: str) -> list[Row]:
+        found = self.connection.execute(f"SELECT rowid, * FROM data WHERE {where}").fetchall()
+        return [(self.number(rowid), cells) for rowid, *cells in found]
+
+
+def _unnest(numbers: Iterable[int]) -> str:
+    return f"unnest('[{','.join(map(str, numbers))}]'::BIGINT[])"
+
+
+def _finding(code: str, says: Says, rows: Sequence[Row], count: int, **values: int) -> Finding:
+    at = [Example(number, row_text(cells)) for number, cells in rows[:MOST_EXAMPLES]]
+    return warning(code, says, count=count, column="", at=at, **values).as_loss()

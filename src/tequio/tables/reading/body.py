@@ -1,0 +1,240 @@
+"""Which rows among the data are none: units, comments, the header again, headings, subtotals and a second table.
+
+Each needs a sign that no row of data would have; where there is none, the row stays. Only the rows that
+`Table.suspects` points at are looked at, and some around them, so that a long table costs no more than a short one.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, field
+from itertools import pairwise
+from typing import Protocol
+
+from tequio.tables.reading import ending, subtotals
+from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
+from tequio.tables.reading.likeness import (
+    NEAR,
+    TYPED,
+    column_of,
+    could_name,
+    is_filler,
+    named_columns,
+    recurring_columns,
+    usual_kinds,
+)
+from tequio.tables.reading.sheet import Row
+
+END = 1 << 62  # after the last row
+_TITLES = 4  # lone rows above the header of a second table
+_MOST_GAPS = 100  # below which a second table is looked for
+_CASES = (str, str.upper, str.lower, str.capitalize, str.title)
+_UNIT = re.compile(
+    r"\(\D.*\)|\[.+\]|[$%€#°]\S{0,4}|[dmay]{1,4}[-/. ][dmay]{1,4}(?:[-/. ][dmay]{1,4})?(?: hh.*)?|aaaa|yyyy|hh:mm\S*|"
+    r"(?:en )?(?:(?:miles|millones|cientos)(?: de .+)?|(?:pesos|d[oó]lares|euros|soles|quetzales)(?: .+)?|porcentajes?|"
+    r"por ciento|personas|habitantes|unidades|piezas|a[ñn]os|meses|d[ií]as|horas|minutos|toneladas|hect[aá]reas|"
+    r"(?:kil[oó]|cent[ií]|mil[ií])?(?:metros|gramos|litros)(?: .+)?|grados(?: .+)?)|mxn|usd|eur|mdp|m\.n\.|hab\.?|"
+    r"(?:[kcmµu]?[mgl][23²³]?|has?|ton|[km]wh?|hpa|pp[mb]|[º°][cf])(?:/\w{1,3})?|n[uú]mero|num[eé]rico|entero|decimal|fecha",
+    re.IGNORECASE,
+)
+_PART = re.compile(
+    r"(?:eje|regi[oó]n|zona|secci[oó]n|cap[ií]tulo|grupo|sector|distrito|jurisdicci[oó]n|etapa|fase|bloque|parte|"
+    r"apartado|nivel|[aá]rea)\b|[IVX]+[.)]",
+    re.IGNORECASE,
+)
+_ERROR = re.compile(r"#[¡¿]?[\w/]+[!?]|#N/[AD]|#+", re.IGNORECASE)  # what a spreadsheet could not work out or show
+_TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
+
+
+class Table(Protocol):
+    """The rows below a header that are not blank, by their numbers in the file."""
+
+    def between(self, start: int, stop: int, most: int, *, from_end: bool = False) -> list[Row]:
+        """Return the first, or the last, rows from one number to before another, in their order."""
+
+    def suspects(self, beginnings: Collection[str]) -> list[Row]:
+        """Return the rows of one cell, and those whose first or second cell has one of some beginnings."""
+
+
+@dataclass
+class Body:
+    """The rows that are no data, by the code of their finding; from `second` on, all are another table."""
+
+    parts: dict[str, list[Row]] = field(default_factory=dict)
+    second: int = END
+    end: list[Row] = field(default_factory=list)
+    tail: ending.Tail = field(default_factory=ending.Tail)
+    numbers: set[int] = field(default_factory=set)
+
+    def take(self, code: str, rows: Iterable[Row]) -> None:
+        """Set rows aside, but for those that already are."""
+        if new := [row for row in rows if row[0] not in self.numbers and row[0] < self.second]:
+            self.parts[code] = new
+            self.numbers.update(dict(new))
+
+    def without(self, rows: Iterable[Row]) -> list[Row]:
+        """Return those of some rows that are still data."""
+        return [row for row in rows if row[0] not in self.numbers and row[0] < self.second]
+
+
+def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: Collection[int] = ()) -> Body:
+    """Tell what is no data; `blank` are the numbers of the blank rows, `headings` those merged over the whole table."""
+    body, is_blank = Body(), set(blank)
+    parts = [_parts_of(name) for name in header]
+    begins = {way(one) for name in header[:2] for one in (name, *name.split(" / ")) for way in _CASES if one.strip()}
+    suspects = table.suspects({"#", *begins, *subtotals.BEGINNINGS}) if len(header) > 1 else []
+    body.second = _find_second(table, parts, blank)
+    top = body.without(table.between(0, body.second, 2 * NEAR))
+    body.take("header-repeated", (row for row in suspects if _is_header(row[1], parts)))
+    body.take("comment-rows", _comments(body.without(suspects), top, len(header)))
+    top = body.without(top)
+    if len(top) > 1 and len(header) > 1 and _is_units(top[0][1], [cells for _number, cells in top[1:]]):
+        body.take("units-row", top[:1])
+    body.take("subtotal-rows", subtotals.find(table.between, body.without(suspects), is_blank | body.numbers))
+    _take_end(body, table, len(header), is_blank)
+    lone = [row for row in body.without(suspects) if len(where_filled(row[1])) == 1]
+    if lone and (last := [row for row in body.without(body.end) if row[1]]):
+        sure = _sections(lone, body.without(top), last[-1][0], is_blank)
+        body.take("section-row", (row for row in lone if row[0] in sure or row[0] in headings))
+    return body
+
+
+def judge_end(table: Table, width: int, blank: Sequence[int]) -> Body:
+    """Tell only what stands at the end."""
+    body = Body()
+    _take_end(body, table, width, set(blank))
+    return body
+
+
+def _take_end(body: Body, table: Table, width: int, blank: Collection[int]) -> None:
+    last = body.without(table.between(0, body.second, ending.TAIL, from_end=True))
+    gaps: list[Row] = [(number - 1, []) for number, _cells in last[1:] if number - 1 in blank]
+    body.end = sorted([*last, *gaps], key=lambda row: row[0])
+    body.tail = ending.tail(body.end, width)
+    body.numbers |= body.tail.numbers
+
+
+def _fold(cell: str | None) -> str:
+    return " ".join((cell or "").lstrip("\ufeff#").casefold().split())
+
+
+def _parts_of(name: str) -> set[str]:
+    return {_fold(one) for one in (name, *name.split(" / "))} - {""}
+
+
+def _is_header(row: Cells, parts: Sequence[set[str]]) -> bool:
+    filled = where_filled(row)
+    is_enough = len(filled) > 1 and len(filled) * 2 >= sum(map(bool, parts))
+    return is_enough and all(column < len(parts) and _fold(row[column]) in parts[column] for column in filled)
+
+
+def _comments(suspects: Sequence[Row], top: Sequence[Row], width: int) -> list[Row]:
+    """Return the comments among the rows that begin with “#”; “#1”, “#agua” and “# de casos” beside others are data."""
+    marked = [row for row in suspects if text_of(row[1][0]).startswith("#") and not _ERROR.fullmatch(row[1][0] or "")]
+    whole = [text_of(cells[0]) for _number, cells in top if len(where_filled(cells)) > 1]
+    is_usual = sum(text.startswith("#") for text in whole) * 2 >= max(1, len(whole))
+    found = []
+    for number, cells in marked:
+        filled, text = where_filled(cells), text_of(cells[0])
+        is_words = bool(re.match(r"#+ +\D", text))
+        if len(filled) == 1:
+            is_comment = not is_usual and not re.fullmatch(r"# ?\d+", text)
+        else:  # a sentence that its commas cut in pieces
+            is_comment = is_words and not is_usual and all(_goes_on(cells[column]) for column in filled[1:])
+        if is_comment and width > 1:
+            found.append((number, cells))
+    return found
+
+
+def _goes_on(cell: str | None) -> bool:
+    return bool(cell and cell.startswith(" ") and kind_of(cell) in {"text", "year"})
+
+
+def _is_units(row: Cells, below: Sequence[Cells]) -> bool:
+    """Say whether the first row tells in what, or how, the columns are written."""
+    filled = where_filled(row)
+    if len(filled) > 1 and all(_TAG.fullmatch(text_of(row[column])) for column in filled):
+        return not any(text.startswith("#") for column in filled for text in column_of(below, column))
+    if any(kind_of(row[column]) != "text" for column in filled) or recurring_columns(row, below):
+        return False
+    kinds = usual_kinds(below, len(row))
+    named = named_columns(row, below)
+    units = [column for column in named if _UNIT.fullmatch(text_of(row[column]))]
+    words = [column for column in filled if kinds[column] not in TYPED and not is_filler(row[column])]
+    if units:
+        return len(units) * 2 >= len(named) and (len(units) > 1 or len(words) < 2)
+    is_every = len(named) == sum(kind in TYPED for kind in kinds)
+    return is_every and len({text_of(row[column]) for column in named}) > 1 and (0 in named or not words)
+
+
+def _sections(lone: Sequence[Row], top: Sequence[Row], last: int, blank: Collection[int]) -> set[int]:
+    """Return which rows of one cell head the rows below them; the others are data of which little is known."""
+    data = [cells for _number, cells in top if len(where_filled(cells)) > 1]
+    if len(data) < 2:
+        return set()
+    width = max(map(len, data))
+    kinds = usual_kinds(data, width)
+    found: set[int] = set()
+    labels: dict[int, str] = {}
+    for number, cells in lone:
+        column = where_filled(cells)[0]
+        text, kind = text_of(cells[column]), kind_of(cells[column])
+        is_words = kind == "text" and not is_filler(text) and bool(re.search(r"[^\W\d]{3}", text))
+        if number >= last or column > 1 or not (is_words or kind == "year"):
+            continue
+        if (column == 0 and kinds[0] in TYPED) if is_words else kinds[column] == "text":
+            found.add(number)
+        elif is_words and kinds[column] not in TYPED:
+            labels[number] = text
+    is_dense = sum(len(where_filled(cells)) for cells in data) >= 0.7 * width * len(data)
+    if not labels or not is_dense or not any(0 <= min(labels) - number <= 1 for number, _cells in top[:1]):
+        return found | {number for number, text in labels.items() if text.endswith(":")}
+    # The table begins with one, and rows of data follow each.
+    others = column_of(data, 0)
+    is_marked = any(
+        all(map(mark, labels.values())) and not any(map(mark, others)) for mark in (str.isupper, _PART.match)
+    )
+    is_parted = len(labels) > 1 and all(number - 1 in blank for number in list(labels)[1:])
+    is_even = len(labels) > 1 and width > 2 and all(after - one > 2 for one, after in pairwise([*labels, last + 1]))
+    is_headed = is_marked or is_parted or is_even
+    return found | {number for number, text in labels.items() if is_headed or text.endswith(":")}
+
+
+def _find_second(table: Table, parts: Sequence[set[str]], blank: Sequence[int]) -> int:
+    """Return the number of the row at which another table begins, below a blank row; END if there is none."""
+    starts = [number + 1 for number, after in pairwise([*blank, END]) if after != number + 1]
+    for start in starts[:_MOST_GAPS] if len(parts) > 1 else ():
+        rows = table.between(start, END, NEAR)
+        head = next((at for at, (_n, cells) in enumerate(rows[: _TITLES + 1]) if len(where_filled(cells)) > 1), None)
+        if head is None or not could_name(rows[head][1]) or _is_header(rows[head][1], parts):
+            continue
+        above = [cells for _n, cells in table.between(0, start, NEAR, from_end=True) if len(where_filled(cells)) > 1]
+        stop = next((one for one in starts if one > rows[head][0] + 2), END)
+        below = [cells for number, cells in rows[head + 1 :] if number < stop and len(where_filled(cells)) > 1]
+        if above and below and _begins_table(rows[head][1], above, below, parts):
+            return rows[0][0]
+    return END
+
+
+def _begins_table(row: Cells, above: Sequence[Cells], below: Sequence[Cells], parts: Sequence[set[str]]) -> bool:
+    filled = where_filled(row)
+    texts = [_fold(row[column]) for column in filled]
+    if len(set(texts)) < len(texts) or recurring_columns(row, above) or ending.TOTAL.fullmatch(texts[0]):
+        return False
+    if named := named_columns(row, below):
+        kinds = usual_kinds(below, len(row))
+        if any(kinds[column] in TYPED and column not in named for column in filled):
+            return False
+        # One word in a column of numbers may be a slip, unless it is written as the row's other names are.
+        is_alike = len({text_of(row[column])[0].isupper() for column in filled}) == 1
+        is_year = kind_of(row[named[0]]) == "year"
+        if len(named) > 1 or kinds != usual_kinds(above, len(row)) or (is_alike and not is_year):
+            return True
+    if any(text in one for text in texts for one in parts):
+        return True
+    # Among words alone, another table has other columns, or words where the first has none.
+    shapes = [{tuple(where_filled(cells)) for cells in rows} for rows in (above, [row, *below])]
+    is_other_shape = len(shapes[0]) == len(shapes[1]) == 1 and shapes[0] != shapes[1]
+    has_words = any(set(map(kind_of, column_of(below, at))) == {"text"} for at in named_columns(row, above))
+    return len(below) > 1 and len(above) > 1 and (has_words or (is_other_shape and not recurring_columns(row, below)))

@@ -1,0 +1,83 @@
+"""Subtotals among the rows of a table: a total's word is not enough, the numbers must be the sums of those above."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Iterator, Sequence
+from itertools import takewhile
+
+from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
+from tequio.tables.reading.ending import TOTAL
+from tequio.tables.reading.likeness import is_filler
+from tequio.tables.reading.sheet import Row
+
+BEGINNINGS = tuple(
+    way(word) for word in ("total", "subtotal", "sub total", "sub-total", "suma") for way in (str, str.upper, str.title)
+)
+_LONGEST = 5_000  # rows that one subtotal may add
+_MOST = 2_000  # that are added up
+_MISSES = 5  # more than those that were right, after which “Total” is taken for a category
+_LABEL = re.compile(r"(?:sub[ -]?)?total(?:es)?\b|sumas?\b", re.IGNORECASE)
+_SURE = re.compile(r"sub|\w+ (?:del?|por|en) ", re.IGNORECASE)
+
+
+def find(between: Callable[[int, int, int], list[Row]], suspects: Sequence[Row], gaps: Collection[int]) -> list[Row]:
+    """Return the subtotals among some rows; `between` gives the rows of the table, and `gaps` part their blocks."""
+    found: list[tuple[Row, int, bool]] = []
+    start = misses = 0
+    for number, cells in [row for row in suspects if _label(row[1])][:_MOST]:
+        block = between(max(start, number - _LONGEST), number, _LONGEST)
+        start, label = number + 1, _label(cells)
+        size = next((len(rows) for rows in _blocks(block, gaps) if _adds_up(cells, rows)), 0)
+        if size:
+            # “Total Play” is a firm, whatever it spent; “Total Norte” adds up what is called so.
+            rest = _LABEL.sub("", label).strip(" :").casefold()
+            is_named = rest and any(rest == text_of(cell).casefold() for _number, row in block for cell in row[:2])
+            found.append(((number, cells), size, bool(_SURE.match(label) or is_named)))
+        elif (misses := misses + 1) > len(found) + _MISSES:
+            return []
+    is_usual = len(found) > 1 and any(size > 1 for _row, size, _is_sure in found)
+    return [row for row, size, is_sure in found if is_usual or (is_sure and size > 1)]
+
+
+def _label(cells: Cells) -> str:
+    """Return the word of what may be a subtotal: “Total Norte” first, or “Subtotal” beside the name of a group."""
+    filled = where_filled(cells)
+    words = [text_of(cells[at]) for at in filled if kind_of(cells[at]) == "text" and not is_filler(cells[at])]
+    if not words or len(words) == len(filled) or len(words) > 2 or not _LABEL.match(words[-1]):
+        return ""
+    return words[-1] if len(words) == 1 or words[-1].casefold().startswith("sub") or not TOTAL.match(words[-1]) else ""
+
+
+def _blocks(rows: Sequence[Row], gaps: Collection[int]) -> Iterator[list[Cells]]:
+    """Yield what a subtotal may add: all rows since the last one, or those since a heading or a blank row."""
+    data = [(number, cells) for number, cells in rows if number not in gaps]
+    yield [cells for _number, cells in data]
+    near = list(takewhile(lambda row: len(where_filled(row[1])) > 1 and row[0] + 1 not in gaps, reversed(data)))
+    yield [cells for _number, cells in near]
+
+
+def _adds_up(cells: Cells, rows: Sequence[Cells]) -> bool:
+    """Say whether half of a row's numbers are sums, and none of the others is a key that all rows have."""
+    right = wrong = 0
+    for column in where_filled(cells):
+        text = text_of(cells[column])
+        if kind_of(text) not in {"number", "year"} or not text.strip("0.,$ "):
+            continue
+        parts = [text_of(row[column]) for row in rows if column < len(row) and text_of(row[column])]
+        if len(parts) > 1 and set(parts) == {text}:
+            return False
+        if any(abs(sum(_value(one, point) for one in parts) - _value(text, point)) < 0.011 for point in ".,"):
+            right += 1
+        else:
+            wrong += 1
+    return right > 0 and right >= wrong
+
+
+def _value(text: str, point: str) -> float:
+    """Return a number, with one of the two marks as its point; 0 for what is none."""
+    digits = re.sub(rf"[^0-9{point}]", "", text).replace(point, ".") if kind_of(text) in {"number", "year"} else ""
+    try:
+        return float(digits) * (-1 if "-" in text or text.startswith("(") else 1)
+    except ValueError:
+        return 0.0
