@@ -5,23 +5,36 @@ from __future__ import annotations
 import errno
 import gzip
 import lzma
+import re
 import struct
 import zipfile
 import zlib
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Protocol
+from typing import BinaryIO, Protocol
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
-from tequio.tables.finding import Example, Finding, note
+from tequio.tables.finding import Example, Finding, note, warning
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
 
 _CHUNK = 1 << 20
 _FREE = 10_000_000  # bytes that may unpack at any ratio: small tables of zeros are honest
 _MOST_DIRECTORY = 16_000_000  # bytes of a zip's directory: above 100,000 entries
 _DATA = (".csv", ".tsv", ".tab", ".psv", ".xlsx", ".ods", ".json", ".ndjson", ".jsonl", ".geojson", ".gpkg")
+# What holds tables too, though it is not looked for first; and what does only if its lines say so.
+_MORE_DATA = (
+    ".xls", ".xlsm", ".xlsb", ".dbf", ".parquet", ".sav", ".dta", ".sas7bdat", ".rds", ".mdb", ".accdb", ".sqlite",
+    ".zip", ".gz", ".bz2", ".xz", ".zst", ".7z", ".rar", ".tar",
+)  # fmt: skip
+_TEXTS = (".txt", ".dat")
+_MOST_TEXTS = 200  # that are looked into
+_STREAM = re.compile(
+    rb"(?P<gzip>\x1f\x8b)|(?P<xz>\xfd7zXZ\x00)"
+    rb"|(?P<bzip2>BZh[1-9](?:1AY&SY|\x17rE8P\x90))"  # a block or the end: a text may begin with BZh
+    rb"|(?P<zstd>\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18)"  # a frame, or one that is skipped (RFC 8878)
+)
 
 # What Python's unpackers raise for files that are cut, altered or made to deceive.
 BROKEN = (
@@ -80,7 +93,47 @@ def unzip(path: Path, into: Path, *, member: str = "", limits: Limits = DEFAULT)
     target = into / "unpacked"
     extract(path, chosen, target, limits)
     _refuse_hollow(target)
-    return Unpacked(target, chosen.filename, _other_files(chosen.filename, [one.filename for one in listed]))
+    others = [one for one in listed if one is not chosen]
+    unread = [] if member else find_tables(path, others)
+    told = set(unread)
+    rest = _other_files(chosen.filename, [one.filename for one in others if one not in told])
+    return Unpacked(target, chosen.filename, [*other_tables(chosen.filename, unread), *rest])
+
+
+def find_tables(path: Path, listed: Sequence[zipfile.ZipInfo]) -> list[zipfile.ZipInfo]:
+    """Return those files of a zip that hold tables: by their names or, of plain texts, by their first lines."""
+    named = [one for one in listed if one.filename.casefold().endswith((*_DATA, *_MORE_DATA))]
+    texts = [one for one in listed if one.filename.casefold().endswith(_TEXTS)]
+    with zipfile.ZipFile(path) as package:
+        return [*named, *(one for one in texts[:_MOST_TEXTS] if _has_columns(package, one)), *texts[_MOST_TEXTS:]]
+
+
+def other_tables(chosen: str, unread: Sequence[zipfile.ZipInfo]) -> list[Finding]:
+    """Say that a zip holds more tables than the one that was read."""
+    says = ngettext(
+        "Of the zip, “%(name)s” is read. 1 other file holds a table, and is not: %(names)s. Say which one to read.",
+        "Of the zip, “%(name)s” is read. %(n)s other files hold tables, and are not: %(names)s. Say which one to read.",
+    )
+    names = [one.filename for one in unread]
+    at = [Example(0, name) for name in names]
+    found = warning("other-tables-in-zip", says, count=len(names), at=at, name=chosen, names=_list_names(names))
+    return [found.as_loss()] if names else []
+
+
+def _has_columns(package: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bool:
+    """Tell whether nearly all the first lines of a text have a separator equally often; in prose a space follows it."""
+    if entry.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
+        return False  # Python unpacks the others without a bound
+    try:
+        with package.open(entry) as file:
+            lines = [line for line in file.read(16_384).replace(b"\0", b"").splitlines()[:20] if line.strip()]
+    except BROKEN:
+        return False
+    for mark in (b",", b";", b"\t", b"|"):
+        counts = [line.count(mark) - (line.count(mark + b" ") if mark in b",;" else 0) for line in lines]
+        if any(count and counts.count(count) >= max(2, 0.8 * len(lines)) for count in counts):
+            return True
+    return False
 
 
 def extract(path: Path, entry: zipfile.ZipInfo, target: Path, limits: Limits = DEFAULT) -> None:
@@ -101,9 +154,15 @@ def extract(path: Path, entry: zipfile.ZipInfo, target: Path, limits: Limits = D
 def gunzip(path: Path, into: Path, *, limits: Limits = DEFAULT) -> Unpacked:
     """Write what a gzip holds to a file in a folder."""
     target = into / "unpacked"
+    with path.open("rb") as packed, gzip.GzipFile(fileobj=packed) as source:
+        write_stream(source, packed, target, limits)
+    return Unpacked(target, path.name.removesuffix(".gz"))
+
+
+def write_stream(source: _Source, packed: BinaryIO, target: Path, limits: Limits) -> None:
+    """Write what is being unpacked from a file; raises Unreadable beyond the bounds, and leaves nothing."""
     try:
-        with path.open("rb") as packed, gzip.GzipFile(fileobj=packed) as source:
-            _copy(source, target, packed.tell, limits)
+        _copy(source, target, packed.tell, limits)
     except BROKEN as problem:
         target.unlink(missing_ok=True)
         raise broken_file(problem) from None
@@ -111,7 +170,12 @@ def gunzip(path: Path, into: Path, *, limits: Limits = DEFAULT) -> Unpacked:
         target.unlink(missing_ok=True)
         raise
     _refuse_hollow(target)
-    return Unpacked(target, path.name.removesuffix(".gz"))
+
+
+def stream_kind(start: bytes) -> str:
+    """Return gzip, bzip2, xz or zstd by the first ten bytes of a file, and "" for any other."""
+    found = _STREAM.match(start)
+    return found.lastgroup or "" if found else ""
 
 
 def broken_file(problem: BaseException | None = None) -> Exception:
@@ -137,11 +201,11 @@ def _copy(source: _Source, target: Path, packed: Callable[[], int], limits: Limi
 
 def _refuse_hollow(target: Path) -> None:
     with target.open("rb") as file:
-        start = file.read(6)
+        start = file.read(10)
     if not start:
         target.unlink()
         raise Unreadable("empty", _("The file inside is empty."))
-    nested = start.startswith((b"\x1f\x8b", b"7z\xbc\xaf", b"Rar!", b"BZh", b"\xfd7zXZ"))
+    nested = bool(stream_kind(start)) or start.startswith((b"7z\xbc\xaf", b"Rar!"))
     if start.startswith((b"PK\x03\x04", b"PK\x05\x06")):
         inside = {one.filename.casefold() for one in entries(target)}
         nested = not inside & {"[content_types].xml", "mimetype"}
@@ -152,8 +216,7 @@ def _refuse_hollow(target: Path) -> None:
         )
 
 
-def _other_files(chosen: str, names: Sequence[str]) -> list[Finding]:
-    others = [name for name in names if name != chosen]
+def _other_files(chosen: str, others: Sequence[str]) -> list[Finding]:
     if not others:
         return []
     says = ngettext(

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from tequio.kit.tongue import ngettext
-from tequio.tables.finding import Severity
+from tequio.tables.finding import Finding, Severity
 from tequio.tables.reading.jsonstream import NotFinite, Number, too_deep
 from tequio.tables.reading.seen import Seen, Words
 
@@ -64,8 +65,16 @@ WORDS: Words = {
     ),
 }
 
+# What says that a record, a value or a shape of the file is not in the table.
+_LOSSES = {"bad-json-line", "not-an-object", "duplicate-key", "half-character", "shape-too-long", "shape-unknown"}
+
 _ALIEN = re.compile("[\udc80-\udcff]")
 _HALF = re.compile("[\ud800-\udfff]")
+
+
+def tell_seen(seen: Seen, names: Mapping[int | str, str]) -> list[Finding]:
+    """Say what was seen in records, and mark what was left out as a loss."""
+    return [one.as_loss() if one.code in _LOSSES else one for one in seen.findings(names)]
 
 
 @dataclass

@@ -23,6 +23,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Finding, Severity, error, note, warning
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
 from tequio.tables.reading import archive, serial
+from tequio.tables.reading.flat import tell_seen
 from tequio.tables.reading.geojson import WORDS as PLACES
 from tequio.tables.reading.package import too_wide
 from tequio.tables.reading.seen import Seen, Words
@@ -92,7 +93,7 @@ class _Child:
         what = self._start(target, layer)
         if len(what["header"]) + 3 > self.limits.most_columns:
             raise too_wide(self.limits.most_columns)
-        findings += _layer_findings(what, has_system=not is_zip or bool(what["system"]))
+        findings += _layer_findings(what, has_system=not is_zip or bool(what["system"]), is_chosen=bool(layer))
         columns = _place_columns(what)
         header = [*what["header"], *columns]
         name = what["layer"] if not is_zip else ""
@@ -146,8 +147,8 @@ class _Child:
             self.close()
         if number != what["count"]:
             says = _("The map says that it has %(told)s records, and %(read)s could be read.")
-            findings.append(error("records-missing", says, told=what["count"], read=number))
-        findings += seen.findings({})
+            findings.append(error("records-missing", says, told=what["count"], read=number).as_loss())
+        findings += tell_seen(seen, {})
 
     def close(self) -> None:
         """End the child, whatever it does, and remove its folder."""
@@ -185,7 +186,7 @@ def _place_columns(what: dict[str, Any]) -> list[str]:
     return [*places, "altitud"] if what["is_high"] else places
 
 
-def _layer_findings(what: dict[str, Any], *, has_system: bool) -> list[Finding]:
+def _layer_findings(what: dict[str, Any], *, has_system: bool, is_chosen: bool) -> list[Finding]:
     found = []
     others = [name for name in what["layers"] if name != what["layer"]]
     if others:
@@ -193,7 +194,7 @@ def _layer_findings(what: dict[str, Any], *, has_system: bool) -> list[Finding]:
             "The layer “%(layer)s” is read. The file has another: %(names)s.",
             "The layer “%(layer)s” is read. The file has %(n)s others: %(names)s.",
         )
-        found.append(note("other-layers", says, count=len(others), layer=what["layer"], names=", ".join(others[:20])))
+        found.append(_other_layers(says, others, is_chosen=is_chosen, layer=what["layer"]))
     if what["is_warped"]:
         says_warped = _("The places were in %(system)s. They were changed to degrees of WGS 84.")
         found.append(note("reprojected", says_warped, system=what["system"][:80]))
@@ -201,6 +202,14 @@ def _layer_findings(what: dict[str, Any], *, has_system: bool) -> list[Finding]:
         says_none = _("The map does not say its coordinate system (.prj). The places are kept as they are.")
         found.append(warning("no-coordinate-system", says_none))
     return found
+
+
+def _other_layers(says: Says, others: list[str], *, is_chosen: bool, **values: Any) -> Finding:
+    """Say which layers are not read: a loss, unless somebody chose."""
+    found = (note if is_chosen else warning)(
+        "other-layers", says, count=len(others), names=", ".join(others[:20]), **values
+    )
+    return found if is_chosen else found.as_loss()
 
 
 def _unpack_parts(path: Path, place: Path, layer: str, limits: Limits) -> tuple[Path, list[Finding]]:
@@ -225,7 +234,11 @@ def _unpack_parts(path: Path, place: Path, layer: str, limits: Limits) -> tuple[
             "The map “%(map)s” is read. The zip has %(n)s others: %(names)s.",
         )
         others = [name for name in maps if name != f"{stem}{name[-4:]}"]
-        findings.append(note("other-layers", says, count=len(others), map=stem, names=", ".join(others[:20])))
+        findings.append(_other_layers(says, others, is_chosen=bool(layer), map=stem))
+    if not layer:
+        of_maps = {f"{name[:-4]}.dbf".casefold() for name in maps}
+        beside = [one for one in listed if one.filename.casefold() not in of_maps]
+        findings += archive.other_tables(maps[0], archive.find_tables(path, beside))
     return place / "layer.shp", [*findings, *_letters_of(place)]
 
 

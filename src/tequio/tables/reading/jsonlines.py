@@ -10,7 +10,7 @@ from typing import Any
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Finding
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
-from tequio.tables.reading.flat import WORDS, Flattener
+from tequio.tables.reading.flat import WORDS, Flattener, tell_seen
 from tequio.tables.reading.jsonstream import Decoder, open_json
 from tequio.tables.reading.package import too_wide
 from tequio.tables.reading.seen import Seen
@@ -59,7 +59,7 @@ def _read_rows(path: Path, limits: Limits, names: list[str], findings: list[Find
             seen.add("duplicate-key", number)
         cells = flattener.flatten(record)
         yield number, [cells.get(name) for name in names]
-    findings += seen.findings({name: name for name in names})
+    findings += tell_seen(seen, {name: name for name in names})
 
 
 _BAD = object()

@@ -15,10 +15,10 @@ from typing import Any
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
-from tequio.tables.finding import Finding, note
+from tequio.tables.finding import Finding, note, warning
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
 from tequio.tables.reading import jsonlines
-from tequio.tables.reading.flat import WORDS, Flattener
+from tequio.tables.reading.flat import WORDS, Flattener, tell_seen
 from tequio.tables.reading.jsonstream import SEVERAL, Decoder, Number, Stream, Where, open_json
 from tequio.tables.reading.package import too_wide
 from tequio.tables.reading.seen import Seen
@@ -32,6 +32,7 @@ _DATA = frozenset(
 _COLUMNS = frozenset(
     {"columns", "columnas", "fields", "campos", "header", "headers", "encabezados", "names", "nombres", "cols"}
 )
+_ABOUT = frozenset({"meta", "metadata", "metadatos", "links", "_links", "schema", "facets", "pagination"})
 _NAME = ("name", "id", "field", "nombre", "title", "label", "fieldName")
 _MOST_LISTS = 10_000
 
@@ -136,7 +137,7 @@ class Records:
                     self.seen.add("not-an-object", number)
                 else:
                     yield number, row
-        findings += self.seen.findings({name: name.removeprefix(OURS) for name in names})
+        findings += tell_seen(self.seen, {name: name.removeprefix(OURS) for name in names})
 
     def _fit_row(self, item: Any, names: list[str], chosen: List, flattener: Flattener) -> list[str | None] | None:
         if chosen.records:
@@ -198,8 +199,16 @@ def _list_findings(best: List, lists: Sequence[List]) -> list[Finding]:
             "The file holds %(n)s other lists, which are not read: %(names)s.",
         )
         names = ", ".join(one.name for one in others[:20])
-        findings.append(note("other-lists", says, count=len(others), names=names))
+        if any(map(_is_table, others)):
+            findings.append(warning("other-lists", says, count=len(others), names=names).as_loss())
+        else:
+            findings.append(note("other-lists", says, count=len(others), names=names))
     return findings
+
+
+def _is_table(one: List) -> bool:
+    """Say whether a list holds records that are data, and not what a portal tells about its data."""
+    return bool(one.records or one.rows) and not {name.casefold() for name in one.where} & (_COLUMNS | _ABOUT)
 
 
 def _column_names(best: List, lists: Sequence[List], limits: Limits) -> tuple[list[str], int]:
@@ -244,5 +253,5 @@ def single(source: Records) -> Sheet:
     cells = source.cells(item, flattener) or {}
     if len(cells) > source.limits.most_columns:
         raise too_wide(source.limits.most_columns)
-    findings = [note("one-record", _("The JSON is one record: the table has one row.")), *source.seen.findings({})]
+    findings = [note("one-record", _("The JSON is one record: the table has one row.")), *tell_seen(source.seen, {})]
     return Sheet("", [name.removeprefix(OURS) for name in cells], [(1, list(cells.values()))], findings)

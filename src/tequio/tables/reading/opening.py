@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 Source = Delimited | Sheet
 
-_PACKED = (Kind.GZIP, Kind.ZIP)
+_PACKED = (Kind.GZIP, Kind.ZIP, Kind.BZIP2, Kind.XZ, Kind.ZSTD)
 
 
 def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DEFAULT) -> Source:
@@ -26,7 +26,7 @@ def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DE
     kind = kind_of(path)
     if kind in _PACKED:
         unpacked = _unpack(kind, path, scratch, part, limits)
-        source = open_table(unpacked.path, scratch=scratch, limits=limits)
+        source = open_table(unpacked.path, scratch=scratch, part="" if kind is Kind.ZIP else part, limits=limits)
         source.findings[:0] = unpacked.findings
         return source
     if kind is Kind.DELIMITED:
@@ -35,11 +35,11 @@ def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DE
 
 
 def _unpack(kind: Kind, path: Path, scratch: Path, part: str, limits: Limits) -> Unpacked:
-    from tequio.tables.reading import archive
+    from tequio.tables.reading import archive, streams
 
     if kind is Kind.ZIP:
         return archive.unzip(path, scratch, member=part, limits=limits)
-    return archive.gunzip(path, scratch, limits=limits)
+    return (archive.gunzip if kind is Kind.GZIP else streams.unpack)(path, scratch, limits=limits)
 
 
 def _read_sheet(kind: Kind, path: Path, part: str, limits: Limits) -> Sheet:

@@ -21,6 +21,9 @@ class Kind(StrEnum):
 
     DELIMITED = "delimited"
     GZIP = "gzip"
+    BZIP2 = "bzip2"
+    XZ = "xz"
+    ZSTD = "zstd"
     ZIP = "zip"
     SHAPEFILE = "shapefile"  # its parts together in a zip
     XLSX = "xlsx"
@@ -32,6 +35,7 @@ class Kind(StrEnum):
 
 
 _PACKED = _("This is a compressed file of a kind that is not read. Unpack it, and upload the table itself.")
+_TAR = _("This is a tar archive. Unpack it, and upload the table itself, alone or in a zip.")
 _PICTURE = _("This is a picture. Upload the table itself, as CSV, XLSX or ODS.")
 _PROGRAM = _("This is a program, not a table.")
 _PAGE = _("This is a web page, whatever its name says. Open it in a spreadsheet program and save it as .xlsx.")
@@ -47,10 +51,8 @@ _MAGIC: tuple[tuple[int, bytes, str, str], ...] = (
     (8, b"WEBP", "picture", _PICTURE),
     (0, b"7z\xbc\xaf\x27\x1c", "packed", _PACKED),
     (0, b"Rar!\x1a\x07", "packed", _PACKED),
-    (0, b"\xfd7zXZ\x00", "packed", _PACKED),
-    (0, b"\x28\xb5\x2f\xfd", "packed", _PACKED),
-    (0, b"BZh", "packed", _PACKED),
-    (257, b"ustar", "packed", _PACKED),
+    (257, b"ustar\x00", "packed", _TAR),
+    (257, b"ustar  \x00", "packed", _TAR),
     (0, b"\x7fELF", "program", _PROGRAM),
     (0, b"PAR1", "parquet", _("This is a Parquet file. Upload the CSV or the XLSX that it was made from.")),
 )
@@ -82,8 +84,8 @@ def _refuse_if_blank(file: BinaryIO, size: int) -> None:
 
 
 def _binary_kind(path: Path, head: bytes) -> Kind | None:
-    if head.startswith(b"\x1f\x8b"):
-        return Kind.GZIP
+    if stream := archive.stream_kind(head):
+        return Kind(stream)
     if head.startswith((b"PK\x03\x04", b"PK\x05\x06")):
         return _in_zip(path)
     if head.startswith(b"SQLite format 3\x00"):
