@@ -171,3 +171,18 @@ def test_a_plain_check_imports_no_other_report_and_nothing_that_publishes() -> N
 
     assert "tequio.tables.assessment" in ran.stderr
     assert not re.findall(r"tequio\.tables\.(?:store|query|packages|reports\.(?:marked|page|junit)).*", ran.stderr)
+
+
+def test_a_table_is_described_packed_and_read_again() -> None:
+    assert run_data("describe", "good.csv", "--dictionary", "d.csv")[0] == 0
+    Path("d.csv").write_text(Path("d.csv").read_text().replace("clave,string,", "clave,string,Clave de INEGI"))
+    assert run_data("describe", "good.csv", "rules.json", "--edited", "d.csv")[0] == 0
+
+    assert run_data("convert", "good.csv", "out/datapackage.json", "--rules", "rules.json")[0] == 0
+
+    (resource,) = json.loads(Path("out/datapackage.json").read_text())["resources"]
+    assert (resource["schema"]["fields"][0]["title"], resource["schema"]["primaryKey"]) == ("Clave de INEGI", ["clave"])
+    assert run_data("query", "out", "SELECT * FROM data")[:2] == (0, GOOD)
+    Path("out", resource["path"]).write_text(GOOD.replace("19039", "19038"))
+    code, said, _told = run_data("check", "out/datapackage.json", "--json")
+    assert (code, [one["code"] for one in json.loads(said)[0]["findings"]]) == (1, ["package-hash"])

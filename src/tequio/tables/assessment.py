@@ -81,7 +81,7 @@ def assess(
     columns = [_mask_profile(one) if one.name in hidden else one for one in profile.profile_columns(on, checked)]
     findings = [
         *(_without_rows(one, table.first) if hidden else one for one in table.findings),
-        *(_lacking_column(name) for name in lacking),
+        *(schema.match_columns(table.columns) if schema else ()),
         *(one for result in checked.results if (one := finding_of(result)) is not None),
         *(one for name, guessed in guesses.items() for one in _guess_findings(name, guessed)),
         *(one for column in columns for one in _column_findings(column)),
@@ -129,12 +129,6 @@ def _without_rows(finding: Finding, first: int) -> Finding:
     is_whole = not finding.column
     shown = tuple(Example(one.row) if is_whole and one.row >= first else one for one in finding.examples)
     return replace(finding, examples=shown)
-
-
-def _lacking_column(column: str) -> Finding:
-    return error(
-        "column-lacking", _("The column “%(column)s” is not in the file, and the rules ask for it."), column=column
-    )
 
 
 def _guess_findings(column: str, guessed: Guess) -> list[Finding]:

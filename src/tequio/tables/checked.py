@@ -1,23 +1,27 @@
 """What `tequio data check` does, for a program: a file in, and what was found in it out.
 
-found = check_file("padron.csv")                 # raises Unreadable, which says why and what to do
-for finding in found.findings:
-    print(finding.severity, finding.code, finding.say())
+    found = check_file("padron.csv")  # raises Unreadable, which says why and what to do
+    for finding in found.findings:
+        print(finding.severity, finding.code, finding.say())
 
-for verdict in check_files(["a.csv", "b.xlsx"]):  # a file that is refused does not stop the others
-    print(verdict.name, verdict.worst)
+    for verdict in check_files(["a.csv", "b.xlsx"]):  # a file that is refused does not stop the others
+        print(verdict.name, verdict.worst)
+
+A Data Package (its descriptor, folder or zip) is a file of several tables, each with rules of its own. What reads
+packages is imported only for one.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import TYPE_CHECKING, Any
 
 from tequio.kit.tongue import gettext_noop as _
-from tequio.tables import loading
+from tequio.tables import engine, loading
 from tequio.tables.assessment import Assessment, assess
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
@@ -25,6 +29,11 @@ from tequio.tables.reading.opening import Source, open_table
 from tequio.tables.rules.engine import Catalogue
 from tequio.tables.rules.rule import Drift
 from tequio.tables.rules.schema import Schema
+
+if TYPE_CHECKING:
+    from tequio.tables.packages.descriptor import Package
+
+DESCRIPTOR = "datapackage.json"
 
 
 @dataclass(frozen=True)
@@ -47,23 +56,32 @@ USUAL = Terms()
 
 @dataclass(frozen=True)
 class Held:
-    """A table that is open, and what was found in it. `scratch` is a folder that lasts as long as it does."""
+    """A table that is open, and what was found in it. `scratch` is a folder that lasts as long as it does.
+
+    In a package, `resource` is its name and `about` what is said of it: title, description, licences, sources.
+    """
 
     table: loading.Loaded
     found: Assessment
     source: Source
     schema: Schema | None
     scratch: Path
+    resource: str = ""
+    about: Mapping[str, Any] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
 class Verdict:
-    """What became of one table of several: it was read (`found`), or refused (`refusal`)."""
+    """What became of one table of several: it was read (`found`), or refused (`refusal`).
+
+    A resource of a package that is no table is neither, and has only `remarks`.
+    """
 
     file: Path
     part: str = ""
     found: Assessment | None = None
     refusal: Unreadable | None = None
+    remarks: Sequence[Finding] = ()
 
     @property
     def name(self) -> str:
@@ -75,7 +93,7 @@ class Verdict:
         """All that was found; a refusal is one error."""
         if no := self.refusal:
             return [Finding(no.code, Severity.ERROR, no.says, no.values)]
-        return self.found.findings if self.found else []
+        return self.found.findings if self.found else self.remarks
 
     @property
     def worst(self) -> Severity | None:
@@ -91,14 +109,25 @@ def check_file(path: Path | str, terms: Terms = USUAL, *, part: str = "") -> Ass
 
 
 def check_files(paths: Iterable[Path | str], terms: Terms = USUAL, *, part: str = "") -> Iterator[Verdict]:
-    """Check each file in turn; what cannot be read is a verdict too."""
+    """Check each file in turn, and each resource of a package; what cannot be read is a verdict too."""
     for path in map(Path, paths):
-        yield _judge_table(path, terms, part)
+        try:
+            package = _find_package(path, part, terms.limits)
+        except Unreadable as no:
+            yield Verdict(path, part, refusal=no)
+            continue
+        for name in package.resources if package and not part else [part]:
+            yield _judge_part(path, name, package, terms)
 
 
-def _judge_table(path: Path, terms: Terms, part: str) -> Verdict:
+def _judge_part(path: Path, part: str, package: Package | None, terms: Terms) -> Verdict:
     try:
-        return Verdict(path, part, check_file(path, terms, part=part))
+        if package and part in package.resources and not package.is_table(part):
+            from tequio.tables.packages.resource import check_attachment
+
+            return Verdict(path, part, remarks=check_attachment(package, part))
+        with _hold_part(path, part, package, terms) as held:
+            return Verdict(path, part, held.found)
     except Unreadable as no:
         return Verdict(path, part, refusal=no)
 
@@ -106,20 +135,83 @@ def _judge_table(path: Path, terms: Terms, part: str) -> Verdict:
 @contextmanager
 def hold_file(path: Path | str, terms: Terms = USUAL, *, part: str = "") -> Iterator[Held]:
     """Check the table of a file, and keep it open for as long as the block lasts. Raises Unreadable."""
-    path = Path(path)
-    _refuse_closed(path)
+    with _hold_part(Path(path), part, _find_package(Path(path), part, terms.limits), terms) as held:
+        yield held
+
+
+@contextmanager
+def load_file(path: Path | str, *, part: str = "", limits: Limits = DEFAULT) -> Iterator[loading.Loaded]:
+    """Hold the table of a file or a package as text, and check nothing. Raises Unreadable."""
+    package = _find_package(Path(path), part, limits)
+    with TemporaryDirectory(prefix="tequio-data-") as folder:
+        source = _open_part(Path(path), part, package, Path(folder), limits)
+        with loading.load_table(source, scratch=Path(folder), limits=limits) as table:
+            yield table
+
+
+@contextmanager
+def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> Iterator[Held]:
+    name = package.choose_table(part) if package else ""
     with TemporaryDirectory(prefix="tequio-data-") as folder:
         scratch = Path(folder)
-        source = open_table(path, scratch=scratch, part=part, limits=terms.limits)
+        if package and terms.schema is None:
+            from tequio.tables.packages.terms import read_rules
+
+            schema, lists = read_rules(package, name, scratch)
+            terms = replace(terms, schema=schema, catalogues={**lists, **(terms.catalogues or {})})
+        source = _open_part(path, part, package, scratch, terms.limits)
         with loading.load_table(source, scratch=scratch, limits=terms.limits) as table:
             found = assess(
                 table,
                 schema=terms.schema,
-                catalogues=terms.catalogues,
+                catalogues={**_read_own_lists(table, terms.schema), **(terms.catalogues or {})},
                 is_personal=terms.is_personal,
                 before=terms.before,
             )
-            yield Held(table, found, source, terms.schema, scratch)
+            yield Held(table, found, source, terms.schema, scratch, name, package.tell_about(name) if package else {})
+
+
+def _open_part(path: Path, part: str, package: Package | None, scratch: Path, limits: Limits) -> Source:
+    if package is None:
+        return open_table(path, scratch=scratch, part=part, limits=limits)
+    from tequio.tables.packages.resource import open_resource
+
+    return open_resource(package, package.choose_table(part), scratch)
+
+
+def _read_own_lists(table: loading.Loaded, schema: Schema | None) -> dict[str, Catalogue]:
+    """Return the lists that are columns of the table itself: its rows name each other."""
+    found: dict[str, Catalogue] = {}
+    for name, columns in schema.own_lists.items() if schema else ():
+        cells = ", ".join(engine.quote_name(one) if one in table.columns else "NULL" for one in columns)
+        found[name] = table.connection.execute(f"SELECT DISTINCT {cells} FROM data").fetchall()
+    return found
+
+
+def is_package(path: Path) -> bool:
+    """Tell whether a path is a Data Package: its descriptor, or a folder or a zip that holds one."""
+    try:
+        with (path / DESCRIPTOR if path.is_dir() else path).open("rb") as file:
+            is_zip = file.read(4) == b"PK\x03\x04"
+    except OSError:
+        return False
+    if path.is_dir() or path.name.endswith(DESCRIPTOR):
+        return True
+    if not is_zip:
+        return False
+    from tequio.tables.packages.descriptor import find_in_zip
+
+    return find_in_zip(path) is not None
+
+
+def _find_package(path: Path, part: str, limits: Limits) -> Package | None:
+    """Return the package that a path is; None of a plain file, and of a zip of which `part` is some other file."""
+    if not is_package(path):
+        _refuse_closed(path)
+        return None
+    from tequio.tables.packages.descriptor import open_package
+
+    return open_package(path, part, limits)
 
 
 def _refuse_closed(path: Path) -> None:

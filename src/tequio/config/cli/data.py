@@ -24,8 +24,8 @@ group = typer.Typer(
 )
 app.add_typer(group)
 
-File = Annotated[Path, typer.Argument(metavar="FILE", help=_("The file."), exists=True, dir_okay=False)]
-Part = Annotated[str, typer.Option(help=_("Its sheet, layer or file, where it holds several."))]
+File = Annotated[Path, typer.Argument(metavar="FILE", help=_("The file."), exists=True)]
+Part = Annotated[str, typer.Option(help=_("Its sheet, layer, file or resource, where it holds several."))]
 Rules = Annotated[Path | None, typer.Option(help=_("Rules, as a Table Schema in JSON."), exists=True, dir_okay=False)]
 Lists = Annotated[
     list[str] | None,
@@ -70,10 +70,18 @@ def personal(file: File, part: Part = "", as_json: Json = False) -> int:
     return data_checking.run_personal(file, part, as_json=as_json)
 
 
-@command(_("Write a table in another form, each column typed: .csv, .parquet or .duckdb."), group=group)
+@command(
+    _("Write a table in another form, each column typed: .csv, .parquet, .duckdb, or a Data Package."), group=group
+)
 def convert(
     file: File,
-    to: Annotated[Path, typer.Argument(metavar="TO", help=_("The file to write; its ending says the form."))],
+    to: Annotated[
+        Path,
+        typer.Argument(
+            metavar="TO",
+            help=_("The file to write; its ending says the form. A package is datapackage.json or a .zip."),
+        ),
+    ],
     rules: Rules = None,
     part: Part = "",
     aside: Annotated[
@@ -84,6 +92,28 @@ def convert(
     from tequio.config.cli import data_checking, data_writing
 
     return data_writing.run_convert(file, to, part, data_checking.read_terms(rules, lists), aside)
+
+
+@command(_("Describe a table: write its Table Schema, and a dictionary to fill in."), group=group)
+def describe(
+    file: File,
+    to: Annotated[
+        Path | None, typer.Argument(metavar="[SCHEMA]", help=_("Write the schema to this file instead of printing it."))
+    ] = None,
+    part: Part = "",
+    dictionary: Annotated[
+        Path | None, typer.Option(help=_("Write a dictionary to fill in: a .csv or an .xlsx."))
+    ] = None,
+    edited: Annotated[
+        Path | None,
+        typer.Option(
+            help=_("A dictionary that was filled in: its words go into the schema."), exists=True, dir_okay=False
+        ),
+    ] = None,
+) -> int:
+    from tequio.config.cli import data_writing
+
+    return data_writing.run_describe(file, to, part, dictionary, edited)
 
 
 @command(_("Answer a question in SQL about a table, which is called data."), group=group)

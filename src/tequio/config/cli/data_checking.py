@@ -15,11 +15,10 @@ import typer
 
 from tequio.config.cli.data import DRIFT, WARNED
 from tequio.config.cli.frame import REFUSED, _, complain, tongue
-from tequio.tables import checked, loading
+from tequio.tables import checked
 from tequio.tables.checked import Terms, Verdict
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.limits import Unreadable
-from tequio.tables.reading.opening import open_table
 from tequio.tables.reports import losses, plain
 from tequio.tables.rules import schema
 from tequio.tables.rules.engine import Catalogue
@@ -44,7 +43,7 @@ def run_check(files: Sequence[Path], part: str, terms: Terms, reports: Reports) 
     for option, report in (("--html", reports.html), ("--xlsx", reports.xlsx), ("--junit", reports.junit)):
         if report and report.exists() and any(one.exists() and report.samefile(one) for one in files):
             raise typer.BadParameter(_("%(file)s is there already.") % {"file": report}, param_hint=option)
-    if len(files) == 1:
+    if len(files) == 1 and (part or reports.html or reports.xlsx or not checked.is_package(files[0])):
         verdicts = [_check_one(files[0], part, terms, reports)]
     else:
         verdicts = _check_several(files, part, terms, reports)
@@ -118,10 +117,8 @@ def run_personal(file: Path, part: str, *, as_json: bool) -> int:
     from tequio.tables.personal.findings import findings
     from tequio.tables.personal.scan import scan
 
-    with TemporaryDirectory(prefix="tequio-data-") as folder:
-        scratch = Path(folder)
-        with loading.load_table(open_table(file, scratch=scratch, part=part), scratch=scratch) as table:
-            found = scan(table.connection, number=table.number)
+    with checked.load_file(file, part=part) as table:
+        found = scan(table.connection, number=table.number)
     told = findings(found)
     if as_json:
         print_json([one.as_json(tongue()) for one in told])
@@ -180,11 +177,9 @@ def _ask_table(file: Path, sql: str) -> list[Any]:
     """Ask any table, be it a file or a version that was published, as the table `data`."""
     from tequio.tables.store.reopening import ENDINGS, reopen
 
-    with TemporaryDirectory(prefix="tequio-data-") as folder:
-        scratch = Path(folder)
-        if file.suffix in ENDINGS:
-            with reopen(file, scratch=scratch) as connection:
-                return connection.execute(sql).fetchall()
-        with loading.load_table(open_table(file, scratch=scratch), scratch=scratch) as table:
-            tell_doubts(file, [one for one in table.findings if one.is_loss], shows_text=False)
-            return table.connection.execute(sql).fetchall()
+    if file.suffix in ENDINGS:
+        with TemporaryDirectory(prefix="tequio-data-") as folder, reopen(file, scratch=Path(folder)) as connection:
+            return connection.execute(sql).fetchall()
+    with checked.load_file(file) as table:
+        tell_doubts(file, [one for one in table.findings if one.is_loss], shows_text=False)
+        return table.connection.execute(sql).fetchall()

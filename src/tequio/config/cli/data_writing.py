@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import json
 import shutil
 import sys
 from collections.abc import Iterator, Sequence
@@ -33,12 +34,18 @@ class _Typed:
 
 def run_convert(file: Path, to: Path, part: str, terms: Terms, aside: Path | None) -> int:
     """Write a table in another form, whole or not at all."""
-    if to.suffix not in (".csv", ".parquet", ".duckdb"):
-        raise typer.BadParameter(_("Its name ends with .csv, .parquet or .duckdb"), param_hint="TO")
+    is_package = to.suffix == ".zip" or to.name.endswith(checked.DESCRIPTOR)
+    if not is_package and to.suffix not in (".csv", ".parquet", ".duckdb"):
+        says = _("Its name ends with .csv, .parquet, .duckdb or .zip, or is datapackage.json")
+        raise typer.BadParameter(says, param_hint="TO")
     _refuse_taken({"TO": to, "--aside": aside})
     with _type_table(file, part, terms) as typed, ExitStack() as drafts:
         version = typed.version
-        _write_version(drafts.enter_context(_draft_file(to)), version)
+        draft = drafts.enter_context(_draft_file(to))
+        if is_package:
+            _write_package(typed, to, draft, drafts, typed.held.resource or file.stem)
+        else:
+            _write_version(draft, version)
         if aside:
             from tequio.tables.store.aside import write_aside
 
@@ -59,6 +66,45 @@ def _write_version(to: Path, version: Version) -> None:
         as_csv(version.database, to)
     else:
         shutil.copyfile(version.parquet if to.suffix == ".parquet" else version.database, to)
+
+
+def _write_package(typed: _Typed, to: Path, draft: Path, drafts: ExitStack, written: str) -> None:
+    from tequio.tables.packages import writing
+
+    name = writing.name_resource(written)
+    if to.suffix == ".zip":
+        writing.write_zip(typed.held, typed.version, name, draft)
+        return
+    _refuse_taken({"TO": (table := to.parent / writing.place_table(name))})
+    beside = drafts.enter_context(_draft_file(table))
+    writing.write_package(typed.held, typed.version, name, descriptor=draft, table=beside)
+
+
+def run_describe(file: Path, to: Path | None, part: str, words: Path | None, edited: Path | None) -> int:
+    """Print or write the schema of a table; write its dictionary to `words`, and take in one that was `edited`."""
+    from tequio.tables import describing
+
+    for hint, path in (("--dictionary", words), ("--edited", edited)):
+        if path and path.suffix not in (".csv", ".xlsx"):
+            raise typer.BadParameter(_("Its name ends with .csv or .xlsx"), param_hint=hint)
+    _refuse_taken({"SCHEMA": to, "--dictionary": words})
+    with checked.hold_file(file, part=part) as held:
+        schema = describing.describe_table(held)
+    tell_doubts(file, held.found.findings)
+    if edited:
+        from tequio.tables.dictionary import apply_dictionary
+
+        schema = apply_dictionary(schema, edited)
+    text = json.dumps(schema, ensure_ascii=False, indent=2)
+    with ExitStack() as drafts:
+        if words:
+            from tequio.tables.dictionary import write_dictionary
+
+            write_dictionary(schema, drafts.enter_context(_draft_file(words)), tongue())
+        if to:
+            drafts.enter_context(_draft_file(to)).write_text(f"{text}\n", encoding="utf-8")
+    typer.echo(_("The schema was written to %(file)s.") % {"file": to} if to else text)
+    return 0
 
 
 def run_query(file: Path, sql: str, part: str, *, as_json: bool) -> int:
@@ -107,7 +153,8 @@ def run_diff(files: Sequence[Path], key: tuple[str, ...], terms: Terms, csv_: Pa
 def _type_table(file: Path, part: str, terms: Terms, into: Path | None = None) -> Iterator[_Typed]:
     """Make a version of a file, in a folder or for as long as the block lasts, and tell the doubts about it."""
     with checked.hold_file(file, replace(terms, is_personal=False), part=part) as held:
-        version = publish(held.table, held.found, into or held.scratch / "version", source=hash_file(file), sort=())
+        source = hash_file(file / checked.DESCRIPTOR if file.is_dir() else file)
+        version = publish(held.table, held.found, into or held.scratch / "version", source=source, sort=())
         is_short = tell_doubts(file, [*held.found.findings, *version.findings])
         yield _Typed(held, version, is_short or bool(version.unread))
 

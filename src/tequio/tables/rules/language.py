@@ -135,7 +135,7 @@ class Language(ABC):
         tests = []
         for sign, bound in (("<", test.least), (">", test.most)):
             if bound is not None:
-                tests.append(f"{value} {sign} {self._bound_sql(kind, bound)}")
+                tests.append(f"{value} {sign}{'=' if test.is_open else ''} {self._bound_sql(kind, bound)}")
         return f"coalesce({' OR '.join(tests)}, false)"
 
     def _length_test(self, column: str, test: Length) -> str:

@@ -45,11 +45,12 @@ class Length:
 
 @dataclass(frozen=True, slots=True)
 class Range:
-    """A value lies between two others, both allowed; as they are written in JSON (a date as ISO 8601)."""
+    """A value lies between two others, allowed too unless `is_open`; written as in JSON (a date as ISO 8601)."""
 
     column: str
     least: float | str | None = None
     most: float | str | None = None
+    is_open: bool = False
 
 
 @dataclass(frozen=True, slots=True)

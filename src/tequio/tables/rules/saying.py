@@ -37,8 +37,8 @@ def finding_of(result: Result) -> Finding | None:
 
 def _sentence_values(test: Test) -> dict[str, Value]:
     match test:
-        case Range(least=least, most=most):
-            return {"range": f"≥ {least}" if most is None else f"≤ {most}" if least is None else f"{least} – {most}"}
+        case Range():
+            return {"range": _range_text(test)}
         case OneOf(values=values):
             return {"values": ", ".join(values[:_MOST_VALUES])}
         case Matches(pattern=pattern):
@@ -57,6 +57,13 @@ def _sentence_values(test: Test) -> dict[str, Value]:
             return {"before": rows}
         case _:
             return {}
+
+
+def _range_text(test: Range) -> str:
+    above, below = (">", "<") if test.is_open else ("≥", "≤")
+    if test.least is None or test.most is None:
+        return f"{above} {test.least}" if test.most is None else f"{below} {test.most}"
+    return f"> {test.least}, < {test.most}" if test.is_open else f"{test.least} – {test.most}"
 
 
 _SAYS: dict[type, tuple[str, Says]] = {
