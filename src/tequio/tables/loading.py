@@ -289,7 +289,7 @@ class _Fit:
                 self.gaps.extend(range(self.next, number))
             self.next = number + 1
             self.kept += 1
-            self.longest = max(self.longest, sum(len(cell) for cell in fitted if cell))
+            self.longest = max(self.longest, sum(map(len, filter(None, fitted))))
             yield fitted
 
     def _fit_row(self, number: int, cells: list[str | None]) -> list[str | None] | None:

@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
 from tequio.kit.tongue import ngettext
-from tequio.tables.finding import Severity
+from tequio.tables.finding import Finding, Severity
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.seen import Seen, Words
+from tequio.tables.reading.units import Units
 
 Grid = Iterator[tuple[int, dict[int, str]]]
 """The rows that hold something: their number, from 1, and the text of each filled cell by its column, from 0."""
+
+Top = list[tuple[int, dict[int, str]]]
+"""The first rows of a grid."""
+
+MOST_SURVEYED = 200  # sheets whose first rows are looked at; any others count as tables
 
 
 @dataclass(frozen=True)
@@ -104,6 +110,15 @@ _SEEN: Words = {
         ngettext("1 long run of blank rows was skipped.", "%(n)s long runs of blank rows were skipped."),
     ),
 }
+_LOSSES = {
+    "formula-error",
+    "formula-without-value",
+    "long-number",
+    "date-out-of-range",
+    "cell-twice",
+    "broken-cell",
+    "cells-outside",
+}
 
 
 @dataclass
@@ -112,10 +127,20 @@ class GridSeen(Seen):
 
     words: Words = field(default_factory=lambda: _SEEN)
     spans: dict[int, list[Span]] = field(default_factory=dict)
+    units: Units = field(default_factory=Units)
+
+    def findings(self, names: Mapping[int | str, str]) -> list[Finding]:
+        """Say what was seen, and which of it the table lacks."""
+        return [one.as_loss() if one.code in _LOSSES else one for one in super().findings(names)]
 
     def place_of(self, column: int | str) -> str:
         """Return what a spreadsheet calls a column, A for the first."""
         return letters_of(column) if isinstance(column, int) else column
+
+
+def narrow(cells: dict[int, str]) -> dict[int, str]:
+    """Return as much of a row as tells what its sheet holds."""
+    return {column: cells[column][:100] for column in sorted(cells)[:50]}
 
 
 def letters_of(column: int) -> str:

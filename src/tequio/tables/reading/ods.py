@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.reading import serial
-from tequio.tables.reading.grid import Grid, GridSeen, Tab
+from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
 from tequio.tables.reading.layout import Span
+from tequio.tables.reading.odstyles import Styles
 from tequio.tables.reading.package import Package, attribute, refuse_long, too_big, too_wide
 
 _CONTENT = "content.xml"
@@ -28,11 +30,19 @@ class Ods:
         self.tabs: list[Tab] = []
         if not package.has(_CONTENT) or _is_encrypted(package):
             raise Unreadable("encrypted", _("The file is protected with a password. Save it without one."))
+        self.styles = Styles()
+        if package.has("styles.xml"):
+            package.read("styles.xml", start=self.styles.start, end=self.styles.end, text=self.styles.text)
+        self._list_tabs(self.styles)
+
+    def _list_tabs(self, styles: Styles) -> None:
         hidden: set[str] = set()
         style, depth = "", 0
 
         def start(name: str, attributes: dict[str, str]) -> None:
             nonlocal style, depth
+            if not depth:
+                styles.start(name, attributes)
             if name == "style":
                 style = attribute(attributes, "name")
             elif name == "table-properties" and attribute(attributes, "display") == "false":
@@ -46,12 +56,38 @@ class Ods:
         def end(name: str) -> None:
             nonlocal depth
             depth -= name == "table"
+            if not depth:
+                styles.end(name)
 
-        package.read(_CONTENT, start=start, end=end)
+        self.package.read(_CONTENT, start=start, end=end, text=styles.text)
+
+    def tops(self, count: int) -> dict[Tab, Top | None]:
+        """Return the first rows of each sheet, in one pass; None for those that cannot be read."""
+        found: dict[Tab, Top | None] = dict.fromkeys(self.tabs)
+        surveyed = self.tabs[:MOST_SURVEYED]
+        reader = _Rows(1, GridSeen(), self.package.limits, self.styles)
+        top: Top = []
+
+        def end(name: str) -> None:
+            reader.end(name)
+            for number, times, cells in reader.ready:
+                top.extend((number + more, narrow(cells)) for more in range(min(times, count - len(top))))
+            reader.ready.clear()
+            if (reader.is_over or len(top) >= count) and reader.wanted <= len(surveyed):
+                found[surveyed[reader.wanted - 1]] = top.copy()
+                top.clear()
+                reader.wanted, reader.row, reader.is_over, reader.columns = reader.wanted + 1, 0, False, []
+
+        with suppress(Unreadable):
+            for _piece in self.package.parse(_CONTENT, start=reader.start, end=end, text=reader.text):
+                refuse_long(reader.parts, self.package.limits)
+                if reader.wanted > len(surveyed):
+                    break
+        return found
 
     def rows(self, tab: Tab, seen: GridSeen) -> Grid:
         """Yield the rows of a sheet that hold something."""
-        reader = _Rows(tab.number, seen, self.package.limits)
+        reader = _Rows(tab.number, seen, self.package.limits, self.styles)
         for _piece in self.package.parse(_CONTENT, start=reader.start, end=reader.end, text=reader.text):
             refuse_long(reader.parts, self.package.limits)
             for number, times, cells in reader.ready:
@@ -69,6 +105,9 @@ class _Rows:
     wanted: int
     seen: GridSeen
     limits: Limits
+    styles: Styles
+    columns: list[str] = field(default_factory=list)  # the style of the cells of each
+    row_style: str = ""
     ready: list[tuple[int, int, dict[int, str]]] = field(default_factory=list)
     is_over: bool = False
     tables: int = 0
@@ -98,8 +137,14 @@ class _Rows:
             return
         if self.depth != 1 or self.tables != self.wanted:
             return
-        if name == "table-row":
+        if name == "table-column":
+            times = min(
+                _read_repeat(attribute(attributes, "number-columns-repeated")), _LAST_COLUMN - len(self.columns)
+            )
+            self.columns += [attribute(attributes, "default-cell-style-name")] * times
+        elif name == "table-row":
             self.row += 1
+            self.row_style = attribute(attributes, "default-cell-style-name")
             self.times = _read_repeat(attribute(attributes, "number-rows-repeated"))
             self.column, self.cells = 0, {}
             if attribute(attributes, "visibility") in {"collapse", "filter"}:
@@ -193,12 +238,22 @@ class _Rows:
             number, is_long = serial.plain_number(cell.get("value", "").strip() or words)
             if is_long:
                 self.seen.add("long-number", self.row, self.column)
-            return number
+            return self._show_number(number, cell, words)
         stored = {"date": "date-value", "time": "time-value", "boolean": "boolean-value", "string": "string-value"}
         value = cell.get(stored.get(kind, ""), "") or words
         if kind == "date":
             return value.removesuffix("T00:00:00")
         return serial.clock_of(value) if kind == "time" else value
+
+    def _show_number(self, number: str, cell: dict[str, str], words: str) -> str:
+        by_column = self.columns[self.column] if self.column < len(self.columns) else ""
+        shown = self.styles.format_of(cell.get("style-name") or self.row_style or by_column, cell)
+        if number not in {"", "0"}:
+            for column in range(self.column, min(self.column + self.repeated, _LAST_COLUMN)):
+                self.seen.units.add(column, shown, range(self.row, self.row + self.times))
+        if not shown.zeros and number.isdecimal() and words == number.zfill(len(words)):
+            return words  # zeros that the cell shows by a style that is not known
+        return shown.pad(number)
 
 
 def _local_names(attributes: dict[str, str]) -> dict[str, str]:

@@ -87,12 +87,20 @@ class Package:
             raise archive.broken_file(problem) from None
 
     def parse(
-        self, name: str, *, start: Start, end: End | None = None, text: Text | None = None, is_long: bool = False
+        self,
+        name: str,
+        *,
+        start: Start,
+        end: End | None = None,
+        text: Text | None = None,
+        is_long: bool = False,
+        pieces: Iterator[bytes] | None = None,
     ) -> Iterator[None]:
         """Read a part of XML, calling back for what is met, and pause after each piece.
 
         Names come without their namespaces: programs choose their own prefixes, and strict workbooks other addresses.
         In a long part whose root has no prefix, names come as they are written, which takes half of the time.
+        `pieces` are the part's bytes, where the caller reads some of them by itself.
         """
         parser = expat.ParserCreate() if is_long else expat.ParserCreate(namespace_separator=" ")
         parser.buffer_text = True
@@ -109,7 +117,7 @@ class Package:
             parser.CharacterDataHandler = text
         parser.StartDoctypeDeclHandler = _refuse
         fed = 0
-        for piece in self.chunks(name):
+        for piece in pieces or self.chunks(name):
             fed += len(piece)
             self._feed(parser, piece, last=False)
             if fed - max(parser.CurrentByteIndex, 0) > _LONGEST_TAG:

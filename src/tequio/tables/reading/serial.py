@@ -50,7 +50,7 @@ def plain_number(written: str) -> tuple[str, bool]:
         return written, False
     is_whole = number == number.to_integral_value()
     if not is_whole and len(number.as_tuple().digits) > _DIGITS:
-        number = _SHOWN.plus(number)
+        number = _SHOWN.plus(Decimal(float(number)) if abs(number.adjusted()) < _DIGITS else number)
     text = format(number, "f")
     return (text.rstrip("0").rstrip(".") if "." in text else text), is_whole and number.adjusted() >= _DIGITS
 

@@ -7,6 +7,7 @@ What belongs to the table is decided by layout.py; what does not is listed, neve
 from __future__ import annotations
 
 import itertools
+import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -22,6 +23,7 @@ from tequio.tables.reading.layout import Span
 from tequio.tables.reading.ods import Ods
 from tequio.tables.reading.package import Package, too_wide
 from tequio.tables.reading.sheet import Margins, Row, Sheet
+from tequio.tables.reading.tabbing import Survey, list_names
 from tequio.tables.reading.xlsx import Xlsx
 
 _LONGEST_GAP = 1_000  # blank rows that are given one by one
@@ -34,16 +36,19 @@ def tabs(path: Path, *, limits: Limits = DEFAULT) -> list[Tab]:
 
 
 def read(path: Path, *, sheet: str | int | None = None, limits: Limits = DEFAULT) -> Sheet:
-    """Read a sheet by its name or number (from 1); without one, the first that is visible and not empty."""
+    """Read a sheet by its name or number (from 1); without one, the first visible one that holds a table."""
     package = Package(path, limits)
     try:
         book = _book(package)
         if not book.tabs:
             raise Unreadable("empty", _("The workbook has no sheets."))
         wanted = [tab for tab in book.tabs if not tab.is_hidden] or book.tabs
-        for tab in wanted if sheet is None else [_choose_tab(book.tabs, sheet)]:
+        survey = Survey(book.tabs, book.tops(layout.SAMPLE)) if sheet is None and len(book.tabs) > 1 else None
+        tried = survey.in_order(wanted) if survey else wanted
+        for tab in tried if sheet is None else [_choose_tab(book.tabs, sheet)]:
             found = _begin(package, book, tab)
             if found is not None:
+                found.findings[:0] = survey.findings(tab) if survey else []
                 return found
         raise Unreadable(
             "empty", _("The sheet “%(name)s” is empty."), name=(wanted[0].name if sheet is None else str(sheet))
@@ -105,15 +110,11 @@ def _of_tabs(tab: Tab, all_: Sequence[Tab]) -> list[Finding]:
             "The sheet “%(sheet)s” is read. The file has another: %(names)s.",
             "The sheet “%(sheet)s” is read. The file has %(n)s others: %(names)s.",
         )
-        found.append(note("other-sheets", says, count=len(others), sheet=tab.name, names=_list_names(others)))
+        found.append(note("other-sheets", says, count=len(others), sheet=tab.name, names=list_names(others)))
     if hidden:
         says = ngettext("1 sheet is hidden: %(names)s.", "%(n)s sheets are hidden: %(names)s.")
-        found.append(note("hidden-sheets", says, count=len(hidden), names=_list_names(hidden)))
+        found.append(note("hidden-sheets", says, count=len(hidden), names=list_names(hidden)))
     return found
-
-
-def _list_names(some: Sequence[Tab]) -> str:
-    return ", ".join(tab.name for tab in some[:20]) + (", …" if len(some) > 20 else "")
 
 
 @dataclass
@@ -165,20 +166,23 @@ class _Reading:
         below = (row for row in itertools.chain(self.top, self.grid) if row[0] >= self.first)
         kept = layout.without_tail(self._cut_rows(below), self.width, findings, self.margins.aside)
         yield from self._fill_merged(kept)
-        findings += self.seen.findings({self.left + place: name for place, name in enumerate(self.header)})
+        findings += self.seen.findings(dict(enumerate(self.header, start=self.left)))
+        end = min((number for number, _cells in self.margins.aside), default=sys.maxsize)
+        findings += self.seen.units.findings(dict(enumerate(self.header, start=self.left)), range(self.first, end))
 
     def _cut_rows(self, grid: Grid) -> Iterator[Row]:
         """Yield rows as wide as the table, with the blank ones between them."""
         before, columns = self.first - 1, range(self.left, self.left + self.width)
+        nothing = itertools.repeat(None)
         for number, cells in grid:
             gap = number - before - 1
             if gap > _LONGEST_GAP:
                 self.seen.add("blank-rows-skipped", before + 2, text=f"{before + 2}–{number - 1}")
                 gap = 1
-            for blank in range(before + 1, before + 1 + gap):
+            for blank in range(before + 1, before + 1 + gap) if gap else ():
                 yield blank, [None] * self.width
             before = number
-            row = [cells.pop(column, None) for column in columns]
+            row = list(map(cells.pop, columns, nothing))
             for column in cells:
                 self.seen.add("cells-outside", number, text=f"{letters_of(column)}{number}")
             yield number, row
@@ -187,6 +191,9 @@ class _Reading:
         """Give each merged cell's value to the cells that it covers and that are empty."""
         under: dict[int, tuple[int, str]] = {}  # column: until which row, what
         for number, row in rows:
+            if not under and number not in self.seen.spans:
+                yield number, row
+                continue
             for span in self._starting_spans(number):
                 value = row[span.left - self.left] if span.left >= self.left else None
                 if value and span.left <= self.left and span.right - self.left >= self.width - 1 and self.width > 1:

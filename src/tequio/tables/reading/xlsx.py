@@ -1,27 +1,34 @@
 """Reads the sheets of an XLSX package cell by cell, as they are stored: ECMA-376 part 1, chapter 18.
 
-Nothing is held in memory but some rows, the number formats and where each shared text stands in a temporary file.
-python-calamine, which would be faster, allocates a sheet's whole rectangle (one cell in the last corner of Excel's grid
-aborts the process), gives an error as an empty cell, and tells neither formulas nor the digits as they are stored.
+Nothing is held in memory but some rows, the number formats and the first shared texts. A parser reads with care; the
+regular stretches of a long sheet are skimmed, as fast as python-calamine reads them. That library allocates a sheet's
+whole rectangle (one cell in the last corner of Excel's grid aborts the process), gives an error as an empty cell, and
+tells neither formats nor formulas, so that the XML would have to be read a second time.
 """
 
 from __future__ import annotations
 
-import os
+import operator
 import posixpath
 import re
-from array import array
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import compress, islice, repeat
 
-from tequio.tables.reading import archive, serial
-from tequio.tables.reading.grid import Grid, GridSeen, Tab
+from tequio.tables.finding import MOST_EXAMPLES
+from tequio.tables.limits import Unreadable
+from tequio.tables.reading import archive, formats, skimming
+from tequio.tables.reading.formats import Format
+from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.package import Package, attribute, refuse_long, too_big, too_wide
+from tequio.tables.reading.stored import SharedTexts, Stored
 
 _MOST_SPANS = 200_000
+_MOST_FORMATS = 20_000
 _LAST_ROW = 1 << 31
 _LAST_COLUMN = 16_384
-_CACHE = 50_000  # shared texts kept decoded
 
 
 class Xlsx:
@@ -45,9 +52,9 @@ class Xlsx:
 
         package.read(main, start=start)
         by_kind = {kind.rpartition("/")[2]: target for kind, target in relations.values()}
-        self.kinds = self._kinds(by_kind.get("styles", ""))
+        self.styles = self._read_styles(by_kind.get("styles", ""))
         self._texts_part = by_kind.get("sharedStrings", "")
-        self._texts: _Texts | None = None
+        self._texts: SharedTexts | None = None
 
     def _target_of(self, part: str, kind: str) -> str:
         return next((target for one, target in self._relations(part).values() if one.endswith(kind)), "")
@@ -67,97 +74,66 @@ class Xlsx:
             self.package.read(where, start=start)
         return found
 
-    def _kinds(self, part: str) -> list[str]:
-        """Return what each cell style shows: a date, a time… or "" for a number."""
-        formats: dict[int, str] = {}
-        kinds: list[str] = []
+    def _read_styles(self, part: str) -> list[Format]:
+        """Return the number format of each cell style."""
+        own: dict[int, Format] = {}
+        styles: list[Format] = []
         inside: list[str] = []
 
         def start(name: str, attributes: dict[str, str]) -> None:
-            if name == "numFmt":
-                formats[_read_whole(attributes.get("numFmtId"))] = serial.kind_of_format(
-                    attributes.get("formatCode", "")
-                )
-            elif name in {"cellXfs", "cellStyleXfs", "dxfs"}:
+            number = _read_whole(attributes.get("numFmtId"))
+            if name in {"cellXfs", "cellStyleXfs", "dxfs"}:
                 inside[:] = [name]
+            elif name == "numFmt" and not inside:
+                own[number] = formats.read_format(attributes.get("formatCode", ""))
             elif name == "xf" and inside == ["cellXfs"]:
-                number = _read_whole(attributes.get("numFmtId"))
-                kinds.append(formats[number] if number in formats else serial.BUILT_IN.get(number, ""))
+                styles.append(own.get(number) or own.setdefault(number, formats.built_in(number)))
+            if len(own) > _MOST_FORMATS:
+                raise too_big()
 
         if part and self.package.has(part):
             self.package.read(part, start=start)
-        return kinds
+        return styles
+
+    def tops(self, count: int) -> dict[Tab, Top | None]:
+        """Return the first rows of each sheet; None for one that cannot be read."""
+        self._shared_texts()
+        found: dict[str, Top] = {}
+        for part in {tab.part for tab in self.tabs[:MOST_SURVEYED]}:
+            with suppress(Unreadable):
+                first = islice(self._read_grid(part, GridSeen()), count)
+                found[part] = [(number, narrow(cells)) for number, cells in first]
+        return {tab: found.get(tab.part) for tab in self.tabs}
 
     def rows(self, tab: Tab, seen: GridSeen) -> Grid:
         """Yield the rows of a sheet that hold something."""
-        if self._texts is None:
-            self._texts = _Texts(self.package, self._texts_part)
+        self._shared_texts()
         seen.spans.update(_spans(self.package, tab.part))
-        reader = _Rows(self.kinds, self._texts, self.from_1904, seen, self.package.limits.most_cells)
-        pieces = self.package.parse(tab.part, start=reader.start, end=reader.end, text=reader.text, is_long=True)
-        for _piece in pieces:
+        yield from self._read_grid(tab.part, seen)
+
+    def _shared_texts(self) -> SharedTexts:
+        if self._texts is None:
+            self._texts = SharedTexts(self.package, self._texts_part)
+        return self._texts
+
+    def _read_grid(self, part: str, seen: GridSeen) -> Grid:
+        stored = Stored(seen, self.from_1904, self._shared_texts())
+        reader = _Rows(self.styles, stored, seen, self.package.limits.most_cells)
+        pieces = skimming.skim(self.package, part, "row", reader.count_ended, reader.take_many)
+        for _piece in self.package.parse(
+            part, start=reader.start, end=reader.end, text=reader.text, is_long=True, pieces=pieces
+        ):
             refuse_long(reader.parts, self.package.limits)
             yield from reader.ready
             reader.ready.clear()
-
-
-class _Texts:
-    """The texts that cells share, in a temporary file: a stranger decides how many they are."""
-
-    def __init__(self, package: Package, part: str) -> None:
-        self._file = package.scratch()
-        self._ends = array("Q", [0])
-        self._cache: dict[int, str] = {}
-        self._parts: list[str] = []
-        self._is_text = False
-        self._spoken = 0
-        self._most = package.limits.most_cells
-        if part and package.has(part):
-            for _piece in package.parse(part, start=self._start, end=self._end, text=self._take_text, is_long=True):
-                refuse_long(self._parts, package.limits)
-        self._file.flush()
-
-    def _start(self, name: str, _attributes: dict[str, str]) -> None:
-        self._is_text = name == "t" and not self._spoken
-        self._spoken += name == "rPh"  # how a word is pronounced, in Japanese
-
-    def _take_text(self, text: str) -> None:
-        if self._is_text:
-            self._parts.append(text)
-
-    def _end(self, name: str) -> None:
-        self._is_text = False
-        if name == "rPh":
-            self._spoken -= 1
-        elif name == "si":
-            if len(self._ends) > self._most:
-                raise too_big()
-            written = _unescape("".join(self._parts)).encode()
-            self._file.write(written)
-            self._ends.append(self._ends[-1] + len(written))
-            self._parts.clear()
-
-    def __getitem__(self, index: int) -> str:
-        """Return a text by its number, IndexError if there is none."""
-        known = self._cache.get(index)
-        if known is not None:
-            return known
-        if index < 0:
-            raise IndexError
-        begin, end = self._ends[index], self._ends[index + 1]
-        text = os.pread(self._file.fileno(), end - begin, begin).decode()
-        if len(self._cache) < _CACHE and len(text) < 200:
-            self._cache[index] = text
-        return text
 
 
 @dataclass
 class _Rows:
     """Takes the XML of a sheet and puts its rows together."""
 
-    kinds: list[str]
-    texts: _Texts
-    from_1904: bool
+    styles: list[Format]
+    stored: Stored
     seen: GridSeen
     left: int  # cells that may still come
     ready: list[tuple[int, dict[int, str]]] = field(default_factory=list)
@@ -170,6 +146,8 @@ class _Rows:
     parts: list[str] = field(default_factory=list)
     columns: dict[str, int] = field(default_factory=dict)
     spoken: int = 0
+    ended: int = 0
+    width: int = 0  # of the pattern by which rows are skimmed
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
         """Take the beginning of an element."""
@@ -205,6 +183,7 @@ class _Rows:
         elif name == "v" or name == "t":
             self.is_text = False
         elif name == "row":
+            self.ended += 1
             if self.cells:
                 self.ready.append((self.row, self.cells))
                 self.cells = {}
@@ -226,6 +205,7 @@ class _Rows:
         known = column_of(letters)
         if known >= 0:
             self.columns[letters] = known
+            self.width = max(self.width, known + 1 if known < skimming.WIDEST else 0)
             return known
         if self.column + 1 >= _LAST_COLUMN:
             raise too_wide(_LAST_COLUMN)
@@ -234,12 +214,12 @@ class _Rows:
     def _keep_cell(self) -> None:
         text = "".join(self.parts)
         self.parts.clear()
-        kind = self.cell.get("t", "n")
+        kind, shown = self._way_of(self.cell)
         if self.is_formula:
             self.seen.add("formulas", self.row)
             if not text and kind != "str":  # a formula may well give an empty text
                 self.seen.add("formula-without-value", self.row, self.column)
-        value = self._cell_value(text, kind) if text else None
+        value = text and self.stored.read_cell(text, kind, shown, self.row, self.column)
         if not value:
             return
         self.left -= 1
@@ -250,39 +230,68 @@ class _Rows:
             return
         self.cells[self.column] = value
 
-    def _cell_value(self, text: str, kind: str) -> str | None:
-        if kind == "s":
-            return self._shared_text(text)
-        if kind in {"str", "inlineStr"}:
-            return _unescape(text)
-        if kind == "n":
-            return self._number_text(text.strip())
-        if kind == "b":
-            return {"1": "true", "0": "false"}.get(text.strip(), text)
-        if kind == "e":
-            self.seen.add("formula-error", self.row, self.column, text)
-            return None
-        return text  # an ISO date, or a kind that is not known
+    def _way_of(self, cell: dict[str, str]) -> tuple[str, Format]:
+        """Return how a cell is stored and, if as a number, how it is shown."""
+        kind, style = cell.get("t", "n"), _read_whole(cell.get("s"))
+        return kind, self.styles[style] if kind == "n" and style < len(self.styles) else formats.PLAIN
 
-    def _shared_text(self, text: str) -> str | None:
-        try:
-            return self.texts[int(text)]
-        except (IndexError, ValueError):
-            self.seen.add("broken-cell", self.row, self.column)
-            return None
+    def count_ended(self) -> int:
+        """Return how many rows the parser has ended; -1 while it is inside of something."""
+        return -1 if self.spoken or self.is_text or self.parts else self.ended
 
-    def _number_text(self, text: str) -> str:
-        style = _read_whole(self.cell.get("s", "0"))
-        kind = self.kinds[style] if style < len(self.kinds) else ""
-        if kind:
-            moment = serial.as_iso(text, kind, from_1904=self.from_1904)
-            if moment is not None:
-                return moment
-            self.seen.add("date-out-of-range", self.row, self.column)
-        number, is_long = serial.plain_number(text) if text else ("", False)
-        if is_long:
-            self.seen.add("long-number", self.row, self.column)
-        return number
+    def take_many(self, block: str) -> bool:
+        """Take whole rows at once, if all of them are written in the usual way."""
+        if block.count("<row") * self.width * 2 > len(block):  # so few of the pattern's cells that it is the slower way
+            return False
+        written, tags, *cells, rests = zip(*skimming.row_pattern(self.width).findall(block), strict=True)
+        if rests[-1]:
+            return False
+        numbers = list(map(int, written))
+        heads = [set(column) for column in cells[::3]]
+        said = {one: skimming.read_attributes(one) for one in set(tags).union(*heads)}
+        known = {one: attributes for one, attributes in said.items() if attributes is not None}
+        if len(known) < len(said) or not all(map(operator.lt, [self.row, *numbers], numbers)):
+            return False
+        if hidden := {one for one in set(tags) if known[one].get("hidden") in {"1", "true"}}:
+            for number in compress(numbers, map(hidden.__contains__, tags)):
+                self.seen.add("hidden-rows", number)
+        ways = {one: self._way_of(attributes) for one, attributes in known.items()}
+        self._count_formulas(numbers, cells, ways)
+        columns = []
+        for column, (head, texts) in enumerate(zip(cells[::3], cells[2::3], strict=True)):
+            here = list({ways[one] for one in (heads[column] if all(texts) else set(compress(head, texts)))})
+            each = list(map(ways.__getitem__, head)) if len(here) > 1 else here
+            columns.append(self.stored.read_column(skimming.resolve(texts), each, numbers, column) if here else texts)
+        self._keep_rows(numbers, columns)
+        return True
+
+    def _count_formulas(
+        self, numbers: list[int], cells: Sequence[Sequence[str]], ways: dict[str, tuple[str, Format]]
+    ) -> None:
+        rows: list[int] = []
+        for column, (head, formulas, texts) in enumerate(zip(cells[::3], cells[1::3], cells[2::3], strict=True)):
+            if not any(formulas):
+                continue
+            rows += compress(numbers, formulas)
+            if not all(compress(texts, formulas)):
+                for number, one, text in compress(zip(numbers, head, texts, strict=True), formulas):
+                    if not text and ways[one][0] != "str":
+                        self.seen.add("formula-without-value", number, column)
+        for number in sorted(rows)[:MOST_EXAMPLES]:
+            self.seen.add("formulas", number)
+        if len(rows) > MOST_EXAMPLES:
+            self.seen.counts["formulas", -1] += len(rows) - MOST_EXAMPLES
+
+    def _keep_rows(self, numbers: list[int], columns: Sequence[Sequence[str]]) -> None:
+        pairs: Iterator[Iterable[tuple[int, str]]] = map(enumerate, zip(*columns, strict=True))
+        if not all(map(all, columns)):
+            pairs = map(filter, repeat(operator.itemgetter(1)), pairs)
+        rows = list(map(dict, pairs))
+        self.left -= sum(map(len, rows))
+        if self.left < 0:
+            raise too_big()
+        self.ready += compress(zip(numbers, rows, strict=False), rows)
+        self.row = numbers[-1]
 
 
 _MERGED = re.compile(rb"<(?:[\w.-]+:)?mergeCell\s[^<>]*?\bref\s*=\s*[\"']\$?([A-Z]+)\$?(\d+):\$?([A-Z]+)\$?(\d+)[\"']")
@@ -295,7 +304,7 @@ def _spans(package: Package, part: str) -> dict[int, list[Span]]:
     for piece in package.chunks(part):
         text = rest + piece
         end = 0
-        for match in _MERGED.finditer(text):
+        for match in _MERGED.finditer(text) if b"mergeCell" in text else ():
             count += 1
             if count > _MOST_SPANS:
                 raise too_big()
@@ -322,17 +331,3 @@ def column_of(letters: str) -> int:
 
 def _read_whole(text: str | None) -> int:
     return int(text) if text and text.isascii() and text.isdecimal() and len(text) < 12 else 0
-
-
-_ESCAPED = re.compile("_x([0-9A-Fa-f]{4})_")
-
-
-def _unescape(text: str) -> str:
-    """Return a text with its _x000D_ and the like as the characters that they stand for."""
-    if "_x" not in text:
-        return text
-    return _ESCAPED.sub(lambda found: _unescape_character(int(found[1], 16)) or found[0], text)
-
-
-def _unescape_character(code: int) -> str:
-    return "" if 0xD800 <= code <= 0xDFFF else chr(code)

@@ -1,0 +1,92 @@
+"""The number formats of an OpenDocument workbook (ODF 1.3 part 3, 16.29), said again as the codes of formats.py."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from tequio.tables.reading import formats
+from tequio.tables.reading.formats import Format
+from tequio.tables.reading.package import attribute, too_big
+
+_MOST = 200_000  # styles
+_LONGEST = 255  # characters of a code
+_DEEPEST = 10  # styles that inherit from each other
+_DATA = {"number-style", "currency-style", "percentage-style"}
+
+
+@dataclass
+class Styles:
+    """Takes the XML of styles, and tells the format of a cell by its style's name."""
+
+    codes: dict[str, str] = field(default_factory=dict)
+    positive: dict[str, str] = field(default_factory=dict)  # the data style that another one names for numbers above 0
+    cells: dict[str, tuple[str, str]] = field(default_factory=dict)  # its data style, its parent
+    known: dict[str, Format] = field(default_factory=dict)
+    name: str = ""  # of the data style that is being read
+    digits: list[str] = field(default_factory=list)
+    place: int = 0  # of a text among the digits, from the right
+    words: str | None = None
+
+    def start(self, name: str, attributes: dict[str, str]) -> None:
+        """Take the beginning of an element."""
+        if len(self.codes) + len(self.cells) > _MOST:
+            raise too_big()
+        if name in _DATA:
+            self.name = attribute(attributes, "name")
+            self.codes[self.name] = ""
+        elif name == "style" and attribute(attributes, "family") == "table-cell":
+            inherited = attribute(attributes, "data-style-name"), attribute(attributes, "parent-style-name")
+            self.cells[attribute(attributes, "name")] = inherited
+        elif self.name:
+            self._start_inside(name, attributes)
+
+    def _start_inside(self, name: str, attributes: dict[str, str]) -> None:
+        if name == "number":
+            self.digits = ["0"] * _read_small(attribute(attributes, "min-integer-digits")) or ["#"]
+            if _read_small(attribute(attributes, "decimal-places")) or attribute(attributes, "grouping") == "true":
+                self.digits[-1] += "."
+        elif name in {"text", "embedded-text", "currency-symbol"}:
+            self.words, self.place = "", _read_small(attribute(attributes, "position"))
+        elif name == "map" and attribute(attributes, "condition").replace(" ", "") in {"value()>=0", "value()>0"}:
+            self.positive[self.name] = attribute(attributes, "apply-style-name")
+
+    def text(self, text: str) -> None:
+        """Take a piece of the words that a format adds."""
+        if self.words is not None:
+            self.words = (self.words + text.replace('"', ""))[:_LONGEST]
+
+    def end(self, name: str) -> None:
+        """Take the end of an element."""
+        if not self.name:
+            return
+        words, self.words = self.words, None
+        if name in _DATA:
+            self.name = ""
+        elif name == "embedded-text":
+            self.digits[:0] = ["#"] * (self.place + 1 - len(self.digits))
+            self.digits[-self.place - 1] = f'{self.digits[-self.place - 1]}"{words}"'[:_LONGEST]
+        else:
+            added = {"number": "".join(self.digits), "text": f'"{words}"', "currency-symbol": f"[${words}]"}
+            self.codes[self.name] = (self.codes[self.name] + added.get(name, ""))[:_LONGEST]
+
+    def format_of(self, style: str, cell: dict[str, str]) -> Format:
+        """Return the format of a cell that holds a number; its own attributes tell a percentage and a currency."""
+        if cell.get("value-type") == "percentage":
+            return Format(unit=formats.PERCENT)
+        if style in self.cells and style not in self.known:
+            self.known[style] = formats.read_format(self._find_code(style))
+        shown, currency = self.known.get(style, formats.PLAIN), formats.name_currency(cell.get("currency", ""))
+        if currency and shown.unit in {"", "$"}:
+            return Format(unit=f"$ ({currency})" if shown.unit else currency)
+        return shown
+
+    def _find_code(self, style: str) -> str:
+        for _each in range(_DEEPEST):
+            data, style = self.cells.get(style, ("", ""))
+            if data:
+                return self.codes.get(self.positive.get(data, data), "")
+        return ""
+
+
+def _read_small(text: str) -> int:
+    return int(text) if text.isascii() and text.isdecimal() and len(text) < 3 else 0

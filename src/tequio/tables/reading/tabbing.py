@@ -1,0 +1,158 @@
+"""Which sheet of a workbook holds its table, and what the others hold: judged by the first rows of each.
+
+A cover, an index, notes and a dictionary speak of the data and are none. A name alone never says so: “Notas” may be
+grades, “Índice” a measure. In doubt a sheet counts as a table, because a table that is left out is warned of.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Mapping, Sequence
+
+from tequio.kit.tongue import ngettext
+from tequio.tables.finding import Finding, note, warning
+from tequio.tables.reading import layout
+from tequio.tables.reading.cells import kind_of
+from tequio.tables.reading.grid import Tab, Top
+
+_ABOUT = re.compile(
+    r"(?:\d+ )?(?:portada|caratula|cubierta|presentacion|inicio|menu|indice(?: general| de (?:cuadros|tablas|hojas|"
+    r"contenidos?|tabulados))?|(?:tabla de )?contenidos?|notas?(?: (?:tecnica|metodologica|aclaratoria)s?)?|lee ?me|"
+    r"leer|read ?me|instruc(?:ciones|tivo|tions)|ficha(?: tecnica| metodologica)?|metodologia|acerca de|info|"
+    r"informacion|creditos|fuentes?|simbologia|cover|index|contents|notes|about)"
+)
+_DICTIONARY = re.compile(
+    r"(?:\d+ )?(?:diccionario|glosario|metadat[oa]s?|descriptor(?:es)?|(?:data )?dictionary|codebook|glossary)\b.*"
+)
+_LABEL = re.compile(
+    r"(?:titulo|nombre|fuente|fecha|autor|elabor[oa]|responsable|descripcion|cobertura|periodo|periodicidad|licencia|"
+    r"contacto|correo|version|unidad|institucion|dependencia|notas?|tema|ultima|actualizacion|frecuencia|corte)\b"
+)
+_TABLE, _ABOUT_DATA, _WORDS = range(3)
+
+
+class Survey:
+    """The first rows of the sheets that are not empty; None for one that could not be looked at."""
+
+    def __init__(self, tabs: Sequence[Tab], tops: Mapping[Tab, Top | None]) -> None:
+        self.tabs = tabs
+        self.tops = {tab: top for tab, top in tops.items() if top != []}
+        self._headers = {tab: _find_names(top or []) for tab, top in self.tops.items()}
+        self._names = {_fold(tab.name) for tab in tabs}
+        self._kinds = {tab: self._judge_sheet(tab, top) for tab, top in self.tops.items()}
+
+    def in_order(self, some: Sequence[Tab]) -> list[Tab]:
+        """Return those that hold something, the one to read first: tables before all else."""
+        return sorted((tab for tab in some if tab in self.tops), key=lambda tab: self._kinds[tab] != _TABLE)
+
+    def findings(self, read: Tab) -> list[Finding]:
+        """Say which sheets were passed over, and which hold rows that the table lacks."""
+        others = [tab for tab in self.tops if tab != read]
+        more = [tab for tab in others if self._goes_on(read, tab)]
+        tables = [tab for tab in others if self._kinds[tab] == _TABLE and tab not in more]
+        covers = [tab for tab in others if tab.number < read.number and not tab.is_hidden and tab not in more + tables]
+        found = []
+        if covers:
+            says = ngettext(
+                "The sheet %(names)s is a cover, an index or notes. It was passed over.",
+                "%(n)s sheets are covers, indexes or notes, and were passed over: %(names)s.",
+            )
+            found.append(note("cover-sheet", says, count=len(covers), names=list_names(covers)))
+        if more:
+            says = ngettext(
+                "The table of “%(sheet)s” seems to go on in another sheet, whose rows were not read: %(names)s. "
+                "Read it with --part, or join them in one sheet.",
+                "The table of “%(sheet)s” seems to go on in %(n)s other sheets, whose rows were not read: %(names)s. "
+                "Read each with --part, or join them in one sheet.",
+            )
+            said = warning("table-goes-on", says, count=len(more), sheet=read.name, names=list_names(more))
+            found.append(said.as_loss())
+        if tables:
+            says = ngettext(
+                "Another sheet holds a table and was not read: %(names)s. Choose the sheet with --part.",
+                "%(n)s other sheets hold tables and were not read: %(names)s. Choose the sheet with --part.",
+            )
+            found.append(warning("sheets-not-read", says, count=len(tables), names=list_names(tables)).as_loss())
+        return found
+
+    def _judge_sheet(self, tab: Tab, top: Top | None) -> int:
+        if top is None:
+            return _TABLE
+        name, rows = _fold(tab.name), [list(cells.values()) for _number, cells in top]
+        wide = [row for row in rows if len(row) > 1]
+        if _DICTIONARY.fullmatch(name) or self._describes_columns(tab, wide):
+            return _ABOUT_DATA
+        measured = sum(any(kind_of(cell) != "text" for cell in row[1:]) for row in wide)
+        is_wordy = max(map(len, rows)) <= 3 and measured * 2 < max(1, len(wide))
+        if is_wordy and (_ABOUT.fullmatch(name) or self._lists_sheets(name, rows)):
+            return _ABOUT_DATA
+        if len(wide) < 2:
+            return _TABLE if not tab.is_hidden and _is_list(top) else _WORDS
+        return _WORDS if _are_labels(wide) else _TABLE
+
+    def _describes_columns(self, tab: Tab, rows: Sequence[Sequence[str]]) -> bool:
+        """Say whether its rows begin with the names of another sheet's columns, and explain them in words."""
+        if not rows or sum(sum(kind_of(cell) == "text" for cell in row) > 1 for row in rows) < len(rows):
+            return False
+        begun = {_fold(cell) for row in rows for cell in row[:2]}
+        return any(
+            len(begun & names) >= max(2, 0.6 * len(names), 0.5 * len(rows))
+            for other, names in self._headers.items()
+            if other != tab
+        )
+
+    def _lists_sheets(self, own: str, rows: Sequence[Sequence[str]]) -> bool:
+        named = {_fold(cell) for row in rows for cell in row} & (self._names - {own})
+        return len(named) >= max(2, len(rows) / 2)
+
+    def _goes_on(self, read: Tab, tab: Tab) -> bool:
+        """Say whether a sheet has rows under the same header, or begins with a row like those of the table."""
+        ours, theirs = self.tops[read], self.tops[tab]
+        if not ours or not theirs or self._kinds[tab] == _ABOUT_DATA:
+            return False
+        if self._headers[tab] and self._headers[tab] == self._headers[read]:
+            return {_fold(cell) for cell in theirs[-1][1].values()} != self._headers[tab]
+        first = {column: kind_of(cell) for column, cell in theirs[0][1].items()}
+        if tab.number < read.number or len(first) < 2 or not {"number", "date"} & set(first.values()):
+            return False
+        return any(first == {column: kind_of(cell) for column, cell in cells.items()} for _number, cells in ours[1:])
+
+
+def list_names(some: Sequence[Tab]) -> str:
+    """Return the names of the first sheets."""
+    return ", ".join(tab.name for tab in some[:20]) + (", …" if len(some) > 20 else "")
+
+
+def _fold(text: str) -> str:
+    bare = unicodedata.normalize("NFKD", text[:200].casefold()).encode("ascii", "ignore").decode()
+    return " ".join(re.findall("[a-z0-9]+", bare))
+
+
+def _find_names(top: Top) -> set[str]:
+    """Return the words in the last row of a sheet's header."""
+    columns = sorted({column for _number, cells in top for column in cells})[:100]
+    rows = [[cells.get(column) for column in columns] for _number, cells in top]
+    found = layout.find_header(rows).header_rows
+    return {_fold(cell) for cell in rows[found[-1]] if cell} if found else set()
+
+
+def _is_list(top: Top) -> bool:
+    """Say whether lone cells are a table of one column: many, numbers, or short ones right below each other."""
+    cells = [next(iter(row.values())) for _number, row in top]
+    if len(cells) < 2:
+        return False
+    if len(cells) >= layout.SAMPLE or sum(kind_of(cell) != "text" for cell in cells) * 2 >= len(cells):
+        return True
+    last = top[-8:]
+    is_close = last[-1][0] - last[0][0] == len(last) - 1
+    words = sum(len(cell.split()) for cell in cells) / len(cells)
+    return is_close and len(cells) > 2 and words <= (6 if len(cells) >= 8 else 2)
+
+
+def _are_labels(rows: Sequence[Sequence[str]]) -> bool:
+    """Say whether rows are a few labels, each with its value: “Fuente: INEGI”."""
+    if len(rows) > 25 or any(len(row) > 2 for row in rows):
+        return False
+    known = {found[0] for row in rows if (found := _LABEL.match(_fold(row[0])))}
+    return max(sum(row[0].rstrip().endswith(":") for row in rows), len(known)) * 2 > len(rows)

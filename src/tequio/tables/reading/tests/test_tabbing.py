@@ -1,0 +1,95 @@
+"""Of a workbook's sheets the table is read; a cover is passed over in a note, and another table is a loss."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+import openpyxl
+import pytest
+
+from tequio.tables.reading import workbook
+from tequio.tables.reading.sheet import Sheet
+from tequio.tables.reading.tests.makers import ods_of, ods_rows, said, whole
+from tequio.tables.tests.brought import bring, reference_table
+
+Rows = list[list[object]]
+Make = Callable[[dict[str, Rows]], Path]
+DATA: Rows = [["folio", "municipio", "costo"], *([f"F{n}", f"Pueblo {n}", n * 1.5] for n in range(1, 71))]
+
+
+@pytest.fixture(params=["xlsx", "ods"])
+def make(request: pytest.FixtureRequest, tmp_path: Path) -> Make:
+    def write(sheets: dict[str, Rows]) -> Path:
+        if request.param == "ods":
+            return ods_of(tmp_path / "x.ods", *((name, ods_rows(rows)) for name, rows in sheets.items()))
+        book = openpyxl.Workbook(write_only=True)
+        for name, rows in sheets.items():
+            sheet = book.create_sheet(name)
+            for row in rows:
+                sheet.append(row)
+        book.save(tmp_path / "x.xlsx")
+        return tmp_path / "x.xlsx"
+
+    return write
+
+
+def lost(sheet: Sheet) -> dict[str, object]:
+    return {one.code: one.values["names"] for one in sheet.findings if one.is_loss}
+
+
+def test_the_cover_of_the_reference_workbook_is_passed_over() -> None:
+    brought = bring(reference_table("portada.xlsx"))
+
+    assert (brought.columns, len(brought.rows)) == (["folio", "municipio", "fecha", "costo"], 12)
+    assert [one.values["names"] for one in brought.said("cover-sheet")] == ["Portada"]
+    assert not brought.grave
+
+
+BEFORE: dict[str, Rows] = {
+    "Hoja1": [["Gobierno del Estado"], [], ["Solicitudes de información de 2024"]],
+    "Ficha": [["Título", "Costos"], ["Fuente", "Tesorería"], ["Año", 2024]],
+    "Hoja2": [["Área:", "Obras"], ["Año:", 2024]],
+    "Índice": [["Cuadro", "Tema"], [1, "Costos por municipio"], [2, "Costos por año"]],
+    "Campos": [["campo", "qué es"], ["folio", "Su número"], ["municipio", "Dónde"], ["costo", "En pesos"]],
+    "Diccionario de datos": [["nombre", "tipo", "largo"], ["a", "texto", 5], ["b", "número", 8]],
+}
+
+
+@pytest.mark.parametrize("name", BEFORE)
+def test_what_speaks_of_the_data_is_passed_over_in_a_note(make: Make, name: str) -> None:
+    sheet = workbook.read(make({name: BEFORE[name], "Datos": DATA, "Vacía": []}))
+
+    assert (sheet.name, len(whole(sheet)), lost(sheet)) == ("Datos", 70, {})
+    assert said(sheet)["cover-sheet"] == 1
+
+
+FIRST: dict[str, Rows] = {
+    "Notas": [["alumno", "nota"], ["A1", 7], ["A2", 9]],
+    "Índice": [["entidad", "índice"], ["Colima", 0.7], ["Sonora", 0.8]],
+    "Lista": [["municipio"], ["León"], ["Silao"], ["Celaya"]],
+    "Áreas": [["área", "tema"], ["Obras", "Calles"], ["Salud", "Vacunas"]],
+}
+
+
+@pytest.mark.parametrize("name", FIRST)
+def test_a_small_table_is_no_cover_and_the_other_table_is_a_loss(make: Make, name: str) -> None:
+    sheet = workbook.read(make({name: FIRST[name], "Datos": DATA}))
+
+    assert (sheet.name, lost(sheet)) == (name, {"sheets-not-read": "Datos"})
+
+
+def test_a_table_that_goes_on_is_a_loss_with_or_without_its_header(make: Make) -> None:
+    path = make({"1": DATA, "2": [["Sigue"], *DATA], "3": DATA[5:], "4": DATA[9:10], "5": DATA[:1]})
+
+    assert lost(workbook.read(path)) == {"table-goes-on": "2, 3, 4"}
+
+
+def test_who_chose_a_sheet_loses_nothing(make: Make) -> None:
+    sheet = workbook.read(make({"Uno": DATA, "Dos": DATA, "Áreas": FIRST["Áreas"]}), sheet="Uno")
+
+    assert said(sheet) == {"other-sheets": 2}
+
+
+def test_notes_behind_the_table_are_no_loss(make: Make) -> None:
+    assert said(workbook.read(make({"Datos": DATA, **BEFORE}))) == {"other-sheets": len(BEFORE)}
