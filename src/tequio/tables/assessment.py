@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
+from tequio.kit.tongue import ngettext
+from tequio.tables.doubts import find_doubts
 from tequio.tables.finding import Example, Finding, Severity, error, note, warning
-from tequio.tables.kinds.inference import Guess, guess
+from tequio.tables.guessing import Guessing
 from tequio.tables.kinds.reading import Kind, Reading
 from tequio.tables.loading import Loaded
 from tequio.tables.mexico.lists import LISTS
@@ -25,7 +26,6 @@ from tequio.tables.rules.rule import Drift, Readable, Rule, Unique
 from tequio.tables.rules.saying import finding_of
 from tequio.tables.rules.schema import Schema
 
-_SAMPLE = 5_000  # rows from which the kind of a column is guessed
 # A year or a code has no such thing as far, and more than a few far away are a second group, not strays.
 _LEAST_NUMBERS = 20
 _MOST_FAR = 0.01  # of a column
@@ -64,26 +64,27 @@ def assess(
     many rows the last version has.
     """
     on = Local(table.connection)
-    guesses = _guesses(on, [one for one in table.columns if not (schema and one in schema.readings)], table.rows)
-    readings = {**{name: one.reading for name, one in guesses.items()}, **(schema.readings if schema else {})}
+    guessing = Guessing(on, [one for one in table.columns if not (schema and one in schema.readings)], table.rows)
     lacking = schema.lacking(table.columns) if schema else []
-    rules = [one for one in (schema.rules if schema else ()) if not set(one.columns) & set(lacking)]
-    rules += [
-        Rule(f"{name}.type", Readable(name)) for name, one in guesses.items() if one.reading.kind is not Kind.STRING
-    ]
+    given = [one for one in (schema.rules if schema else ()) if not set(one.columns) & set(lacking)]
     if before:
-        rules = [*(one for one in rules if not isinstance(one.test, Drift)), Rule("drift", before, Severity.WARNING)]
-    profile = Profile(table.columns, readings, *sample_values(on, readings, table.columns))
+        given = [*(one for one in given if not isinstance(one.test, Drift)), Rule("drift", before, Severity.WARNING)]
     lists = {**LISTS, **(catalogues or {})}
-    checked = checking.check(on, rules, readings, catalogues=lists, measures=profile, number=table.number)
+    while True:
+        readings, rules = {**guessing.readings, **(schema.readings if schema else {})}, [*given, *guessing.rules]
+        profile = Profile(table.columns, readings, *sample_values(on, readings, table.columns))
+        checked = checking.check(on, rules, readings, catalogues=lists, measures=profile, number=table.number)
+        if not guessing.revise(checked):
+            break
     suspicions = _suspect(table, readings, checked) if is_personal else []
     hidden = {one.column for one in suspicions if one.needs_decision}
-    columns = [_mask_profile(one) if one.name in hidden else one for one in profile.profile_columns(on, checked)]
+    profiled = profile.profile_columns(on, checked)
+    columns = [_mask_profile(one) if one.name in hidden else one for one in profiled]
     findings = [
         *(_without_rows(one, table.first) if hidden else one for one in table.findings),
         *(schema.match_columns(table.columns) if schema else ()),
         *(one for result in checked.results if (one := finding_of(result)) is not None),
-        *(one for name, guessed in guesses.items() for one in _guess_findings(name, guessed)),
+        *find_doubts(table, guessing, on.language(readings, checked.odd), profiled),
         *(one for column in columns for one in _column_findings(column)),
         *_count_repeated(on, table, rules),
         *personal.findings(suspicions),
@@ -102,17 +103,6 @@ def _suspect(table: Loaded, readings: Mapping[str, Reading], checked: checking.C
     return scan(table.connection, number=table.number, few=checked.few, values=values)
 
 
-def _guesses(on: Engine, columns: Sequence[str], rows: int) -> dict[str, Guess]:
-    """Guess how columns are read from rows that lie evenly in the whole table."""
-    if not columns:
-        return {}
-    language = on.language({})
-    step = max(1, rows // _SAMPLE)
-    cells = ", ".join(map(language.name, columns))
-    sample = on.rows(f"SELECT {cells} FROM {on.table} WHERE {on.row} % {step} = 0 OR {on.row} < 1000")
-    return {name: guess(row[place] or "" for row in sample) for place, name in enumerate(columns)}
-
-
 def _mask_profile(column: Column) -> Column:
     """Return the profile of a column that holds personal data, without what stands in it."""
     spellings = tuple(tuple(_DOT for _way in ways) for ways in column.spellings)
@@ -129,22 +119,6 @@ def _without_rows(finding: Finding, first: int) -> Finding:
     is_whole = not finding.column
     shown = tuple(Example(one.row) if is_whole and one.row >= first else one for one in finding.examples)
     return replace(finding, examples=shown)
-
-
-def _guess_findings(column: str, guessed: Guess) -> list[Finding]:
-    says: dict[str, Says] = {
-        "order": _(
-            "Column “%(column)s”: in none of its dates can be seen which number is the day and which the month. "
-            "They were read with the day first. Write the year first: 2024-03-05."
-        ),
-        "years": _("Column “%(column)s”: years have two digits. From 50 on they were read as 19…, below as 20…."),
-    }
-    found = [warning(f"ambiguous-{one}", says[one], column=column) for one in sorted(guessed.ambiguous)]
-    if guessed.reading.missing:
-        words = ", ".join(guessed.reading.missing[:10])
-        says_missing = _("Column “%(column)s”: these words stand for “no value”: %(words)s")
-        found.append(note("words-for-missing", says_missing, column=column, words=words))
-    return found
 
 
 def _column_findings(column: Column) -> list[Finding]:

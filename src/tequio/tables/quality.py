@@ -70,6 +70,11 @@ _UNLIKE = (
     "mixed-formats",
     "ambiguous-order",
     "ambiguous-years",
+    "ambiguous-marks",
+    "mixed-currencies",
+    "mixed-scales",
+    "mixed-order",
+    "zeros-lost",
     "spaces-at-ends",
     "not-of-pattern",
 )

@@ -1,139 +1,91 @@
-"""What kind of values a column has, judged from a sample of its cells by the rules of this country.
+"""What kind of values a column has, judged from the ways in which its cells are written.
 
-- A leading zero means text: 01001 is a municipality, not a thousand and one. So do long numbers, all of the same
-  length: nobody adds folios, telephones or accounts; and so do more digits than a spreadsheet keeps.
-- A column is numbers, dates or yes-and-no if at least `least` of its cells with a value are; the cells that are not are
-  listed by whoever reads all of them. Below that it is text.
-- Day before month, unless the column shows the contrary; where it shows neither, that is said.
+- What cannot be added is text, as it is written (codes.py); so are amounts in several currencies.
+- A column is numbers or dates if at least `least` of its cells with a value are; the cells that are not are listed by
+  whoever reads all of them. Below that it is text. It is yes-and-no only if it has no third answer.
+- Day before month, and a point before decimals, unless the column or its table shows the contrary; where they show
+  neither, that is said.
+- Words for “no value” are emptied only among numbers, dates, and yes and no. Among words they are answers.
 """
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
 
-from tequio.tables.kinds.reading import MOST_DIGITS, TEXT, Kind, Order, Reading
-from tequio.tables.kinds.values import NotAValue, moment_of, number_of
-from tequio.tables.kinds.words import YES_NO, fold_text, is_missing
+from tequio.tables.kinds import codes, days, numbers, words
+from tequio.tables.kinds.names import Name
+from tequio.tables.kinds.reading import WRAPPED, Kind, Reading
+from tequio.tables.kinds.words import YES_NO, fold_text
+from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
+
+__all__ = ["LEAST", "Guess", "guess", "judge"]
 
 LEAST = 0.9
-_CODE = 9  # digits, the same number in every cell
-_MOST_EXACT = 15  # digits that a spreadsheet keeps
-_ZERO = re.compile(r"[-+]?0\d+")
-_NUMBERS = tuple(
-    Reading(Kind.NUMBER, decimal=decimal, group=group, has_signs=has_signs)
-    for has_signs in (False, True)
-    for decimal, group in ((".", ""), (".", ","), (",", ""), (",", "."), (".", " "), (",", " "), (".", "'"))
-)
-_CLOCK = re.compile(r"\d{1,2}:\d{2}")
-_IN_NUMBERS = re.compile(r"(?<!\d)(\d{1,2})[-/. ](\d{1,2})[-/. ](\d{4}|\d{2})(?!\d)")
-_IN_WORDS = re.compile(r"[a-zA-Z]{3,}")
+_MOSTLY = 0.6  # of a column of text: so many numbers in it are worth a word
+_LONGEST_WORD = 30
+_DIGIT = re.compile("[09]")
 
 
-@dataclass(frozen=True)
-class Guess:
-    """What a column seems to be. `ambiguous` says what the sample leaves open: “order” or “years”, or nothing."""
-
-    reading: Reading
-    ambiguous: frozenset[str] = frozenset()
+def guess(cells: Iterable[str], *, least: float = LEAST, name: str = "", habits: Habits | None = None) -> Guess:
+    """Return how a column is read, from a sample of its cells, its name, and what the other columns show."""
+    return judge(Counter(filter(None, cells)), least=least, name=name, habits=habits)
 
 
-def guess(cells: Iterable[str], *, least: float = LEAST) -> Guess:
-    """Return how a column is read, from a sample of its cells."""
-    counted = Counter(cell for cell in cells if cell and cell.strip())
-    missing = tuple(sorted(cell for cell in counted if is_missing(cell)))
-    valued = Counter({cell: times for cell, times in counted.items() if cell not in missing})
-    total = valued.total()
-    if not total:
-        return Guess(replace(TEXT, missing=missing))
-    for judge in (_guess_boolean, _guess_number, _guess_date):
-        found, count = judge(valued)
-        if found is not None and count >= least * total:
-            return replace(found, reading=replace(found.reading, missing=missing))
-    return Guess(replace(TEXT, missing=missing))
+def judge(times: Mapping[str, int], *, least: float = LEAST, name: str = "", habits: Habits | None = None) -> Guess:
+    """Return how a column is read, from how often each of its cells stands in it."""
+    written = Written.of(times)
+    silent = {shape for shape in written.shapes if len(shape) <= _LONGEST_WORD and _is_silent(shape)}
+    missing = tuple(sorted(cell for cell in written.cells(silent) if cell.strip()))
+    valued = written.only(shape for shape in written.shapes if shape not in silent and not shape.isspace())
+    found = _guess_values(valued, missing, Name.of(name), habits or Habits(), least) if valued.shapes else as_text()
+    if found.reading.kind is not Kind.STRING:
+        return replace(found, reading=replace(found.reading, missing=missing))
+    is_of_countries = bool(valued.shapes) and all(len(shape) == 2 and shape.isupper() for shape in valued.shapes)
+    kept = [one for one in missing if one != words.NULL and not words.is_error(one)]
+    kept = [one for one in kept if not (is_of_countries and one.isalpha() and len(one) == 2)]
+    return replace(
+        found,
+        reading=replace(found.reading, missing=(words.NULL,) if words.NULL in missing else ()),
+        remarks=(*found.remarks, *([Remark("words-kept", said=", ".join(kept[:10]))] if kept else [])),
+    )
 
 
-def _guess_boolean(cells: Counter[str]) -> tuple[Guess | None, int]:
+def _is_silent(shape: str) -> bool:
+    return "9" not in shape and (words.is_missing(shape) or words.is_error(shape))
+
+
+def _guess_values(written: Written, missing: tuple[str, ...], name: Name, habits: Habits, least: float) -> Guess:
+    if any(shape[0] == "=" and re.fullmatch(WRAPPED, shape) for shape in written.shapes):
+        return Guess(Reading(is_wrapped=True), remarks=(Remark("unwrapped"),))
+    total = written.count()
+    if written.count(filter(_DIGIT.search, written.shapes)) < min(least, 0.5) * total:
+        return _guess_boolean(written, missing)
+    parts = numbers.split_shapes(written)
+    found = numbers.guess_number(written, parts, name, habits, least) or days.guess_day(written, name, habits, least)
+    if found is None:
+        is_mixed = written.count(parts) >= _MOSTLY * total and not name.is_outline
+        found = as_text(*([Remark("numbers-among-text")] if is_mixed else []))
+        if any(re.fullmatch(codes.SHORTENED, cell) for cell in written.cells(one for one in parts if "E+" in one)):
+            found = as_text(Remark("digits-lost", codes.SHORTENED))
+    return replace(found, remarks=(*found.remarks, *days.serial_days(written, name)))
+
+
+def _guess_boolean(written: Written, missing: tuple[str, ...]) -> Guess:
+    """Return the guess of a column of words. Single letters stay: N and S are also north and south."""
     said: dict[str, list[str]] = {}
-    for cell in cells:
-        said.setdefault(fold_text(cell), []).append(cell.strip())
+    for shape in written.shapes:
+        if len(shape) <= _LONGEST_WORD:
+            said.setdefault(fold_text(shape), []).append(shape)
     for yes, no in YES_NO:
-        if yes in said and no in said:
-            words = Reading(Kind.BOOLEAN, yes=tuple(sorted(set(said[yes]))), no=tuple(sorted(set(said[no]))))
-            count = sum(times for cell, times in cells.items() if fold_text(cell) in (yes, no))
-            return Guess(words), count
-    return None, 0
-
-
-def _guess_number(cells: Counter[str]) -> tuple[Guess | None, int]:
-    if any(_ZERO.fullmatch(cell.strip()) for cell in cells) or _is_code(cells):
-        return None, 0
-    best: tuple[int, Reading | None] = (0, None)
-    for reading in _NUMBERS:
-        count = sum(times for cell, times in cells.items() if _reads(cell, reading))
-        if count > best[0]:
-            best = (count, reading)
-    if best[1] is None:
-        return None, 0
-    return Guess(_measure_numbers(cells, best[1])), best[0]
-
-
-def _is_code(cells: Counter[str]) -> bool:
-    lengths = Counter(len(cell.strip()) for cell in cells if cell.strip().isdecimal())
-    if not lengths:
-        return False
-    length, distinct = lengths.most_common(1)[0]
-    return max(lengths) > _MOST_EXACT or (length >= _CODE and distinct > 1 and distinct >= LEAST * lengths.total())
-
-
-def _reads(cell: str, reading: Reading) -> bool:
-    try:
-        number_of(cell, reading)
-    except NotAValue:
-        return False
-    return True
-
-
-def _measure_numbers(cells: Iterable[str], reading: Reading) -> Reading:
-    """Say whether the numbers are whole, and how many digits follow the separator."""
-    scale = 0
-    for cell in cells:
-        try:
-            exponent = number_of(cell, reading).as_tuple().exponent
-        except NotAValue:
+        if len(yes) == 1 or yes not in said or no not in said:
             continue
-        scale = max(scale, -int(exponent))
-    whole = scale == 0 and not reading.has_signs
-    return replace(reading, kind=Kind.INTEGER if whole else Kind.NUMBER, scale=min(scale, MOST_DIGITS // 2))
-
-
-def _guess_date(cells: Counter[str]) -> tuple[Guess | None, int]:
-    count, orders, ambiguous, clocks, words = 0, Counter[Order](), 0, 0, 0
-    short = False
-    for cell, times in cells.items():
-        try:
-            moment_of(cell, Order.DAY_FIRST)
-        except NotAValue:
-            continue
-        count += times
-        clocks += times if _CLOCK.search(cell) else 0
-        words += times if _IN_WORDS.search(cell) and not _CLOCK.search(cell) else 0
-        found = _IN_NUMBERS.search(cell)
-        if not found:
-            continue
-        short = short or len(found[3]) == 2
-        first, second = int(found[1]), int(found[2])
-        if first > 12 >= second:
-            orders[Order.DAY_FIRST] += times
-        elif second > 12 >= first:
-            orders[Order.MONTH_FIRST] += times
-        else:
-            ambiguous += times
-    if not count:
-        return None, 0
-    order = Order.MONTH_FIRST if orders[Order.MONTH_FIRST] > orders[Order.DAY_FIRST] else Order.DAY_FIRST
-    open_ = {name for name, is_open in (("order", bool(ambiguous) and not orders), ("years", short)) if is_open}
-    kind = Kind.DATETIME if clocks else Kind.DATE
-    return Guess(Reading(kind, order=order, has_months=bool(words)), frozenset(open_)), count
+        count = written.count([*said[yes], *said[no]])
+        if count == written.count() and not any(map(words.is_answer, missing)):
+            yeses, noes = (tuple(sorted({one.strip() for one in said[word]})) for word in (yes, no))
+            return Guess(Reading(Kind.BOOLEAN, yes=yeses, no=noes))
+        if LEAST * written.count() <= count < written.count():
+            return as_text(Remark("other-answers"))
+    return as_text()

@@ -25,6 +25,7 @@ class Order(StrEnum):
 
 
 MOST_DIGITS = 38  # of a decimal that is kept to the last of them
+WRAPPED = '="([0-9A-Za-z][0-9A-Za-z ./-]*)?"'  # how exports keep the zeros of 01000 from a spreadsheet
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +35,9 @@ class Reading:
     `decimal` and `group` are the separators of numbers, `scale` the digits after the decimal one (at most). `order` is
     that of dates written in numbers; `short_years` tells that years of two digits occur. `yes`, `no` and `missing` are
     the words that occur, as they are written; an empty cell is always missing.
+
+    A guess adds `pattern`, of the numbers that are written as it has seen them, and the `signs` that stand around
+    these: SQL reads no others. `zone` is “UTC” or “offset” where every moment says one.
     """
 
     kind: Kind = Kind.STRING
@@ -46,6 +50,11 @@ class Reading:
     yes: tuple[str, ...] = ()
     no: tuple[str, ...] = ()
     missing: tuple[str, ...] = ()
+    pattern: str = ""
+    signs: tuple[str, ...] = ()
+    unit: str = ""  # a currency, or %
+    zone: str = ""
+    is_wrapped: bool = False  # text that is written ="01000"
 
 
 TEXT = Reading()

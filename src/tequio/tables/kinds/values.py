@@ -6,17 +6,21 @@ import re
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 
-from tequio.tables.kinds.reading import MOST_DIGITS, Kind, Order, Reading
+from tequio.tables.kinds.reading import MOST_DIGITS, WRAPPED, Kind, Order, Reading
+from tequio.tables.kinds.signs import one_unit, split_number
 from tequio.tables.kinds.words import MONTHS, WEEKDAYS, fold_text
 
 Value = str | int | Decimal | date | datetime | bool | None
 
 _SIGNS = re.compile(r"\$|€|%|\b(?:mxn|m\.?n\.?|usd|pesos)(?=\W|\d|\Z)|\s", re.IGNORECASE)
 _BARE = re.compile(r"[-+]?(?:\d+(?:\.\d*)?|\.\d+)")
+_POWER = re.compile(r"[eE]([-+]?)[0-9]{1,3}\Z")
 _PIVOT = 50  # years of two digits from here on are of the last century
 _CLOCK = re.compile(
-    r"(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,]\d+)?)?(?: ?(?P<half>[ap])\.? ?m\.?)?"
-    r"(?: ?(?:h|hrs?|horas?)\.?)?(?: ?(?:Z|[A-Z]{3,4}|[-+]\d{2}:?\d{2}))?",
+    r"(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,](?P<fraction>\d+))?)?"
+    r"(?: ?(?P<half>[ap])\.? ?m\.?)?"
+    r"(?: ?(?:h|hrs?|horas?)\.?)?"
+    r"(?: ?(?:Z|[A-Z]{3,4}|(?:UTC|GMT)?(?P<east>[-+])(?P<hours>[01]\d)(?::?(?P<minutes>[0-5]\d))?))?",
     re.IGNORECASE,
 )
 _WEEKDAY = re.compile(r"(?P<name>[a-z]{3,9})\.?,? +(?=\d)")
@@ -44,7 +48,8 @@ def value_of(text: str | None, reading: Reading) -> Value:
         return None
     match reading.kind:
         case Kind.STRING:
-            return text
+            found = re.fullmatch(WRAPPED, text) if reading.is_wrapped else None
+            return found[1] if found else text
         case Kind.INTEGER:
             return _read_integer(text, reading)
         case Kind.NUMBER:
@@ -59,22 +64,41 @@ def value_of(text: str | None, reading: Reading) -> Value:
 
 def number_of(text: str, reading: Reading) -> Decimal:
     """Read a number, to its last digit; raise NotAValue."""
-    bare, sign = text.strip(), 1
-    if reading.has_signs:
-        if bare.startswith("(") and bare.endswith(")"):
-            bare, sign = bare[1:-1], -1
-        bare = _SIGNS.sub("", bare)
-    whole, mark, after = bare.partition(reading.decimal)
-    if reading.group and reading.group in whole:
-        first, *threes = whole.lstrip("+-").split(reading.group)
-        if not 1 <= len(first) <= 3 or any(len(three) != 3 for three in threes):
+    bare, is_negative = text.strip(), False
+    if reading.pattern:
+        parts = split_number(text)
+        if parts is None or (parts[1].unit and one_unit({parts[1].unit, reading.unit}) != reading.unit):
             raise NotAValue(text)
-        whole = whole.replace(reading.group, "")
-    bare = f"{whole}.{after}" if mark else whole
-    if not _BARE.fullmatch(bare) or not bare.isascii() or sum(map(str.isdigit, bare)) > MOST_DIGITS:
+        bare, is_negative = parts[0], parts[1].is_negative
+    elif reading.kind is Kind.INTEGER and _POWER.search(bare):  # 1.23E+11 has lost its digits
         raise NotAValue(text)
-    found = Decimal(bare)
-    return found.copy_negate() if sign < 0 else found  # a product would be rounded to 28 digits
+    elif reading.has_signs:
+        if bare.startswith("(") and bare.endswith(")"):
+            bare, is_negative = bare[1:-1], True
+        bare = _SIGNS.sub("", bare)
+    found = digits_of(bare, reading.decimal, reading.group)
+    return found.copy_negate() if is_negative else found  # a product would be rounded to 28 digits
+
+
+def digits_of(text: str, decimal: str, group: str) -> Decimal:
+    """Read digits with their marks, and with an exponent as programs write it (1e5 may be a code); raise NotAValue."""
+    power = _POWER.search(text)
+    whole, mark, after = text[: power.start() if power else None].partition(decimal)
+    if group and group in whole:
+        first, *threes = whole.lstrip("+-").split(group)
+        if not 1 <= len(first) <= 3 or first == "0" or any(len(three) != 3 for three in threes):
+            raise NotAValue(text)
+        whole = whole.replace(group, "")
+    if decimal != "." and "." in whole:
+        raise NotAValue(text)
+    bare = f"{whole}.{after}" if mark else whole
+    if not _BARE.fullmatch(bare) or not bare.isascii() or (power and not mark and not power[1]):
+        raise NotAValue(text)
+    if power:
+        bare = format(Decimal(bare + power[0]), "f")
+    if sum(map(str.isdigit, bare)) > MOST_DIGITS:
+        raise NotAValue(text)
+    return Decimal(bare)
 
 
 def _read_integer(text: str, reading: Reading) -> int:
@@ -110,7 +134,7 @@ def day_of(text: str, order: Order) -> date:
 
 
 def moment_of(text: str, order: Order) -> datetime:
-    """Read a day with its hour, or midnight without one; a zone is left out. Raises NotAValue."""
+    """Read a day with its hour, or midnight without one; with an offset, in UTC. Raises NotAValue."""
     said = " ".join(text.split())
     clock = None
     for start in (place for place in range(1, len(said)) if said[place - 1] in " T,"):
@@ -128,9 +152,13 @@ def moment_of(text: str, order: Order) -> datetime:
     seconds = int(clock["second"] or 0)
     if hour > 24 or int(clock["minute"]) > 59 or seconds > 59 or (hour == 24 and (int(clock["minute"]) or seconds)):
         raise NotAValue(text)
-    if day == date.max and hour == 24:
-        raise NotAValue(text)
-    return datetime.combine(day, time()) + timedelta(hours=hour, minutes=int(clock["minute"]), seconds=seconds)
+    micro = int((clock["fraction"] or "").ljust(6, "0")[:6])
+    since = timedelta(hours=hour, minutes=int(clock["minute"]), seconds=seconds, microseconds=micro)
+    offset = timedelta(hours=int(clock["hours"] or 0), minutes=int(clock["minutes"] or 0))
+    try:
+        return datetime.combine(day, time()) + (since + offset if clock["east"] == "-" else since - offset)
+    except OverflowError:
+        raise NotAValue(text) from None
 
 
 def _read_day(parts: dict[str, str | None], order: Order, weekday: int | None, text: str) -> date:

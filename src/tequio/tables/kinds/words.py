@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import unicodedata
 
 # "S/D" is "sin dato", "N/D" "no disponible": how offices write that they do not know.
@@ -49,8 +50,28 @@ MISSING = frozenset(
         "se desconoce",
         "desconocido",
         "sin especificar",
+        "no corresponde",
+        "no sabe",
+        "ns/nc",
+        "confidencial",
+        "reservado",
+        "\\n",
+        "<na>",
     }
 )
+NULL = "\\N"  # as MySQL and PostgreSQL export it: never a word of anybody's
+# Words that say the same. Those of _ANSWERS also say why there is no value, which an empty cell does not.
+_SAME = {
+    **dict.fromkeys(("sd", "sindato", "sindatos", "nd", "nodisponible", "si", "sininformacion"), "none"),
+    **dict.fromkeys(("null", "none", "nan", "nulo", "vacio", "na", "n"), "none"),
+    **dict.fromkeys(("noespecificado", "noespecificada", "sinespecificar"), "unspecified"),
+    **dict.fromkeys(("noidentificado", "noidentificada", "sedesconoce", "desconocido", "nosabe", "nsnc"), "unknown"),
+    **dict.fromkeys(("noaplica", "nocorresponde"), "inapplicable"),
+    **dict.fromkeys(("confidencial", "reservado"), "withheld"),
+}
+_ANSWERS = ("unspecified", "unknown", "inapplicable", "withheld", "*")
+# What Excel and LibreOffice show for a formula that fails, in English and Spanish; and for a column too narrow.
+ERROR = "#[¡¿]?(REF|DIV/0|VALUE|VALOR|NAME|NOMBRE|NUM|NÚM|NULL|NULO|SPILL|DESBORDAMIENTO|CALC|ERROR)[!?]|#N/[AD]|#{5,}"
 YES = frozenset({"si", "s", "verdadero", "true", "yes", "y", "x"})
 NO = frozenset({"no", "n", "falso", "false"})
 # Pairs that are yes and no only together: a column of S and M is no column of yes and no.
@@ -94,3 +115,22 @@ def fold_text(text: str) -> str:
 def is_missing(text: str) -> bool:
     """Tell whether a cell says that there is no value."""
     return fold_text(text) in MISSING or not text.strip()
+
+
+def is_error(text: str) -> bool:
+    """Tell whether a cell holds the error of a spreadsheet."""
+    return text.startswith("#") and re.fullmatch(ERROR, text) is not None
+
+
+def meaning_of(text: str) -> str:
+    """Return what a word for “no value” says, the same for “S/D”, “s.d.” and “Sin dato”."""
+    said = fold_text(text)
+    if said in ("n/a", "n.a."):
+        return "inapplicable"
+    letters = re.sub("[^a-z]", "", said)
+    return _SAME.get(letters, letters) or said[:1].replace("–", "-").replace("—", "-")
+
+
+def is_answer(text: str) -> bool:
+    """Tell whether a word for “no value” says why there is none."""
+    return meaning_of(text) in _ANSWERS

@@ -7,7 +7,7 @@ read as its column's kind is shown to Python, each distinct cell once; whatever 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any, Protocol
 
@@ -39,6 +39,7 @@ class Checked:
     """What a check found: a result for each rule, and the cells that only Python reads, which publishing needs too.
 
     `measured` is what was asked beside the rules, by column and name; `few` are the columns of few different cells.
+    `unread` are the different cells that SQL did not read, whether Python did or not.
     """
 
     rows: int
@@ -46,6 +47,7 @@ class Checked:
     odd: Odd
     measured: Mapping[str, Mapping[str, Any]]
     few: Mapping[str, Scan]
+    unread: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
 
 class Measures(Protocol):
@@ -80,7 +82,7 @@ def check(
         apart.result(rule) if isinstance(rule.test, Unique | Listed | Drift) else counting.result(place, number)
         for place, rule in enumerate(rules)
     )
-    return Checked(rows, results, counting.odd, counting.measured, counting.few)
+    return Checked(rows, results, counting.odd, counting.measured, counting.few, counting.unread)
 
 
 class _Counting:
@@ -102,6 +104,7 @@ class _Counting:
         self.counts: dict[int, int] = {}
         self.measured: dict[str, Mapping[str, Any]] = {}
         self.odd: dict[str, Mapping[str, Value]] = {}
+        self.unread: dict[str, list[str]] = {}
 
     @property
     def language(self) -> Language:
@@ -147,7 +150,9 @@ class _Counting:
         """Count; and count again what the cells concern that only Python reads."""
         self._query_counts(*self._scan_typed(scan, places, columns), places, columns)
         unread = [test for place in places if isinstance(test := self.tests[place], Readable) and self.counts[place]]
-        if odd := _find_odd(self.on, scan, self.language, unread):
+        cells = {test.column: _find_unread(self.on, scan, self.language, test) for test in unread}
+        self.unread |= cells
+        if odd := _read_odd(cells, self.readings):
             self.odd |= odd
             again = [place for place in places if odd.keys() & set(self.rules[place].columns)]
             changed = [one for one in columns if one in odd]
@@ -176,16 +181,19 @@ class _Counting:
                 self.measured[of] = {**self.measured.get(of, {}), name: value}
 
 
-def _find_odd(on: Engine, scan: Scan, language: Language, unread: Sequence[Readable]) -> dict[str, dict[str, Value]]:
-    """Return the cells that SQL does not read and Python does, by column."""
+def _find_unread(on: Engine, scan: Scan, language: Language, test: Readable) -> list[str]:
+    """Return the different cells of a column that SQL does not read."""
+    cell, where = language.name(test.column), language.breaks(test)
+    return [text for (text,) in on.rows(f"SELECT DISTINCT {cell} FROM {scan.source} WHERE {where} LIMIT {MOST_ODD}")]
+
+
+def _read_odd(unread: Mapping[str, Sequence[str]], readings: Mapping[str, Reading]) -> dict[str, dict[str, Value]]:
+    """Return those of such cells that Python reads, by column."""
     found: dict[str, dict[str, Value]] = {}
-    for test in unread:
-        column, where = test.column, language.breaks(test)
-        cells = on.rows(f"SELECT DISTINCT {language.name(column)} FROM {scan.source} WHERE {where} LIMIT {MOST_ODD}")
-        reading = language.readings.get(column, TEXT)
-        for (text,) in cells:
+    for column, cells in unread.items():
+        for text in cells:
             try:
-                found.setdefault(column, {})[text] = value_of(text, reading)
+                found.setdefault(column, {})[text] = value_of(text, readings.get(column, TEXT))
             except NotAValue:
                 continue
     return {column: said for column, said in found.items() if said}

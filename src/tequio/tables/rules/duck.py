@@ -75,10 +75,26 @@ class DuckDB(Language):
         )
 
     def _with_clock(self, cell: str, reading: Reading) -> str:
+        plain = f"TRY_CAST({cell} AS TIMESTAMP)"  # which leaves an offset out
+        if reading.zone:
+            offset = f"regexp_extract({cell}, '([-+])([0-9]{{2}}):?([0-9]{{2}})?$', ['sign', 'hours', 'minutes'])"
+            hours, minutes = (
+                f"coalesce(TRY_CAST(({offset}).sign || ({offset}).{part} AS INTEGER), 0)"
+                for part in ("hours", "minutes")
+            )
+            zone, said = (
+                (shapes.UTC, plain)
+                if reading.zone == "UTC"
+                else (shapes.OFFSET, f"{plain} - to_minutes(60 * {hours} + {minutes})")
+            )
+            return f"CASE WHEN regexp_full_match({cell}, '{shapes.MOMENT}{zone}') THEN {said} END"
         clock = f"regexp_extract({cell}, {self.literal(shapes.CLOCK + '$')})"
         day = f"regexp_replace({cell}, {self.literal(shapes.CLOCK + '$')}, '')"
         hour = f"coalesce(nullif({clock}[2:], ''), '00:00')"
-        return f"TRY_CAST(concat({self._iso(day, reading)}, ' ', {hour}) AS TIMESTAMP)"
+        return (
+            f"CASE WHEN regexp_full_match({cell}, '{shapes.MOMENT}') THEN {plain} "
+            f"ELSE TRY_CAST(concat({self._iso(day, reading)}, ' ', {hour}) AS TIMESTAMP) END"
+        )
 
     def _iso(self, said: str, reading: Reading) -> str:
         """Return a day as year-month-day; NULL if it is written in a way of its own."""

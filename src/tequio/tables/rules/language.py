@@ -116,16 +116,26 @@ class Language(ABC):
                 cell, yes, no = self.name(column), self._list_sql(reading.yes), self._list_sql(reading.no)
                 said = f"CASE WHEN {cell} IN ({yes}) THEN true WHEN {cell} IN ({no}) THEN false END"
             case Kind.INTEGER | Kind.NUMBER:
-                said = self.number(column, reading)
+                said = self._guessed_number(column, reading) if reading.pattern else self.number(column, reading)
             case Kind.DATE | Kind.DATETIME:
                 said = self.moment(column, reading)
-        if reading.missing:  # a number may stand for “no value”: -1, 9999
+        if reading.missing and not reading.pattern:  # in rules, a number may stand for “no value”: -1, 9999
             said = f"CASE WHEN NOT {self.is_missing(column)} THEN {said} END"
         read = [(word, value) for word, value in self.odd.get(column, {}).items() if value is not None]
         if not read:
             return said
         whens = " ".join(f"WHEN {self.literal(word)} THEN {self._value_sql(value)}" for word, value in read)
         return f"coalesce({said}, CASE {self.name(column)} {whens} END)"
+
+    def _guessed_number(self, column: str, reading: Reading) -> str:
+        """Return a cell as a double if it is written as the guess has seen it, NULL if not."""
+        changes = [(sign, "-" if sign in ("(", "−") else "") for sign in reading.signs]
+        changes += [(reading.group, "")] if reading.group else []
+        changes += [(reading.decimal, ".")] if reading.decimal != "." else []
+        said = self.name(column)
+        for old, new in changes:
+            said = f"replace({said}, {self.literal(old)}, {self.literal(new)})"
+        return f"CASE WHEN {self.matches(column, reading.pattern)} THEN try_cast({said} AS DOUBLE) END"
 
     def _if_any(self, column: str, broken: str) -> str:
         return f"(NOT {self.is_missing(column)} AND {broken})"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from tequio.kit.tongue import Says, Value, ngettext
 from tequio.kit.tongue import gettext_noop as _
-from tequio.tables.finding import Finding
+from tequio.tables.finding import Finding, Severity
 from tequio.tables.rules.checking import Result
 from tequio.tables.rules.rule import (
     Compared,
@@ -32,7 +32,8 @@ def finding_of(result: Result) -> Finding | None:
     code, says = _SAYS[type(result.rule.test)]
     columns = ", ".join(result.rule.columns)
     values = {**_sentence_values(result.rule.test), "rule": result.rule.name}
-    return Finding(code, result.rule.severity, says, values, result.count, columns, result.examples)
+    found = Finding(code, result.rule.severity, says, values, result.count, columns, result.examples)
+    return found.as_loss() if isinstance(result.rule.test, Readable) and found.severity is not Severity.NOTE else found
 
 
 def _sentence_values(test: Test) -> dict[str, Value]:

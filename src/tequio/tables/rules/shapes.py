@@ -21,6 +21,10 @@ YEAR_FIRST = f"{_YEAR}[-/.][0-9]{{1,2}}[-/.][0-9]{{1,2}}"
 YEAR_LAST = "|".join(f"[0-9]{{1,2}}{mark}[0-9]{{1,2}}{mark}{_YEAR}" for mark in ("/", "-", "[.]"))
 IN_WORDS = f"[0-9]{{1,2}} de [A-Za-z]+ de[l]? {_YEAR}"
 CLOCK = "[T ][0-9]{1,2}:[0-9]{2}(:[0-9]{2})?"
+# As machines write a moment, to the microsecond.
+MOMENT = "[12][0-9]{3}-[0-9]{2}-[0-9]{2}[T ]([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9]([.][0-9]{1,6}0{0,3})?)?"
+UTC = "(Z| UTC| ?[+]00(:?00)?)"
+OFFSET = "(Z| UTC| ?[-+][01][0-9](:?[0-5][0-9])?)"
 
 
 def number(reading: Reading) -> str:
@@ -30,7 +34,7 @@ def number(reading: Reading) -> str:
     after, only = ("", "") if is_whole else (f"({point}[0-9]*)?", f"|{point}[0-9]+")
     if not reading.group:
         return f"[-+]?([0-9]{{1,15}}{after}{only})"
-    return f"[-+]?([0-9]{{1,15}}|[0-9]{{1,3}}({group}[0-9]{{3}}){{1,4}}){after}"
+    return f"[-+]?([0-9]{{1,15}}|[1-9][0-9]{{0,2}}({group}[0-9]{{3}}){{1,4}}){after}"
 
 
 def months() -> list[tuple[str, int]]:

@@ -16,7 +16,7 @@ from decimal import Decimal, localcontext
 import duckdb
 
 from tequio.tables import engine
-from tequio.tables.kinds.reading import MOST_DIGITS, Kind, Order, Reading
+from tequio.tables.kinds.reading import MOST_DIGITS, WRAPPED, Kind, Order, Reading
 from tequio.tables.kinds.values import NotAValue, Value, value_of
 from tequio.tables.kinds.words import MONTHS
 
@@ -70,6 +70,9 @@ class Cast:
 
     def value(self) -> str:
         """Return the expression of its typed value; NULL where the cell has none or cannot be read."""
+        if self.reading.is_wrapped:
+            text = f"nullif(regexp_replace({self.cell}, '^{WRAPPED}$', '\\1'), '')"
+            return f"CASE WHEN NOT {self.is_missing()} THEN {text} END"
         if self.is_text:
             return f"CASE WHEN NOT {self.is_missing()} THEN {self.cell} END"
         return f"{self.known_table}.value" if self.is_known else self.read()
@@ -124,7 +127,7 @@ class Cast:
 
 def _number_sql(cell: str, reading: Reading) -> str:
     point, group = re.escape(reading.decimal), re.escape(reading.group)
-    whole = f"[0-9]{{1,{_WHOLE}}}" + (f"|[0-9]{{1,3}}({group}[0-9]{{3}}){{1,4}}" if group else "")
+    whole = f"[0-9]{{1,{_WHOLE}}}" + (f"|[1-9][0-9]{{0,2}}({group}[0-9]{{3}}){{1,4}}" if group else "")
     after = f"({point}[0-9]{{1,{_WHOLE}}})?" if reading.kind is Kind.NUMBER else ""
     shape = f"-?{'[$]?' if reading.has_signs else ''}({whole}){after}"
     said = f"replace({cell}, '$', '')" if reading.has_signs else cell

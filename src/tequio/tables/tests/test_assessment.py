@@ -38,14 +38,13 @@ def test_a_dirty_file_is_not_called_valid_for_want_of_rules(tmp_path: Path) -> N
     assert kinds["folio"] is Kind.STRING
     assert kinds["fecha_solicitud"] is Kind.DATE
     assert kinds["monto"] is Kind.NUMBER
-    assert kinds["prorroga"] is Kind.BOOLEAN
+    assert kinds["prorroga"] is Kind.STRING  # “quizá” is an answer too
     assert found.worst is Severity.ERROR
     unread = {one.column: one.count for one in found.findings if one.code == "not-a-value"}
     assert unread == {
         "fecha_solicitud": told.counts["date-impossible"],
         "edad": told.counts["age-in-words"],
         "monto": told.counts["amount-in-words"],
-        "prorroga": told.counts["extension-unknown"],
     }
     (broken,) = [one for one in found.findings if one.code == "broken-letters"]
     assert broken.count == told.counts["letters-broken"]

@@ -79,7 +79,7 @@ def field(name: str, type_: str = "string", **more: Any) -> dict[str, Any]:
         (field("a", enum=["sí", "no"]), ["sí", "Sí", None, "no "], {"a.enum": [2, 4]}),
         (field("a", minLength=2, maxLength=3), ["ñ", "ñá", "año", "años"], {"a.minLength": [1], "a.maxLength": [4]}),
         (field("a", "integer", minimum=0, maximum=9), ["-1", "0", "9", "10", "x", "1.5"], None),
-        (field("a", "number", maximum=0.1), ["0.1", "0.10", "0.11", "1e-9"], {"a.type": [4], "a.maximum": [3]}),
+        (field("a", "number", maximum=0.1), ["0.1", "0.10", "0.11", "1e9", "1e-9"], {"a.type": [4], "a.maximum": [3]}),
         (field("a", "date", minimum="2020-01-31"), ["30/01/2020", "31/1/2020", "30/02/2020"], None),
         (field("a", "boolean", trueValues=["sí"], falseValues=["no"]), ["sí", "no", "SI", None], {"a.type": [3]}),
         (field("a", unique=True), ["x", "y", "x", None, None, "x"], {"a.unique": [1, 3, 6]}),

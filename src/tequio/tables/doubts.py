@@ -1,0 +1,192 @@
+"""What somebody must hear of how columns were read: what was left open, what stays text, and what is lost.
+
+Cells are counted on all rows, but only in a column that gives a reason to look.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from tequio.kit.tongue import Says, ngettext
+from tequio.kit.tongue import gettext_noop as _
+from tequio.tables import weekdays
+from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
+from tequio.tables.guessing import Guessing
+from tequio.tables.kinds import signs, words
+from tequio.tables.kinds.reading import Kind, Reading
+from tequio.tables.kinds.written import Guess, Remark
+from tequio.tables.loading import Loaded
+from tequio.tables.profiling import Column
+from tequio.tables.rules.language import Language
+
+_OPEN: Mapping[str, Says] = {
+    "order": _(
+        "Column “%(column)s”: in none of its dates can be seen which number is the day and which the month. "
+        "They were read with the day first. Write the year first: 2024-03-05."
+    ),
+    "years": _("Column “%(column)s”: years have two digits. From 50 on they were read as 19…, below as 20…."),
+    "marks": _(
+        "Column “%(column)s”: nothing shows whether its numbers have thousands or three decimals. %(written)s was "
+        "read as %(read)s. Write them without a mark between thousands, or say in the rules which mark is which."
+    ),
+}
+_NOTES: Mapping[str, Says] = {
+    "codes-kept": _("Column “%(column)s” seems to hold codes, not amounts or dates. It stays text, as it is written."),
+    "numbers-among-text": _(
+        "Column “%(column)s” holds numbers or dates beside other things. It stays text, so that nothing is lost."
+    ),
+    "other-answers": _("Column “%(column)s” holds a few other answers beside yes and no. It stays text."),
+    "unwrapped": _("Column “%(column)s”: cells are written as formulas to keep their zeros. Their text was taken."),
+    "zones-kept": _("Column “%(column)s”: not all of its times say how far from UTC they are. It stays text."),
+}
+_WARNINGS: Mapping[str, Says] = {
+    "mixed-currencies": _(
+        "Column “%(column)s”: its amounts are not all in one currency (%(said)s) and cannot be added. It stays text. "
+        "Give the currency a column of its own."
+    ),
+    "mixed-scales": _(
+        "Column “%(column)s”: some of its numbers are percentages and some are not (45%% beside 0.3). It stays text. "
+        "Write all of them in one scale."
+    ),
+    "zeros-lost": ngettext(
+        "Column “%(column)s”: 1 code has fewer than %(said)s digits, so its leading zero seems lost (1001 for 01001). "
+        "None was added. Export the column as text.",
+        "Column “%(column)s”: %(n)s codes have fewer than %(said)s digits, so their leading zeros seem lost (1001 for "
+        "01001). None was added. Export the column as text.",
+    ),
+    "digits-lost": ngettext(
+        "Column “%(column)s”: 1 number was shortened by a spreadsheet (as 1.23E+11), and its last digits are lost. "
+        "Export the column again from its source, as text.",
+        "Column “%(column)s”: %(n)s numbers were shortened by a spreadsheet (as 1.23E+11), and their last digits are "
+        "lost. Export the column again from its source, as text.",
+    ),
+    "serial-days": ngettext(
+        "Column “%(column)s”: 1 number seems to be a day as a spreadsheet counts them (45303 is 2024-01-12). It was "
+        "not read as a date. Give the column a date format and save it again.",
+        "Column “%(column)s”: %(n)s numbers seem to be days as a spreadsheet counts them (45303 is 2024-01-12). They "
+        "were not read as dates. Give the column a date format and save it again.",
+    ),
+    "mixed-order": ngettext(
+        "Column “%(column)s”: 1 date has day and month in the other order, and was read so. Others may have too, "
+        "where it cannot be seen. Write the year first: 2024-03-05.",
+        "Column “%(column)s”: %(n)s dates have day and month in the other order, and were read so. Others may have "
+        "too, where it cannot be seen. Write the year first: 2024-03-05.",
+    ),
+}
+_LOSSES = ("digits-lost", "mixed-order")
+
+
+def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: Sequence[Column]) -> list[Finding]:
+    """Return the findings of the guesses, and of what a spreadsheet left in any column."""
+    asking = _Asking(table, language)
+    found = list(asking.errors(columns))
+    for name, guess in guessing.guesses.items():
+        found += [_open_finding(name, one, guess.reading) for one in sorted(guess.ambiguous)]
+        found += [one for remark in guess.remarks for one in asking.remark(name, remark)]
+        found += asking.missing(name, guess)
+        if guess.reading.kind in (Kind.DATE, Kind.DATETIME) and not guess.reading.zone:
+            for beside in guessing.weekdays:
+                found += weekdays.find_changed(table, language, name, beside, list(guessing.times[beside]))
+    return found
+
+
+def _open_finding(column: str, what: str, reading: Reading) -> Finding:
+    if what != "marks":
+        return warning(f"ambiguous-{what}", _OPEN[what], column=column)
+    written, read = f"1{reading.group or reading.decimal}250", "1250" if reading.group else "1.25"
+    return warning("ambiguous-marks", _OPEN[what], column=column, written=written, read=read).as_loss()
+
+
+@dataclass(frozen=True)
+class _Asking:
+    """Asks the table for the cells that a finding concerns."""
+
+    table: Loaded
+    language: Language
+
+    def remark(self, column: str, remark: Remark) -> Iterator[Finding]:
+        """Say a remark; nothing, if it is of cells and there are none."""
+        code, said = remark.code, remark.said
+        if code in _NOTES:
+            yield note(code, _NOTES[code], column=column)
+        elif code in _WARNINGS:
+            count, at = self._find(column, self._matches(column, remark)) if remark.pattern else (1, [])
+            found = warning(code, _WARNINGS[code], count=count, column=column, at=at, said=said)
+            if count:
+                yield found.as_loss() if code in _LOSSES else found
+        elif code == "words-kept":
+            says = _("Column “%(column)s”: these words may stand for “no value”, and stay as they are: %(words)s")
+            yield note("words-for-missing", says, column=column, words=said)
+        elif code == "zones":
+            says = _("Column “%(column)s”: its times say their zone. All are given in UTC, without it.")
+            is_same = said == "UTC"
+            yield note("in-utc", says, column=column) if is_same else warning("in-utc", says, column=column).as_loss()
+        else:
+            says = _("Column “%(column)s”: its numbers are in %(unit)s, and are given without that sign.")
+            if said in (signs.PESO, signs.HOME, signs.PERCENT) or signs.is_named(said, column):
+                yield note("unit-dropped", says, column=column, unit=said)
+            else:
+                yield warning("unit-dropped", says, column=column, unit=said).as_loss()
+
+    def missing(self, column: str, guess: Guess) -> Iterator[Finding]:
+        """Say which words are emptied; as a loss, where empty cells then stand for different things."""
+        said = [one for one in guess.reading.missing if not words.is_error(one)]
+        if not said:
+            return
+        meanings, listed = set(map(words.meaning_of, said)), ", ".join(said[:10])
+        is_merged = len(meanings) > 1
+        if not is_merged and any(map(words.is_answer, said)):
+            is_merged = bool(self._find(column, self.language.is_blank(column))[0])
+        if not is_merged:
+            says = _("Column “%(column)s”: these words stand for “no value”: %(words)s")
+            yield note("words-for-missing", says, column=column, words=listed)
+            return
+        count, at = self._find(
+            column, f"{self.language.name(column)} IN ({', '.join(map(self.language.literal, said))})"
+        )
+        says = _(
+            "Column “%(column)s”: cells that say different things all stay without a value: %(words)s. To tell them "
+            "apart, give the reason a column of its own."
+        )
+        yield warning("missing-words-merged", says, count=count, column=column, at=at, words=listed).as_loss()
+
+    def errors(self, columns: Sequence[Column]) -> Iterator[Finding]:
+        """Say where a formula failed. “#” sorts before letters and digits: the least cell tells where to look."""
+        found: dict[str, tuple[int, list[Example]]] = {}
+        is_emptied = False
+        for one in columns:
+            is_typed = any(map(words.is_error, one.reading.missing))
+            if is_typed or (one.reading.kind is Kind.STRING and one.least is not None and one.least < "$"):
+                cell = self.language.name(one.name)
+                where = f"CASE WHEN prefix({cell}, '#') THEN {self.language.matches(one.name, words.ERROR)} END"
+                count, at = self._find(one.name, where)
+                found |= {one.name: (count, at)} if count else {}
+                is_emptied = is_emptied or (is_typed and count > 0)
+        if found:
+            says = ngettext(
+                "1 cell holds the error of a spreadsheet (as #REF!) in place of its value, in: %(column)s. Mend the "
+                "formula and export again.",
+                "%(n)s cells hold the error of a spreadsheet (as #REF!) in place of their value, in: %(column)s. Mend "
+                "the formulas and export again.",
+            )
+            at = sorted((one for _count, some in found.values() for one in some), key=lambda one: one.row)
+            count = sum(count for count, _at in found.values())
+            told = error("spreadsheet-errors", says, count=count, column=", ".join(found), at=at)
+            yield told.as_loss() if is_emptied else told
+
+    def _matches(self, column: str, remark: Remark) -> str:
+        matches = self.language.matches(column, remark.pattern)
+        if remark.code == "digits-lost":  # asked of every column of codes, so it must cost next to nothing
+            return f"CASE WHEN contains({self.language.name(column)}, '+') THEN {matches} END"
+        return matches
+
+    def _find(self, column: str, where: str) -> tuple[int, list[Example]]:
+        """Return of how many rows something is true, and the first of them."""
+        firsts = (
+            f"min(rowid, {MOST_EXAMPLES}), arg_min(coalesce({self.language.name(column)}, ''), rowid, {MOST_EXAMPLES})"
+        )
+        ((count, rows, cells),) = self.table.connection.execute(
+            f"SELECT count(*), {firsts} FROM data WHERE {where}"
+        ).fetchall()
+        return count, list(map(Example, map(self.table.number, rows or ()), cells or ()))

@@ -1,0 +1,110 @@
+"""Whether a column is days or moments, which of two numbers is the month, and what its zones say."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from tequio.tables.kinds.names import Name
+from tequio.tables.kinds.reading import Kind, Order, Reading
+from tequio.tables.kinds.values import NotAValue, moment_of
+from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
+
+DAY_FIRST = r" *(1[3-9]|[23][0-9])[-/. ](0?[1-9]|1[0-2])[-/. ][0-9]{2}.*"
+MONTH_FIRST = r" *(0?[1-9]|1[0-2])[-/. ](1[3-9]|[23][0-9])[-/. ][0-9]{2}.*"
+SERIAL = r"[1-6][0-9]{4}([.,][0-9]+)?"  # 1927 to 2091, as a spreadsheet counts days
+_PROBES, _MORE_PROBES = 3, 200  # cells of a shape that are read; and where they disagree
+_MAY_BE = re.compile(r"[09][^09]+[09]")
+_CLOCK = re.compile(r"[09]:[09]9")
+_IN_NUMBERS = re.compile(r"\s*[09]{1,2}([-/. ])[09]{1,2}\1([09]{4}|[09]{2})(?![09]).*")
+_SHORT_YEAR = re.compile(r"[^09]*[09]{1,2}[^09:]+([09]{1,2}[^09:]+)?[09]{2}(?![09:])([ ,T].*:.*)?\s*")
+_PAIRS = re.compile(r"^ *(\d\d?)[-/. ](\d\d?)", re.MULTILINE)
+_IN_WORDS = re.compile(r"[^:]*[a-zA-Z]{3}")
+_OFFSET = re.compile(r":.*(Z|UTC|GMT|[-+][09]{2}(:?[09]{2})?)\s*\Z", re.IGNORECASE)
+_NO_OFFSET = re.compile(r"(Z|UTC|GMT|[-+]00(:?00)?)\s*\Z", re.IGNORECASE)
+_ZONE_WORD = re.compile(r":.*[^a-z](?!utc|gmt|hrs|hora)[a-z]{3,4}\s*\Z", re.IGNORECASE)
+_TOO_FINE = re.compile(r":\d\d[.,]\d{6}0*[1-9]")
+
+
+def guess_day(written: Written, name: Name, habits: Habits, least: float) -> Guess | None:
+    """Return the guess of a column of which the share `least` is days; None of any other."""
+    read, lacking = [], (1 - least) * written.count()
+    for shape, cells in written.shapes.items():
+        share = _share_read(cells) if _MAY_BE.search(shape) else 0.0
+        read += [shape] if share else []
+        lacking -= (1 - share) * written.count([shape])
+        if lacking < -1e-9:
+            return None
+    if not read:
+        return None
+    numeric = {shape: found for shape in read if (found := _IN_NUMBERS.fullmatch(shape))}
+    pairs = {(int(a), int(b)) for a, b in set(_PAIRS.findall("\n".join(written.cells(numeric))))}
+    days, months = sum(a > 12 >= b for a, b in pairs), sum(b > 12 >= a for a, b in pairs)
+    if len(numeric) == len(read) and _are_codes(list(numeric.values()), name, has_days=bool(days)):
+        return as_text(Remark("codes-kept"))
+    zone, kept = _zone(written, read)
+    if kept:
+        return kept
+    shown = None if bool(days) == bool(months) else Order.DAY_FIRST if days else Order.MONTH_FIRST
+    order = Order.MONTH_FIRST if months > days else Order.DAY_FIRST if days else habits.order or Order.DAY_FIRST
+    is_open = not days and not months and not habits.order and any(a != b for a, b in pairs)
+    doubts = {"order": is_open, "years": any(map(_SHORT_YEAR.fullmatch, read))}
+    remarks = [Remark("zones", said=zone)] if zone else []
+    if days and months:
+        remarks.append(Remark("mixed-order", MONTH_FIRST if order is Order.DAY_FIRST else DAY_FIRST))
+    reading = Reading(
+        Kind.DATETIME if any(map(_CLOCK.search, read)) else Kind.DATE,
+        order=order,
+        has_months=any(map(_IN_WORDS.match, read)),
+        zone=zone,
+    )
+    return Guess(reading, frozenset(one for one in doubts if doubts[one]), tuple(remarks), Habits(order=shown))
+
+
+def _share_read(cells: Sequence[str]) -> float:
+    """Return which share of the cells of one shape are days: a few stand for all, unless they disagree."""
+    read = [_is_day(cell) for cell in cells[:: max(1, len(cells) // _PROBES)]]
+    if any(read) and not all(read):
+        read = [_is_day(cell) for cell in cells[:: max(1, len(cells) // _MORE_PROBES)]]
+    return sum(read) / len(read)
+
+
+def _is_day(cell: str) -> bool:
+    try:
+        moment_of(cell, Order.DAY_FIRST)
+    except NotAValue:
+        return False
+    return True
+
+
+def _are_codes(shapes: Sequence[re.Match[str]], name: Name, *, has_days: bool) -> bool:
+    """Tell whether three short numbers are a key, as 01.02.03 is, unless something speaks for a day."""
+    if name.is_event or any(len(one[2]) == 4 or ":" in one[0] for one in shapes):
+        return False
+    if name.is_outline:
+        return True
+    return not all(one[1] == "/" or (one[1] == "-" and has_days) for one in shapes)
+
+
+def _zone(written: Written, read: Sequence[str]) -> tuple[str, Guess | None]:
+    """Return how moments say their zone; or the guess of text, where a timestamp would say less than they do."""
+    if any(_TOO_FINE.search(cell) for cell in written.cells(shape for shape in read if "9999999" in shape)):
+        return "", as_text()
+    zoned = [shape for shape in read if _OFFSET.search(shape)]
+    if any(map(_ZONE_WORD.search, read)) or 0 < len(zoned) < len(read):
+        return "", as_text(Remark("zones-kept"))
+    if not zoned:
+        return "", None
+    return "UTC" if all(map(_NO_OFFSET.search, written.cells(zoned))) else "offset", None
+
+
+def serial_days(written: Written, name: Name) -> list[Remark]:
+    """Say that a column named as a date holds the numbers by which a spreadsheet counts days."""
+    if not name.is_event:
+        return []
+    whole = [shape for shape in written.shapes if re.fullmatch(r"9+([.,]9+)?", shape)]
+    cells = written.cells(whole)
+    low, high = ("10000", "70000") if name.is_day else ("36526", "51136")  # else from 2000 to 2039
+    if cells and all(re.fullmatch(SERIAL, cell) and low <= cell < high for cell in cells):
+        return [Remark("serial-days", SERIAL)]
+    return []

@@ -1,0 +1,83 @@
+"""What the name of a column says of its values. It is evidence, and settles only what the values leave open."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+from tequio.tables.kinds.words import fold_text
+
+
+def _words(said: str) -> frozenset[str]:
+    return frozenset(said.split())
+
+
+_AMOUNT = _words(
+    "monto montos importe total subtotal suma saldo precio costo coste valor cantidad presupuesto gasto gastos ingreso "
+    "ingresos sueldo salario pago poblacion habitantes personas viviendas hogares casos tasa promedio media porcentaje "
+    "pct superficie pib deuda aprobado ejercido devengado pagado pesos votos usuarios lineas amount price count"
+)
+_DOCUMENT = _words("telefono tel fono phone dni cedula rut ruc nit cuit cuil cui dpi nif")
+_CODE = _DOCUMENT | _words(
+    "clave cve cvegeo codigo cod code cp postal zip ubigeo divipola ageb scian ciiu cnae clabe nss"
+)
+_PERSON = _DOCUMENT | _words("celular cel movil fax whatsapp documento ci")
+_LONG_CODE = _PERSON | _words("cuenta tarjeta expediente referencia")
+_LABEL = _words("id folio numero num no nro ext exterior interior lote manzana partida serie")
+_OUTLINE = _words("hito numeral inciso apartado seccion capitulo articulo actividad compromiso version item")
+_DAY = _words("fecha fec fch date")
+_EVENT = _words("dia inicio fin termino vencimiento vigencia nacimiento recepcion emision corte periodo mes")
+_ABOUT = _words("de del por con sin en a la el")
+
+
+@dataclass(frozen=True)
+class Name:
+    """The words of a name, in lower case and without accents."""
+
+    words: tuple[str, ...] = ()
+
+    @classmethod
+    def of(cls, name: str) -> Name:
+        """Part a name into words: “CveMun”, “cve_mun”, “C.P.”."""
+        parted = fold_text(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name))
+        return cls(tuple(re.findall("[a-z]+", re.sub(r"\b([a-z])\.", r"\1", parted))))
+
+    @property
+    def _head(self) -> frozenset[str]:
+        """What the name is of: “hogares con teléfono” are homes, “número de teléfono” is a telephone."""
+        words = self.words[2:] if self.words[1:2] == ("de",) and self.words[0] in _LABEL else self.words
+        return frozenset(words[: next((place for place, word in enumerate(words) if word in _ABOUT), len(words))])
+
+    @property
+    def is_amount(self) -> bool:
+        """Tell whether it names what is added."""
+        return bool(self._head & _AMOUNT) and not _CODE.intersection(self.words[:1])
+
+    def is_code(self, digits: int = 0) -> bool:
+        """Tell whether it names a code, where the cells have so many digits: a short “cuenta” is a count."""
+        return not self.is_amount and bool(self._head & _CODE or (digits >= 7 and self._head & _LONG_CODE))
+
+    @property
+    def is_of_person(self) -> bool:
+        """Tell whether it names a telephone or somebody's document."""
+        return bool(_PERSON.intersection(self.words))
+
+    @property
+    def is_label(self) -> bool:
+        """Tell whether it names what tells things apart, in numbers or otherwise."""
+        return self.is_code() or bool(self.words) and (self.words[0] in ("id", "folio") or set(self.words) <= _LABEL)
+
+    @property
+    def is_outline(self) -> bool:
+        """Tell whether it may name the numbering of a plan: 1.1, 1.2."""
+        return self.is_label or (bool(self.words) and set(self.words) <= _OUTLINE | _LABEL | _ABOUT)
+
+    @property
+    def is_day(self) -> bool:
+        """Tell whether it names a date."""
+        return not self.is_amount and any(word in _DAY or word.startswith("fecha") for word in self._head)
+
+    @property
+    def is_event(self) -> bool:
+        """Tell whether it names a date, or what happens on one."""
+        return self.is_day or (bool(self.words) and set(self.words) <= _EVENT | _ABOUT)

@@ -1,0 +1,162 @@
+"""Whether a column is numbers, and how it writes them: its marks and its unit are judged for all cells together."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from tequio.tables.kinds import codes, signs
+from tequio.tables.kinds.names import Name
+from tequio.tables.kinds.reading import MOST_DIGITS, Kind, Reading
+from tequio.tables.kinds.signs import Around
+from tequio.tables.kinds.values import NotAValue, digits_of
+from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text, escape
+
+Marks = tuple[str, str]  # before decimals, between thousands
+Parts = Mapping[str, tuple[str, Around]]  # by shape
+
+_MARKS: tuple[Marks, ...] = (
+    *((".", ""), (".", ","), (",", ""), (",", ".")),
+    *((decimal, group) for group in " \u00a0\u202f'" for decimal in ".,"),
+)
+_EXPONENT = re.compile(r"[eE][-+]?[0-9]+")
+_EITHER = re.compile(r"9{1,3}([.,])999")
+_MOST_EXPONENT = 19
+_MOST_WAYS = 16  # of what stands around the numbers
+_FIXED = 3  # decimals up to which their number is a way of writing
+_MANY = 20  # different cells with three digits after a mark: of decimals, some would have fewer
+# What says something although it is no number: a house, a bound, a span.
+_TELLING = re.compile(
+    r"s/?n|s\.n\.?|sin n[uú]mero|[09]+[ -]*([a-z]|bis|ter|(int|depto|local|lote|lt)\b.*)|([a-z]|km|lote|lt|mz)[ .-]*9+"
+    r"|([<>≤≥]=?|m[aá]s de|menos de) ?[09.,]+|[09]+ ?(\+|[yo] m[aá]s)|[09]+ ?(-|a) ?[09]+",
+    re.IGNORECASE,
+)
+
+
+def split_shapes(written: Written) -> Parts:
+    """Return the shapes that are digits with nothing but signs around them."""
+    parts = {shape: found for shape in written.shapes if (found := signs.split_number(shape))}
+    if not any(re.search(r"[.,]99", digits) for digits, around in parts.values() if around.is_letter):
+        return {shape: found for shape, found in parts.items() if not found[1].is_letter}
+    return parts
+
+
+def guess_number(written: Written, parts: Parts, name: Name, habits: Habits, least: float) -> Guess | None:
+    """Return the guess of a column of which the share `least` is numbers, or codes in digits; None of any other."""
+    read = {marks: [shape for shape in parts if _reads(parts[shape][0], marks)] for marks in _MARKS}
+    marks = max(read, key=lambda one: written.count(read[one]))
+    if not read[marks]:
+        return None
+    if code := codes.guess_code(written, read[marks], name):
+        return code if 2 * written.count(read[marks]) >= written.count() else None
+    if written.count(read[marks]) < least * written.count():
+        return None
+    strays = [shape.strip() for shape in written.shapes.keys() - read[marks]]
+    if strays and (name.is_label or (marks == (".", "") and any(map(_TELLING.fullmatch, strays)))):
+        return as_text(Remark("codes-kept" if name.is_label else "numbers-among-text"))
+    return _guess_amounts(written, {shape: parts[shape] for shape in read[marks]}, marks, name, habits)
+
+
+def _reads(digits: str, marks: Marks) -> bool:
+    try:
+        digits_of(_EXPONENT.sub(lambda found: re.sub("[0-9]+", "0", found[0]), digits), *marks)
+    except NotAValue:
+        return False
+    return True
+
+
+def _guess_amounts(written: Written, parts: Parts, marks: Marks, name: Name, habits: Habits) -> Guess:
+    units = {around.unit for shape, (_digits, around) in parts.items() if shape.strip() != "0"}
+    unit = signs.one_unit(units)
+    if unit is None:
+        code = "mixed-scales" if signs.PERCENT in units else "mixed-currencies"
+        return as_text(Remark(code, said=", ".join(sorted(one or "—" for one in units))))
+    powered = written.cells(shape for shape, (digits, _around) in parts.items() if _EXPONENT.search(digits))
+    powers = [int(found[0][1:]) for cell in powered if (found := _EXPONENT.search(cell))]
+    remarks = [Remark("unit", said=unit)] if unit else []
+    if any(re.fullmatch(codes.SHORTENED, cell) for cell in powered) and min(powers) > 4:
+        remarks.append(Remark("digits-lost", codes.SHORTENED))
+        if not name.is_amount:
+            return as_text(remarks[-1])
+    if any(abs(power) > _MOST_EXPONENT for power in powers):
+        return as_text()
+    marks, shown, is_open = _settle_marks(written, parts, marks, unit, habits)
+    scales = _scales(parts, powered, marks)
+    has_signs = any(around.unit or "(" in around.before for _digits, around in parts.values())
+    reading = Reading(
+        Kind.NUMBER if max(scales) or has_signs else Kind.INTEGER,
+        decimal=marks[0],
+        group=marks[1],
+        scale=min(max(scales), MOST_DIGITS // 2),
+        has_signs=has_signs,
+        unit=unit,
+    )
+    reading = _with_pattern(reading, written, parts, scales, powers)
+    return Guess(reading, frozenset({"marks"} if is_open else ()), tuple(remarks), Habits(decimal=shown))
+
+
+def _settle_marks(written: Written, parts: Parts, marks: Marks, unit: str, habits: Habits) -> tuple[Marks, str, bool]:
+    """Return the marks, the one before decimals if the column shows it, and whether 1.234 may be read either way."""
+    marked = {shape: digits for shape, (digits, _around) in parts.items() if "." in digits or "," in digits}
+    found = [_EITHER.fullmatch(digits) for digits in marked.values()]
+    either = {one[1] for one in found if one}
+    if not marked or not all(found):
+        return marks, marks[0] if marked else "", False
+    if len(either) > 1 or marks[1] not in ("", ".", ","):
+        return marks, "", len(either) > 1
+    mark = either.pop()
+    thousands, decimals = ("," if mark == "." else ".", mark), (mark, "")
+    bare = {len(digits) for shape, (digits, _around) in parts.items() if shape not in marked and digits != "0"}
+    cells = written.cells(marked)
+    is_beside_small = bool(bare) and max(bare) <= 3
+    # Who writes 987 without decimals does not write 1.200 with them.
+    if is_beside_small and (len(cells) >= _MANY or any(re.search(r"[.,]\d\d0", cell) for cell in cells)):
+        return thousands, "", False
+    is_money = unit not in ("", signs.PERCENT)
+    if habits.decimal:
+        is_decimal = habits.decimal == mark
+        return decimals if is_decimal else thousands, "", is_decimal and (is_money or 3 in bare)
+    if unit == signs.PERCENT:
+        return decimals, "", False
+    if mark == ",":
+        return thousands, "", not (is_money or is_beside_small)
+    return thousands if is_money or (is_beside_small and 3 in bare) else decimals, "", True
+
+
+def _scales(parts: Parts, powered: Collection[str], marks: Marks) -> set[int]:
+    """Return how many digits follow the decimal mark in each way of writing."""
+    written = [digits for digits, _around in parts.values() if not _EXPONENT.search(digits)]
+    written += [found[0] for cell in powered if (found := signs.split_number(cell))]
+    scales = set()
+    for digits in written:
+        try:
+            scales.add(max(0, -int(digits_of(digits, *marks).as_tuple().exponent)))
+        except NotAValue:
+            continue
+    return scales or {0}
+
+
+def _with_pattern(reading: Reading, written: Written, parts: Parts, scales: set[int], powers: list[int]) -> Reading:
+    """Add the pattern of the cells that can change nothing of this guess, and the signs to take out of them."""
+    point, group = escape(reading.decimal), escape(reading.group)
+    number = "(0|[1-9][0-9]{0,14}" + (f"|[1-9][0-9]{{0,2}}({group}[0-9]{{3}}){{1,4}})" if group else ")")
+    if reading.scale:
+        after = "[0-9]{1,22}" if reading.scale > _FIXED else f"[0-9]{{{min(scales - {0})},{reading.scale}}}"
+        if codes.may_be_numbering(parts) and not any(re.search(r"\.(0|\d0)", one) for one in written.cells(parts)):
+            after = "[0-9]?[1-9]"
+        number += f"({point}{after})?"
+        if any(digits[0] == reading.decimal for digits, _around in parts.values()):
+            number = f"({number}|{point}{after})"
+    if powers:
+        large = "[+][01]?[0-9]" if max(powers) > 7 else "[+]0?[0-7]"
+        number += f"([eE]({large}|-[01]?[0-9]))?" if reading.scale else ""
+    arounds = {around for shape, (_digits, around) in parts.items() if shape != "0" or not reading.unit}
+    ways: dict[str, set[str]] = {}
+    for around in sorted(arounds, key=lambda one: (one.after, one.before))[:_MOST_WAYS]:
+        before = escape(around.before.removeprefix("-"))
+        ways.setdefault(around.after, set()).add(before if re.search("[-+−(]", before) else f"-?{before}")
+    pattern = "|".join(f"({'|'.join(sorted(befores))}){number}{escape(after)}" for after, befores in ways.items())
+    pieces = {piece for one in arounds for piece in re.split("[-+−()]", f"{one.before}-{one.after}") if piece}
+    pieces |= {sign for one in arounds for sign in "−()" if sign in one.before + one.after}
+    return replace(reading, pattern=f"{pattern}|0", signs=tuple(sorted(pieces, key=lambda one: (-len(one), one))))
