@@ -31,7 +31,7 @@ from tequio.tables.personal.suspicion import Suspicion
 
 log = logging.getLogger("tequio.files")
 
-RULES = 2  # raised when more is found, or less: the job then looks at stored files again
+RULES = 3  # raised when more is found, or less: the job then looks at stored files again
 TABLES = ("csv", "xlsx", "ods", "json", "geojson")
 WORKBOOKS = ("xlsx", "ods")
 COPIED = ("csv", "xlsx")  # what a copy without some columns can be written as
@@ -90,7 +90,7 @@ def _screen_tables(kind: Kind, path: Path, depth: Depth, larger: Cause) -> Scree
         for one in opened:
             is_cut |= one.is_cut
             columns = one.table.columns
-            suspicions = scan(one.table.connection, number=one.table.number)
+            suspicions = scan(one.table.connection, number=one.table.number, is_wary=True)
             suspicions += suspect_telephones(one.table, suspicions)
             private = choose_private(columns, suspicions)
             if people := _find_people_without_header(columns, suspicions):

@@ -100,12 +100,12 @@ noviembre obra obras octubre oficialia oficina operadora organismo organo orient
 parque parroquia partido pasaje paseo patronato plan planta plantel plaza poblado poder policia politecnico poniente
 premio prepa preparatoria presa presidencia presidente primaria privada procuraduria productos profr programa
 promotora proveedora proyecto publica publicas publico pueblo puerto purificadora rancheria rancho refaccionaria
-regional registro reglamento republica residencial restaurante retorno rio sa sabado salon salud san sanatorio santa
-santo sapi sas sc secretaria sector secundaria seguridad seguro senado septiembre servicio servicios sesion sindicato
-sistema sistemas social sociedad soluciones spr srl subdireccion subprocuraduria subsecretaria sucursal superior
-supervision supremo sur taller taqueria tecnica tecnologica tecnologico telesecundaria templo terminal tesoreria
-tienda torneo torre tortilleria trabajo transparencia transportes transportistas tribunal trust unam unidad union
-universidad universitario urbana urbano valle vialidad vicefiscalia viernes villa villas vivienda zona
+regional registro reglamento republica residencial restaurante retorno rio roja sa sabado salon salud san sanatorio
+santa santo sapi sas sc secretaria sector secundaria seguridad seguro senado septiembre servicio servicios sesion
+sindicato sistema sistemas social sociedad soluciones spr srl subdireccion subprocuraduria subsecretaria sucursal
+superior supervision supremo sur taller taqueria tecnica tecnologica tecnologico telesecundaria templo terminal
+tesoreria tienda torneo torre tortilleria trabajo transparencia transportes transportistas tribunal trust unam unidad
+union universidad universitario urbana urbano valle vialidad vicefiscalia viernes villa villas vivienda zona
 """
 
 # Whoever holds an office: a name beside it is hers.

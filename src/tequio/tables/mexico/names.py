@@ -56,6 +56,11 @@ _BEFORE = (
     r"|[Bb]eneficiari[oa]|[Pp]aciente|[Qq]uejos[oa])[:, ]{1,3}(?:(?:el|la|C\.|Lic\.|Ing\.|Dra?\.) ?){0,3}"
 )
 TOLD = _BEFORE + NAME
+# What is called after somebody is taken with her name, so that it speaks against it: “Hospital Dr. Juan Pérez”.
+NAMESAKE = (
+    r"(?:\b(?:(?:Escuela|Primaria|Secundaria|Hospital|Biblioteca|Parque|Museo|Mercado)(?: (?:General|Regional|Civil"
+    r"|Municipal|Federal|Pública|Técnica|Primaria|Secundaria))?|[Cc]alle|[Aa]venida|Av\.|Blvd\.|[Cc]olonia) [“«\"]?)?"
+)
 HINT = "^ *" + _WORD + "(?:,? (?:" + _WORD + "|[deloasy]{1,3}))+ *$|" + _BEFORE + "[" + _CAPITAL + "]"
 
 _ANNOUNCED = re.compile(_BEFORE)

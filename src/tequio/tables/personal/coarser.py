@@ -8,7 +8,8 @@ from tequio.tables import engine
 from tequio.tables.mexico.inegi import STATES
 from tequio.tables.personal.decisions import Decision, Do
 
-_DAYS = ("%Y-%m-%d", "%d/%m/%Y", "%d-%m-%Y", "%Y/%m/%d")
+_DAY = r"^([0-9]{4}[/.-][0-9]{1,2}[/.-][0-9]{1,2}|[0-9]{1,2}[/.-][0-9]{1,2}[/.-][0-9]{4}|(?:19|20)[0-9]{6})(?:[t ]|$)"
+_MONTHS = ("ene", "feb", "mar", "abr", "may", "jun", "jul", "ago", "se[pt]", "oct", "nov", "dic")
 _PLACE_KEY = r"^(?:0[1-9]|[12][0-9]|3[0-2])(?:[0-9]{3}(?:[0-9]{4}(?:[0-9]{3}[0-9A])?)?)?$"
 
 
@@ -42,8 +43,17 @@ def _bands_sql(text: str, width: int, top: int) -> str:
 
 
 def _day_sql(text: str) -> str:
-    written = f"split_part(split_part({text}, 'T', 1), ' ', 1)"
-    return f"try_strptime({written}, [{', '.join(map(engine.quote_text, _DAYS))}])"
+    """Read a day whose year has four digits: of two, nobody knows the century."""
+    written = f"lower({text})"
+    for number, month in enumerate(_MONTHS, start=1):
+        written = f"regexp_replace({written}, '(?: de |[ /.-]){month}[a-z]*\\.?(?: del? |[ /.-])', '/{number}/')"
+    written = f"regexp_extract({written}, {engine.quote_text(_DAY)}, 1)"
+    written = f"regexp_replace({written}, '^([0-9]{{4}})([0-9]{{2}})([0-9]{{2}})$', '\\1/\\2/\\3')"
+    written = f"translate({written}, '.-', '//')"
+    return (
+        f"CASE WHEN regexp_matches({written}, '^[0-9]{{4}}') THEN try_strptime({written}, '%Y/%m/%d') "
+        f"ELSE try_strptime({written}, '%d/%m/%Y') END"
+    )
 
 
 def _grid_sql(text: str, degrees: str) -> str:

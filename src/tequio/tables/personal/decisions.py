@@ -22,7 +22,7 @@ from typing import Any
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import Unreadable
 from tequio.tables.personal.small import LEAST
-from tequio.tables.personal.suspicion import Suspicion
+from tequio.tables.personal.suspicion import COMBINATION, Suspicion
 
 GRIDS = ("0.01", "0.02", "0.05", "0.1", "0.2", "0.5", "1")  # degrees; 0.01 is about a kilometre
 
@@ -75,14 +75,14 @@ def find_undecided(suspicions: Sequence[Suspicion], decisions: Decisions) -> lis
     """Return what nobody decided about yet: while there is any, nothing is published.
 
     What is contact data of an institution, or an empty column, needs no decision; a table of counts leaves out every
-    column that it does not count by.
+    column that it does not count by, and hides whoever is alone in those that it does.
     """
     return [
         one
         for one in suspicions
         if one.needs_decision
         and decisions.find(one.column) is None
-        and not (decisions.by and one.column not in decisions.by)
+        and not (decisions.by and (one.column not in decisions.by or one.kind == COMBINATION))
     ]
 
 

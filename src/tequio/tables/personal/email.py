@@ -13,9 +13,9 @@ SHAPE = (
     r"\.[A-Za-z]{2,24}\b"
 )
 _WHOLE = re.compile(SHAPE)
-# Everything under gob.mx is a public body's; so are the autonomous bodies that have a domain of their own.
+# All under gob.mx and its like is a public body's; so are the autonomous bodies that have a domain of their own.
 _OFFICIAL = re.compile(
-    r"(?:^|\.)(?:gob\.mx|gob|gov|(?:ine|inegi\.org|banxico\.org|cndh\.org|inai\.org|scjn|tepjf|te\.gob|senado|diputados"
+    r"(?:^|\.)(?:go[bv](?:\.[a-z]{2})?|gub\.uy|go\.cr|(?:ine|inegi\.org|banxico\.org|cndh\.org|inai\.org|scjn|tepjf|te\.gob|senado|diputados"
     r"|congreso[a-z]*|infonl|cotai\.org|itei\.org)(?:\.gob)?\.mx)$"
 )
 _FREE = frozenset(

@@ -3,13 +3,39 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
+from typing import Any
 
 from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Example, Finding, error, note, warning
-from tequio.tables.personal.suspicion import Confidence, Suspicion
+from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion
 
+_FOREIGN = ngettext(
+    "Column “%(column)s”: 1 cell holds the %(key)s of a person.",
+    "Column “%(column)s”: %(n)s cells hold the %(key)s of a person.",
+)
+_COMPANY = ngettext(
+    "Column “%(column)s”: 1 cell holds the %(key)s of a company. It is not personal data.",
+    "Column “%(column)s”: %(n)s cells hold the %(key)s of a company. They are not personal data.",
+)
+_KEYS = {"rut": "RUT", "nif": "DNI/NIE", "cuil": "CUIL/CUIT", "cui": "CUI (DPI)", "ruc": "RUC"}
 SAYS: dict[str, Says] = {
+    **dict.fromkeys(_KEYS, _FOREIGN),
+    "document": ngettext(
+        "Column “%(column)s”: 1 cell holds the number of an identity document.",
+        "Column “%(column)s”: %(n)s cells hold the number of an identity document.",
+    ),
+    "birth": ngettext(
+        "Column “%(column)s”: 1 cell holds a date of birth. Leave it out, or publish only the year.",
+        "Column “%(column)s”: %(n)s cells hold a date of birth. Leave it out, or publish only the year.",
+    ),
+    COMBINATION: ngettext(
+        "Together, the columns %(column)s single out the person of 1 row. Leave some out, make them coarser, or "
+        "publish only counts.",
+        "Together, the columns %(column)s single out the people of %(n)s rows. Leave some out, make them coarser, or "
+        "publish only counts.",
+    ),
     "curp": ngettext("Column “%(column)s”: 1 cell holds a CURP.", "Column “%(column)s”: %(n)s cells hold a CURP."),
     "rfc": ngettext(
         "Column “%(column)s”: 1 cell holds the RFC of a person.",
@@ -45,6 +71,7 @@ SAYS: dict[str, Says] = {
     ),
 }
 OFFICIAL: dict[str, Says] = {
+    **dict.fromkeys(_KEYS, _COMPANY),
     "rfc-company": ngettext(
         "Column “%(column)s”: 1 cell holds the RFC of a company. It is not personal data.",
         "Column “%(column)s”: %(n)s cells hold the RFC of a company. They are not personal data.",
@@ -72,12 +99,17 @@ def findings(suspicions: Iterable[Suspicion]) -> list[Finding]:
 
 def _suspicion_findings(one: Suspicion) -> list[Finding]:
     code, at = f"personal-{one.kind}", [Example(row) for row in one.rows]
+    key: dict[str, Any] = {"key": _KEYS[one.kind]} if one.kind in _KEYS else {}
+    if one.together:  # told once, of all its columns
+        if one.column != one.together[0]:
+            return []
+        one = replace(one, column=", ".join(one.together))
     if not one.cells and not one.unchecked:
         says = _OTHER_SHAPE if one.filled else _EMPTY
         return [note("personal-header", says, column=one.column, count=one.filled, kind=one.kind)]
     if one.official:
         contact = OFFICIAL.get(one.kind, _OFFICIAL_CONTACT)
-        return [note(f"{code}-official", contact, count=one.cells, column=one.column, at=at)]
+        return [note(f"{code}-official", contact, count=one.cells, column=one.column, at=at, **key)]
     found = []
     if one.cells:
         say = error if one.confidence is Confidence.CERTAIN else warning
@@ -91,6 +123,7 @@ def _suspicion_findings(one: Suspicion) -> list[Finding]:
                 confidence=str(one.confidence),
                 proven=one.proven,
                 percent=round(100 * one.share),
+                **key,
             )
         )
     if one.unchecked:

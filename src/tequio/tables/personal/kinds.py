@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from tequio.tables.mexico import address, clabe, curp, ine, names, rfc, telephone
 from tequio.tables.mexico.shape import whole
-from tequio.tables.personal import email
+from tequio.tables.personal import birth, email, foreign
 from tequio.tables.personal.suspicion import Verdict
 
 # A column of an institution's own contact data: "correo institucional", "teléfono de la dependencia".
@@ -33,13 +33,14 @@ class Place:
     counting: bool
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Kind:
     """One kind. `named` is its shape in a column whose name announces it, `unnamed` elsewhere, "" where none is sought.
 
     What only its check digit or a common word speaks for is believed where at least `steady` of all that has the shape
     passes. `announces` says whether a column of its name without a cell of its shape is worth a note. `hint` is a small
-    expression that matches wherever `unnamed` does, and in little else.
+    expression that matches wherever `unnamed` does, and in little else. `least` right check digits are needed where
+    nothing else speaks for a key.
     """
 
     code: str
@@ -51,6 +52,7 @@ class Kind:
     steady: float = 0.0
     announces: bool = False
     hint: str = ""
+    least: int = 1
 
     def place(self, words: str) -> Place:
         """Read a column's name, given as plain words."""
@@ -81,6 +83,8 @@ _BEFORE_ACCOUNT = re.compile(r"^[^0-9]+")
 
 def _clabe(text: str, place: Place) -> Verdict:
     """A check digit that one number of ten has proves an account only where something calls it one."""
+    if text[1:2] == ".":  # the decimals of a number
+        return Verdict.NO
     bare = _BEFORE_ACCOUNT.sub("", text)
     if not clabe.is_valid(bare):
         return Verdict.LIKELY if place.named and clabe.has_bank(bare) else Verdict.NO
@@ -133,9 +137,58 @@ def _judge_address(text: str, place: Place) -> Verdict:
     return Verdict.LIKELY if place.named else Verdict.POSSIBLE
 
 
+def _birth(text: str, place: Place) -> Verdict:
+    return Verdict.LIKELY if text.strip("0 /.-") else Verdict.NO
+
+
+def _weigh_key(text: str, place: Place, *, is_right: bool, is_company: bool = False) -> Verdict:
+    """A key that is announced is a person's even if it is mistyped; any other only by its check digit."""
+    if not place.named and not foreign.is_told(text):
+        return Verdict.CHECKED if is_right and not is_company else Verdict.NO
+    if is_company:
+        return Verdict.OFFICIAL
+    return Verdict.CERTAIN if is_right else Verdict.LIKELY
+
+
+def _rut(text: str, place: Place) -> Verdict:
+    is_right = foreign.is_rut(foreign.bare_key(text))
+    verdict = _weigh_key(text, place, is_right=is_right, is_company=foreign.is_company_rut(text))
+    return Verdict.LIKELY if verdict is Verdict.CHECKED and "." in text else verdict  # nothing else is written so
+
+
+def _nif(text: str, place: Place) -> Verdict:
+    return _weigh_key(text, place, is_right=foreign.is_nif(foreign.bare_key(text)))
+
+
+def _cuil(text: str, place: Place) -> Verdict:
+    key = foreign.bare_key(text)
+    verdict = _weigh_key(text, place, is_right=foreign.is_cuil(key), is_company=key[0] != "2")
+    return Verdict.LIKELY if verdict is Verdict.CHECKED else verdict
+
+
+def _cui(text: str, place: Place) -> Verdict:
+    return _weigh_key(text, place, is_right=foreign.is_cui(foreign.bare_key(text)))
+
+
+def _ruc(text: str, place: Place) -> Verdict:
+    return _weigh_key(text, place, is_right=foreign.is_ruc(text), is_company=not foreign.is_person_ruc(text))
+
+
+def _document(text: str, place: Place) -> Verdict:
+    key = foreign.bare_key(text)
+    if len(set(key)) == 1:  # a filler
+        return Verdict.NO
+    is_right = foreign.is_ecuadorian(key) or (text.strip()[-2] == "-" and foreign.is_uruguayan(key))
+    return Verdict.CERTAIN if is_right else Verdict.LIKELY
+
+
+def _foreign(code: str, header: str, named: str, unnamed: str, judge: Callable[[str, Place], Verdict]) -> Kind:
+    return Kind(code, re.compile(header), named, unnamed, judge, steady=0.5, hint=foreign.HINT, least=3)
+
+
 _ACCOUNT = (
-    r"(?:\b(?:[Cc][Ll][Aa][Bb][Ee]|[Cc]uenta|CUENTA|[Tt]ransfer(?:ir|encia)|[Dd]ep[óo]sit(?:o|ar))\b[^0-9]{0,40})?"
-    + clabe.SHAPE
+    r"(?:\b(?:[Cc][Ll][Aa][Bb][Ee]|[Cc]uenta|CUENTA|[Tt]ransfer(?:ir|encia)|[Dd]ep[óo]sit(?:o|ar))\b[^0-9]{0,40}"
+    r"|[0-9]\.)?" + clabe.SHAPE
 )
 _KEY = r"[A-Za-z&Ññ]{3}[ -]?[0-9]{6}"
 
@@ -169,7 +222,7 @@ NAME = Kind(
     "name",
     re.compile(names.HEADER),
     names.NAMED,
-    f"(?:{names.SHAPE}|{names.TOLD})",
+    f"(?:{names.SHAPE}|{names.NAMESAKE}{names.TOLD})",
     _name,
     not_header=re.compile(names.NOT_HEADER),
     steady=0.3,
@@ -184,7 +237,24 @@ ADDRESS = Kind(
     not_header=re.compile(address.NOT_HEADER),
     hint=address.HINT,
 )
-KINDS = (CURP, RFC, RFC_COMPANY, CLABE, INE, EMAIL, TELEPHONE, NAME, ADDRESS)
+BIRTH = Kind("birth", re.compile(birth.HEADER), birth.NAMED, birth.TOLD, _birth, hint=birth.HINT)
+FOREIGN = (
+    _foreign("rut", foreign.RUT_HEADER, foreign.RUT_NAMED, foreign.RUT, _rut),
+    _foreign("nif", foreign.NIF_HEADER, foreign.NIF_NAMED, foreign.NIF, _nif),
+    _foreign("cuil", foreign.CUIL_HEADER, foreign.CUIL_NAMED, foreign.CUIL, _cuil),
+    _foreign("cui", foreign.CUI_HEADER, foreign.CUI_NAMED, foreign.CUI, _cui),
+    _foreign("ruc", foreign.RUC_HEADER, foreign.RUC_NAMED, "", _ruc),
+)
+DOCUMENT = Kind(
+    "document",
+    re.compile(foreign.DOCUMENT_HEADER),
+    foreign.DOCUMENT_NAMED,
+    foreign.DOCUMENT,
+    _document,
+    not_header=re.compile(foreign.NOT_DOCUMENT_HEADER),
+    hint=foreign.HINT,
+)
+KINDS = (CURP, RFC, RFC_COMPANY, CLABE, INE, *FOREIGN, DOCUMENT, BIRTH, EMAIL, TELEPHONE, NAME, ADDRESS)
 
 # Personal only beside somebody: they say where a person of the same row lives.
 LATITUDE = re.compile(r"^(lat|latitud|latitude|coord(enada)? ?y|y)\b")

@@ -10,21 +10,25 @@ from __future__ import annotations
 import heapq
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
 import duckdb
 
 from tequio.tables import engine
 from tequio.tables.mexico.shape import words
-from tequio.tables.personal import kinds
+from tequio.tables.personal import combination, kinds
+from tequio.tables.personal.believing import CALLED_AFTER, CONTACTS, believe
 from tequio.tables.personal.kinds import KINDS
 from tequio.tables.personal.rows import Number, below_header, source_with_places
+from tequio.tables.personal.setting import Noun, read_noun, read_setting
 from tequio.tables.personal.sifting import Sought, find_candidates, select_few, select_rows
-from tequio.tables.personal.suspicion import Confidence, Suspicion, Verdict
+from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion, Verdict
 from tequio.tables.personal.tally import Tally, judge_candidates
 from tequio.tables.rules.scan import Scan
 
 MOST_CANDIDATES = 200_000  # different texts of one kind in one column
 MOST_ROWS = 5  # numbers of rows that are told as examples
+_STRAY = 0.1  # of a column: fewer people do not make it a list of them
 
 
 def scan(
@@ -37,6 +41,7 @@ def scan(
     number: Number = below_header,
     few: Mapping[str, Scan] | None = None,
     values: Collection[str] = (),
+    is_wary: bool = False,
 ) -> list[Suspicion]:
     """Return what is suspected, column by column in the table's order.
 
@@ -45,17 +50,23 @@ def scan(
 
     What is known already saves time: `few` are the different cells of the columns that have few, and `values` the
     columns that hold nothing but days, or numbers of at most twelve characters.
+
+    Names and contact data are weighed by what the table is about. Who `is_wary` gets them all, to weigh them itself.
     """
     looking = _Look(connection, table, columns, most, number)
+    looking.is_wary = is_wary
     if sample is not None:
         looking.thin(sample)
     suspicions = looking.suspect_columns(few if few and sample is None else {}, values)
+    suspicions = looking.weigh_rows(suspicions)
     suspicions += looking.suspect_homes(suspicions)
     order = {column: place for place, column in enumerate(looking.columns)}
     return sorted(suspicions, key=lambda one: order[one.column])
 
 
 class _Look:
+    is_wary = False
+
     def __init__(
         self, connection: duckdb.DuckDBPyConnection, table: str, only: Sequence[str] | None, most: int, number: Number
     ) -> None:
@@ -64,6 +75,8 @@ class _Look:
         self.source, self.place = source_with_places(table, (str(row[0]) for row in described))
         self.types = {str(row[0]): str(row[1]) for row in described if only is None or row[0] in only}
         self.columns = list(self.types)
+        self.plains = {str(row[0]): words(str(row[0])) for row in described}
+        self.setting = read_setting(self.plains.values())
 
     def thin(self, sample: int) -> None:
         """Look at every n-th row only."""
@@ -96,11 +109,12 @@ class _Look:
         return [replace(one, filled=filled[one.column]) for one in found]
 
     def _judge(self, columns: Sequence[Sought], selects: Sequence[str]) -> list[Suspicion]:
-        return [
-            one
-            for column, found in find_candidates(self.connection, columns, selects, self.most)
-            for one in self._suspicions(column.name, judge_candidates(found, column.places[found.kind.code]))
-        ]
+        found = list(find_candidates(self.connection, columns, selects, self.most))
+        if self.is_wary:
+            tallies = [(column.name, judge_candidates(some, column.places[some.kind.code])) for column, some in found]
+        else:
+            tallies = believe(found, self.plains, self.setting)
+        return [one for column, tally in tallies for one in self._suspicions(column, tally)]
 
     def _suspicions(self, column: str, tally: Tally) -> list[Suspicion]:
         """Return what a tally speaks for; how many cells are filled is not known yet."""
@@ -120,11 +134,38 @@ class _Look:
         places = (place for verdict in verdicts for place in tally.places.get(verdict, ()))
         return tuple(map(self.number, heapq.nsmallest(MOST_ROWS, places)))
 
+    def weigh_rows(self, suspicions: list[Suspicion]) -> list[Suspicion]:
+        """Add the columns that single people out together; but where rows are counts, not even a birth is anybody's."""
+        plains = {column: self.plains[column] for column in self.columns}
+        births = [
+            one for one in suspicions if one.kind == kinds.BIRTH.code and kinds.BIRTH.place(plains[one.column]).named
+        ]
+        known, sensitive = combination.choose_columns(plains, [one.column for one in births])
+        if not known and not births:
+            return suspicions
+        texts = {column: self._text_sql(column) for column in self.columns}
+        if combination.is_counted(plains, texts, self._read_row):
+            is_listed = any(one.needs_decision and one not in births for one in suspicions)
+            return [one for one in suspicions if is_listed or one not in births]
+        if not known:
+            return suspicions
+        asked = combination.select_alone(
+            [texts[one] for one in known], self.source, self.place, is_birth=bool(births), most_rows=MOST_ROWS
+        )
+        ((rows, alone, firsts, *varieties),) = self.connection.execute(asked).fetchall()
+        if not alone or (not births and combination.is_grid(rows, alone, varieties)):
+            return suspicions
+        together = tuple(one for one in self.columns if one in known or one in sensitive)
+        how, at = Confidence.LIKELY if sensitive else Confidence.POSSIBLE, tuple(map(self.number, firsts))
+        return suspicions + [
+            Suspicion(COMBINATION, one, alone, rows, how, rows=at, together=together) for one in together
+        ]
+
     def suspect_homes(self, suspicions: Sequence[Suspicion]) -> list[Suspicion]:
         """Suspect the place of a home where the same table has somebody: exact coordinates, a street and a number."""
-        if not any(one.needs_decision for one in suspicions):
+        if not any(one.needs_decision and (self.is_wary or self._is_resident(one)) for one in suspicions):
             return []
-        plain = {column: words(column) for column in self.columns}
+        plain = {column: self.plains[column] for column in self.columns}
         found = []
         for wanted, other, shape, kind in (
             (kinds.LATITUDE, kinds.LONGITUDE, kinds.HOUSEHOLD, "coordinates"),
@@ -135,6 +176,13 @@ class _Look:
                 asked = [column for column in self.columns if wanted.search(plain[column])]
                 found += [one for column in asked for one in self._suspect_column(column, shape, kind)]
         return found
+
+    def _is_resident(self, one: Suspicion) -> bool:
+        """Tell whether the rows are the places of such people: not of a stray one, nor of whoever runs a school."""
+        if one.kind not in (kinds.NAME.code, *(kind.code for kind in CONTACTS)) or self.setting.persons:
+            return True
+        is_staff = one.kind != kinds.NAME.code or read_noun(self.plains[one.column]) is Noun.HOLDER
+        return one.share >= _STRAY and not (is_staff and self.setting.places)
 
     def _suspect_column(self, name: str, shape: str, kind: str) -> list[Suspicion]:
         text = self._text_sql(name)
@@ -149,8 +197,10 @@ class _Look:
         return [Suspicion(kind, name, cells, filled, Confidence.POSSIBLE, rows=rows)]
 
     def _make_column(self, name: str, *, has_words: bool) -> Sought:
-        plain = words(name)
+        plain = self.plains[name]
         sought = [kind for kind in KINDS if has_words or kind not in (kinds.NAME, kinds.ADDRESS)]
+        if not self.is_wary and read_noun(plain) in CALLED_AFTER:
+            sought = [kind for kind in sought if kind is not kinds.NAME]
         return Sought(name, self._text_sql(name), {kind.code: kind.place(plain) for kind in KINDS}, sought)
 
     def _text_sql(self, column: str) -> str:
@@ -161,5 +211,7 @@ class _Look:
         """Return several counts, from one pass over the table."""
         if not expressions:
             return []
-        found = self.connection.execute(f"SELECT {', '.join(expressions)} FROM {self.source}").fetchone()
-        return [int(one) for one in found or ()]
+        return [int(one) for one in self._read_row(", ".join(expressions))]
+
+    def _read_row(self, aggregates: str) -> Sequence[Any]:
+        return self.connection.execute(f"SELECT {aggregates} FROM {self.source}").fetchone() or ()

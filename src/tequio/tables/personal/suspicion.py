@@ -7,6 +7,8 @@ from enum import IntEnum, StrEnum
 
 from tequio.kit.tongue import gettext_noop as _
 
+COMBINATION = "combination"  # the kind of columns that single a person out together
+
 
 class Confidence(StrEnum):
     """How sure it is: by its check digits, by its shape and the column's name, or only by its shape."""
@@ -36,6 +38,8 @@ class Suspicion:
     column hold anything. `unchecked` cells have the shape, but are beyond the number of different values that a scan
     judges: they are not in `cells`. `official` is contact data of an institution, or a company's key. A column whose
     name announces a kind, and in which no cell has its shape, has 0 cells. `rows` are numbers of a few rows.
+
+    Of a COMBINATION there is one for each of the columns that are `together`; its `cells` are the rows that are alone.
     """
 
     kind: str
@@ -47,6 +51,7 @@ class Suspicion:
     unchecked: int = 0
     official: bool = False
     rows: tuple[int, ...] = ()
+    together: tuple[str, ...] = ()
 
     @property
     def share(self) -> float:

@@ -34,6 +34,11 @@ class Tally:
         """Return how many cells got one of some verdicts."""
         return sum(self.cells[one] for one in verdicts)
 
+    @property
+    def is_believed(self) -> bool:
+        """Whether any cell holds personal data."""
+        return any(map(self.count, self.sort_verdicts()))
+
     def sort_verdicts(self) -> tuple[list[Verdict], list[Verdict], list[Verdict]]:
         """Return which verdicts count, as certain, likely and possible.
 
@@ -42,7 +47,7 @@ class Tally:
         passed = sum(cells for verdict, cells in self.cells.items() if verdict >= Verdict.CHECKED)
         shaped = passed + self.cells[Verdict.UNKNOWN] + self.cells[Verdict.NO]
         certain, likely = [Verdict.CERTAIN], [Verdict.LIKELY]
-        if passed and self.kind.steady and passed >= self.kind.steady * shaped:
+        if passed >= self.kind.least and self.kind.steady and passed >= self.kind.steady * shaped:
             likely.append(Verdict.UNKNOWN)
             (certain if self.cells[Verdict.CHECKED] >= _SEVERAL else likely).append(Verdict.CHECKED)
         return certain, likely, [Verdict.POSSIBLE]
@@ -59,7 +64,7 @@ def judge_candidates(found: Candidates, place: Place) -> Tally:
     numbers = [one for one in taken if one.is_bare and one.texts[0][0].isdigit()]
     if len(numbers) > TRIAL and found.kind.steady and not place.named:
         tally.add(spread(numbers), place)
-        if not any(map(tally.count, tally.sort_verdicts())):
+        if not tally.is_believed:
             tally.add((one for one in taken if not (one.is_bare and one.texts[0][0].isdigit())), place)
             return replace(tally, unchecked=0)
         tally = Tally(found.kind, unchecked=found.left)

@@ -1,0 +1,129 @@
+"""The keys of persons in other countries that write Spanish, and which of the same shape are a company's.
+
+Sources: the modules of python-stdnum 2.2 for Chile, Spain, Argentina, Peru and Ecuador, against which the tests hold
+these calculations; for Guatemala and Uruguay, the calculation on which public validators agree.
+
+12.345.678-5 · 12345678Z · X1234567L · 20-12345678-6 · 1234 56789 0101 · 1.234.567-2
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from itertools import cycle
+from operator import mul
+
+from tequio.tables.mexico.shape import compact
+
+_BETWEEN = r"\b[ .:#]{0,3}(?:(?:es|[Nn]ro\.?|[Nn]o\.?|[Nn][°º]|[Nn][úu]m(?:ero)?\.?)[ :]{0,2})?"
+_TOLD = re.compile(r"^(?:[A-Za-zéÉ.]{3})[^0-9]*?(?=[XYZKLMxyzklm]?[ -]?[0-9])")
+
+RUT_HEADER = r"\bruts?\b|^run\b|\brol unico (tributario|nacional)\b"
+RUT = r"(?:\bR\.?U\.?[TN]" + _BETWEEN + r")?\b[0-9]{1,2}(?:\.[0-9]{3}\.|[0-9]{3})[0-9]{3}-[0-9Kk]\b"
+RUT_NAMED = RUT + r"|^ *[0-9]{1,2}\.?[0-9]{3}\.?[0-9]{3}[0-9Kk]? *$"
+NIF_HEADER = r"\b(nifs?|nies?|dnis?|cif)\b"
+NIF = (
+    r"(?:\b(?:D\.?N\.?I|N\.?I\.?[FE])" + _BETWEEN + r")?"
+    r"\b(?:[0-9]{8}|[0-9]{2}\.[0-9]{3}\.[0-9]{3}|[XYZKLM]-?[0-9]{7})-?[A-Z]\b"
+)
+NIF_NAMED = NIF + r"|^ *(?:[0-9]{7,8}|[XYZxyz][ -]?[0-9]{7})[ -]?[A-Za-z] *$"
+CUIL_HEADER = r"\bcui[lt]s?\b"
+CUIL = r"\bCUI[LT]" + _BETWEEN + r"[0-9]{2}-?[0-9]{8}-?[0-9]\b|\b2[0347]-[0-9]{8}-[0-9]\b"
+CUIL_NAMED = r"\b[23][0-9][ -]?[0-9]{2}\.?[0-9]{3}\.?[0-9]{3}[ /-]?[0-9]\b"
+CUI_HEADER = r"\b(cui|dpi)\b|\bdocumento personal de identificacion\b"
+CUI_NAMED = r"\b[0-9]{4}[ -]?[0-9]{5}[ -]?[0-9]{4}\b"
+CUI = r"\b(?:CUI|DPI)" + _BETWEEN + CUI_NAMED + r"|\b[0-9]{4} [0-9]{5} [0-9]{4}\b"
+RUC_HEADER = r"\brucs?\b"
+RUC_NAMED = r"\b(?:[0-9]{10}001|[12][057][0-9]{9})\b"
+
+# Numbers of documents that have no check digit, or not everywhere: only a word calls them so.
+DOCUMENT_HEADER = (
+    r"\b(dnis?|dui|nuip|nss|cedulas?|pasaporte|(documento|carnet?|tarjeta) (nacional )?(de )?(identidad|extranjeria))\b"
+    r"|^(c ?i|d n i)$|\b(numero|num|nro|no) (de )?(seguro|seguridad) social\b|\bdoc identidad\b"
+)
+NOT_DOCUMENT_HEADER = (
+    r"\b(tipo|total|cantidad|fecha|con|sin|emitid[oa]s|expedid[oa]s|entregad[oa]s|cedulas"
+    r"|cedula (de )?(profesional|prof|catastral|juridica|real|presupuest[a-z]+|[a-z]+cion|habitabilidad))\b"
+    r"(?<!identificacion)"
+)
+_NUMBER = r"(?:[0-9]{1,3}(?:\.[0-9]{3}){2,3}|[0-9]{6,11})(?:-[0-9])?"
+DOCUMENT = (
+    r"\b(?:D\.?N\.?I|C\.[CI]|DUI|NSS|[Cc][ée]dula de (?:[Ii]dentidad|[Cc]iudadan[íi]a))" + _BETWEEN + _NUMBER + r"\b"
+)
+DOCUMENT_NAMED = (
+    r"^ *(?:[A-Za-z]{1,3}[ -]?)?(?:" + _NUMBER + r"|[0-9]{1,4}-[0-9]{3,7}-[0-9]{1,6}[A-Z]?|[0-9]{13}) *$|" + DOCUMENT
+)
+HINT = (
+    r"[0-9]{3}\.?[0-9]{3}(?:-[0-9Kk]|-?[A-Z])\b|[0-9]{5} [0-9]{4}"
+    r"|(?:D\.?N\.?I|CUI|DPI|DUI|NSS|C\.[CI]|dula de )[^0-9]*[0-9]"
+)
+
+_FIRST_COMPANY = 50_000_000  # of Chile's RUT
+_LETTERS = "TRWAGMYFPDXBNJZSQVHLCKE"
+_TAX_WEIGHTS = (5, 4, 3, 2, 7, 6, 5, 4, 3, 2)
+
+
+def is_told(text: str) -> bool:
+    """Tell whether a word before a key says what it is."""
+    return _TOLD.match(text) is not None
+
+
+def bare_key(text: str) -> str:
+    """Return a key as it is issued, without the word before it."""
+    return compact(_TOLD.sub("", text.strip()).replace("/", ""))
+
+
+def _weigh(digits: str, weights: Iterable[int]) -> int:
+    return sum(map(mul, map(int, digits), weights))
+
+
+def is_rut(key: str) -> bool:
+    """Tell whether the last of a Chilean RUT or RUN is right."""
+    return key[-1] == "0123456789K"[-_weigh(key[-2::-1], cycle(range(2, 8))) % 11]
+
+
+def is_company_rut(text: str) -> bool:
+    """Tell whether a RUT is a company's; eight digits without a dash may lack their check digit, or end in it."""
+    key = bare_key(text)
+    has_last = "-" in text or not key.isdecimal() or len(key) > 8 or (is_rut(key) and "." not in text)
+    return int(key[:-1] if has_last else key) >= _FIRST_COMPANY
+
+
+def is_nif(key: str) -> bool:
+    """Tell whether the letter of a Spanish DNI, NIE or NIF of a person is right. A company's begins otherwise."""
+    digits = {"X": "0", "Y": "1", "Z": "2", "K": "", "L": "", "M": ""}.get(key[0], key[0]) + key[1:-1]
+    return key[-1] == _LETTERS[int(digits) % 23]
+
+
+def is_cuil(key: str) -> bool:
+    """Tell whether the last digit of an Argentine CUIL or CUIT is right."""
+    return key[-1] == "01234567899"[-_weigh(key, _TAX_WEIGHTS) % 11]
+
+
+def is_cui(key: str) -> bool:
+    """Tell whether a Guatemalan CUI has a right ninth digit, and one of the 22 departments behind it."""
+    return int(key[8]) == _weigh(key, range(2, 10)) % 11 and "01" <= key[9:11] <= "22" and key[11:] != "00"
+
+
+def is_ecuadorian(key: str) -> bool:
+    """Tell whether ten digits are a cédula of Ecuador: a province, and Luhn's check digit."""
+    if len(key) != 10 or not key.isdecimal() or not ("01" <= key[:2] <= "24" or key[:2] in ("30", "50")):
+        return False
+    return key[2] <= "6" and sum(sum(divmod(one, 10)) for one in map(mul, map(int, key), cycle((2, 1)))) % 10 == 0
+
+
+def is_uruguayan(key: str) -> bool:
+    """Tell whether seven or eight digits are a cédula of Uruguay."""
+    return key.isdecimal() and len(key) in (7, 8) and _weigh(key.zfill(8), (2, 9, 8, 7, 6, 3, 4, 1)) % 10 == 0
+
+
+def is_person_ruc(key: str) -> bool:
+    """Tell whether a RUC is a person's: in Peru by its first two digits, in Ecuador by its third."""
+    return key[0] == "1" if len(key) == 11 else key[2] < "6"
+
+
+def is_ruc(key: str) -> bool:
+    """Tell whether the check digit of a person's RUC is right."""
+    if len(key) != 11:
+        return is_ecuadorian(key[:10])
+    return int(key[-1]) == (11 - _weigh(key, _TAX_WEIGHTS) % 11) % 10
