@@ -83,13 +83,12 @@ class Held:
         rows = sorted([*rows, *self.long[places[0] : places[1]]], key=lambda row: row[0])
         return rows[-most:] if from_end else rows[:most]
 
-    def suspects(self, beginnings: Collection[str]) -> list[Row]:
-        """Return the rows of one cell, and those whose first or second cell has one of some beginnings."""
-        first, second, *others = map(quote_name, self.columns)
-        lone = " AND ".join([f"({first} IS NULL OR {second} IS NULL)", *(f"{one} IS NULL" for one in others)])
-        starts = [
-            f"starts_with({at}, {quote_text(one)})" for at in (first, second) for one in beginnings if "\0" not in one
-        ]
+    def suspects(self, first: str, second: Collection[str]) -> list[Row]:
+        """Return the rows of one cell, and those that begin with a pattern or have some words in their second cell."""
+        one, two, *others = map(quote_name, self.columns)
+        lone = " AND ".join([f"({one} IS NULL OR {two} IS NULL)", *(f"{other} IS NULL" for other in others)])
+        starts = [f"regexp_matches(coalesce({one}, {two}), {quote_text(first)})"]
+        starts += (f"starts_with({two}, {quote_text(word)})" for word in second)
         most = min(_MOST_SUSPECTS, _MOST_CELLS // len(self.columns))
         found = {
             rowid

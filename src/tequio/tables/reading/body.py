@@ -29,7 +29,6 @@ from tequio.tables.reading.sheet import Row
 END = 1 << 62  # after the last row
 _TITLES = 4  # lone rows above the header of a second table
 _MOST_GAPS = 100  # below which a second table is looked for
-_CASES = (str, str.upper, str.lower, str.capitalize, str.title)
 _UNIT = re.compile(
     r"\(\D.*\)|\[.+\]|[$%€#°]\S{0,4}|[dmay]{1,4}[-/. ][dmay]{1,4}(?:[-/. ][dmay]{1,4})?(?: hh.*)?|aaaa|yyyy|hh:mm\S*|"
     r"(?:en )?(?:(?:miles|millones|cientos)(?: de .+)?|(?:pesos|d[oó]lares|euros|soles|quetzales)(?: .+)?|porcentajes?|"
@@ -53,8 +52,8 @@ class Table(Protocol):
     def between(self, start: int, stop: int, most: int, *, from_end: bool = False) -> list[Row]:
         """Return the first, or the last, rows from one number to before another, in their order."""
 
-    def suspects(self, beginnings: Collection[str]) -> list[Row]:
-        """Return the rows of one cell, and those whose first or second cell has one of some beginnings."""
+    def suspects(self, first: str, second: Collection[str]) -> list[Row]:
+        """Return the rows of one cell, and those that begin with a pattern or have some words in their second cell."""
 
 
 @dataclass
@@ -82,8 +81,7 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     """Tell what is no data; `blank` are the numbers of the blank rows, `headings` those merged over the whole table."""
     body, is_blank = Body(), set(blank)
     parts = [_parts_of(name) for name in header]
-    begins = {way(one) for name in header[:2] for one in (name, *name.split(" / ")) for way in _CASES if one.strip()}
-    suspects = table.suspects({"#", *begins, *subtotals.BEGINNINGS}) if len(header) > 1 else []
+    suspects = table.suspects(_pattern(parts), subtotals.SECOND) if len(header) > 1 else []
     body.second = _find_second(table, parts, blank)
     top = body.without(table.between(0, body.second, 2 * NEAR))
     body.take("header-repeated", (row for row in suspects if _is_header(row[1], parts)))
@@ -113,6 +111,13 @@ def _take_end(body: Body, table: Table, width: int, blank: Collection[int]) -> N
     body.end = sorted([*last, *gaps], key=lambda row: row[0])
     body.tail = ending.tail(body.end, width)
     body.numbers |= body.tail.numbers
+
+
+def _pattern(parts: Sequence[set[str]]) -> str:
+    """Return, for RE2, how a comment, a subtotal or the header begins; of a name, only ASCII is told apart."""
+    names = sorted(re.sub(r"[^a-z0-9]+", "[^a-z0-9]+", one) for some in parts[:2] for one in some if len(one) < 200)
+    names = [rf"{name}\s*$" for name in names]
+    return rf"(?i)^[\s\x{{feff}}]*(?:{'|'.join(['#', subtotals.FIRST, *names])})"
 
 
 def _fold(cell: str | None) -> str:

@@ -4,20 +4,19 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
-from itertools import takewhile
+from itertools import islice, takewhile
 
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 from tequio.tables.reading.ending import TOTAL
 from tequio.tables.reading.likeness import is_filler
 from tequio.tables.reading.sheet import Row
 
-BEGINNINGS = tuple(
-    way(word) for word in ("total", "subtotal", "sub total", "sub-total", "suma") for way in (str, str.upper, str.title)
-)
+FIRST = r"(?:sub[ -]?)?total(?:es)?\b|sumas?\b"  # how its first cell begins
+SECOND = ("Subtotal", "SUBTOTAL", "Total ", "TOTAL ")  # or the second, beside the name of its group
 _LONGEST = 5_000  # rows that one subtotal may add
 _MOST = 2_000  # that are added up
 _MISSES = 5  # more than those that were right, after which “Total” is taken for a category
-_LABEL = re.compile(r"(?:sub[ -]?)?total(?:es)?\b|sumas?\b", re.IGNORECASE)
+_LABEL = re.compile(FIRST, re.IGNORECASE)
 _SURE = re.compile(r"sub|\w+ (?:del?|por|en) ", re.IGNORECASE)
 
 
@@ -25,7 +24,7 @@ def find(between: Callable[[int, int, int], list[Row]], suspects: Sequence[Row],
     """Return the subtotals among some rows; `between` gives the rows of the table, and `gaps` part their blocks."""
     found: list[tuple[Row, int, bool]] = []
     start = misses = 0
-    for number, cells in [row for row in suspects if _label(row[1])][:_MOST]:
+    for number, cells in islice((row for row in suspects if _label(row[1])), _MOST):
         block = between(max(start, number - _LONGEST), number, _LONGEST)
         start, label = number + 1, _label(cells)
         size = next((len(rows) for rows in _blocks(block, gaps) if _adds_up(cells, rows)), 0)
