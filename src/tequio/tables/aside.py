@@ -12,6 +12,7 @@ from dataclasses import dataclass
 import duckdb
 
 from tequio.kit.tongue import Says, ngettext
+from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.engine import quote_name, quote_text
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, warning
 from tequio.tables.reading import ending
@@ -44,6 +45,13 @@ _SAYS: Mapping[str, Says] = {
         "1 row is the heading of a section. It was taken out of the data: write what it says in a column of its own.",
         "%(n)s rows are headings of sections. They were taken out of the data: write what they say in a column of its "
         "own.",
+    ),
+    "lone-rows": ngettext(
+        "1 row has one cell only, and may be the heading of a section. It stays in the data: look whether it is.",
+        "%(n)s rows have one cell only, and may be headings of sections. They stay in the data: look whether they are.",
+    ),
+    "total-among-rows": _(
+        "One row is the sum of all the others. It stays in the data: whoever adds up a column counts everything twice."
     ),
 }
 _SECOND = ngettext(
@@ -101,7 +109,8 @@ class Held:
 
     def move(self, body: Body) -> list[Finding]:
         """Move what is no data, and return what is to be said of it."""
-        findings = [_finding(code, _SAYS[code], rows, len(rows)) for code, rows in body.parts.items()]
+        findings = [_finding(code, _SAYS[code], rows, len(rows)).as_loss() for code, rows in body.parts.items()]
+        findings += (_finding(code, _SAYS[code], rows, len(rows)) for code, rows in body.doubts.items() if rows)
         findings += ending.tail_findings(body.tail, body.end)
         long = dict(self.long)
         if ids := [self._rowid(number) for number in body.numbers if number not in long]:
@@ -109,7 +118,7 @@ class Held:
         if body.second != END:
             rows = self.between(body.second, END, MOST_EXAMPLES)
             count = self._move(f"rowid >= {self._rowid(body.second)}") + sum(one >= body.second for one in long)
-            findings.append(_finding("second-table", _SECOND, rows, count, row=body.second))
+            findings.append(_finding("second-table", _SECOND, rows, count, row=body.second).as_loss())
         return findings
 
     def _move(self, where: str) -> int:
@@ -139,4 +148,4 @@ def _unnest(numbers: Iterable[int]) -> str:
 
 def _finding(code: str, says: Says, rows: Sequence[Row], count: int, **values: int) -> Finding:
     at = [Example(number, row_text(cells)) for number, cells in rows[:MOST_EXAMPLES]]
-    return warning(code, says, count=count, column="", at=at, **values).as_loss()
+    return warning(code, says, count=count, column="", at=at, **values)

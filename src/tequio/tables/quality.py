@@ -64,6 +64,14 @@ _HINDRANCES = (
     "long-rows",
     "stray-quote",
 )
+# What hinders as one of them does, and counts as that.
+_HINDERS_AS = {
+    **dict.fromkeys(("subtotal-rows", "total-among-rows"), "totals-row"),
+    **dict.fromkeys(("stray-row", "section-row", "comment-rows", "second-table"), "footer-row"),
+    **dict.fromkeys(("units-row", "header-repeated"), "header-of-several-rows"),
+    "table-above": "header-below-title",
+    "fixed-width-uncut": "no-header",
+}
 _UNLIKE = (
     "not-a-value",
     "written-several-ways",
@@ -106,7 +114,7 @@ def _contextual(found: Assessment) -> Score:
 
 
 def _accessible(found: Assessment) -> Score:
-    codes = {one.code for one in found.findings}
+    codes = {_HINDERS_AS.get(one.code, one.code) for one in found.findings}
     good = sum(one not in codes for one in _HINDRANCES)
     says = _("%(good)s of %(all)s things that make a file open at once are as they should be.")
     return Score(Family.ACCESSIBLE, good, len(_HINDRANCES), says)

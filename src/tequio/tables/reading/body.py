@@ -29,6 +29,7 @@ from tequio.tables.reading.sheet import Row
 END = 1 << 62  # after the last row
 _TITLES = 4  # lone rows above the header of a second table
 _MOST_GAPS = 100  # below which a second table is looked for
+_DENSE = 0.7  # of its cells are filled, in a table in which a row of one cell stands out
 _UNIT = re.compile(
     r"\(\D.*\)|\[.+\]|[$%€#°]\S{0,4}|[dmay]{1,4}[-/. ][dmay]{1,4}(?:[-/. ][dmay]{1,4})?(?: hh.*)?|aaaa|yyyy|hh:mm\S*|"
     r"(?:en )?(?:(?:miles|millones|cientos)(?: de .+)?|(?:pesos|d[oó]lares|euros|soles|quetzales)(?: .+)?|porcentajes?|"
@@ -42,6 +43,11 @@ _PART = re.compile(
     r"apartado|nivel|[aá]rea)\b|[IVX]+[.)]",
     re.IGNORECASE,
 )
+_NAME = re.compile(
+    r"(?:nombre|clave|id|folio|fecha|a[ñn]o|mes|tipo|descripci[oó]n|concepto|responsable|enlace|cargo|instituci[oó]n|"
+    r"dependencia|entidad|municipio|actividad|compromiso|indicador|meta|estatus|observaciones|tel[eé]fono|correo|"
+    r"variable|significado|valor|monto|cantidad)"
+)  # what columns are often called
 _ERROR = re.compile(r"#[¡¿]?[\w/]+[!?]|#N/[AD]|#+", re.IGNORECASE)  # what a spreadsheet could not work out or show
 _TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
 
@@ -58,9 +64,13 @@ class Table(Protocol):
 
 @dataclass
 class Body:
-    """The rows that are no data, by the code of their finding; from `second` on, all are another table."""
+    """The rows that are no data, by the code of their finding; from `second` on, all are another table.
+
+    The `doubts` stay in the table, though they may be no data.
+    """
 
     parts: dict[str, list[Row]] = field(default_factory=dict)
+    doubts: dict[str, list[Row]] = field(default_factory=dict)
     second: int = END
     end: list[Row] = field(default_factory=list)
     tail: ending.Tail = field(default_factory=ending.Tail)
@@ -92,9 +102,13 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     body.take("subtotal-rows", subtotals.find(table.between, body.without(suspects), is_blank | body.numbers))
     _take_end(body, table, len(header), is_blank)
     lone = [row for row in body.without(suspects) if len(where_filled(row[1])) == 1]
-    if lone and (last := [row for row in body.without(body.end) if row[1]]):
-        sure = _sections(lone, body.without(top), last[-1][0], is_blank)
+    last = [row for row in body.without(body.end) if row[1]]
+    if lone and last:
+        sure, likely = _sections(lone, body.without(top), last[-1][0], is_blank)
         body.take("section-row", (row for row in lone if row[0] in sure or row[0] in headings))
+        body.doubts["lone-rows"] = body.without(row for row in lone if row[0] in likely)
+    if last and top and last[0][0] <= body.without([*top, last[0]])[0][0]:  # all rows of the table are at hand
+        body.doubts["total-among-rows"] = subtotals.find_grand(body.without(last))
     return body
 
 
@@ -173,37 +187,40 @@ def _is_units(row: Cells, below: Sequence[Cells]) -> bool:
     return is_every and len({text_of(row[column]) for column in named}) > 1 and (0 in named or not words)
 
 
-def _sections(lone: Sequence[Row], top: Sequence[Row], last: int, blank: Collection[int]) -> set[int]:
-    """Return which rows of one cell head the rows below them; the others are data of which little is known."""
+def _sections(lone: Sequence[Row], top: Sequence[Row], last: int, blank: Collection[int]) -> tuple[set[int], set[int]]:
+    """Return which rows of one cell head those below them, and which may; the others are data with gaps."""
     data = [cells for _number, cells in top if len(where_filled(cells)) > 1]
     if len(data) < 2:
-        return set()
+        return set(), set()
     width = max(map(len, data))
     kinds = usual_kinds(data, width)
     found: set[int] = set()
     labels: dict[int, str] = {}
+    begins = len(where_filled(top[0][1])) == 1
     for number, cells in lone:
         column = where_filled(cells)[0]
         text, kind = text_of(cells[column]), kind_of(cells[column])
         is_words = kind == "text" and not is_filler(text) and bool(re.search(r"[^\W\d]{3}", text))
-        if number >= last or column > 1 or not (is_words or kind == "year"):
+        is_rest = text[0].islower() and not begins  # of a cell that a line break cut in two
+        if number >= last or column > 1 or is_rest or not (is_words or kind == "year"):
             continue
         if (column == 0 and kinds[0] in TYPED) if is_words else kinds[column] == "text":
             found.add(number)
         elif is_words and kinds[column] not in TYPED:
             labels[number] = text
-    is_dense = sum(len(where_filled(cells)) for cells in data) >= 0.7 * width * len(data)
-    if not labels or not is_dense or not any(0 <= min(labels) - number <= 1 for number, _cells in top[:1]):
-        return found | {number for number, text in labels.items() if text.endswith(":")}
-    # The table begins with one, and rows of data follow each.
+    found |= {number for number, text in labels.items() if text.endswith(":")}
+    if not labels or sum(len(where_filled(cells)) for cells in data) < _DENSE * width * len(data):
+        return found, set()
+    # Words in a column of words: only if the table begins with one, and they are written or placed as headings are.
     others = column_of(data, 0)
     is_marked = any(
         all(map(mark, labels.values())) and not any(map(mark, others)) for mark in (str.isupper, _PART.match)
     )
     is_parted = len(labels) > 1 and all(number - 1 in blank for number in list(labels)[1:])
     is_even = len(labels) > 1 and width > 2 and all(after - one > 2 for one, after in pairwise([*labels, last + 1]))
-    is_headed = is_marked or is_parted or is_even
-    return found | {number for number, text in labels.items() if is_headed or text.endswith(":")}
+    if begins and (is_marked or is_parted or is_even):
+        return found | set(labels), set()
+    return found, set(labels) if is_marked or is_parted or (begins and len(labels) > 1) else set()
 
 
 def _find_second(table: Table, parts: Sequence[set[str]], blank: Sequence[int]) -> int:
@@ -236,7 +253,7 @@ def _begins_table(row: Cells, above: Sequence[Cells], below: Sequence[Cells], pa
         is_year = kind_of(row[named[0]]) == "year"
         if len(named) > 1 or kinds != usual_kinds(above, len(row)) or (is_alike and not is_year):
             return True
-    if any(text in one for text in texts for one in parts):
+    if any(text in one for text in texts for one in parts) or sum(bool(_NAME.fullmatch(text)) for text in texts) > 1:
         return True
     # Among words alone, another table has other columns, or words where the first has none.
     shapes = [{tuple(where_filled(cells)) for cells in rows} for rows in (above, [row, *below])]

@@ -156,7 +156,7 @@ def _open_text(path: Path, text: Path, encoding: Encoding, skipped: int, head: b
         raise Unreadable("empty", _("The file has no rows. Choose the file that holds the data."))
     if TOLD.match(sample):
         first[0] = []
-    aligned = fixed.find(sample) if dialect.is_one_column else None
+    aligned = fixed.find(sample, dialect)
     if aligned is None:
         found = layout.find_header(first)
         header, findings = _name_all(first, found, sample), layout.header_findings(first, found)

@@ -13,7 +13,7 @@ From the last row upwards, until a row of data:
 from __future__ import annotations
 
 import re
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
@@ -107,12 +107,16 @@ class _Data:
         self.width = width
         self.kinds = usual_kinds([rows[index][1] for index in wide[-30:]], width)
         self.is_dense = bool(wide) and counts.count(1) * 4 <= len(wide)
+        firsts = (text_of(rows[index][1][0]) for index in wide if counts[index] * 2 > width)
+        self.beginnings = Counter(text.partition(" ")[0] for text in firsts)
         gaps = sum(1 for before, count in pairwise(counts) if before and not count)
         self.is_spaced = gaps > 1 and gaps * 2 > len(wide)
 
     def is_footer(self, cells: Cells, filled: Sequence[int]) -> bool:
         first, text = filled[0], text_of(cells[filled[0]])
         if self.width < 2 or kind_of(text) != "text":
+            return False
+        if ":" not in text and self.beginnings[text.partition(" ")[0]] > 1:  # “Nota 3” below “Nota 1” and “Nota 2”
             return False
         if len(filled) == 1:
             is_strange = first == 0 and self.kinds[0] in TYPED and text[0].isalpha() and not is_filler(text)

@@ -18,8 +18,10 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, note, warning
 from tequio.tables.reading import layout
-from tequio.tables.reading.cells import kind_of
+from tequio.tables.reading.cells import Cells, kind_of, text_of
+from tequio.tables.reading.dialect import Dialect
 from tequio.tables.reading.layout import Layout
+from tequio.tables.reading.likeness import NEAR, named_columns
 from tequio.tables.reading.sheet import Row
 
 _LINES = 1_000  # looked at
@@ -27,7 +29,7 @@ _TITLES = 5  # lines that may stand above the header
 _LONGEST = 2_000  # characters of a line that are looked at
 _MOST = 0.8
 _RULE = re.compile(r"[-=_+ ]*")  # a line drawn below the header
-_PADDING = re.compile(r"(?<=\S) {2,}(?=\S)")
+_PADDING = re.compile(r"(?<=[^\s,]) {2,}(?=[^\s,])")
 
 
 @dataclass(frozen=True)
@@ -40,10 +42,15 @@ class Aligned:
     findings: list[Finding]
 
 
-def find(sample: str) -> Aligned | None:
-    """Return how a text without separators is read, if it is of fixed width."""
+def find(sample: str, dialect: Dialect) -> Aligned | None:
+    """Return how a text is read, if it is of fixed width; its names and amounts may have commas."""
+    if not dialect.is_one_column and (dialect.delimiter != "," or '"' in sample[:_LONGEST]):
+        return None
     lines = [_bare(line)[:_LONGEST] for line in islice(io.StringIO(sample, newline=""), _LINES)]
     filled = [line for line in lines if line]
+    with_commas = [line for line in filled if "," in line][:NEAR]
+    if not dialect.is_one_column and not all(map(_PADDING.search, with_commas)):
+        return None
     if len(filled) < 3 or not _is_aligned(filled):
         return None
     for titles in range(min(_TITLES, len(filled) - 2)):
@@ -53,7 +60,7 @@ def find(sample: str) -> Aligned | None:
         start = lines.index(filled[titles])
         rows = [[line] if at < start else _cut(line, cuts) for at, line in enumerate(lines[: layout.SAMPLE])]
         found = layout.find_header(rows)
-        if len(cuts) > 1 and found.header_rows == (start,) and _is_header(rows[start]):
+        if len(cuts) > 1 and found.header_rows == (start,) and _is_header(rows[start], rows[start + 1 :]):
             says = _("The file has columns of fixed width. They were told apart by the blanks between them.")
             findings = [note("fixed-width", says), *layout.header_findings(rows, found)]
             return Aligned(cuts, found, layout.names(rows, found), findings)
@@ -92,8 +99,13 @@ def _find_cuts(lines: Sequence[str]) -> tuple[int, ...]:
     return (0, *(start for start, stop in pieces if lines[0][start:stop].strip()))
 
 
-def _is_header(cells: Sequence[str | None]) -> bool:
-    return all(cell and (kind_of(cell) == "year" or not re.search(r"\d{3}|  ", cell)) for cell in cells)
+def _is_header(cells: Cells, below: Sequence[Cells]) -> bool:
+    """Say whether a line surely names columns: it stands over numbers, over a drawn line, or in other letters."""
+    if not all(cell and (kind_of(cell) == "year" or not re.search(r"\d{3}|  ", cell)) for cell in cells):
+        return False
+    names, firsts = "".join(map(text_of, cells)), ["".join(map(text_of, row)) for row in below]
+    is_other = any(case(names) and not any(map(case, firsts)) for case in (str.isupper, str.islower))
+    return is_other or not all(firsts[:1]) or bool(named_columns(cells, below))
 
 
 def _cut(line: str, cuts: Sequence[int]) -> list[str | None]:

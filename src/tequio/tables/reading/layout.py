@@ -94,11 +94,15 @@ def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
     start = _first_wide(seen)
     if start is None:
         return Layout((), 0, ())
+    above = seen[start - 1] if start else []
     if _is_data(seen[start], seen[start + 1 :]):
-        above = start - 1
-        if above >= 0 and len(where_filled(seen[above])) >= 2 and could_name(seen[above]):
-            return Layout((above,), start, tuple(range(above)))
+        filled = where_filled(above)
+        # Programs leave the columns that number the rows without a name.
+        if could_name(above) and (len(filled) >= 2 or 0 < filled[0] == len(seen[start]) - 1 < 3):
+            return Layout((start - 1,), start, tuple(range(start - 1)))
         return Layout((), start, tuple(range(start)))
+    if start == 1 and _is_short_header(above, seen[start], seen[start + 1 :]):
+        return Layout((0,), 1, ())
     top, bottom = start, start
     while top > 0 and bottom - top < _DEEPEST - 1 and _heads(seen[top - 1], seen[top], _spans_over(spans, top - 1)):
         top -= 1
@@ -158,7 +162,18 @@ def _first_wide(rows: Sequence[Cells]) -> int | None:
     least = max(1, min(2, width), width * _WIDE)
     wide = [index for index, count in enumerate(counts) if count >= least]
     unlabelled = [index for index in wide if not _is_label(rows[index]) and not _is_remark(rows, index, width)]
-    return (unlabelled or wide)[0]
+    return _skip_numbers(rows, unlabelled or wide)
+
+
+def _skip_numbers(rows: Sequence[Cells], wide: Sequence[int]) -> int:
+    """Return the first wide row, or the header below one or two that give its columns numbers, as official forms do."""
+    for place, index in enumerate(wide[:3]):
+        row = rows[index]
+        if not all(text_of(row[column]).isdecimal() for column in where_filled(row)):
+            is_joined = all(map(where_filled, rows[wide[0] : index]))
+            is_header = place and is_joined and could_name(row) and len(named_columns(row, rows[index + 1 :])) > 1
+            return index if is_header and "year" not in map(kind_of, rows[wide[0]]) else wide[0]
+    return wide[0]
 
 
 def _is_comment(row: Cells) -> bool:
@@ -174,6 +189,13 @@ def _is_remark(rows: Sequence[Cells], index: int, width: int) -> bool:
     if len(below) < 2 or not could_name(below[0]):
         return False
     return bool(named_columns(below[0], below[1:])) or len(where_filled(row)) != width == len(where_filled(below[0]))
+
+
+def _is_short_header(row: Cells, first: Cells, below: Sequence[Cells]) -> bool:
+    """Say whether a line of a few names heads rows of words alone; a title with commas has spaces after them."""
+    is_names = 1 < len(row) == len(where_filled(row)) < len(first) and could_name(row) and not _is_comment(row)
+    is_sentence = any(cell and (cell.startswith(" ") or ":" in cell) for cell in row)
+    return is_names and not is_sentence and not named_columns(first, below)
 
 
 def _is_label(row: Cells) -> bool:
@@ -219,13 +241,16 @@ def _goes_on(rows: Sequence[Cells], top: int, index: int, spans: Sequence[Span])
     over, under = set(where_filled(upper)), set(where_filled(lower))
     if not over or not under or not could_name(lower) or not could_name(upper):
         return False
+    below = [row for row in rows[index + 2 :] if where_filled(row)]
+    doubled = {at for at in over if at - 1 in over and upper[at] == upper[at - 1]}  # a group, written over each column
+    if doubled and doubled <= set(named_columns(lower, below)):
+        return True
     # A row of data fills what the header names; the next row of a header fills what the one above left open.
     named = {column for row in rows[top : index + 1] for column in where_filled(row)}
     gaps = {column for column in under - over if column > min(over) or column not in named}
     heads = {column for column in over if column + 1 in gaps}
     if not gaps or not heads <= under or set(range(min(named | under), max(under))) - named - under:
         return False
-    below = [row for row in rows[index + 2 :] if where_filled(row)]
     if (gaps | heads) & set(named_columns(lower, below)):
         return True
     if not heads or (gaps | heads) & set(recurring_columns(lower, below)):
@@ -261,17 +286,21 @@ def _is_data(row: Cells, below: Sequence[Cells]) -> bool:
         return not any(kind in TYPED and usual[column] == "text" for column, kind in kinds.items())
     if named_columns(row, below):
         return False
-    is_alike = any(_is_one_of(text_of(row[column]), column_of(below, column)) for column in kinds)
+    years = [text_of(row[column]) for column, kind in kinds.items() if kind == "year"]
+    if len(years) > 1 and all(one < after for one, after in pairwise(years)):
+        return False
+    sorts = {column: sort for column in kinds if (sort := _sort_of(text_of(row[column])))}
+    alike = [column for column, sort in sorts.items() if _is_usual(sort, column_of(below, column))]
+    is_alike = len(alike) * 2 >= max(1, len(sorts))
     return is_alike or len(recurring_columns(row, below)) >= max(2, len(kinds) / 3)
 
 
-def _is_one_of(text: str, column: Sequence[str]) -> bool:
-    """Say whether a text is a year, a key, an address or a person, as most of a column are."""
-    sort = _sort_of(text)
-    return bool(sort) and len(column) > 1 and sum(_sort_of(one) == sort for one in column) * 2 > len(column)
+def _is_usual(sort: str, column: Sequence[str]) -> bool:
+    return len(column) > 1 and sum(_sort_of(one) == sort for one in column) * 2 > len(column)
 
 
 def _sort_of(text: str) -> str:
+    """Return whether a text is an address, a year, a person or a key, and of what shape; "" for any other."""
     if _ADDRESS.fullmatch(text):
         return "address"
     if kind_of(text) == "year":
@@ -328,6 +357,8 @@ def _holds_table(rows: Sequence[Cells]) -> bool:
     wide = [row for row in rows if len(where_filled(row)) > 1 and not _is_label(row) and not _is_comment(row)]
     for index, row in enumerate(wide[:-2]):
         below = wide[index + 1 :]
+        if max(where_filled(one)[-1] for one in below) > where_filled(row)[-1]:
+            continue
         if any("text" not in map(kind_of, column_of(below, column)) for column in named_columns(row, below)):
             return True
     return False

@@ -17,6 +17,7 @@ _LONGEST = 5_000  # rows that one subtotal may add
 _MOST = 2_000  # that are added up
 _MISSES = 5  # more than those that were right, after which “Total” is taken for a category
 _LABEL = re.compile(FIRST, re.IGNORECASE)
+_WHOLE = re.compile(r"total\b.*|nacional|estatal|(?:todo el )?pa[ií]s|tod[oa]s\b.*|estados unidos mexicanos", re.I)
 _SURE = re.compile(r"sub|\w+ (?:del?|por|en) ", re.IGNORECASE)
 
 
@@ -37,6 +38,16 @@ def find(between: Callable[[int, int, int], list[Row]], suspects: Sequence[Row],
             return []
     is_usual = len(found) > 1 and any(size > 1 for _row, size, _is_sure in found)
     return [row for row, size, is_sure in found if is_usual or (is_sure and size > 1)]
+
+
+def find_grand(rows: Sequence[Row]) -> list[Row]:
+    """Return the first or the last row of a table, if it is called as the whole, or nothing, and is the sum."""
+    for row in (rows[0], rows[-1]) if len(rows) > 3 else ():
+        words = [text_of(cell) for cell in row[1] if kind_of(cell) == "text" and not is_filler(cell)]
+        is_whole = any(map(_WHOLE.fullmatch, words)) or not (words or text_of(row[1][0]))
+        if is_whole and _adds_up(row[1], [cells for number, cells in rows if number != row[0]]):
+            return [row]
+    return []
 
 
 def _label(cells: Cells) -> str:

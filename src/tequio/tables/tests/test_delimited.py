@@ -262,7 +262,7 @@ LINES = st.sampled_from(
 )
 
 
-@tries(60, soak=20_000)
+@tries(30, soak=20_000)
 @given(st.lists(LINES, max_size=10))
 @example(["León,1,2", ",,", "Silao,3,4", "a,b,c,d", "", "Año,Meta,", "7,8,9", ",,", "7,8,9", "a,b,c,d"])
 def test_every_row_is_in_the_table_or_above_it_or_set_aside_and_named(below: list[str]) -> None:

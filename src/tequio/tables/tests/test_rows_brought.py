@@ -114,6 +114,7 @@ ASIDE = {
         "m,a,b¶x,1,2¶y,2,3¶,,¶Sigla,Significado,¶m,municipio,¶a,altas,",
         {"second-table": [5, 6, 7]},
     ),
+    "one of words alone": ("tarea,quién¶a,b¶c,d¶¶Institución,Enlace¶e,f", {"second-table": [5, 6]}),
     "a comma too many": ("a,b,c¶1,x,2¶2,Agua, Luz,3¶3,z,4", {"long-rows": [3]}),
     "one where lines end with a separator": ("a,b¶1,x,¶2,Agua, Luz,¶3,z,", {"long-rows": [3]}),
 }
@@ -143,6 +144,8 @@ def test_what_is_no_data_is_set_aside_and_named(file: Path, case: str) -> None:
         "etiqueta,n,m¶#agua,1,2¶#luz,,¶#obra,3,4",
         "puesto,n,m¶uno,1,2¶#2,,¶tres,3,4¶# de casos,5,6",
         "m,a,b¶León,1,2¶Romita,,¶Silao,3,4¶Celaya,5,6¶Ocampo,,¶Tarimoro,7,8",
+        "oficio,a¶Nota 1,1¶Nota 2,2¶Nota 3,",
+        "id,texto¶1,hola¶2,uno que¶sigue aquí¶3,otro",
         "m,a,b¶Abasolo,,¶León,1,2¶Silao,3,4",
         "obra,fecha,costo¶Pozo,pendiente,N/D¶Aula,01/02/2024,3¶Vado,02/02/2024,4",
         "insumo,unidad,costo¶Arena,kg,¶Cal,kg,3¶Agua,litros,4",
@@ -160,9 +163,39 @@ def test_rows_that_only_look_so_stay(file: Path, text: str) -> None:
 
     assert table.numbers == [number for number, line in enumerate(text.split("¶"), start=1) if line][1:]
     assert not lost(table)
+    assert not table.said("lone-rows") + table.said("total-among-rows")
+
+
+@pytest.mark.parametrize(
+    ("text", "code", "rows"),
+    [
+        ("m,a,b¶León,1,2¶Zona Norte,,¶Celaya,5,6¶Zona Sur,,¶Silao,7,8", "lone-rows", [3, 5]),
+        ("m,a¶Nacional,6¶x,1¶y,2¶z,3", "total-among-rows", [2]),
+        ("m,a¶x,1¶y,2¶z,3¶,6", "total-among-rows", [5]),
+    ],
+)
+def test_what_may_be_data_stays_and_is_warned_of(file: Path, text: str, code: str, rows: list[int]) -> None:
+    table = read(file, text)
+
+    assert (len(table.rows), lost(table)) == (text.count("¶"), {})
+    assert [at.row for one in table.said(code) for at in one.examples] == rows
 
 
 HEADERS = {
+    "a short one over words that differ": ("a,b¶x,y,z,w,v¶p,q,r,s,t", "a,b,columna_3,columna_4,columna_5", 2),
+    "a series": ('"","a"¶"1","x"¶"2","y"', "columna_1,a", 2),
+    "years over numbers like them": ("m,2010,2020¶x,1950,2010¶y,1990,2005", "m,2010,2020", 2),
+    "questions over keys": ("P101,P102,P103¶A101,x,y¶B102,u,v", "P101,P102,P103", 2),
+    "a group over each of its columns": ("m,H,H¶,2019,2020¶x,1,2¶y,3,4", "m,H / 2019,H / 2020", 2),
+    "an official form": (
+        "4333,,,¶TÍTULO,CORTO,,¶Obras,F1,,¶1,4,2,6¶331,332,333,334¶Tabla Campos,,,¶Año,Día,Área,Monto¶"
+        "2024,01/02/2024,x,5¶2024,02/02/2024,y,6",
+        "Año,Día,Área,Monto",
+        2,
+    ),
+    "fixed width with commas": ("LUGAR     MONTO¶León   1,200.00¶Silao  3,400.00¶Romita   500.00", "LUGAR,MONTO", 3),
+    "names with commas": ("PINO, ALTO     F19¶ROBLE, BAJO    M14¶OLMO, GRIS     F21", "columna_1", 3),
+    "padded cells": ("a   ,  b¶x   ,  1¶yy  ,  2¶z   ,  3", "a,b", 3),
     "a short header": ("a,b¶x,1,p¶y,2,q¶z,3,r", "a,b,columna_3", 3),
     "a short header over words": ("a;b¶x;u;p;k¶y;u;p;l¶z;u;p;m", "a,b,columna_3,columna_4", 3),
     "a folio is no name of a row": ("folio,b¶1,x,5¶2,y,6¶3,z,7", "folio,b,columna_3", 3),
