@@ -12,6 +12,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import Unreadable
 from tequio.tables.reading import archive
 
+OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"  # how the files of the old Office begin
 _HEAD = 65_536
 _BOMS = {b"\xff\xfe\x00\x00": "utf-32", b"\x00\x00\xfe\xff": "utf-32", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 
@@ -27,6 +28,7 @@ class Kind(StrEnum):
     ZIP = "zip"
     SHAPEFILE = "shapefile"  # its parts together in a zip
     XLSX = "xlsx"
+    XLS = "xls"
     ODS = "ods"
     JSON = "json"
     NDJSON = "ndjson"
@@ -90,8 +92,8 @@ def _binary_kind(path: Path, head: bytes) -> Kind | None:
         return _in_zip(path)
     if head.startswith(b"SQLite format 3\x00"):
         return _in_sqlite(head)
-    if head.startswith(b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"):
-        raise _ole(path)
+    if head.startswith(OLE):
+        return _in_ole(path, head)
     for offset, magic, code, says in _MAGIC:
         if head.startswith(magic, offset):
             raise Unreadable(code, says)
@@ -157,14 +159,26 @@ def _in_sqlite(head: bytes) -> Kind:
     raise Unreadable("database", _("This is a database. Upload its tables one by one, as CSV."))
 
 
-def _ole(path: Path) -> Unreadable:
+def _in_ole(path: Path, head: bytes) -> Kind:
+    """Judge a compound file by the names of its streams; its header tells where their list begins (MS-CFB 2.2)."""
+    sector = 4096 if head[30:31] == b"\x0c" else 512
     with path.open("rb") as file:
         start = file.read(4_000_000)
+        file.seek(min((int.from_bytes(head[48:52], "little") + 1) * sector, path.stat().st_size))
+        start += file.read(_HEAD)
     if "EncryptedPackage".encode("utf-16-le") in start:
-        return Unreadable("encrypted", _("The file is protected with a password. Save it without one."))
+        raise Unreadable("encrypted", _("The file is protected with a password. Save it without one."))
+    if any(f"{name}\0".encode("utf-16-le") in start for name in ["Workbook", "WORKBOOK", "Book", "BOOK"]):
+        return Kind.XLS
     if "WordDocument".encode("utf-16-le") in start:
-        return Unreadable("word", _("This is a text document. Save its table in a spreadsheet, as .xlsx."))
-    return Unreadable("xls", _("This is an old Excel file (.xls). Open it and save it as .xlsx."))
+        raise Unreadable("word", _("This is a text document. Save its table in a spreadsheet, as .xlsx."))
+    raise unread_xls()
+
+
+def unread_xls() -> Unreadable:
+    """Return the error for a file of the old Office in which no workbook can be read."""
+    says = _("This old Office file is damaged, or is no workbook. If a spreadsheet opens it, save it as .xlsx.")
+    return Unreadable("xls", says)
 
 
 def _as_text(part: bytes, like: bytes | None = None) -> str:

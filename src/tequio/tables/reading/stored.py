@@ -105,7 +105,7 @@ class SharedTexts:
 
 @dataclass
 class Stored:
-    """Reads the cells of one sheet. A cell's `kind` is its type in XLSX: n, s, str, inlineStr, b, e or d."""
+    """Reads the cells of one sheet. A cell's `kind` is text, or its type in XLSX: n, s, str, inlineStr, b, e, d."""
 
     seen: GridSeen
     from_1904: bool = False
@@ -126,7 +126,7 @@ class Stored:
         if kind == "e":
             self.seen.add("formula-error", row, column, text)
             return ""
-        return text  # an ISO date, or a kind that is not known
+        return text  # a text, an ISO date, or a kind that is not known
 
     def _shared_text(self, text: str, row: int, column: int) -> str:
         try:
@@ -183,7 +183,7 @@ class Stored:
                 return list(map(self.texts.held.__getitem__, map(int, texts)))
             except (IndexError, ValueError):
                 return ()
-        return texts if kind in {"str", "inlineStr", "d"} and "_x" not in "".join(texts) else ()
+        return texts if kind in {"str", "inlineStr", "d", "text"} and "_x" not in "".join(texts) else ()
 
     def _read_days(self, texts: Sequence[str], shown: Format) -> Sequence[str]:
         if self.learnt > _KNOWN:

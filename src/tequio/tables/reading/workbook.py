@@ -1,4 +1,4 @@
-"""Reads the sheets of a workbook, XLSX or ODS, as tables.
+"""Reads the sheets of a workbook, XLSX, XLS or ODS, as tables.
 
 A sheet is not a table: titles, headings in groups, merged cells, totals, sources and signatures stand in the same grid.
 What belongs to the table is decided by layout.py; what does not is listed, never dropped in silence.
@@ -9,6 +9,7 @@ from __future__ import annotations
 import itertools
 import sys
 from collections.abc import Iterator, Sequence
+from contextlib import closing, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
@@ -23,7 +24,9 @@ from tequio.tables.reading.layout import Span
 from tequio.tables.reading.ods import Ods
 from tequio.tables.reading.package import Package, too_wide
 from tequio.tables.reading.sheet import Margins, Row, Sheet
+from tequio.tables.reading.sniffing import OLE
 from tequio.tables.reading.tabbing import Survey, list_names
+from tequio.tables.reading.xls import Xls
 from tequio.tables.reading.xlsx import Xlsx
 
 _LONGEST_GAP = 1_000  # blank rows that are given one by one
@@ -31,13 +34,13 @@ _LONGEST_GAP = 1_000  # blank rows that are given one by one
 
 def tabs(path: Path, *, limits: Limits = DEFAULT) -> list[Tab]:
     """List the sheets of a workbook in their order, hidden ones too."""
-    with Package(path, limits) as package:
+    with closing(_open_file(path, limits)) as package:
         return _book(package).tabs
 
 
 def read(path: Path, *, sheet: str | int | None = None, limits: Limits = DEFAULT) -> Sheet:
     """Read a sheet by its name or number (from 1); without one, the first visible one that holds a table."""
-    package = Package(path, limits)
+    package = _open_file(path, limits)
     try:
         book = _book(package)
         if not book.tabs:
@@ -61,7 +64,7 @@ def read(path: Path, *, sheet: str | int | None = None, limits: Limits = DEFAULT
 def read_all(path: Path, *, limits: Limits = DEFAULT) -> Iterator[Sheet]:
     """Read every sheet that is not empty, hidden ones too, one after the other."""
     for tab in tabs(path, limits=limits):
-        package = Package(path, limits)
+        package = _open_file(path, limits)
         try:
             found = _begin(package, _book(package), tab)
         except BaseException:
@@ -73,7 +76,16 @@ def read_all(path: Path, *, limits: Limits = DEFAULT) -> Iterator[Sheet]:
             yield found
 
 
-def _book(package: Package) -> Xlsx | Ods:
+def _open_file(path: Path, limits: Limits) -> Package | Xls:
+    with suppress(OSError), path.open("rb") as file:
+        if file.read(len(OLE)) == OLE:
+            return Xls(path, limits)
+    return Package(path, limits)
+
+
+def _book(package: Package | Xls) -> Xlsx | Ods | Xls:
+    if isinstance(package, Xls):
+        return package
     return Ods(package) if package.has("content.xml") else Xlsx(package)
 
 
@@ -86,7 +98,7 @@ def _choose_tab(tabs_: Sequence[Tab], sheet: str | int) -> Tab:
     raise Unreadable("no-such-sheet", says, sheet=str(sheet), names=names)
 
 
-def _begin(package: Package, book: Xlsx | Ods, tab: Tab) -> Sheet | None:
+def _begin(package: Package | Xls, book: Xlsx | Ods | Xls, tab: Tab) -> Sheet | None:
     """Read the top of a sheet, None if it is empty; the package stays open until its rows have been read."""
     seen = GridSeen()
     reading = _Reading(book.rows(tab, seen), seen, package.limits)
@@ -96,8 +108,8 @@ def _begin(package: Package, book: Xlsx | Ods, tab: Tab) -> Sheet | None:
     return Sheet(tab.name, reading.header, _close_after(reading.rows(findings), package), findings, reading.margins)
 
 
-def _close_after(rows: Iterator[Row], package: Package) -> Iterator[Row]:
-    with package:
+def _close_after(rows: Iterator[Row], package: Package | Xls) -> Iterator[Row]:
+    with closing(package):
         yield from rows
 
 
