@@ -36,6 +36,7 @@ class Limits:
     most_depth: int = 100  # of nested JSON
     memory: int = 350_000_000  # bytes that DuckDB may hold; the process, with all else, some 130 MB more
     threads: int = 2
+    held: int = 60_000_000  # of `memory`, while it will do: a larger table lies on disk. With all of it, none does
 
 
 DEFAULT = Limits()

@@ -22,6 +22,7 @@ from tequio.kit.tongue import ngettext
 from tequio.tables import engine
 from tequio.tables.aside import Held
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
+from tequio.tables.holding import hold_table
 from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading import body
 from tequio.tables.reading.delimited import Delimited
@@ -78,7 +79,8 @@ def load_table(
     With `keeps_inner` only totals and footers at the end are taken out: a second table, headings and comments stay,
     for whoever must search all that a file says.
     """
-    with engine.open_database(scratch=scratch / "spill", limits=limits, width=len(source.header)) as connection:
+    size = 0 if isinstance(source, Sheet) else source.text.stat().st_size
+    with hold_table(size=size, width=len(source.header), scratch=scratch / "spill", limits=limits) as connection:
         if isinstance(source, Sheet):
             read = _load_rows(connection, source.rows, None, name_columns(source.header)[0], scratch)
             margins = source.margins
@@ -312,7 +314,8 @@ def _read_csv(
     return (
         f"read_csv({engine.quote_text(str(path))}, auto_detect=false, header=false, skip={skip}, "
         f"delim={engine.quote_text(delimiter)}, quote='\"', escape='\"', new_line='{new_line}', columns={{{typed}}}, "
-        f"encoding='utf-8', store_rejects=true, rejects_limit={_MOST_ASIDE + 1}, max_line_size={line})"
+        f"encoding='utf-8', store_rejects=true, rejects_limit={_MOST_ASIDE + 1}, max_line_size={line}, "
+        f"buffer_size={2 * line})"
     )
 
 

@@ -6,6 +6,8 @@ import tempfile
 from pathlib import Path
 
 from tequio.tables import engine
+from tequio.tables.holding import spare_memory
+from tequio.tables.limits import DEFAULT
 from tequio.tables.store import files
 
 
@@ -15,4 +17,5 @@ def as_csv(database: Path, to: Path) -> None:
         tempfile.TemporaryDirectory(prefix="tequio-data-") as scratch,
         engine.open_database(files.provide_database(database), scratch=Path(scratch), read_only=True) as connection,
     ):
-        connection.execute(f"COPY data TO {engine.quote_text(str(to))} (FORMAT csv, HEADER)")
+        width = len(connection.execute("DESCRIBE data").fetchall())
+        spare_memory(connection, width=width, limits=DEFAULT).execute(f"COPY data TO {engine.quote_text(str(to))} (FORMAT csv, HEADER)")

@@ -30,7 +30,7 @@ from tequio.tables.profiling import MOST_CATEGORIES, Column
 from tequio.tables.store import casting, files
 from tequio.tables.store.casting import ORIGIN, Cast, Casting
 
-_BATCH = 8  # columns that are typed together
+_BATCH = 6  # columns that are typed together
 _ORIGIN = f"{casting.CELLS}.{ORIGIN}"
 _LEAST_GROUP = 20  # rows that a value of the sorting category has on average
 _MOSTLY = 0.5  # of a column has a value

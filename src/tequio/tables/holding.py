@@ -1,0 +1,79 @@
+"""Where a table is held while it is worked on: a small one in memory, a large one in a file of which little is.
+
+DuckDB keeps all that it has read until its limit is reached, so for a large table the limit is low. A statement that
+cannot do with that is run again with all the memory that is allowed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any, Self, cast
+
+import duckdb
+
+from tequio.tables import engine
+from tequio.tables.limits import Limits
+
+_GROWTH = 2.5  # bytes in memory for each of a file of short cells
+_COLUMN = 400_000  # bytes that a statement over all columns needs for each
+
+
+@contextmanager
+def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Iterator[duckdb.DuckDBPyConnection]:
+    """Open an empty database for a file of so many bytes and columns, for as long as the block lasts."""
+    if size * _GROWTH <= limits.held or limits.held >= limits.memory:
+        with engine.open_database(scratch=scratch, limits=limits, width=width) as connection:
+            yield connection
+        return
+    scratch.mkdir(parents=True, exist_ok=True)
+    with (
+        TemporaryDirectory(dir=scratch) as folder,
+        engine.open_database(scratch=Path(folder), limits=limits, width=width) as connection,
+    ):
+        path = engine.quote_text(f"{folder}/held.duckdb")
+        connection.execute(
+            # A checkpoint would close the gaps of deleted rows, and `rowid` tells where a row stood in its file.
+            "SET checkpoint_threshold = '1000TB'; PRAGMA disable_checkpoint_on_shutdown; "
+            # Only what is cheap to pack and to unpack, and each group of rows as soon as it is full.
+            "SET disabled_compression_methods = 'fsst,dict_fsst,zstd'; SET write_buffer_row_group_count = 1; "
+            f"ATTACH {path} AS held (RECOVERY_MODE no_wal_writes, ROW_GROUP_SIZE {engine.group_rows(width)}); "
+            "USE held; DETACH memory"  # cursors begin in the first database that there is
+        )
+        yield spare_memory(connection, width=width, limits=limits)
+
+
+def spare_memory(connection: duckdb.DuckDBPyConnection, *, width: int, limits: Limits) -> duckdb.DuckDBPyConnection:
+    """Return the same connection, holding little for as long as that will do."""
+    connection.execute(f"SET memory_limit = '{min(limits.memory, limits.held + width * _COLUMN)}B'")
+    return cast("duckdb.DuckDBPyConnection", _Sparing(connection, limits.memory))
+
+
+class _Sparing:
+    """A connection that takes more memory when a statement fails for lack of it."""
+
+    def __init__(self, connection: duckdb.DuckDBPyConnection, most: int) -> None:
+        self._connection, self._most = connection, most
+
+    def execute(self, query: str, parameters: object = None) -> duckdb.DuckDBPyConnection:
+        """Run a statement; one that failed has changed nothing."""
+        try:
+            return self._connection.execute(query, parameters)
+        except (duckdb.OutOfMemoryException, duckdb.TransactionException):  # the second, if it was at the commit
+            self._connection.execute(f"SET memory_limit = '{self._most}B'")
+            return self._connection.execute(query, parameters)
+
+    def cursor(self) -> _Sparing:
+        """Return another connection of the same kind to the same database."""
+        return _Sparing(self._connection.cursor(), self._most)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_problem: object) -> None:
+        self._connection.close()
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._connection, name)
