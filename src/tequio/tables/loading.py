@@ -27,7 +27,7 @@ from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading import body
 from tequio.tables.reading.delimited import Delimited
 from tequio.tables.reading.dialect import rows_of
-from tequio.tables.reading.sheet import Margins, Row, Sheet
+from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
 
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
 _LONGEST = 1_000  # characters of a row that a finding shows
@@ -79,7 +79,10 @@ def load_table(
     With `keeps_inner` only totals and footers at the end are taken out: a second table, headings and comments stay,
     for whoever must search all that a file says.
     """
-    size = 0 if isinstance(source, Sheet) else source.text.stat().st_size
+    rows = source.rows if isinstance(source, Sheet) else None
+    size = (
+        source.text.stat().st_size if isinstance(source, Delimited) else rows.size if isinstance(rows, Written) else 0
+    )
     with hold_table(size=size, width=len(source.header), scratch=scratch / "spill", limits=limits) as connection:
         if isinstance(source, Sheet):
             read = _load_rows(connection, source.rows, None, name_columns(source.header)[0], scratch)
@@ -250,6 +253,11 @@ def _load_rows(
     connection: duckdb.DuckDBPyConnection, rows: Iterable[Row], first: int | None, columns: list[str], scratch: Path
 ) -> _Read:
     """Write the rows that fit as a plain file, and let DuckDB read that. Without `first`, the first row says it."""
+    if isinstance(rows, Written):
+        names = ", ".join(map(engine.quote_name, columns))
+        connection.execute(f"CREATE TABLE data AS FROM read_parquet({engine.quote_text(str(rows.path))}) AS t({names})")
+        made = Loaded(connection, columns, rows.count, 1, [])
+        return _Read(made, _take_blank(made), [])
     clean = scratch / "clean.csv"
     fit = _Fit(len(columns), first)
     with clean.open("w", encoding="utf-8", newline="") as file:

@@ -183,12 +183,12 @@ def table(source: Records, best: List, lists: Sequence[List]) -> Sheet:
         names, skip = _column_names(best, lists, source.limits)
     else:
         names, skip = ["value"], 0
-    findings = _list_findings(best, lists)
+    findings = list_findings(best, lists)
     header = [name.removeprefix(OURS) for name in names]
     return Sheet(best.name, header, source.rows(best, names, skip, findings), findings)
 
 
-def _list_findings(best: List, lists: Sequence[List]) -> list[Finding]:
+def list_findings(best: List, lists: Sequence[List]) -> list[Finding]:
     findings = []
     if best.where:
         findings.append(note("json-list", _("The records are those of the list “%(name)s”."), name=best.name))

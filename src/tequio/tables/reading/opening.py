@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
 Source = Delimited | Sheet
 
+_LARGE = 200_000  # bytes of JSON: below them the careful reader is done before DuckDB has begun
 _PACKED = (Kind.GZIP, Kind.ZIP, Kind.BZIP2, Kind.XZ, Kind.ZSTD)
 
 
@@ -31,6 +32,11 @@ def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DE
         return source
     if kind is Kind.DELIMITED:
         return open_delimited(path, scratch=scratch, limits=limits)
+    if kind in (Kind.JSON, Kind.NDJSON) and path.stat().st_size >= _LARGE:
+        from tequio.tables.reading import jsonfast
+
+        if sheet := jsonfast.read(path, scratch=scratch, is_lines=kind is Kind.NDJSON, limits=limits):
+            return sheet
     return _read_sheet(kind, path, part, limits)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from tequio.tables.finding import Finding
 
@@ -19,6 +20,23 @@ class Margins:
 
     aside: list[Row] = field(default_factory=list)
     headings: list[int] = field(default_factory=list)
+
+
+@dataclass(frozen=True)
+class Written:
+    """Rows 1 to `count`, which also stand in a Parquet file of texts: loading takes them from there.
+
+    `size` is the bytes of the file that they were read from.
+    """
+
+    path: Path
+    count: int
+    size: int
+    rows: Iterator[Row]
+
+    def __iter__(self) -> Iterator[Row]:
+        """Yield them one by one."""
+        return self.rows
 
 
 @dataclass

@@ -18,4 +18,6 @@ def as_csv(database: Path, to: Path) -> None:
         engine.open_database(files.provide_database(database), scratch=Path(scratch), read_only=True) as connection,
     ):
         width = len(connection.execute("DESCRIBE data").fetchall())
-        spare_memory(connection, width=width, limits=DEFAULT).execute(f"COPY data TO {engine.quote_text(str(to))} (FORMAT csv, HEADER)")
+        spare_memory(connection, width=width, limits=DEFAULT).execute(
+            f"COPY data TO {engine.quote_text(str(to))} (FORMAT csv, HEADER)"
+        )

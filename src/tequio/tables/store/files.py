@@ -107,8 +107,9 @@ def attach_database(connection: duckdb.DuckDBPyConnection, path: Path, *, width:
     connection.execute(f"ATTACH {engine.quote_text(str(path))} AS {OUT} ({shape})")
     try:
         yield
+        connection.execute(f"CHECKPOINT {OUT}")  # what is still in its log: holding.py lets nothing else write it down
     finally:
-        connection.execute(f"DETACH {OUT}")  # this also writes down what is still in its log
+        connection.execute(f"DETACH {OUT}")
 
 
 def copy_tables(connection: duckdb.DuckDBPyConnection, parquet: Path) -> None:

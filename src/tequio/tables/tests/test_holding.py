@@ -1,0 +1,50 @@
+"""A table that lies on disk is the same table, and is published as the same version."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import duckdb
+
+from tequio.tables import loading
+from tequio.tables.assessment import assess
+from tequio.tables.holding import hold_table
+from tequio.tables.limits import DEFAULT, Limits
+from tequio.tables.reading.opening import open_table
+from tequio.tables.store.publishing import publish
+
+WHERE = "SELECT path IS NOT NULL FROM duckdb_databases() WHERE database_name = current_database()"
+
+
+def test_a_table_on_disk_gives_the_same_findings_and_the_same_version(tmp_path: Path) -> None:
+    rows = [f'{row},"obra\n{row % 7}",{"S/D" if row == 50 else row % 90}' for row in range(400)]
+    rows[10], rows[20] = ",,", "1,2,3,4"
+    (tmp_path / "x.csv").write_text("\n".join(["folio,tema,monto", *rows, "Total,,17000"]))
+    told = {}
+    for limits in (DEFAULT, Limits(held=10_000)):
+        with loading.load_table(
+            open_table(tmp_path / "x.csv", scratch=tmp_path), scratch=tmp_path, limits=limits
+        ) as table:
+            ((is_on_disk,),) = table.connection.cursor().execute(WHERE).fetchall()
+            found = assess(table, is_personal=False)
+            version = publish(table, found, tmp_path / str(is_on_disk), source="0" * 64)
+        with duckdb.connect(version.database, read_only=True) as published:
+            told[is_on_disk] = (version.id, found.findings, published.execute("FROM data").fetchall())
+
+    assert told[True] == told[False]
+    assert len(told[True][2]) == version.rows > 390
+    assert not list(tmp_path.rglob("held.duckdb*"))
+
+
+def test_rows_on_disk_keep_their_numbers_when_others_are_deleted(tmp_path: Path) -> None:
+    with hold_table(size=10**9, width=1, scratch=tmp_path, limits=DEFAULT) as connection:
+        connection.execute("CREATE TABLE data AS SELECT range AS n FROM range(400_000)")
+        connection.execute("DELETE FROM data WHERE n < 130_000 OR n % 3 > 0")
+        connection.execute("CREATE TABLE more AS SELECT hash(range) FROM range(3_000_000)")
+
+        assert connection.execute("SELECT count(*), bool_and(rowid = n) FROM data").fetchall() == [(90_000, True)]
+
+
+def test_a_statement_that_needs_more_memory_gets_it(tmp_path: Path) -> None:
+    with hold_table(size=10**9, width=1, scratch=tmp_path, limits=Limits(held=5_000_000)) as connection:
+        assert connection.execute("SELECT len(list(range)) FROM range(2_000_000)").fetchall() == [(2_000_000,)]
