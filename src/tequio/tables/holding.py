@@ -1,4 +1,4 @@
-"""Where a table is held while it is worked on: a small one in memory, a large one in a file of which little is.
+"""Where a table is held while it is worked on: in memory or, where `Limits.held` is less than it, in a file.
 
 DuckDB keeps all that it has read until its limit is reached, so for a large table the limit is low. A statement that
 cannot do with that is run again with all the memory that is allowed.
@@ -24,7 +24,7 @@ _COLUMN = 400_000  # bytes that a statement over all columns needs for each
 @contextmanager
 def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Iterator[duckdb.DuckDBPyConnection]:
     """Open an empty database for a file of so many bytes and columns, for as long as the block lasts."""
-    if size * _GROWTH <= limits.held or limits.held >= limits.memory:
+    if limits.held is None or size * _GROWTH <= limits.held:
         with engine.open_database(scratch=scratch, limits=limits, width=width) as connection:
             yield connection
         return
@@ -47,6 +47,8 @@ def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Itera
 
 def spare_memory(connection: duckdb.DuckDBPyConnection, *, width: int, limits: Limits) -> duckdb.DuckDBPyConnection:
     """Return the same connection, holding little for as long as that will do."""
+    if limits.held is None:
+        return connection
     connection.execute(f"SET memory_limit = '{min(limits.memory, limits.held + width * _COLUMN)}B'")
     return cast("duckdb.DuckDBPyConnection", _Sparing(connection, limits.memory))
 

@@ -36,7 +36,8 @@ class Limits:
     most_depth: int = 100  # of nested JSON
     memory: int = 350_000_000  # bytes that DuckDB may hold; the process, with all else, some 130 MB more
     threads: int = 2
-    held: int = 60_000_000  # of `memory`, while it will do: a larger table lies on disk. With all of it, none does
+    held: int | None = None  # bytes of `memory` that are used while they will do; a larger table then lies on disk
 
 
 DEFAULT = Limits()
+SPARING = Limits(held=60_000_000)  # the same memory whatever the size of a file, for up to a third more time

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from tequio.tables import engine
 from tequio.tables.holding import spare_memory
-from tequio.tables.limits import DEFAULT
+from tequio.tables.limits import SPARING
 from tequio.tables.store import files
 
 
@@ -18,6 +18,6 @@ def as_csv(database: Path, to: Path) -> None:
         engine.open_database(files.provide_database(database), scratch=Path(scratch), read_only=True) as connection,
     ):
         width = len(connection.execute("DESCRIBE data").fetchall())
-        spare_memory(connection, width=width, limits=DEFAULT).execute(
+        spare_memory(connection, width=width, limits=SPARING).execute(
             f"COPY data TO {engine.quote_text(str(to))} (FORMAT csv, HEADER)"
         )

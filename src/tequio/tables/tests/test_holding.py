@@ -9,7 +9,7 @@ import duckdb
 from tequio.tables import loading
 from tequio.tables.assessment import assess
 from tequio.tables.holding import hold_table
-from tequio.tables.limits import DEFAULT, Limits
+from tequio.tables.limits import DEFAULT, SPARING, Limits
 from tequio.tables.reading.opening import open_table
 from tequio.tables.store.publishing import publish
 
@@ -37,7 +37,7 @@ def test_a_table_on_disk_gives_the_same_findings_and_the_same_version(tmp_path: 
 
 
 def test_rows_on_disk_keep_their_numbers_when_others_are_deleted(tmp_path: Path) -> None:
-    with hold_table(size=10**9, width=1, scratch=tmp_path, limits=DEFAULT) as connection:
+    with hold_table(size=10**9, width=1, scratch=tmp_path, limits=SPARING) as connection:
         connection.execute("CREATE TABLE data AS SELECT range AS n FROM range(400_000)")
         connection.execute("DELETE FROM data WHERE n < 130_000 OR n % 3 > 0")
         connection.execute("CREATE TABLE more AS SELECT hash(range) FROM range(3_000_000)")
