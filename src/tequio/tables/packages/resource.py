@@ -51,7 +51,7 @@ def check_attachment(package: Package, name: str) -> list[Finding]:
         except Unreadable as no:
             if no.code != "package-remote":
                 raise
-            return [warning(no.code, no.says, path=no.values["path"])]  # type: ignore[arg-type]
+            return [warning(no.code, no.says, path=no.values["path"])]
     return [*findings, note("not-a-table", _("This resource is no table. What it holds was not checked."))]
 
 
