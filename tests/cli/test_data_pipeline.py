@@ -101,8 +101,9 @@ def test_whatever_reads_a_file_tells_what_it_set_aside(words: list[str]) -> None
     assert ("tramo" in told) == (words[0] == "diff")
 
 
-def test_a_row_set_aside_shows_no_personal_value() -> None:
-    rows = [f"{n},XEXX010101HNEXXXA4" for n in range(9)]
+@pytest.mark.parametrize("others", ["XEXX010101HNEXXXA4", "pendiente"])
+def test_a_row_set_aside_shows_no_personal_value(others: str) -> None:
+    rows = [f"{n},{others}" for n in range(9)]
     rows[4] = "4,bis,XEXX010101MNEXXXA8"
     Path("x.csv").write_text("\n".join(["n,curp", *rows]))
 

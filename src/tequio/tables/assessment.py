@@ -80,8 +80,9 @@ def assess(
     hidden = {one.column for one in suspicions if one.needs_decision}
     profiled = profile.profile_columns(on, checked)
     columns = [_mask_profile(one) if one.name in hidden else one for one in profiled]
+    is_masked = bool(hidden) or (is_personal and _is_aside_personal(table))
     findings = [
-        *(_without_rows(one, table.first) if hidden else one for one in table.findings),
+        *(_without_rows(one, table.first) if is_masked else one for one in table.findings),
         *(schema.match_columns(table.columns) if schema else ()),
         *(one for result in checked.results if (one := finding_of(result)) is not None),
         *find_doubts(table, guessing, on.language(readings, checked.odd), profiled),
@@ -112,6 +113,17 @@ def _mask_profile(column: Column) -> Column:
 def _without_values(finding: Finding) -> Finding:
     """Leave the rows of a finding, and not what stands in them: its column holds personal data."""
     return replace(finding, examples=tuple(Example(one.row) for one in finding.examples))
+
+
+def _is_aside_personal(table: Loaded) -> bool:
+    """Tell whether a row that a finding shows may hold personal data: the search of the table does not see it."""
+    shown = [at.text for one in table.findings if one.is_loss and not one.column for at in one.examples if at.text]
+    if not shown:
+        return False
+    if any(one.code == "second-table" for one in table.findings):
+        return True  # its columns have names of their own, by which nothing was judged
+    table.connection.execute("CREATE OR REPLACE TEMP TABLE shown AS SELECT unnest(?::VARCHAR[]) AS shown", [shown])
+    return any(one.needs_decision for one in scan(table.connection, "shown"))
 
 
 def _without_rows(finding: Finding, first: int) -> Finding:

@@ -63,7 +63,6 @@ class Held:
 
     table: loading.Loaded
     found: Assessment
-    source: Source
     schema: Schema | None
     scratch: Path
     resource: str = ""
@@ -140,12 +139,14 @@ def hold_file(path: Path | str, terms: Terms = USUAL, *, part: str = "") -> Iter
 
 
 @contextmanager
-def load_file(path: Path | str, *, part: str = "", limits: Limits = DEFAULT) -> Iterator[loading.Loaded]:
-    """Hold the table of a file or a package as text, and check nothing. Raises Unreadable."""
+def load_file(
+    path: Path | str, *, part: str = "", limits: Limits = DEFAULT, keeps_inner: bool = False
+) -> Iterator[loading.Loaded]:
+    """Hold the table of a file or a package as text (see `load_table`), and check nothing. Raises Unreadable."""
     package = _find_package(Path(path), part, limits)
     with TemporaryDirectory(prefix="tequio-data-") as folder:
         source = _open_part(Path(path), part, package, Path(folder), limits)
-        with loading.load_table(source, scratch=Path(folder), limits=limits) as table:
+        with loading.load_table(source, scratch=Path(folder), limits=limits, keeps_inner=keeps_inner) as table:
             yield table
 
 
@@ -168,7 +169,7 @@ def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> 
                 is_personal=terms.is_personal,
                 before=terms.before,
             )
-            yield Held(table, found, source, terms.schema, scratch, name, package.tell_about(name) if package else {})
+            yield Held(table, found, terms.schema, scratch, name, package.tell_about(name) if package else {})
 
 
 def _open_part(path: Path, part: str, package: Package | None, scratch: Path, limits: Limits) -> Source:

@@ -19,7 +19,7 @@ PROFILE = "https://datapackage.org/profiles/2.0/tableschema.json"
 MOST_CATEGORIES = 20
 _LEAST_TIMES = 3  # rows that a category has on average
 _LONGEST = 80  # letters of a category or a key
-_MOST_SHAPES = 200
+_MOST_SHAPES = 2_000
 _KEY = re.compile(r"(?<![a-z])(id|clave|cve|folio|codigo|cod|key|code|consecutivo)(?![a-z])")
 _CLOCKS = (" %H:%M:%S", " %H:%M", "T%H:%M:%S", "T%H:%M", " %I:%M:%S %p", " %I:%M %p")
 _ISO = re.compile(r"\d{4}-\d\d-\d\d(T\d\d:\d\d:\d\d(\.\d+)?(Z|[-+]\d\d:\d\d)?)?")
@@ -62,17 +62,18 @@ def _describe_column(held: Held, column: Column) -> dict[str, Any]:
         field["missingValues"] = ["", *reading.missing]
     understood = schema.parse({"fields": [field]}).readings[column.name]
     beyond = {one: getattr(reading, one) for one in schema.BEYOND if getattr(reading, one) != getattr(understood, one)}
+    if reading.pattern:
+        field |= {"unit": reading.unit} if reading.unit else {}
+        cells = _sample_shapes(held, column)
+        if len(cells) < 2 * _MOST_SHAPES and _read_cells(cells, reading) == _read_cells(cells, understood):
+            return field  # the standard's words are enough
     return field | ({"tequio": beyond} if beyond else {})
 
 
 def _find_format(held: Held, column: Column) -> str:
     """Return the pattern by which other programs read every date as it is read here; “any” if there is none."""
-    cell, reading = engine.quote_name(column.name), column.reading
-    shapes = held.table.connection.execute(
-        f"SELECT min({cell}), max({cell}) FROM (SELECT DISTINCT {cell} FROM data) "
-        f"GROUP BY regexp_replace({cell}, '[0-9]', '9', 'g') LIMIT {_MOST_SHAPES}"
-    ).fetchall()
-    values = _read_cells([one for pair in shapes for one in pair], reading)
+    reading = column.reading
+    values = _read_cells(_sample_shapes(held, column), reading)
     has_hour = reading.kind is Kind.DATETIME
     if all((found := _ISO.fullmatch(one)) and bool(found[1]) == has_hour for one in values):
         return "default"
@@ -81,6 +82,16 @@ def _find_format(held: Held, column: Column) -> str:
     days = [mark.join(order) for order in orders for mark in ("/", "-", ".", " ", "")]
     ways = (day + clock for day in days for clock in (_CLOCKS if has_hour else ("",)))
     return next((way for way in ways if _fits_all(way, values, has_hour=has_hour)), "any")
+
+
+def _sample_shapes(held: Held, column: Column) -> list[str | None]:
+    """Return two cells of each way in which a column writes its values."""
+    cell = engine.quote_name(column.name)
+    shapes = held.table.connection.execute(
+        f"SELECT min({cell}), max({cell}) FROM (SELECT DISTINCT {cell} FROM data) "
+        f"GROUP BY regexp_replace({cell}, '[0-9]', '9', 'g') LIMIT {_MOST_SHAPES}"
+    ).fetchall()
+    return [one for pair in shapes for one in pair]
 
 
 def _read_cells(cells: list[str | None], reading: Reading) -> dict[str, Any]:

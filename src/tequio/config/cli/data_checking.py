@@ -117,7 +117,7 @@ def run_personal(file: Path, part: str, *, as_json: bool) -> int:
     from tequio.tables.personal.findings import findings
     from tequio.tables.personal.scan import scan
 
-    with checked.load_file(file, part=part) as table:
+    with checked.load_file(file, part=part, keeps_inner=True) as table:
         found = scan(table.connection, number=table.number)
     told = findings(found)
     if as_json:

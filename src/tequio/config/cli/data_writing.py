@@ -50,7 +50,7 @@ def run_convert(file: Path, to: Path, part: str, terms: Terms, aside: Path | Non
         if aside:
             from tequio.tables.store.aside import write_aside
 
-            write_aside(typed.held, version, drafts.enter_context(_draft_file(aside)))
+            write_aside(typed.held.table, version, drafts.enter_context(_draft_file(aside)))
     said = {"rows": f"{version.rows:,}", "file": to, "unread": f"{version.unread:,}"}
     typer.echo(_("%(rows)s rows were written to %(file)s.") % said)
     if version.unread:

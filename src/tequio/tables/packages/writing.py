@@ -79,12 +79,14 @@ def _describe_version(held: Held, version: Version) -> dict[str, Any]:
     document = held.schema.document if held.schema else {}
     said = {column_name(one["name"]): one for one in document.get("fields", ())}
     holds = not any(one.count for one in held.found.results) and said.keys() <= set(held.table.columns)
+    units = {one.name: one.reading.unit for one in held.found.columns}
     fields = []
     for column in version.columns:
         given = said.get(column.name, {})
         field = {"name": column.name, "type": _name_type(column)}
+        field |= {"unit": units[column.name]} if units.get(column.name) else {}
         field |= {word: given[word] for word in _WORDS if isinstance(given.get(word), str)}
-        fields.append(field | (_keep_constraints(given, field["type"]) if holds else {}))
+        fields.append(field | (_keep_constraints(given, field["type"]) if holds and "tequio" not in given else {}))
     key = document.get("primaryKey") if holds else None
     keys = {"primaryKey": [*map(column_name, [key] if isinstance(key, str) else key)]} if key else {}
     return {"fields": fields, "missingValues": [""], **keys}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping
 from copy import copy
@@ -22,6 +23,8 @@ from tequio.tables.rules.rule import (
     RowTest,
     Sums,
 )
+
+_PLAIN = re.compile(r"-?[0-9]{1,15}(\.[0-9]{1,15})?")  # a number as JSON writes it
 
 Odd = Mapping[str, Mapping[str, Value]]
 
@@ -81,7 +84,7 @@ class Language(ABC):
             case Matches(column=column, pattern=pattern):
                 return self._if_any(column, f"NOT {self.matches(column, pattern)}")
             case OneOf(column=column, values=values):
-                return self._if_any(column, f"{self.name(column)} NOT IN ({self._list_sql(values)})")
+                return self._if_any(column, self._none_of(column, values))
             case Length(column=column):
                 return self._length_test(column, test)
             case Range(column=column):
@@ -139,6 +142,14 @@ class Language(ABC):
 
     def _if_any(self, column: str, broken: str) -> str:
         return f"(NOT {self.is_missing(column)} AND {broken})"
+
+    def _none_of(self, column: str, values: tuple[str, ...]) -> str:
+        """Tell whether a cell is none of some texts; a number is the same however it is written (2.0 is 2)."""
+        other = f"{self.name(column)} NOT IN ({self._list_sql(values)})"
+        numbers = [repr(float(one)) for one in values if _PLAIN.fullmatch(one)]
+        if not numbers or self.readings.get(column, TEXT).kind not in (Kind.INTEGER, Kind.NUMBER):
+            return other
+        return f"({other} AND coalesce({self.value(column)} NOT IN ({', '.join(numbers)}), true))"
 
     def _range_test(self, column: str, test: Range) -> str:
         value, kind = self.value(column), self.readings.get(column, TEXT).kind

@@ -183,6 +183,12 @@ def _amend_reading(reading: Reading, field: Mapping[str, Any]) -> Reading:
         usual = getattr(reading, name)
         changes[name] = tuple(_read_texts(value, name)) if isinstance(usual, tuple) else type(usual)(value)
     reading = replace(reading, **changes)
+    if reading.pattern:
+        _read_pattern(reading.pattern, field["name"])
+        if any(
+            letter.isdigit() for word in reading.missing for letter in word
+        ):  # a pattern would take -99 for a number
+            reading = replace(reading, pattern="", signs=())
     if not (isinstance(reading.decimal, str) and isinstance(reading.group, str) and reading.decimal):
         raise TypeError("decimalChar, groupChar")
     return reading

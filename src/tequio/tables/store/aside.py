@@ -17,56 +17,22 @@ from typing import Any
 
 from tequio.kit import text
 from tequio.tables import engine
-from tequio.tables.checked import Held
-from tequio.tables.reading.delimited import Delimited
+from tequio.tables.loading import Loaded
 from tequio.tables.store.publishing import Version
 
-Entry = tuple[int, str, str, str]
-_ROW = "set-aside"
 
-
-def write_aside(held: Held, version: Version, to: Path) -> None:
-    """Write the list, in the order of the file. The version keeps that order."""
-    rows, cells = (
-        f"read_parquet({engine.quote_text(str(version.parquet.with_suffix(f'.{one}.parquet')))})"
-        for one in ("rows", "cells")
-    )
+def write_aside(table: Loaded, version: Version, to: Path) -> None:
+    """Write the list, in the order of the file."""
+    cells = f"read_parquet({engine.quote_text(str(version.parquet.with_suffix('.cells.parquet')))})"
     reason = "CASE WHEN is_missing THEN 'no-value' ELSE 'unread' END"
-    emptied = _stream_rows(held, f'SELECT "row", "column", {reason}, "text" FROM {cells} WHERE trim("text") <> \'\'')
-    if isinstance(held.source, Delimited):
-        lacking = _find_lacking(held, held.source, f'SELECT "row" FROM {rows}')
-    else:
-        lacking = _list_reported(held)
+    emptied = _stream_rows(table, f'SELECT "row", "column", {reason}, "text" FROM {cells} WHERE trim("text") <> \'\'')
+    rows = _stream_rows(table, "SELECT number, cells FROM aside ORDER BY number")
+    lacking = ((number, "", "set-aside", _join_cells(row)) for number, row in rows if any(row))
     with to.open("w", encoding="utf-8", errors="replace", newline="") as file:
         writer = csv.writer(file)
         writer.writerow(("row", "column", "reason", "text"))
         for row, column, why, said in heapq.merge(lacking, emptied, key=lambda one: one[0]):
             writer.writerow((row, text.cell(column), why, text.cell(said)))
-
-
-def _find_lacking(held: Held, source: Delimited, numbers: str) -> Iterator[Entry]:
-    """Read the text again, and yield each record below the header that is not in the table, whatever took it out."""
-    kept = (number for (number,) in _stream_rows(held, numbers))
-    wanted = next(kept, 0)
-    for number, cells in source.settle_encoding(scratch=held.scratch).rows():
-        if number == wanted:
-            wanted = next(kept, 0)
-        elif any(cells):
-            yield number, "", _ROW, _join_cells(cells)
-
-
-def _list_reported(held: Held) -> Iterator[Entry]:
-    """Yield the rows that the reader of a sheet has set aside."""
-    found = {
-        at.row: at.text
-        for one in held.table.findings
-        if one.is_loss and not one.column
-        for at in one.examples
-        if at.row and at.text
-    }
-    found |= {number: _join_cells(cells) for number, cells in _stream_rows(held, "SELECT number, cells FROM aside")}
-    for number in sorted(found):
-        yield number, "", _ROW, found[number]
 
 
 def _join_cells(cells: Sequence[str | None]) -> str:
@@ -75,8 +41,8 @@ def _join_cells(cells: Sequence[str | None]) -> str:
     return line.getvalue().removesuffix("\r\n")
 
 
-def _stream_rows(held: Held, query: str) -> Iterator[Any]:
-    with held.table.connection.cursor() as cursor:
+def _stream_rows(table: Loaded, query: str) -> Iterator[Any]:
+    with table.connection.cursor() as cursor:
         cursor.execute(query)
         while rows := cursor.fetchmany(10_000):
             yield from rows

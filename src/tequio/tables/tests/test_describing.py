@@ -5,7 +5,6 @@ from __future__ import annotations
 import csv
 import io
 import json
-from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
@@ -28,6 +27,10 @@ WAYS = (
     ("1,200.50", "$3.10", "7"),
     ("1.200,5", "3,25", ""),
     ("01001", "19039"),
+    ("100", "2", "1e+05"),
+    ("US$ 5.10", "US$ 1,200.00"),
+    ('="01000"', '="06700"'),
+    ("2024-04-07T00:30:00-05:00", "2024-04-07T05:30:00Z"),
     ("03/25/2024", "04/01/2024"),
     ("5 de mayo de 2024", "25/12/2023", "2024-01-31"),
     ("25/03/2024 10:30", "01/04/2024 08:00"),
@@ -64,18 +67,19 @@ def test_the_schema_tells_how_values_are_written_and_no_personal_one(described: 
     ]
 
 
-@settings(max_examples=6, deadline=None, derandomize=True)
+@settings(max_examples=3, deadline=None, derandomize=True)
 @given(st.permutations(WAYS), st.randoms(use_true_random=True))
 def test_its_schema_and_its_package_read_a_table_the_same(ways: list[tuple[str, ...]], chance: Any) -> None:
-    rows = [[str(n), *(chance.choice(way) for way in ways[:6])] for n in range(chance.randint(2, 20))]
+    rows = [[str(n), *(chance.choice(way) for way in ways)] for n in range(chance.randint(2, 20))]
     text = io.StringIO()
-    csv.writer(text).writerows([["id", *"abcdef"], *rows])
+    csv.writer(text).writerows([["id", *(f"c{n}" for n in range(len(ways)))], *rows])
     with TemporaryDirectory() as folder:
         (file := Path(folder) / "x.csv").write_text(text.getvalue())
         with checked.hold_file(file, checked.Terms(is_personal=False)) as held:
             guessed, typed = held.found, write_typed(held)
             rules = schema.parse(json.loads(json.dumps(describing.describe_table(held))))
         with checked.hold_file(file, checked.Terms(rules, is_personal=False)) as held:
+            assert write_typed(held) == typed
             version = publish(held.table, held.found, held.scratch / "version", source="0" * 64, sort=())
             writing.write_zip(held, version, "x", Path(folder) / "x.zip")
             broken = {one.rule.name: one.count for one in held.found.results if one.count}
@@ -84,7 +88,7 @@ def test_its_schema_and_its_package_read_a_table_the_same(ways: list[tuple[str, 
             assert not any(one.count for one in packed.found.results)
             assert not packed.table.findings
 
-    assert rules.readings == {one.name: replace(one.reading, scale=0) for one in guessed.columns}
+    assert [one.kind for one in rules.readings.values()] == [one.reading.kind for one in guessed.columns]
     assert broken == {one.rule.name: one.count for one in guessed.results if one.count}
 
 

@@ -18,7 +18,11 @@ def test_each_new_word_counts_what_breaks_it(tmp_path: Path) -> None:
     number = {"type": "integer", "groupChar": ",", "missingValues": [{"value": "-99", "label": "No contestó"}]}
     day = {"type": "date", "format": "%d/%m/%Y", "constraints": {"exclusiveMaximum": "03/02/2024"}}
     fields = [
-        {"name": "n", **number, "constraints": {"exclusiveMinimum": 0, "minimum": 0, "maximum": "1,000"}},
+        {
+            "name": "n",
+            **number,
+            "constraints": {"exclusiveMinimum": 0, "minimum": 0, "maximum": "1,000", "enum": [0, 1000]},
+        },
         {"name": "color", "categories": [{"value": "rojo", "label": "Rojo"}]},
         {"name": "día", **day},
     ]
