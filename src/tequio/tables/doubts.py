@@ -81,11 +81,13 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
     """Return the findings of the guesses, and of what a spreadsheet left in any column."""
     asking = _Asking(table, language)
     found = list(asking.errors(columns))
+    shortest = {one.name: one.shortest for one in columns}
     for name, guess in guessing.guesses.items():
+        remarks = [one for one in guess.remarks if one.code != "zeros-lost" or shortest[name] < int(one.said)]
         found += [_open_finding(name, one, guess.reading) for one in sorted(guess.ambiguous)]
-        found += [one for remark in guess.remarks for one in asking.remark(name, remark)]
+        found += [one for remark in remarks for one in asking.remark(name, remark)]
         found += asking.missing(name, guess)
-        if guess.reading.kind in (Kind.DATE, Kind.DATETIME) and not guess.reading.zone:
+        if guess.reading.kind in (Kind.DATE, Kind.DATETIME) and guess.reading.zone == "none":
             for beside in guessing.weekdays:
                 found += weekdays.find_changed(table, language, name, beside, list(guessing.times[beside]))
     return found

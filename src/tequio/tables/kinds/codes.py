@@ -7,9 +7,9 @@ from collections import Counter
 from collections.abc import Collection, Sequence
 
 from tequio.tables.kinds.names import Name
+from tequio.tables.kinds.reading import SHORTENED
 from tequio.tables.kinds.written import Guess, Remark, Written, as_text
 
-SHORTENED = r" *[0-9]([.,][0-9]{1,5})?E\+(0[89]|[12][0-9]) *| *[0-9][.,][0-9]{4,5}e\+[12][0-9] *"
 _MOST_EXACT = 15  # digits that a spreadsheet keeps
 _LONG = 9  # digits, the same number in every cell
 _MOSTLY = 0.9
@@ -20,7 +20,11 @@ _DIALLED = re.compile(r"\+[09 ]{10,}")
 _OUTLINE = re.compile(r"9{1,4}(\.9{1,2})?")
 _DEEPER = re.compile(r"9{1,2}(\.9{1,2}){2,}\.?")
 _PERIODS = re.compile(r"(19|20)\d\d\.(0[1-9]|1[0-2])|(0?[1-9]|1[0-2])\.(19|20)\d\d")
-_WIDTHS = {("cve", "ent"): 2, ("cve", "mun"): 3, ("cve", "loc"): 4}  # of INEGI's keys, under INEGI's names
+_WIDTHS = {  # of INEGI's keys
+    (key, what): width
+    for key in ("cve", "clave")
+    for what, width in (("ent", 2), ("entidad", 2), ("mun", 3), ("loc", 4))
+}
 
 
 def guess_code(written: Written, numbers: Collection[str], name: Name) -> Guess | None:
@@ -32,7 +36,8 @@ def guess_code(written: Written, numbers: Collection[str], name: Name) -> Guess 
     is_named = is_bare and name.is_code(longest)
     is_keyed = len(digits.shapes) == len(numbers) and not name.is_amount and _are_municipalities(digits)
     if is_named or is_keyed or any(map(_ZERO.fullmatch, shapes)) or _are_long(digits, name):
-        return as_text(*_lost_zeros(digits, name, is_key=is_named or is_keyed), Remark("digits-lost", SHORTENED))
+        lost = [Remark("codes-kept")] if name.is_amount else _lost_zeros(digits, name, is_key=is_named or is_keyed)
+        return as_text(*lost, Remark("digits-lost", SHORTENED))
     if any(map(_DIALLED.fullmatch, shapes)):
         return as_text()
     if not name.is_amount and (_are_grouped_alike(written, shapes) or _is_numbering(written, numbers, name)):
@@ -72,6 +77,8 @@ def _lost_zeros(digits: Written, name: Name, *, is_key: bool) -> list[Remark]:
     if name.words in _WIDTHS and width <= _WIDTHS[name.words]:
         width = _WIDTHS[name.words]
         is_lost = min(lengths) < width
+    elif width >= 4 and lengths == {width} and "0".ljust(width, "9") in shapes:
+        is_lost = True  # if any row has fewer
     elif lengths != {width - 1, width} or width < 4 or "0".ljust(width - 1, "9") in shapes:
         is_lost = False
     elif "0".ljust(width, "9") in shapes:
@@ -114,13 +121,17 @@ def _is_numbering(written: Written, numbers: Collection[str], name: Name) -> boo
         return True
     pairs = [(int(whole), int(after)) for whole, after in parts if after]
     known = set(pairs)
-    if any(after == 10 and known & {(whole, 1), (whole, 9)} for whole, after in pairs):
-        return True
-    return _is_counted_up(pairs)
+    is_twice = any((whole, after * 10) in known for whole, after in pairs if after <= 3)
+    return is_twice or any((whole, 10) in known for whole, after in pairs if after == 9) or _is_counted_up(pairs)
 
 
 def _is_counted_up(pairs: Sequence[tuple[int, int]]) -> bool:
     """Tell whether each part of a plan begins at 1 and goes on by one, and none runs over as decimals do."""
     known = set(pairs)
     is_whole = all(after < 9 and (after == 1 or (whole, after - 1) in known) for whole, after in pairs)
-    return is_whole and len(pairs) >= _ENOUGH - 1 and 1 < len({whole for whole, _after in pairs}) < len(pairs)
+    return (
+        is_whole
+        and (1, 1) in known
+        and len(pairs) >= _ENOUGH - 1
+        and 1 < len({whole for whole, _after in pairs}) < len(pairs)
+    )

@@ -15,6 +15,7 @@ MONTH_FIRST = r" *(0?[1-9]|1[0-2])[-/. ](1[3-9]|[23][0-9])[-/. ][0-9]{2}.*"
 SERIAL = r"[1-6][0-9]{4}([.,][0-9]+)?"  # 1927 to 2091, as a spreadsheet counts days
 _PROBES, _MORE_PROBES = 3, 200  # cells of a shape that are read; and where they disagree
 _MAY_BE = re.compile(r"[09][^09]+[09]")
+_ISO = re.compile("9999-[09]9-[09]9")
 _CLOCK = re.compile(r"[09]:[09]9")
 _IN_NUMBERS = re.compile(r"\s*[09]{1,2}([-/. ])[09]{1,2}\1([09]{4}|[09]{2})(?![09]).*")
 _SHORT_YEAR = re.compile(r"[^09]*[09]{1,2}[^09:]+([09]{1,2}[^09:]+)?[09]{2}(?![09:])([ ,T].*:.*)?\s*")
@@ -56,7 +57,9 @@ def guess_day(written: Written, name: Name, habits: Habits, least: float) -> Gue
         Kind.DATETIME if any(map(_CLOCK.search, read)) else Kind.DATE,
         order=order,
         has_months=any(map(_IN_WORDS.match, read)),
-        zone=zone,
+        zone=zone or "none",
+        is_iso=all(map(_ISO.match, read)),
+        has_short_years=doubts["years"],
     )
     return Guess(reading, frozenset(one for one in doubts if doubts[one]), tuple(remarks), Habits(order=shown))
 

@@ -15,9 +15,9 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from tequio.tables.kinds import codes, days, numbers, words
+from tequio.tables.kinds import days, numbers, words
 from tequio.tables.kinds.names import Name
-from tequio.tables.kinds.reading import WRAPPED, Kind, Reading
+from tequio.tables.kinds.reading import SHORTENED, WRAPPED, Kind, Reading
 from tequio.tables.kinds.words import YES_NO, fold_text
 from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
 
@@ -68,8 +68,8 @@ def _guess_values(written: Written, missing: tuple[str, ...], name: Name, habits
     if found is None:
         is_mixed = written.count(parts) >= _MOSTLY * total and not name.is_outline
         found = as_text(*([Remark("numbers-among-text")] if is_mixed else []))
-        if any(re.fullmatch(codes.SHORTENED, cell) for cell in written.cells(one for one in parts if "E+" in one)):
-            found = as_text(Remark("digits-lost", codes.SHORTENED))
+        if any(re.fullmatch(SHORTENED, cell) for cell in written.cells(one for one in parts if "E+" in one)):
+            found = as_text(Remark("digits-lost", SHORTENED))
     return replace(found, remarks=(*found.remarks, *days.serial_days(written, name)))
 
 

@@ -23,6 +23,9 @@ _CODE = _DOCUMENT | _words(
 )
 _PERSON = _DOCUMENT | _words("celular cel movil fax whatsapp documento ci")
 _LONG_CODE = _PERSON | _words("cuenta tarjeta expediente referencia")
+_RATIO = _words("lat latitud lon lng longitud tasa indice promedio media porcentaje pct razon proporcion coeficiente")
+_COUNT = _words("poblacion habitantes personas viviendas hogares casos votos usuarios alumnos beneficiarios")
+_SCALED = _words("mil miles millones por km")
 _LABEL = _words("id folio numero num no nro ext exterior interior lote manzana partida serie")
 _OUTLINE = _words("hito numeral inciso apartado seccion capitulo articulo actividad compromiso version item")
 _DAY = _words("fecha fec fch date")
@@ -51,7 +54,17 @@ class Name:
     @property
     def is_amount(self) -> bool:
         """Tell whether it names what is added."""
-        return bool(self._head & _AMOUNT) and not _CODE.intersection(self.words[:1])
+        return bool(self._head & _AMOUNT) and not (_CODE | _DAY).intersection(self.words[:1])
+
+    @property
+    def is_ratio(self) -> bool:
+        """Tell whether it names what has decimals, and is seldom thousands."""
+        return bool(self._head & _RATIO)
+
+    @property
+    def is_count(self) -> bool:
+        """Tell whether it names what has no decimals, unless it is given in thousands or for each of something."""
+        return bool(self._head & _COUNT) and not (_RATIO | _SCALED).intersection(self.words)
 
     def is_code(self, digits: int = 0) -> bool:
         """Tell whether it names a code, where the cells have so many digits: a short “cuenta” is a count."""

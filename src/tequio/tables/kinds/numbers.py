@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from tequio.tables.kinds import codes, signs
 from tequio.tables.kinds.names import Name
-from tequio.tables.kinds.reading import MOST_DIGITS, Kind, Reading
+from tequio.tables.kinds.reading import MOST_DIGITS, SHORTENED, Kind, Reading
 from tequio.tables.kinds.signs import Around
 from tequio.tables.kinds.values import NotAValue, digits_of
 from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text, escape
@@ -52,6 +52,8 @@ def guess_number(written: Written, parts: Parts, name: Name, habits: Habits, lea
         return code if 2 * written.count(read[marks]) >= written.count() else None
     if written.count(read[marks]) < least * written.count():
         return None
+    if all(re.fullmatch(r"\([09]+\)", shape) for shape in read[marks]):  # calls of notes, or area codes
+        return as_text()
     strays = [shape.strip() for shape in written.shapes.keys() - read[marks]]
     if strays and (name.is_label or (marks == (".", "") and any(map(_TELLING.fullmatch, strays)))):
         return as_text(Remark("codes-kept" if name.is_label else "numbers-among-text"))
@@ -75,13 +77,13 @@ def _guess_amounts(written: Written, parts: Parts, marks: Marks, name: Name, hab
     powered = written.cells(shape for shape, (digits, _around) in parts.items() if _EXPONENT.search(digits))
     powers = [int(found[0][1:]) for cell in powered if (found := _EXPONENT.search(cell))]
     remarks = [Remark("unit", said=unit)] if unit else []
-    if any(re.fullmatch(codes.SHORTENED, cell) for cell in powered) and min(powers) > 4:
-        remarks.append(Remark("digits-lost", codes.SHORTENED))
+    if any(re.fullmatch(SHORTENED, cell) for cell in powered) and min(powers) > 4:
+        remarks.append(Remark("digits-lost", SHORTENED))
         if not name.is_amount:
             return as_text(remarks[-1])
     if any(abs(power) > _MOST_EXPONENT for power in powers):
         return as_text()
-    marks, shown, is_open = _settle_marks(written, parts, marks, unit, habits)
+    marks, shown, is_open = _settle_marks(written, parts, marks, name, habits)
     scales = _scales(parts, powered, marks)
     has_signs = any(around.unit or "(" in around.before for _digits, around in parts.values())
     reading = Reading(
@@ -96,7 +98,7 @@ def _guess_amounts(written: Written, parts: Parts, marks: Marks, name: Name, hab
     return Guess(reading, frozenset({"marks"} if is_open else ()), tuple(remarks), Habits(decimal=shown))
 
 
-def _settle_marks(written: Written, parts: Parts, marks: Marks, unit: str, habits: Habits) -> tuple[Marks, str, bool]:
+def _settle_marks(written: Written, parts: Parts, marks: Marks, name: Name, habits: Habits) -> tuple[Marks, str, bool]:
     """Return the marks, the one before decimals if the column shows it, and whether 1.234 may be read either way."""
     marked = {shape: digits for shape, (digits, _around) in parts.items() if "." in digits or "," in digits}
     found = [_EITHER.fullmatch(digits) for digits in marked.values()]
@@ -113,14 +115,17 @@ def _settle_marks(written: Written, parts: Parts, marks: Marks, unit: str, habit
     # Who writes 987 without decimals does not write 1.200 with them.
     if is_beside_small and (len(cells) >= _MANY or any(re.search(r"[.,]\d\d0", cell) for cell in cells)):
         return thousands, "", False
-    is_money = unit not in ("", signs.PERCENT)
+    units = {around.unit for _digits, around in parts.values()} - {""}
+    is_money = bool(units - {signs.PERCENT})
+    if name.is_count and not units:
+        return thousands, "", False
     if habits.decimal:
         is_decimal = habits.decimal == mark
         return decimals if is_decimal else thousands, "", is_decimal and (is_money or 3 in bare)
-    if unit == signs.PERCENT:
+    if signs.PERCENT in units or (name.is_ratio and mark == "." and not units):
         return decimals, "", False
     if mark == ",":
-        return thousands, "", not (is_money or is_beside_small)
+        return thousands, "", not (is_money or is_beside_small or (name.is_amount and not name.is_ratio))
     return thousands if is_money or (is_beside_small and 3 in bare) else decimals, "", True
 
 

@@ -25,6 +25,8 @@ class Order(StrEnum):
 
 
 MOST_DIGITS = 38  # of a decimal that is kept to the last of them
+# What is left of a long number that a spreadsheet showed in a narrow column: 1.23451E+11.
+SHORTENED = r" *[0-9]([.,][0-9]{1,5})?E\+(0[89]|[12][0-9]) *| *[0-9][.,][0-9]{4,5}e\+[12][0-9] *"
 WRAPPED = '="([0-9A-Za-z][0-9A-Za-z ./-]*)?"'  # how exports keep the zeros of 01000 from a spreadsheet
 
 
@@ -33,11 +35,11 @@ class Reading:
     """How the text of a column becomes values.
 
     `decimal` and `group` are the separators of numbers, `scale` the digits after the decimal one (at most). `order` is
-    that of dates written in numbers; `short_years` tells that years of two digits occur. `yes`, `no` and `missing` are
+    that of dates written in numbers. `yes`, `no` and `missing` are
     the words that occur, as they are written; an empty cell is always missing.
 
     A guess adds `pattern`, of the numbers that are written as it has seen them, and the `signs` that stand around
-    these: SQL reads no others. `zone` is “UTC” or “offset” where every moment says one.
+    these: SQL reads no others. `zone` is “UTC” or “offset” where every moment says one, “none” where none does.
     """
 
     kind: Kind = Kind.STRING
@@ -54,6 +56,8 @@ class Reading:
     signs: tuple[str, ...] = ()
     unit: str = ""  # a currency, or %
     zone: str = ""
+    is_iso: bool = False  # every day is written 2024-03-05
+    has_short_years: bool = False
     is_wrapped: bool = False  # text that is written ="01000"
 
 

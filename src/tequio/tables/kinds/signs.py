@@ -37,7 +37,7 @@ _AFTER = re.compile(r"\s*(\)?)\s*([^)\s]*)\s*(\)?)\s*")
 
 @dataclass(frozen=True, slots=True)
 class Around:
-    """What stands before and after a number, and what that says. `is_letter`: its currency is a single letter."""
+    """What stands before and after a number, and what that says. `is_letter`: it may be a code, as Q1 or COP26."""
 
     before: str
     after: str
@@ -73,7 +73,8 @@ def _read_around(before: str, after: str) -> Around | None:
     if len(named) > 1 or (PERCENT in units and len(units) > 1):
         return None
     unit = next(iter(named or units), "")
-    return Around(before, after, unit, sign in ("-", "−", "("), fold_text(first[2]) in _LETTERS)
+    is_letter = fold_text(first[2]) in _LETTERS or before[-1:].isalpha()
+    return Around(before, after, unit, sign in ("-", "−", "("), is_letter)
 
 
 def one_unit(units: Collection[str]) -> str | None:

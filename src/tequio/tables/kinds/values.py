@@ -6,7 +6,7 @@ import re
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 
-from tequio.tables.kinds.reading import MOST_DIGITS, WRAPPED, Kind, Order, Reading
+from tequio.tables.kinds.reading import MOST_DIGITS, SHORTENED, WRAPPED, Kind, Order, Reading
 from tequio.tables.kinds.signs import one_unit, split_number
 from tequio.tables.kinds.words import MONTHS, WEEKDAYS, fold_text
 
@@ -15,7 +15,7 @@ Value = str | int | Decimal | date | datetime | bool | None
 _SIGNS = re.compile(r"\$|€|%|\b(?:mxn|m\.?n\.?|usd|pesos)(?=\W|\d|\Z)|\s", re.IGNORECASE)
 _BARE = re.compile(r"[-+]?(?:\d+(?:\.\d*)?|\.\d+)")
 _POWER = re.compile(r"[eE]([-+]?)[0-9]{1,3}\Z")
-_PIVOT = 50  # years of two digits from here on are of the last century
+PIVOT = 50  # years of two digits from here on are of the last century
 _CLOCK = re.compile(
     r"(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,](?P<fraction>\d+))?)?"
     r"(?: ?(?P<half>[ap])\.? ?m\.?)?"
@@ -65,13 +65,15 @@ def value_of(text: str | None, reading: Reading) -> Value:
 def number_of(text: str, reading: Reading) -> Decimal:
     """Read a number, to its last digit; raise NotAValue."""
     bare, is_negative = text.strip(), False
+    parts = split_number(text) if reading.pattern or reading.has_signs else None
     if reading.pattern:
-        parts = split_number(text)
         if parts is None or (parts[1].unit and one_unit({parts[1].unit, reading.unit}) != reading.unit):
             raise NotAValue(text)
         bare, is_negative = parts[0], parts[1].is_negative
-    elif reading.kind is Kind.INTEGER and _POWER.search(bare):  # 1.23E+11 has lost its digits
+    elif reading.kind is Kind.INTEGER and re.fullmatch(SHORTENED, bare):
         raise NotAValue(text)
+    elif parts:
+        bare, is_negative = re.sub(r"\s", "", parts[0]), parts[1].is_negative
     elif reading.has_signs:
         if bare.startswith("(") and bare.endswith(")"):
             bare, is_negative = bare[1:-1], True
@@ -192,4 +194,4 @@ def _first_real_day(ways: list[tuple[int, int, int]], weekday: int | None, text:
 def _read_year(text: str) -> int:
     if len(text) == 4:
         return int(text)
-    return int(text) + (1900 if int(text) >= _PIVOT else 2000)
+    return int(text) + (1900 if int(text) >= PIVOT else 2000)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from tequio.tables import engine
 from tequio.tables.kinds.reading import Kind, Order, Reading
+from tequio.tables.kinds.values import PIVOT
 from tequio.tables.kinds.words import MONTHS
 from tequio.tables.rules import shapes
 from tequio.tables.rules.language import Language
@@ -66,9 +67,14 @@ class DuckDB(Language):
         if reading.kind is Kind.DATETIME:
             return self._with_clock(cell, reading)
         order = "%d/%m/%Y" if reading.order is Order.DAY_FIRST else "%m/%d/%Y"
+        iso = (
+            f"WHEN {cell}[5] = '-' AND {cell}[8] = '-' AND length({cell}) = 10 AND {cell} >= '0001' "
+            f"THEN TRY_CAST({cell} AS DATE)"
+        )
+        if reading.is_iso:
+            return f"CASE {iso} END"
         return (
-            f"CASE WHEN {cell}[5] = '-' AND {cell}[8] = '-' AND length({cell}) = 10 AND {cell} >= '0001' "
-            f"THEN TRY_CAST({cell} AS DATE) "
+            f"CASE {iso} "
             f"WHEN {cell}[3] = '/' AND {cell}[6] = '/' AND length({cell}) = 10 AND NOT suffix({cell}, '0000') "
             f"THEN CAST(TRY_STRPTIME({cell}, '{order}') AS DATE) "
             f"ELSE TRY_CAST({self._iso(cell, reading)} AS DATE) END"
@@ -76,36 +82,48 @@ class DuckDB(Language):
 
     def _with_clock(self, cell: str, reading: Reading) -> str:
         plain = f"TRY_CAST({cell} AS TIMESTAMP)"  # which leaves an offset out
-        if reading.zone:
-            offset = f"regexp_extract({cell}, '([-+])([0-9]{{2}}):?([0-9]{{2}})?$', ['sign', 'hours', 'minutes'])"
-            hours, minutes = (
-                f"coalesce(TRY_CAST(({offset}).sign || ({offset}).{part} AS INTEGER), 0)"
-                for part in ("hours", "minutes")
-            )
-            zone, said = (
-                (shapes.UTC, plain)
-                if reading.zone == "UTC"
-                else (shapes.OFFSET, f"{plain} - to_minutes(60 * {hours} + {minutes})")
-            )
-            return f"CASE WHEN regexp_full_match({cell}, '{shapes.MOMENT}{zone}') THEN {said} END"
-        clock = f"regexp_extract({cell}, {self.literal(shapes.CLOCK + '$')})"
-        day = f"regexp_replace({cell}, {self.literal(shapes.CLOCK + '$')}, '')"
+        if reading.zone == "UTC":
+            return f"CASE WHEN regexp_full_match({cell}, '{shapes.MOMENT}{shapes.UTC}') THEN {plain} END"
+        zoned = (
+            f"WHEN regexp_full_match({cell}, '{shapes.MOMENT}{shapes.OFFSET}') "
+            f"THEN {plain} - to_minutes({self.minutes_east(cell)}) "
+        )
+        if reading.zone == "offset":
+            return f"CASE {zoned}END"
+        clock, day = self._split_at(cell, shapes.CLOCK, reading)
         hour = f"coalesce(nullif({clock}[2:], ''), '00:00')"
+        half, its_day = self._split_at(cell, shapes.HALF_DAY, reading)
+        bare = f"upper(regexp_replace({half}, '[ .]', '', 'g'))"
+        formats = "['%Y-%m-%d %I:%M:%S%p', '%Y-%m-%d %I:%M%p']"
         return (
             f"CASE WHEN regexp_full_match({cell}, '{shapes.MOMENT}') THEN {plain} "
-            f"ELSE TRY_CAST(concat({self._iso(day, reading)}, ' ', {hour}) AS TIMESTAMP) END"
+            f"{'' if reading.zone else zoned}"
+            f"WHEN lower(right(rtrim({cell}, '.'), 1)) = 'm' THEN TRY_STRPTIME({its_day} || ' ' || {bare}, {formats}) "
+            f"ELSE TRY_CAST({day} || ' ' || {hour} AS TIMESTAMP) END"
         )
+
+    def _split_at(self, cell: str, clock: str, reading: Reading) -> tuple[str, str]:
+        """Return the clock at the end of a cell, and the day before it as year-month-day."""
+        shape = self.literal(clock + "$")
+        return f"regexp_extract({cell}, {shape})", self._iso(f"regexp_replace({cell}, {shape}, '')", reading)
 
     def _iso(self, said: str, reading: Reading) -> str:
         """Return a day as year-month-day; NULL if it is written in a way of its own."""
+        if reading.is_iso:
+            return f"CASE WHEN regexp_full_match({said}, '{shapes.YEAR_FIRST}') THEN translate({said}, '/.', '--') END"
         first, second = ("2", "1") if reading.order is Order.DAY_FIRST else ("1", "2")
-        last = r"^([0-9]{1,2})[-/.]([0-9]{1,2})[-/.]([0-9]{4})$"
+        last = r"^([0-9]{1,2})[-/.]([0-9]{1,2})[-/.]([0-9]{2,4})$"
         whens = [*([self._in_words(said)] if reading.has_months else [])]
         whens += [
             f"WHEN regexp_full_match({said}, '{shapes.YEAR_FIRST}') THEN regexp_replace({said}, '[/.]', '-', 'g')",
             f"WHEN regexp_full_match({said}, '{shapes.YEAR_LAST}') "
             rf"THEN regexp_replace({said}, '{last}', '\3-\{first}-\{second}')",
         ]
+        if reading.has_short_years:
+            whens += [
+                f"WHEN regexp_full_match({said}, '{shapes.SHORT_YEAR_LAST}') "
+                rf"THEN {_century(said)} || regexp_replace({said}, '{last}', '\3-\{first}-\{second}')"
+            ]
         return f"CASE {' '.join(whens)} END"
 
     def _in_words(self, said: str) -> str:
@@ -116,6 +134,11 @@ class DuckDB(Language):
             f"WHEN contains({said}, ' de ') THEN CASE WHEN regexp_full_match({said}, '{shapes.IN_WORDS}') "
             f"THEN concat(right({said}, 4), '-', {month}, '-', split_part({said}, ' ', 1)) END"
         )
+
+
+def _century(said: str) -> str:
+    """Return what stands before the year of two digits with which a day ends."""
+    return f"CASE WHEN right({said}, 2) >= '{PIVOT}' THEN '19' ELSE '20' END"
 
 
 def _signed_shape(reading: Reading) -> str:

@@ -130,6 +130,14 @@ class Language(ABC):
         whens = " ".join(f"WHEN {self.literal(word)} THEN {self._value_sql(value)}" for word, value in read)
         return f"coalesce({said}, CASE {self.name(column)} {whens} END)"
 
+    def minutes_east(self, cell: str) -> str:
+        """Return the offset at the end of a moment, in minutes; 0 if it ends otherwise."""
+        sign, hours, minutes = (
+            f"regexp_extract({cell}, '([-+])([0-9]{{2}}):?([0-9]{{0,2}})$', {n})" for n in (1, 2, 3)
+        )
+        hours, minutes = (f"coalesce(try_cast(concat({sign}, '0', {one}) AS INTEGER), 0)" for one in (hours, minutes))
+        return f"(60 * {hours} + {minutes})"
+
     def _guessed_number(self, column: str, reading: Reading) -> str:
         """Return a cell as a double if it is written as the guess has seen it, NULL if not."""
         changes = [(sign, "-" if sign in ("(", "−") else "") for sign in reading.signs]

@@ -56,7 +56,24 @@ class Spark(Language):
         said = f"nullif(substring(regexp_extract({cell}, {shape}, 0), 2), '')"
         clock = f"coalesce(regexp_replace({said}, '^([0-9]):', '0$1:'), '00:00')"
         day = self._iso(f"regexp_replace({cell}, {shape}, '')", reading)
-        return f"try_cast(concat({day}, ' ', {clock}) AS TIMESTAMP_NTZ)"
+        local = f"try_cast(regexp_extract({cell}, '^({shapes.MOMENT})', 1) AS TIMESTAMP_NTZ)"
+        return (
+            f"CASE WHEN {self._matches_whole(cell, shapes.MOMENT)} THEN {local} "
+            f"WHEN {self._matches_whole(cell, shapes.MOMENT + shapes.OFFSET)} "
+            f"THEN {local} - make_dt_interval(0, 0, {self.minutes_east(cell)}, 0) "
+            f"WHEN {self._matches_whole(cell, '.*' + shapes.HALF_DAY)} THEN {self._with_half_day(cell, reading)} "
+            f"ELSE try_cast(concat({day}, ' ', {clock}) AS TIMESTAMP_NTZ) END"
+        )
+
+    def _with_half_day(self, cell: str, reading: Reading) -> str:
+        """Return a moment that ends in “a. m.” or “p. m.”."""
+        shape = self.literal(shapes.HALF_DAY + r"\z")
+        clock = f"regexp_extract({cell}, {shape}, 0)"
+        is_late = f"CASE WHEN {clock} RLIKE '[Pp]' THEN 12 ELSE 0 END"
+        hour = f"try_cast(regexp_extract({clock}, '([0-9]+)', 1) AS INTEGER) % 12 + {is_late}"
+        day = self._iso(f"regexp_replace({cell}, {shape}, '')", reading)
+        rest = f"regexp_extract({clock}, '(:[0-9:]+)', 1)"
+        return f"try_cast(concat({day}, ' ', lpad(CAST({hour} AS STRING), 2, '0'), {rest}) AS TIMESTAMP_NTZ)"
 
     def _matches_whole(self, said: str, pattern: str) -> str:
         # Java's $ also stands before a line break at the end; \z does not.

@@ -152,6 +152,21 @@ def test_there_is_no_year_0(session: Any, cell: str) -> None:
     assert value is None
 
 
+def test_offsets_fractions_and_halves_of_the_day_are_read_by_both_engines(session: Any) -> None:
+    cells = [
+        *("2024-04-06T23:30:00-06:00", "2024-04-07T05:30:00.250Z", "2024-04-07 11:00:00+0530", "2024-04-07 05:30:00.5"),
+        *("2024-04-06 20:00:00-03:30", "2024-04-07 05:30", "7/4/2024 12:05 a. m.", "07/04/2024 12:05:09 PM"),
+    ]
+    asked = "SELECT a, {} FROM (VALUES " + ", ".join(f"('{cell}')" for cell in cells) + ") AS said(a)"
+    reading = READINGS["moment"]
+
+    far = Cluster(session).rows(asked.format(Spark({"a": reading}).value("a")))
+    with table([{"a": None}]) as on:
+        near = on.rows(asked.format(on.language({"a": reading}).value("a")))
+
+    assert dict(far) == dict(near) == {cell: value_of(cell, reading) for cell in cells}
+
+
 def test_without_the_extra_it_says_how_to_install_it() -> None:
     with pytest.raises(Unreadable) as no:
         distributed._module("pysail.there_is_none")
