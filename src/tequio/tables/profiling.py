@@ -6,6 +6,8 @@ What is far away is judged by the middle half of an even sample of the rows (Tuk
 
 from __future__ import annotations
 
+import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -23,6 +25,7 @@ MOST_COMMON = 10
 _SLIPS = 0.01  # of the values: fewer, written in another way, are no format
 _FAR = 3.0  # times the middle half beyond which a number is far away
 _NUMERIC = (Kind.INTEGER, Kind.NUMBER)
+_LETTERS, _FIGURE = re.compile(r"[^\W\d_]+"), re.compile("9[9., ]*")
 _BROKEN = ("Ã", "â€", "\ufffd")  # UTF-8 that was read as something else, and letters that were lost
 
 
@@ -145,23 +148,18 @@ def sample_values(
 def _ways(on: Local, language: Language, column: str) -> tuple[str, ...]:
     """Return the ways in which a column writes its values, the commonest first; the few of a handful are slips."""
     cell, value = language.name(column), language.value(column)
-    is_number = language.readings[column].kind in _NUMERIC
-    # Numbers differ by their signs; days by what parts them, and by whether the year comes first.
-    alike = "'[0-9][0-9., ]*', '9'" if is_number else "'[0-9]{1,2}', '9'"
-    shape = f"regexp_replace({cell if is_number else _years(cell)}, {alike}, 'g')"
-    words = f"regexp_replace({shape}, '\\pL+', 'a', 'g')"
-    rows = on.rows(
-        f"SELECT count(*), min(regexp_replace({cell}, '[0-9]', '9', 'g')) FROM "
-        f"(SELECT {cell}, {words} AS way FROM {on.sample} WHERE {value} IS NOT NULL) AS written "
-        "GROUP BY way ORDER BY 1 DESC, 2"
+    shapes = on.rows(
+        f"SELECT translate({cell}, '012345678', '999999999'), count(*) FROM {on.sample} "
+        f"WHERE {value} IS NOT NULL GROUP BY 1 ORDER BY 1"
     )
-    all_ = sum(count for count, _way in rows)
-    return tuple(way for count, way in rows if count >= _SLIPS * all_)
-
-
-def _years(cell: str) -> str:
-    """Return a cell with Y for its year of four digits."""
-    return f"regexp_replace({cell}, '[0-9]{{4}}', 'Y')"
+    # Numbers differ by their signs; days by what parts them, and by whether the year comes first.
+    is_number = language.readings[column].kind in _NUMERIC
+    times, shown = Counter[str](), dict[str, str]()
+    for shape, count in shapes:
+        way = _LETTERS.sub("a", shape)
+        way = _FIGURE.sub("9", way) if is_number else way.replace("9999", "Y", 1).replace("99", "9")
+        times[shown.setdefault(way, shape)] += count
+    return tuple(shape for shape, count in times.most_common() if count >= _SLIPS * times.total())
 
 
 def _count_categories(on: Engine, column: str, few: Scan) -> list[tuple[str, int]]:
