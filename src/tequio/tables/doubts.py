@@ -49,6 +49,10 @@ _WARNINGS: Mapping[str, Says] = {
         "Column “%(column)s”: some of its numbers are percentages and some are not (45%% beside 0.3). It stays text. "
         "Write all of them in one scale."
     ),
+    "mixed-marks": _(
+        "Column “%(column)s”: some of its numbers have a point before their decimals and some a comma. It stays text. "
+        "Write all of them in one way."
+    ),
     "zeros-lost": ngettext(
         "Column “%(column)s”: 1 code has fewer than %(said)s digits, so its leading zero seems lost (1001 for 01001). "
         "None was added. Export the column as text.",
@@ -81,9 +85,9 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
     """Return the findings of the guesses, and of what a spreadsheet left in any column."""
     asking = _Asking(table, language)
     found = list(asking.errors(columns))
-    shortest = {one.name: one.shortest for one in columns}
+    even = {one.name: str(one.shortest) for one in columns if one.shortest == one.longest}
     for name, guess in guessing.guesses.items():
-        remarks = [one for one in guess.remarks if one.code != "zeros-lost" or shortest[name] < int(one.said)]
+        remarks = [one for one in guess.remarks if one.code != "zeros-lost" or even.get(name) != one.said]
         found += [_open_finding(name, one, guess.reading) for one in sorted(guess.ambiguous)]
         found += [one for remark in remarks for one in asking.remark(name, remark)]
         found += asking.missing(name, guess)

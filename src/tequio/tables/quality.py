@@ -80,6 +80,7 @@ _UNLIKE = (
     "ambiguous-years",
     "ambiguous-marks",
     "mixed-currencies",
+    "mixed-marks",
     "mixed-scales",
     "mixed-order",
     "zeros-lost",

@@ -29,6 +29,8 @@ _WIDTHS = {  # of INEGI's keys
 
 def guess_code(written: Written, numbers: Collection[str], name: Name) -> Guess | None:
     """Return the guess of a column of codes; None if the cells of the shapes `numbers` may be added."""
+    if name.is_code():
+        written, numbers = _without_fraction(written, numbers)
     shapes = {shape.strip() for shape in numbers}
     digits = written.only(shape for shape in numbers if shape.strip().isdecimal())
     longest = max(len(re.sub(r"\D", "", shape)) for shape in shapes)
@@ -43,6 +45,15 @@ def guess_code(written: Written, numbers: Collection[str], name: Name) -> Guess 
     if not name.is_amount and (_are_grouped_alike(written, shapes) or _is_numbering(written, numbers, name)):
         return as_text(Remark("codes-kept"))
     return None
+
+
+def _without_fraction(written: Written, numbers: Collection[str]) -> tuple[Written, Collection[str]]:
+    """Return codes as they were before a program took them for decimals (64000.0), if one did."""
+    cells = written.cells(numbers)
+    if not all(cell.endswith(".0") for cell in cells):
+        return written, numbers
+    whole = Written.of({cell.removesuffix(".0"): written.times[cell] for cell in cells})
+    return (whole, list(whole.shapes)) if all(map(str.isdecimal, whole.shapes)) else (written, numbers)
 
 
 def _are_long(digits: Written, name: Name) -> bool:
@@ -87,7 +98,7 @@ def _lost_zeros(digits: Written, name: Name, *, is_key: bool) -> list[Remark]:
         is_counted = any(cell.strip() in ("9" * (width - 1), "9" * (width - 2) + "8") for cell in digits.cells())
         # Documents of persons are counted upwards, and telephones are dialled in more than one way.
         is_lost = is_key and not is_counted and not name.is_of_person
-    return [Remark("zeros-lost", f" *[1-9][0-9]{{0,{width - 2}}} *", str(width))] if is_lost else []
+    return [Remark("zeros-lost", f" *[1-9][0-9]{{0,{width - 2}}}([.]0)? *", str(width))] if is_lost else []
 
 
 def _are_grouped_alike(written: Written, shapes: Collection[str]) -> bool:
@@ -113,7 +124,8 @@ def _is_numbering(written: Written, numbers: Collection[str], name: Name) -> boo
     if not may_be_numbering(numbers):
         return False
     parts = [cell.strip().partition(".")[::2] for cell in written.cells(numbers)]
-    if name.is_outline:
+    afters = {after for _whole, after in parts}
+    if name.is_code() or (name.is_outline and "0" not in afters and afters & {"1", "01"}):
         return True
     if any(after.startswith("0") for _whole, after in parts):
         return False

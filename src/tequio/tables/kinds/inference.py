@@ -24,7 +24,6 @@ from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
 __all__ = ["LEAST", "Guess", "guess", "judge"]
 
 LEAST = 0.9
-_MOSTLY = 0.6  # of a column of text: so many numbers in it are worth a word
 _LONGEST_WORD = 30
 _DIGIT = re.compile("[09]")
 
@@ -60,16 +59,11 @@ def _is_silent(shape: str) -> bool:
 def _guess_values(written: Written, missing: tuple[str, ...], name: Name, habits: Habits, least: float) -> Guess:
     if any(shape[0] == "=" and re.fullmatch(WRAPPED, shape) for shape in written.shapes):
         return Guess(Reading(is_wrapped=True), remarks=(Remark("unwrapped"),))
-    total = written.count()
-    if written.count(filter(_DIGIT.search, written.shapes)) < min(least, 0.5) * total:
+    if written.count(filter(_DIGIT.search, written.shapes)) < min(least, 0.5) * written.count():
         return _guess_boolean(written, missing)
     parts = numbers.split_shapes(written)
     found = numbers.guess_number(written, parts, name, habits, least) or days.guess_day(written, name, habits, least)
-    if found is None:
-        is_mixed = written.count(parts) >= _MOSTLY * total and not name.is_outline
-        found = as_text(*([Remark("numbers-among-text")] if is_mixed else []))
-        if any(re.fullmatch(SHORTENED, cell) for cell in written.cells(one for one in parts if "E+" in one)):
-            found = as_text(Remark("digits-lost", SHORTENED))
+    found = found or as_text(*([Remark("digits-lost", SHORTENED)] if any("E+" in one for one in parts) else []))
     return replace(found, remarks=(*found.remarks, *days.serial_days(written, name)))
 
 

@@ -26,7 +26,7 @@ _LONG_CODE = _PERSON | _words("cuenta tarjeta expediente referencia")
 _RATIO = _words("lat latitud lon lng longitud tasa indice promedio media porcentaje pct razon proporcion coeficiente")
 _COUNT = _words("poblacion habitantes personas viviendas hogares casos votos usuarios alumnos beneficiarios")
 _SCALED = _words("mil miles millones por km")
-_LABEL = _words("id folio numero num no nro ext exterior interior lote manzana partida serie")
+_LABEL = _words("id folio numero num no nro ext exterior interior lote manzana partida")
 _OUTLINE = _words("hito numeral inciso apartado seccion capitulo articulo actividad compromiso version item")
 _DAY = _words("fecha fec fch date")
 _EVENT = _words("dia inicio fin termino vencimiento vigencia nacimiento recepcion emision corte periodo mes")
@@ -83,7 +83,7 @@ class Name:
     @property
     def is_outline(self) -> bool:
         """Tell whether it may name the numbering of a plan: 1.1, 1.2."""
-        return self.is_label or (bool(self.words) and set(self.words) <= _OUTLINE | _LABEL | _ABOUT)
+        return self.is_label or self._is_only(_OUTLINE | _LABEL)
 
     @property
     def is_day(self) -> bool:
@@ -93,4 +93,7 @@ class Name:
     @property
     def is_event(self) -> bool:
         """Tell whether it names a date, or what happens on one."""
-        return self.is_day or (bool(self.words) and set(self.words) <= _EVENT | _ABOUT)
+        return self.is_day or self._is_only(_EVENT)
+
+    def _is_only(self, known: frozenset[str]) -> bool:
+        return bool(self._head) and set(self.words) <= known | _ABOUT

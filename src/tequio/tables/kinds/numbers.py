@@ -22,6 +22,7 @@ _MARKS: tuple[Marks, ...] = (
 )
 _EXPONENT = re.compile(r"[eE][-+]?[0-9]+")
 _EITHER = re.compile(r"9{1,3}([.,])999")
+_MOSTLY = 0.6  # of a column of text: so many numbers in it are worth a word
 _MOST_EXPONENT = 19
 _MOST_WAYS = 16  # of what stands around the numbers
 _FIXED = 3  # decimals up to which their number is a way of writing
@@ -51,13 +52,22 @@ def guess_number(written: Written, parts: Parts, name: Name, habits: Habits, lea
     if code := codes.guess_code(written, read[marks], name):
         return code if 2 * written.count(read[marks]) >= written.count() else None
     if written.count(read[marks]) < least * written.count():
-        return None
+        return _guess_mixed(written, read, name, least)
     if all(re.fullmatch(r"\([09]+\)", shape) for shape in read[marks]):  # calls of notes, or area codes
         return as_text()
     strays = [shape.strip() for shape in written.shapes.keys() - read[marks]]
     if strays and (name.is_label or (marks == (".", "") and any(map(_TELLING.fullmatch, strays)))):
         return as_text(Remark("codes-kept" if name.is_label else "numbers-among-text"))
     return _guess_amounts(written, {shape: parts[shape] for shape in read[marks]}, marks, name, habits)
+
+
+def _guess_mixed(written: Written, read: Mapping[Marks, list[str]], name: Name, least: float) -> Guess | None:
+    """Return the guess of a column that no one pair of marks reads enough of, if it is mostly numbers."""
+    share = written.count({shape for shapes in read.values() for shape in shapes}) / written.count()
+    if share < _MOSTLY or name.is_outline:
+        return None
+    is_of_marks = share >= least and any(re.search(r"[.,][09]{1,2}\b", shape) for shape in read[",", "."])
+    return as_text(Remark("mixed-marks" if is_of_marks else "numbers-among-text"), Remark("digits-lost", SHORTENED))
 
 
 def _reads(digits: str, marks: Marks) -> bool:

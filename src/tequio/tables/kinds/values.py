@@ -23,7 +23,7 @@ _CLOCK = re.compile(
     r"(?: ?(?:Z|[A-Z]{3,4}|(?:UTC|GMT)?(?P<east>[-+])(?P<hours>[01]\d)(?::?(?P<minutes>[0-5]\d))?))?",
     re.IGNORECASE,
 )
-_WEEKDAY = re.compile(r"(?P<name>[a-z]{3,9})\.?,? +(?=\d)")
+_WEEKDAY = re.compile(r"(?P<name>[a-z]{3,9})\.?,? +(?=\d)(?!\d+, \d{4})")  # “Mar 5, 2021” is in March
 # In lower case, without accents and without a weekday before them.
 _DAYS = tuple(
     re.compile(shape)

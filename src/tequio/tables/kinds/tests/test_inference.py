@@ -85,6 +85,7 @@ def test_separators_and_digits_of_numbers() -> None:
         ("", "01/2024|10/2024"),
         ("", "ene-24|feb-24"),
         ("", "12.345.678|30.111.222|9.876.543|27.654.321|41.222.333"),
+        ("hito", "1.1|2.3"),
         ("DNI", "12.345.678|9.876.543"),
         ("Número de teléfono", "2345678|22345678"),
         ("C.P.", "64000|44100"),
@@ -126,6 +127,8 @@ def test_what_cannot_be_added_is_text(name: str, cells: str) -> None:
         ("", "$5 MXN|$7|9 pesos", "5"),
         ("Población", "12.345|45.678", "12345"),
         ("habitantes", "12 345|45 678", "12345"),
+        ("a", "1.1|7.5", "1.1"),
+        ("actividad", "55.1|61.0", "55.1"),
         ("latitud", "19.426|20.671", "19.426"),
         ("presupuesto", "123456789|234567891", "123456789"),
         ("monto", "1001|9002|14039|19039|31051", "1001"),
@@ -155,6 +158,7 @@ def test_where_nothing_decides_between_thousands_and_decimals_that_is_said(cells
     [
         ("", "1001|9002|14039|19039|31051", True),
         ("codigo_postal", "8001|28013", True),
+        ("cp", "64000.0|1000.0", True),
         ("CVE_ENT", "1|9|19", True),
         ("clave", "1|20|300|4000", False),
         ("clave", "998|999|1000|1001", False),
@@ -167,3 +171,10 @@ def test_a_zero_seems_lost_where_codes_are_one_digit_short(name: str, cells: str
 
 def test_dates_in_both_orders_are_told() -> None:
     assert [one.code for one in guess(["25/04/2021", "26/04/2021", "04/27/2021"]).remarks] == ["mixed-order"]
+
+
+@pytest.mark.parametrize("cells", ["1,5|2.5|3,25|4.75", "1.234,56|1,234.56"])
+def test_numbers_with_both_decimal_marks_stay_text_and_are_told(cells: str) -> None:
+    found = guess(cells.split("|"))
+
+    assert (found.reading.kind, found.remarks[0].code) == (Kind.STRING, "mixed-marks")

@@ -29,6 +29,7 @@ EUROPEAN = Reading(Kind.NUMBER, decimal=",", group=".", has_signs=True)
         ("viernes, 5 de marzo de 2021", date(2021, 3, 5)),
         ("05-mar-2021", date(2021, 3, 5)),
         ("5 SEP. 2021", date(2021, 9, 5)),
+        ("Mar 5, 2021", date(2021, 3, 5)),
         ("March 5, 2021", date(2021, 3, 5)),
         ("  5/3/2021 ", date(2021, 3, 5)),
     ],
