@@ -85,7 +85,10 @@ class Held:
         while low < high and len(rows) < most:  # more than once only where blank rows were deleted
             begin, end = (max(low, high - step), high) if from_end else (low, min(high, low + step))
             order = "DESC" if from_end else "ASC"
-            rows += self._fetch(f"rowid >= {begin} AND rowid < {end} ORDER BY rowid {order} LIMIT {most}")
+            # First their ids alone: to sort whole rows takes memory for every column.
+            asked = f"SELECT rowid FROM data WHERE rowid >= {begin} AND rowid < {end} ORDER BY 1 {order} LIMIT {most}"
+            if ids := [rowid for (rowid,) in self.connection.execute(asked).fetchall()]:
+                rows += self._fetch(f"rowid BETWEEN {min(ids)} AND {max(ids)}")
             low, high, step = (low, begin, step * 8) if from_end else (end, high, step * 8)
         places = [bisect.bisect_left(self.long, one, key=lambda row: row[0]) for one in (start, stop)]
         rows = sorted([*rows, *self.long[places[0] : places[1]]], key=lambda row: row[0])

@@ -18,6 +18,7 @@ _BLOCK, _LEAST_BLOCK = 262_144, 16_384  # bytes: the largest that DuckDB knows, 
 _VECTOR, _GROUP = 2_048, 122_880  # rows that it handles at once, and that it stores together
 _NO_DISK = ("max_temp_directory_size", os.strerror(errno.ENOSPC), os.strerror(errno.EDQUOT))
 _NARROW = 32  # columns for which these are right
+_WIDE = 256  # columns beyond which one thread works: each holds some rows of every column
 
 
 @contextmanager
@@ -35,7 +36,7 @@ def open_database(
         config={
             "memory_limit": f"{limits.memory}B",
             "default_block_size": block_bytes(width),
-            "threads": limits.threads,
+            "threads": limits.threads if width <= _WIDE else 1,
             "temp_directory": str(scratch),
             "autoinstall_known_extensions": False,
             "autoload_known_extensions": False,

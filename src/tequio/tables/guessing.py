@@ -21,6 +21,7 @@ from tequio.tables.rules.engine import Engine
 from tequio.tables.rules.rule import Readable, Rule
 
 _SAMPLE = 2_000  # rows from which the kind of a column is guessed, at least
+_SAMPLE_CELLS = 400_000  # of a table of very many columns, fewer rows
 _FIRST = 200  # rows that are always among them
 _MOST_ROUNDS = 3  # after which a column that still changes is text
 
@@ -29,7 +30,8 @@ class Guessing:
     """The guesses of some columns of a table."""
 
     def __init__(self, on: Engine, columns: Sequence[str], rows: int) -> None:
-        self.on, self.step, self.rounds = on, max(1, rows // _SAMPLE), 0
+        sampled = min(_SAMPLE, max(_FIRST, _SAMPLE_CELLS // max(len(columns), 1)))
+        self.on, self.step, self.rounds = on, max(1, rows // sampled), 0
         self.sample = self._take_sample(columns)
         self.times = {name: Counter(filter(None, cells)) for name, cells in self.sample.items()}
         self.guesses = {name: judge(times, name=name) for name, times in self.times.items()}

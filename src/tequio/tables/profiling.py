@@ -18,7 +18,7 @@ from tequio.tables.rules.checking import Checked
 from tequio.tables.rules.engine import Engine
 from tequio.tables.rules.language import Language
 from tequio.tables.rules.local import Local
-from tequio.tables.rules.scan import Scan
+from tequio.tables.rules.scan import Scan, in_batches
 
 MOST_CATEGORIES = 500  # different values up to which all of them are counted
 MOST_COMMON = 10
@@ -136,11 +136,11 @@ def sample_values(
     """
     language = on.language(readings)
     numbers = [one for one in columns if readings.get(one, TEXT).kind in _NUMERIC]
-    middle = {}
-    if numbers:
-        asked = ", ".join(f"quantile_disc({language.value(one)}, [0.25, 0.75])" for one in numbers)
+    middle: dict[str, tuple[float, float]] = {}
+    for some in in_batches(numbers):
+        asked = ", ".join(f"quantile_disc({language.value(one)}, [0.25, 0.75])" for one in some)
         (found,) = on.rows(f"SELECT {asked} FROM {on.sample}")
-        middle = {one: (half[0], half[1]) for one, half in zip(numbers, found, strict=True) if half}
+        middle |= {one: (half[0], half[1]) for one, half in zip(some, found, strict=True) if half}
     written = [one for one in columns if readings.get(one, TEXT).kind in (*_NUMERIC, Kind.DATE, Kind.DATETIME)]
     return middle, {one: _ways(on, language, one) for one in written}
 

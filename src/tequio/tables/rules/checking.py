@@ -19,7 +19,7 @@ from tequio.tables.limits import Unreadable
 from tequio.tables.rules.engine import Catalogue, Engine
 from tequio.tables.rules.language import Language, Odd
 from tequio.tables.rules.rule import Compared, Drift, Listed, Readable, Required, RowTest, Rule, Sums, Unique
-from tequio.tables.rules.scan import ROW, Scan, read
+from tequio.tables.rules.scan import ROW, Scan, in_batches, read
 
 MOST_ODD = 10_000  # distinct cells of a column that Python is shown
 _LONGEST = 200  # characters of a cell in an example
@@ -117,7 +117,12 @@ class _Counting:
         for column, scan in self.few.items():
             self._count_faults(scan, [place for place, home in homes.items() if home == column], [column])
         rest = [place for place, home in homes.items() if not home and place not in self.compared]
-        self._count_faults(Scan(self.on.table), rest, [one for one in columns if one not in self.few])
+        *batches, last = in_batches([one for one in columns if one not in self.few]) or [[]]
+        for some in batches:
+            here = [place for place in rest if set(some).issuperset(self.rules[place].columns)]
+            self._count_faults(Scan(self.on.table), here, some)
+            rest = [place for place in rest if place not in self.counts]
+        self._count_faults(Scan(self.on.table), rest, last)
         self._query_counts(*self._whole_scan, self.compared, [])
 
     def result(self, place: int, number: Callable[[int], int]) -> Result:

@@ -12,6 +12,7 @@ from tequio.tables.rules.language import Language
 
 # No header has two spaces in a row (loading.name_columns), so these are no column's names.
 TIMES, CELL, VALUE, ROW = "  times", "  cell", "  value", "  row"
+_AT_ONCE = 32
 
 
 @dataclass(frozen=True)
@@ -36,6 +37,11 @@ class Scan:
     def distinct(self, cell: str) -> str:
         """Return the aggregate of how many different cells there are: exact where they stand here once each."""
         return f"count({cell})" if self.times else f"approx_count_distinct({cell})"
+
+
+def in_batches(columns: Sequence[str]) -> list[Sequence[str]]:
+    """Return columns so many at a time as one question may be about: each takes its own memory."""
+    return [columns[start : start + _AT_ONCE] for start in range(0, len(columns), _AT_ONCE)]
 
 
 def read(scan: Scan, language: Language, columns: Sequence[str]) -> tuple[Scan, Language]:
