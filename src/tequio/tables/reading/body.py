@@ -48,7 +48,7 @@ _NAME = re.compile(
     r"dependencia|entidad|municipio|actividad|compromiso|indicador|meta|estatus|observaciones|tel[eé]fono|correo|"
     r"variable|significado|valor|monto|cantidad)"
 )  # what columns are often called
-_ERROR = re.compile(r"#[¡¿]?[\w/]+[!?]|#N/[AD]|#+", re.IGNORECASE)  # what a spreadsheet could not work out or show
+_ERROR = re.compile(r"#[¡¿]?[\w/]+[!?]|#N/[AD]", re.IGNORECASE)  # what a spreadsheet could not work out
 _TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
 
 
