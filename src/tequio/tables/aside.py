@@ -90,8 +90,9 @@ class Held:
             if ids := [rowid for (rowid,) in self.connection.execute(asked).fetchall()]:
                 rows += self._fetch(f"rowid BETWEEN {min(ids)} AND {max(ids)}")
             low, high, step = (low, begin, step * 8) if from_end else (end, high, step * 8)
-        places = [bisect.bisect_left(self.long, one, key=lambda row: row[0]) for one in (start, stop)]
-        rows = sorted([*rows, *self.long[places[0] : places[1]]], key=lambda row: row[0])
+        low, high = (bisect.bisect_left(self.long, one, key=lambda row: row[0]) for one in (start, stop))
+        rows += self.long[max(low, high - most) : high] if from_end else self.long[low : min(high, low + most)]
+        rows.sort(key=lambda row: row[0])
         return rows[-most:] if from_end else rows[:most]
 
     def suspects(self, first: str, second: Collection[str]) -> list[Row]:

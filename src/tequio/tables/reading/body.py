@@ -28,7 +28,7 @@ from tequio.tables.reading.sheet import Row
 
 END = 1 << 62  # after the last row
 _TITLES = 4  # lone rows above the header of a second table
-_MOST_GAPS = 100  # below which a second table is looked for
+_MOST_GAPS = 100  # below which a second table is looked for; fewer in a table of more than ten columns
 _DENSE = 0.7  # of its cells are filled, in a table in which a row of one cell stands out
 _UNIT = re.compile(
     r"\(\D.*\)|\[.+\]|[$%€#°]\S{0,4}|[dmay]{1,4}[-/. ][dmay]{1,4}(?:[-/. ][dmay]{1,4})?(?: hh.*)?|aaaa|yyyy|hh:mm\S*|"
@@ -226,7 +226,7 @@ def _sections(lone: Sequence[Row], top: Sequence[Row], last: int, blank: Collect
 def _find_second(table: Table, parts: Sequence[set[str]], blank: Sequence[int]) -> int:
     """Return the number of the row at which another table begins, below a blank row; END if there is none."""
     starts = [number + 1 for number, after in pairwise([*blank, END]) if after != number + 1]
-    for start in starts[:_MOST_GAPS] if len(parts) > 1 else ():
+    for start in starts[: max(3, _MOST_GAPS * 10 // max(10, len(parts)))] if len(parts) > 1 else ():
         rows = table.between(start, END, NEAR)
         head = next((at for at, (_n, cells) in enumerate(rows[: _TITLES + 1]) if len(where_filled(cells)) > 1), None)
         if head is None or not could_name(rows[head][1]) or _is_header(rows[head][1], parts):
@@ -253,10 +253,12 @@ def _begins_table(row: Cells, above: Sequence[Cells], below: Sequence[Cells], pa
         is_year = kind_of(row[named[0]]) == "year"
         if len(named) > 1 or kinds != usual_kinds(above, len(row)) or (is_alike and not is_year):
             return True
-    if any(text in one for text in texts for one in parts) or sum(bool(_NAME.fullmatch(text)) for text in texts) > 1:
+    usual = sum(bool(_NAME.fullmatch(text)) for text in texts)
+    if usual > 1 or len(set(texts) & set().union(*parts)) * 3 >= len(texts):
         return True
     # Among words alone, another table has other columns, or words where the first has none.
     shapes = [{tuple(where_filled(cells)) for cells in rows} for rows in (above, [row, *below])]
     is_other_shape = len(shapes[0]) == len(shapes[1]) == 1 and shapes[0] != shapes[1]
+    is_other_shape &= bool(usual) or filled[-1] >= len(parts) or not parts[filled[-1]]
     has_words = any(set(map(kind_of, column_of(below, at))) == {"text"} for at in named_columns(row, above))
     return len(below) > 1 and len(above) > 1 and (has_words or (is_other_shape and not recurring_columns(row, below)))

@@ -83,7 +83,7 @@ def tail(rows: Sequence[Row], width: int) -> Tail:
             loose = []
         elif not loose and data.is_stray(cells, filled):
             strays.append(number)
-        elif len(filled) * 2 <= width and all(kind_of(cells[column]) == "text" for column in filled):
+        elif len(filled) * 2 <= width and _is_words(cells, filled):
             loose.append((number, cells))
         else:
             break
@@ -141,6 +141,13 @@ def _is_total(cells: Cells, filled: Sequence[int]) -> bool:
     texts = [text_of(cells[column]) for column in filled]
     others = [text for text in texts if not is_filler(text) and not TOTAL.fullmatch(text)]
     return bool(others) and all(kind_of(text) in {"number", "year"} for text in others)
+
+
+def _is_words(cells: Cells, filled: Sequence[int]) -> bool:
+    """Say whether a row is one text, or several as those of signatures are."""
+    if len(filled) == 1:
+        return kind_of(cells[filled[0]]) == "text"
+    return not any(re.search(r"[\d@]", text_of(cells[column])) for column in filled)
 
 
 def _first_label(cells: Cells) -> tuple[int, str]:

@@ -21,7 +21,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import islice, pairwise
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
@@ -161,8 +161,8 @@ def _first_wide(rows: Sequence[Cells]) -> int | None:
         width = max(width, len(used & set(where_filled(rows[widest]))))
     least = max(1, min(2, width), width * _WIDE)
     wide = [index for index, count in enumerate(counts) if count >= least]
-    unlabelled = [index for index in wide if not _is_label(rows[index]) and not _is_remark(rows, index, width)]
-    return _skip_numbers(rows, unlabelled or wide)
+    unlabelled = (index for index in wide if not _is_label(rows[index]) and not _is_remark(rows, index, width))
+    return _skip_numbers(rows, list(islice(unlabelled, 3)) or wide)
 
 
 def _skip_numbers(rows: Sequence[Cells], wide: Sequence[int]) -> int:
@@ -301,7 +301,7 @@ def _is_usual(sort: str, column: Sequence[str]) -> bool:
 
 def _sort_of(text: str) -> str:
     """Return whether a text is an address, a year, a person or a key, and of what shape; "" for any other."""
-    if _ADDRESS.fullmatch(text):
+    if _ADDRESS.fullmatch(text[:200]):
         return "address"
     if kind_of(text) == "year":
         return "year"

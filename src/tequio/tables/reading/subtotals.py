@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
-from itertools import islice, takewhile
+from itertools import takewhile
 
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 from tequio.tables.reading.ending import TOTAL
@@ -14,7 +14,7 @@ from tequio.tables.reading.sheet import Row
 FIRST = r"(?:sub[ -]?)?total(?:es)?\b|sumas?\b"  # how its first cell begins
 SECOND = ("Subtotal", "SUBTOTAL", "Total ", "TOTAL ")  # or the second, beside the name of its group
 _LONGEST = 5_000  # rows that one subtotal may add
-_MOST = 2_000  # that are added up
+_ENOUGH = 50  # that were right, after which the others are believed
 _MISSES = 5  # more than those that were right, after which “Total” is taken for a category
 _LABEL = re.compile(FIRST, re.IGNORECASE)
 _WHOLE = re.compile(r"total\b.*|nacional|estatal|(?:todo el )?pa[ií]s|tod[oa]s\b.*|estados unidos mexicanos", re.I)
@@ -25,7 +25,10 @@ def find(between: Callable[[int, int, int], list[Row]], suspects: Sequence[Row],
     """Return the subtotals among some rows; `between` gives the rows of the table, and `gaps` part their blocks."""
     found: list[tuple[Row, int, bool]] = []
     start = misses = 0
-    for number, cells in islice((row for row in suspects if _label(row[1])), _MOST):
+    for number, cells in (row for row in suspects if _label(row[1])):
+        if len(found) >= _ENOUGH and not misses:
+            found.append(((number, cells), 0, False))
+            continue
         block = between(max(start, number - _LONGEST), number, _LONGEST)
         start, label = number + 1, _label(cells)
         size = next((len(rows) for rows in _blocks(block, gaps) if _adds_up(cells, rows)), 0)

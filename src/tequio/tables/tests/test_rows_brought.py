@@ -146,6 +146,7 @@ def test_what_is_no_data_is_set_aside_and_named(file: Path, case: str) -> None:
         "m,a,b¶León,1,2¶Romita,,¶Silao,3,4¶Celaya,5,6¶Ocampo,,¶Tarimoro,7,8",
         "oficio,a¶Nota 1,1¶Nota 2,2¶Nota 3,",
         "id,texto¶1,hola¶2,uno que¶sigue aquí¶3,otro",
+        "m,a,nota¶León,uno,p¶Silao,dos,q¶¶Romita,tres,¶Celaya,cuatro,¶Ocampo,cinco,",
         "m,a,b¶Abasolo,,¶León,1,2¶Silao,3,4",
         "obra,fecha,costo¶Pozo,pendiente,N/D¶Aula,01/02/2024,3¶Vado,02/02/2024,4",
         "insumo,unidad,costo¶Arena,kg,¶Cal,kg,3¶Agua,litros,4",
@@ -272,6 +273,13 @@ def test_every_letter_is_read_in_its_encoding(file: Path, data: bytes) -> None:
     table = read(file, data)
 
     assert (table.columns, table.rows[0]) == (["n", "dicho"], ("1", "¿Qué año?"))
+
+
+def test_many_subtotals_are_counted_in_one_finding_and_all_kept_aside(file: Path) -> None:
+    table = read(file, "m,a¶" + "¶".join(f"x,{n}¶y,1¶Subtotal,{n + 1}¶," for n in range(1, 61)))
+
+    assert [one.count for one in table.findings if one.is_loss] == [60]
+    assert table.aside == [(4 * n, ["Subtotal", str(n + 1)]) for n in range(1, 61)]
 
 
 def test_a_narrow_table_above_a_wide_one_is_no_title(file: Path) -> None:
