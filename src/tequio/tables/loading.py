@@ -15,6 +15,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import TextIO
 
 import duckdb
 
@@ -27,6 +28,7 @@ from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading import body
 from tequio.tables.reading.delimited import Delimited
 from tequio.tables.reading.dialect import rows_of
+from tequio.tables.reading.runs import Run, Runs, as_rows
 from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
 
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
@@ -262,7 +264,8 @@ def _load_rows(
     fit = _Fit(len(columns), first)
     with clean.open("w", encoding="utf-8", newline="") as file:
         # With both in its line break, the writer quotes cells that hold either.
-        csv.writer(file, lineterminator="\r\n").writerows(fit.fit_rows(rows))
+        single = fit.write_runs(rows, file) if isinstance(rows, Runs) else rows
+        csv.writer(file, lineterminator="\r\n").writerows(fit.fit_rows(single))
     scan = _read_csv(clean, columns, ends="\r\n", longest=fit.longest)
     connection.execute(f"CREATE TABLE data AS SELECT * FROM {scan}")
     clean.unlink()
@@ -282,6 +285,16 @@ class _Fit:
         self.blank: list[int] = []
         self.aside: list[Row] = []
         self.short: list[int] = []
+
+    def write_runs(self, rows: Runs, file: TextIO) -> Iterator[Row]:
+        """Write the runs that follow the last row as they are, and yield all other rows."""
+        for one in rows.remaining:
+            if isinstance(one, Run) and one.numbers[0] == self.next:
+                file.write(one.as_csv())
+                self.next, self.kept = one.numbers.stop, self.kept + len(one.numbers)
+                self.longest = max(self.longest, one.size)
+            else:
+                yield from as_rows([one])
 
     def fit_rows(self, rows: Iterable[Row]) -> Iterator[Sequence[str | None]]:
         """Yield the rows that fit, each as wide as the header."""

@@ -23,7 +23,9 @@ _SAME = {
     **dict.fromkeys(["US$", "U$S", "U$D", "DÓLARES", "DOLARES", "DLL", "DLLS"], "USD"),
     **dict.fromkeys(["MX$", "MXP", "M.N."], "MXN"),
     **dict.fromkeys(["€", "EUROS"], "EUR"),
-    **{"£": "GBP", "S/": "PEN", "PESOS": "$"},
+    "£": "GBP",
+    "S/": "PEN",
+    "PESOS": "$",
 }
 _PESOS = {"MXN", "COP", "CLP", "ARS", "UYU", "DOP", "CUP"}
 # A dollar sign with the language that it was chosen from: [$$-80A] or [$$-es-MX].

@@ -88,19 +88,18 @@ class Package:
 
     def parse(
         self,
-        name: str,
+        name: str | Iterator[bytes],
         *,
         start: Start,
         end: End | None = None,
         text: Text | None = None,
         is_long: bool = False,
-        pieces: Iterator[bytes] | None = None,
     ) -> Iterator[None]:
         """Read a part of XML, calling back for what is met, and pause after each piece.
 
         Names come without their namespaces: programs choose their own prefixes, and strict workbooks other addresses.
         In a long part whose root has no prefix, names come as they are written, which takes half of the time.
-        `pieces` are the part's bytes, where the caller reads some of them by itself.
+        Who reads some of a part by itself gives the other bytes in place of its name.
         """
         parser = expat.ParserCreate() if is_long else expat.ParserCreate(namespace_separator=" ")
         parser.buffer_text = True
@@ -117,7 +116,7 @@ class Package:
             parser.CharacterDataHandler = text
         parser.StartDoctypeDeclHandler = _refuse
         fed = 0
-        for piece in pieces or self.chunks(name):
+        for piece in self.chunks(name) if isinstance(name, str) else name:
             fed += len(piece)
             self._feed(parser, piece, last=False)
             if fed - max(parser.CurrentByteIndex, 0) > _LONGEST_TAG:
@@ -137,6 +136,13 @@ class Package:
         """Read a part of XML to its end."""
         for _piece in self.parse(name, start=start, end=end, text=text):
             pass
+
+
+def read_again(file: IO[bytes]) -> Iterator[bytes]:
+    """Yield the bytes of a temporary file from its beginning."""
+    file.seek(0)
+    while piece := file.read(_CHUNK):
+        yield piece
 
 
 def too_big() -> Unreadable:

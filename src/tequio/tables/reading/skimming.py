@@ -10,9 +10,9 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 
+from tequio.tables.limits import Limits
 from tequio.tables.reading import archive
 from tequio.tables.reading.grid import letters_of
-from tequio.tables.reading.package import Package
 
 WIDEST = 256  # columns of a pattern
 _LONGEST = 1 << 18  # bytes that are held back while an element does not end
@@ -21,12 +21,13 @@ _DECLARATION = re.compile(
     rb"(?:\xef\xbb\xbf)?(?:<\?xml version=.1\.0.(?: encoding=.utf-8.)?(?: standalone=.\w+.)? ?\?>)?", re.IGNORECASE
 )
 _ODD_ENTITY = re.compile("&(?!(?:amp|lt|gt|quot|apos|#[0-9]{1,7}|#x[0-9A-Fa-f]{1,6});)")
-_NUMBERED = re.compile("&#(x?)([0-9A-Fa-f]+);")
+_NUMBERED = re.compile("(&#x?[0-9A-Fa-f]+;)")
+_VALUE = r'(?:<v>|<is><t(?: xml:space="preserve"|)>)([^<]*+)(?:</v>|</t></is>)'
 _ATTRIBUTE = re.compile(r' ([A-Za-z][\w:]*)="([\w.:+ -]*)"', re.ASCII)
 
 
 def skim(
-    package: Package, part: str, tag: str, count_ended: Callable[[], int], take: Callable[[str], bool]
+    chunks: Iterator[bytes], limits: Limits, tag: str, count_ended: Callable[[], int], take: Callable[[str], bool]
 ) -> Iterator[bytes]:
     """Yield the bytes of a part for the parser, but for the stretches of whole elements that `take` takes.
 
@@ -34,8 +35,8 @@ def skim(
     """
     opening, closing = f"<{tag}".encode(), f"</{tag}>".encode()
     rest, begun, is_between, is_first = b"", 0, False, True
-    is_plain = package.limits.most_cell > 2 * _LONGEST
-    for chunk in package.chunks(part):
+    is_plain = limits.most_cell > 2 * _LONGEST
+    for chunk in chunks:
         data = rest + chunk
         cut = data.rfind(closing)
         if cut < 0 and len(data) < _LONGEST:
@@ -76,11 +77,13 @@ def resolve(texts: Sequence[str]) -> Sequence[str]:
         return texts
     for name, character in [("&lt;", "<"), ("&gt;", ">"), ("&quot;", '"'), ("&apos;", "'")]:
         joined = joined.replace(name, character)
-    return _NUMBERED.sub(lambda found: _numbered(found[0]), joined).replace("&amp;", "&").split("\0")
+    pieces = _NUMBERED.split(joined)
+    pieces[1::2] = map(_resolve_number, pieces[1::2])
+    return "".join(pieces).replace("&amp;", "&").split("\0")
 
 
 @lru_cache(maxsize=1024)
-def _numbered(reference: str) -> str:
+def _resolve_number(reference: str) -> str:
     code = int(reference[3:-1], 16) if reference[2] == "x" else int(reference[2:-1])
     if not (code in {9, 10, 13} or 0x20 <= code < 0xD800 or 0xE000 <= code < 0xFFFE or 0xFFFF < code < 0x110000):
         raise archive.broken_file()
@@ -91,10 +94,17 @@ def _numbered(reference: str) -> str:
 def row_pattern(width: int) -> re.Pattern[str]:
     """Return the pattern of a row: number and attributes; attributes, formula and value of each cell; or the rest."""
     formula = r"<(f)(?: [^<>/]*+|)(?:/>|>[^<]*+</f>)"
-    value = r'(?:<v>|<is><t(?: xml:space="preserve"|)>)([^<]*+)(?:</v>|</t></is>)'
-    cell = rf'[0-9]++"([^<>/]*+)(?:>(?:{formula}|)(?:{value}|<v ?/>|)</c>|/>)'
-    cells = "".join(f'(?:<c r="{letters_of(column)}{cell}|)' for column in range(width))
-    return re.compile(rf'\s*+<row r="([0-9]{{1,9}})"([^<>/]*+)(?:>{cells}</row>|/>)|(.+)', re.DOTALL)
+    return _compile_row([rf"([^<>/]*+)(?:>(?:{formula}|)(?:{_VALUE}|<v ?/>|)</c>|/>)"] * width)
+
+
+def same_row_pattern(heads: Sequence[str]) -> re.Pattern[str]:
+    """Return a quicker one that gives values only: of cells without formulas, with these attributes in each column."""
+    return _compile_row([f'(?:{re.escape(head)}>{_VALUE}</c>|(?: s="[0-9]++"|) ?/>)' for head in heads])
+
+
+def _compile_row(cells: Sequence[str]) -> re.Pattern[str]:
+    each = "".join(f'(?:<c r="{letters_of(column)}[0-9]++"{cell}|)' for column, cell in enumerate(cells))
+    return re.compile(rf'\s*+<row r="([0-9]{{1,9}})"([^<>/]*+)(?:>{each}</row>|/>)|(.+)', re.DOTALL)
 
 
 @lru_cache(maxsize=1024)

@@ -18,7 +18,7 @@ _HELD = 80_000_000  # bytes of shared texts that stay in memory
 _KNOWN = 50_000  # days and codes that are remembered as they are shown
 _MOST_WAYS = 6  # of storing the cells of a column, beyond which they are read one by one
 _TRUTHS = {"1": "true", "0": "false"}
-_WHOLE = re.compile(r"(?:(?:[1-9][0-9]{0,14}+|0)\0)*")
+_WHOLE = re.compile(r"(?:[1-9][0-9]{0,14}+\0|0\0)*")
 _SHORT = re.compile(r"(?:-?[0-9]{1,15}+(?:\.[0-9]{1,22}+|)(?:[Ee]-0?[0-9]|)\0)*")
 _SHARED = re.compile(r'\s*+<si><t(?: xml:space="preserve"|)>([^<]*+)</t></si>|(.+)', re.DOTALL)
 _ESCAPED = re.compile("_x([0-9A-Fa-f]{4})_")
@@ -48,10 +48,8 @@ class SharedTexts:
         self._spoken = self._ended = 0
         self._most = package.limits.most_cells
         if part and package.has(part):
-            pieces = skimming.skim(package, part, "si", self._count_ended, self._take_many)
-            for _piece in package.parse(
-                part, start=self._start, end=self._end, text=self._take_text, is_long=True, pieces=pieces
-            ):
+            pieces = skimming.skim(package.chunks(part), package.limits, "si", self._count_ended, self._take_many)
+            for _piece in package.parse(pieces, start=self._start, end=self._end, text=self._take_text, is_long=True):
                 refuse_long(self._parts, package.limits)
         self._file.flush()
 
@@ -167,7 +165,8 @@ class Stored:
         by_row: dict[int, str] = {}
         for ((kind, shown), _texts, numbers), values in zip(groups, read, strict=True):
             if kind == "n" and not shown.kind:
-                self.seen.units.add(column, shown, list(compress(numbers, map("0".__ne__, values))))
+                counted = list(compress(numbers, map("0".__ne__, values))) if "0" in values else numbers
+                self.seen.units.add(column, shown, counted)
                 values = list(map(shown.pad, values)) if shown.zeros else values
             if len(numbers) == len(rows):
                 return values

@@ -85,7 +85,8 @@ class Survey:
             return _ABOUT_DATA
         measured = sum(any(kind_of(cell) != "text" for cell in row[1:]) for row in wide)
         is_wordy = max(map(len, rows)) <= 3 and measured * 2 < max(1, len(wide))
-        if is_wordy and (_ABOUT.fullmatch(name) or self._lists_sheets(name, rows)):
+        is_short = len(wide) < layout.SAMPLE / 2 or name.startswith(("indice", "index"))
+        if is_wordy and ((is_short and _ABOUT.fullmatch(name)) or self._lists_sheets(name, rows)):
             return _ABOUT_DATA
         if len(wide) < 2:
             return _TABLE if not tab.is_hidden and _is_list(top) else _WORDS

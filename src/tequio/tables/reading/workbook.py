@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import itertools
 import sys
+from collections import deque
 from collections.abc import Iterator, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass, field, replace
@@ -19,10 +20,11 @@ from tequio.tables.finding import Finding, note
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
 from tequio.tables.reading import layout
 from tequio.tables.reading.cells import where_filled
-from tequio.tables.reading.grid import Grid, GridSeen, Tab, letters_of
+from tequio.tables.reading.grid import GridSeen, Tab, letters_of
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.ods import Ods
 from tequio.tables.reading.package import Package, too_wide
+from tequio.tables.reading.runs import Run, Runs, Stretch, as_grid, as_rows, hold_back
 from tequio.tables.reading.sheet import Margins, Row, Sheet
 from tequio.tables.reading.sniffing import OLE
 from tequio.tables.reading.tabbing import Survey, list_names
@@ -101,14 +103,17 @@ def _choose_tab(tabs_: Sequence[Tab], sheet: str | int) -> Tab:
 def _begin(package: Package | Xls, book: Xlsx | Ods | Xls, tab: Tab) -> Sheet | None:
     """Read the top of a sheet, None if it is empty; the package stays open until its rows have been read."""
     seen = GridSeen()
-    reading = _Reading(book.rows(tab, seen), seen, package.limits)
+    reading = _Reading(
+        book.rows(tab, seen) if isinstance(book, Ods) else book.stretches(tab, seen), seen, package.limits
+    )
     if not reading.begin():
         return None
     findings = [*_of_tabs(tab, book.tabs), *reading.findings]
-    return Sheet(tab.name, reading.header, _close_after(reading.rows(findings), package), findings, reading.margins)
+    rows = Runs(_close_after(reading.rows(findings), package))
+    return Sheet(tab.name, reading.header, rows, findings, reading.margins)
 
 
-def _close_after(rows: Iterator[Row], package: Package | Xls) -> Iterator[Row]:
+def _close_after(rows: Iterator[Row | Run], package: Package | Xls) -> Iterator[Row | Run]:
     with closing(package):
         yield from rows
 
@@ -133,7 +138,7 @@ def _of_tabs(tab: Tab, all_: Sequence[Tab]) -> list[Finding]:
 class _Reading:
     """The table in a grid: where it stands, and its rows."""
 
-    grid: Grid
+    grid: Iterator[Stretch]
     seen: GridSeen
     limits: Limits
     header: list[str] = field(default_factory=list)
@@ -150,10 +155,11 @@ class _Reading:
 
     def begin(self) -> bool:
         """Read the first rows and find the header among them; say whether there are any."""
-        self.top = list(itertools.islice(self.grid, layout.SAMPLE))
+        while len(self.top) < layout.SAMPLE and (one := next(self.grid, None)):
+            self.top += as_grid([one])
         if not self.top:
             return False
-        numbers, rows = _square_rows(self.top)
+        numbers, rows = _square_rows(self.top[: layout.SAMPLE])
         place = {number: index for index, number in enumerate(numbers)}
         spans = [
             replace(span, top=place[span.top], bottom=place.get(span.bottom, len(rows) - 1))
@@ -173,39 +179,57 @@ class _Reading:
         self.findings = layout.header_findings(rows, found, numbers)
         return True
 
-    def rows(self, findings: list[Finding]) -> Iterator[Row]:
+    def rows(self, findings: list[Finding]) -> Iterator[Row | Run]:
         """Yield the rows of the table; what was seen is added to the findings at the end."""
-        below = (row for row in itertools.chain(self.top, self.grid) if row[0] >= self.first)
-        kept = layout.without_tail(self._cut_rows(below), self.width, findings, self.margins.aside)
-        yield from self._fill_merged(kept)
+        below = itertools.chain((row for row in self.top if row[0] >= self.first), self.grid)
+        yield from self._fill_merged(self._without_tail(self._cut_rows(below), findings))
         findings += self.seen.findings(dict(enumerate(self.header, start=self.left)))
         end = min((number for number, _cells in self.margins.aside), default=sys.maxsize)
         findings += self.seen.units.findings(dict(enumerate(self.header, start=self.left)), range(self.first, end))
 
-    def _cut_rows(self, grid: Grid) -> Iterator[Row]:
-        """Yield rows as wide as the table, with the blank ones between them."""
-        before, columns = self.first - 1, range(self.left, self.left + self.width)
-        nothing = itertools.repeat(None)
-        for number, cells in grid:
-            gap = number - before - 1
-            if gap > _LONGEST_GAP:
-                self.seen.add("blank-rows-skipped", before + 2, text=f"{before + 2}–{number - 1}")
-                gap = 1
-            for blank in range(before + 1, before + 1 + gap) if gap else ():
-                yield blank, [None] * self.width
-            before = number
-            row = list(map(cells.pop, columns, nothing))
-            for column in cells:
-                self.seen.add("cells-outside", number, text=f"{letters_of(column)}{number}")
-            yield number, row
+    def _without_tail(self, rows: Iterator[Row | Run], findings: list[Finding]) -> Iterator[Row | Run]:
+        last: deque[Row | Run] = deque()
+        yield from hold_back(rows, layout.TAIL, last)
+        yield from layout.without_tail(as_rows(last), self.width, findings, self.margins.aside)
 
-    def _fill_merged(self, rows: Iterator[Row]) -> Iterator[Row]:
+    def _cut_rows(self, grid: Iterator[Stretch]) -> Iterator[Row | Run]:
+        """Yield rows as wide as the table, with the blank ones between them."""
+        before = self.first - 1
+        for one in grid:
+            if (
+                isinstance(one, Run)
+                and one.numbers[0] == before + 1
+                and (run := one.cut_columns(self.left, self.width))
+            ):
+                before = run.numbers[-1]
+                yield run
+                continue
+            for number, cells in one.grid() if isinstance(one, Run) else (one,):
+                if number > before + 1:
+                    yield from self._blank_rows(before, number)
+                before = number
+                row = [cells.pop(column, None) for column in range(self.left, self.left + self.width)]
+                for column in cells:
+                    self.seen.add("cells-outside", number, text=f"{letters_of(column)}{number}")
+                yield number, row
+
+    def _blank_rows(self, before: int, after: int) -> Iterator[Row]:
+        if after - before - 1 > _LONGEST_GAP:
+            self.seen.add("blank-rows-skipped", before + 2, text=f"{before + 2}–{after - 1}")
+            after = before + 2
+        return ((blank, [None] * self.width) for blank in range(before + 1, after))
+
+    def _fill_merged(self, some: Iterator[Row | Run]) -> Iterator[Row | Run]:
         """Give each merged cell's value to the cells that it covers and that are empty."""
         under: dict[int, tuple[int, str]] = {}  # column: until which row, what
+        for one in some:
+            if not under and self.seen.spans.keys().isdisjoint(one.numbers if isinstance(one, Run) else one[:1]):
+                yield one
+            else:
+                yield from self._fill_rows(as_rows([one]), under)
+
+    def _fill_rows(self, rows: Iterator[Row], under: dict[int, tuple[int, str]]) -> Iterator[Row]:
         for number, row in rows:
-            if not under and number not in self.seen.spans:
-                yield number, row
-                continue
             for span in self._starting_spans(number):
                 value = row[span.left - self.left] if span.left >= self.left else None
                 if value and span.left <= self.left and span.right - self.left >= self.width - 1 and self.width > 1:

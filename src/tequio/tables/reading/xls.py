@@ -12,6 +12,7 @@ import subprocess
 import sys
 import tempfile
 import weakref
+from collections.abc import Iterator
 from contextlib import ExitStack
 from itertools import compress, islice
 from pathlib import Path
@@ -24,6 +25,7 @@ from tequio.tables.reading.formats import Format
 from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.package import too_big
+from tequio.tables.reading.runs import Stretch, as_grid, gather
 from tequio.tables.reading.sniffing import unread_xls
 from tequio.tables.reading.stored import Stored
 
@@ -88,6 +90,10 @@ class Xls:
 
     def rows(self, tab: Tab, seen: GridSeen) -> Grid:
         """Yield the rows of a sheet that hold something."""
+        return as_grid(self.stretches(tab, seen))
+
+    def stretches(self, tab: Tab, seen: GridSeen) -> Iterator[Stretch]:
+        """Yield the same rows, many at once."""
         blocks, hidden, merged = self._sheets[tab.number - 1][2:]
         if len(merged) > _MOST_SPANS:
             raise too_big()
@@ -104,6 +110,4 @@ class Xls:
                 distinct = set(compress(keys, texts))
                 ways = [self._ways.get(key, ("n", formats.PLAIN)) for key in (keys if len(distinct) > 1 else distinct)]
                 columns.append(stored.read_column(texts, ways, numbers, column) if ways else texts)
-            for number, row in zip(numbers, zip(*columns, strict=True), strict=True):
-                if cells := dict(compress(enumerate(row), row)):
-                    yield number, cells
+            yield from gather(numbers, columns)

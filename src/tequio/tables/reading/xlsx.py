@@ -11,10 +11,11 @@ from __future__ import annotations
 import operator
 import posixpath
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from itertools import compress, islice, repeat
+from itertools import compress, islice
+from typing import IO
 
 from tequio.tables.finding import MOST_EXAMPLES
 from tequio.tables.limits import Unreadable
@@ -22,10 +23,12 @@ from tequio.tables.reading import archive, formats, skimming
 from tequio.tables.reading.formats import Format
 from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
 from tequio.tables.reading.layout import Span
-from tequio.tables.reading.package import Package, attribute, refuse_long, too_big, too_wide
+from tequio.tables.reading.package import Package, attribute, read_again, refuse_long, too_big, too_wide
+from tequio.tables.reading.runs import Stretch, as_grid, gather
 from tequio.tables.reading.stored import SharedTexts, Stored
 
 _MOST_SPANS = 200_000
+_MOST_PATTERNS = 8  # that are learnt from one sheet
 _MOST_FORMATS = 20_000
 _LAST_ROW = 1 << 31
 _LAST_COLUMN = 16_384
@@ -101,28 +104,31 @@ class Xlsx:
         found: dict[str, Top] = {}
         for part in {tab.part for tab in self.tabs[:MOST_SURVEYED]}:
             with suppress(Unreadable):
-                first = islice(self._read_grid(part, GridSeen()), count)
+                first = islice(as_grid(self._read_grid(self.package.chunks(part), GridSeen())), count)
                 found[part] = [(number, narrow(cells)) for number, cells in first]
         return {tab: found.get(tab.part) for tab in self.tabs}
 
     def rows(self, tab: Tab, seen: GridSeen) -> Grid:
         """Yield the rows of a sheet that hold something."""
+        return as_grid(self.stretches(tab, seen))
+
+    def stretches(self, tab: Tab, seen: GridSeen) -> Iterator[Stretch]:
+        """Yield the same rows, many at once where they were skimmed."""
         self._shared_texts()
-        seen.spans.update(_spans(self.package, tab.part))
-        yield from self._read_grid(tab.part, seen)
+        unpacked = self.package.scratch()
+        seen.spans.update(_spans(self.package.chunks(tab.part), unpacked))
+        yield from self._read_grid(read_again(unpacked), seen)
 
     def _shared_texts(self) -> SharedTexts:
         if self._texts is None:
             self._texts = SharedTexts(self.package, self._texts_part)
         return self._texts
 
-    def _read_grid(self, part: str, seen: GridSeen) -> Grid:
+    def _read_grid(self, chunks: Iterator[bytes], seen: GridSeen) -> Iterator[Stretch]:
         stored = Stored(seen, self.from_1904, self._shared_texts())
         reader = _Rows(self.styles, stored, seen, self.package.limits.most_cells)
-        pieces = skimming.skim(self.package, part, "row", reader.count_ended, reader.take_many)
-        for _piece in self.package.parse(
-            part, start=reader.start, end=reader.end, text=reader.text, is_long=True, pieces=pieces
-        ):
+        pieces = skimming.skim(chunks, self.package.limits, "row", reader.count_ended, reader.take_many)
+        for _piece in self.package.parse(pieces, start=reader.start, end=reader.end, text=reader.text, is_long=True):
             refuse_long(reader.parts, self.package.limits)
             yield from reader.ready
             reader.ready.clear()
@@ -136,7 +142,7 @@ class _Rows:
     stored: Stored
     seen: GridSeen
     left: int  # cells that may still come
-    ready: list[tuple[int, dict[int, str]]] = field(default_factory=list)
+    ready: list[Stretch] = field(default_factory=list)
     row: int = 0
     column: int = -1
     cells: dict[int, str] = field(default_factory=dict)
@@ -148,6 +154,8 @@ class _Rows:
     spoken: int = 0
     ended: int = 0
     width: int = 0  # of the pattern by which rows are skimmed
+    same: tuple[re.Pattern[str], list[str]] | None = None  # a quicker one, and the attributes of its columns
+    learnt: int = 0
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
         """Take the beginning of an element."""
@@ -243,27 +251,49 @@ class _Rows:
         """Take whole rows at once, if all of them are written in the usual way."""
         if block.count("<row") * self.width * 2 > len(block):  # so few of the pattern's cells that it is the slower way
             return False
+        return self._take_same(block) or self._take_varied(block)
+
+    def _take_same(self, block: str) -> bool:
+        """Take rows whose cells are written like those before them."""
+        if self.same is None:
+            return False
+        pattern, heads = self.same
+        written, tags, *cells, rests = zip(*pattern.findall(block), strict=True)
+        if rests[-1] or not (numbers := self._number_rows(written, tags)):
+            self.same = None
+            return False
+        ways = [[self._way_of(skimming.read_attributes(head) or {})] for head in heads]
+        self._keep_rows(numbers, cells, ways)
+        return True
+
+    def _take_varied(self, block: str) -> bool:
         written, tags, *cells, rests = zip(*skimming.row_pattern(self.width).findall(block), strict=True)
-        if rests[-1]:
+        said = {one: skimming.read_attributes(one) for one in set().union(*cells[::3])}
+        ways = {one: self._way_of(attributes) for one, attributes in said.items() if attributes is not None}
+        if rests[-1] or len(ways) < len(said) or not (numbers := self._number_rows(written, tags)):
             return False
+        self._count_formulas(numbers, cells, ways)
+        filled = [set(compress(heads, texts)) for heads, texts in zip(cells[::3], cells[2::3], strict=True)]
+        each = []
+        for heads, distinct in zip(cells[::3], filled, strict=True):
+            here = list({ways[one] for one in distinct})
+            each.append(list(map(ways.__getitem__, heads)) if len(here) > 1 else here or [ways[heads[0]]])
+        self._keep_rows(numbers, cells[2::3], each)
+        if self.learnt < _MOST_PATTERNS and all(len(one) < 2 for one in filled) and not any(map(any, cells[1::3])):
+            usual = [min(one, default="") for one in filled]
+            self.same, self.learnt = (skimming.same_row_pattern(usual), usual), self.learnt + 1
+        return True
+
+    def _number_rows(self, written: Sequence[str], tags: Sequence[str]) -> list[int]:
+        """Return the numbers of rows, and count the hidden ones; none unless they rise and are plainly written."""
         numbers = list(map(int, written))
-        heads = [set(column) for column in cells[::3]]
-        said = {one: skimming.read_attributes(one) for one in set(tags).union(*heads)}
-        known = {one: attributes for one, attributes in said.items() if attributes is not None}
-        if len(known) < len(said) or not all(map(operator.lt, [self.row, *numbers], numbers)):
-            return False
-        if hidden := {one for one in set(tags) if known[one].get("hidden") in {"1", "true"}}:
+        said = {one: skimming.read_attributes(one) for one in set(tags)}
+        if None in said.values() or not all(map(operator.lt, [self.row, *numbers], numbers)):
+            return []
+        if hidden := {one for one, attributes in said.items() if (attributes or {}).get("hidden") in {"1", "true"}}:
             for number in compress(numbers, map(hidden.__contains__, tags)):
                 self.seen.add("hidden-rows", number)
-        ways = {one: self._way_of(attributes) for one, attributes in known.items()}
-        self._count_formulas(numbers, cells, ways)
-        columns = []
-        for column, (head, texts) in enumerate(zip(cells[::3], cells[2::3], strict=True)):
-            here = list({ways[one] for one in (heads[column] if all(texts) else set(compress(head, texts)))})
-            each = list(map(ways.__getitem__, head)) if len(here) > 1 else here
-            columns.append(self.stored.read_column(skimming.resolve(texts), each, numbers, column) if here else texts)
-        self._keep_rows(numbers, columns)
-        return True
+        return numbers
 
     def _count_formulas(
         self, numbers: list[int], cells: Sequence[Sequence[str]], ways: dict[str, tuple[str, Format]]
@@ -282,26 +312,29 @@ class _Rows:
         if len(rows) > MOST_EXAMPLES:
             self.seen.counts["formulas", -1] += len(rows) - MOST_EXAMPLES
 
-    def _keep_rows(self, numbers: list[int], columns: Sequence[Sequence[str]]) -> None:
-        pairs: Iterator[Iterable[tuple[int, str]]] = map(enumerate, zip(*columns, strict=True))
-        if not all(map(all, columns)):
-            pairs = map(filter, repeat(operator.itemgetter(1)), pairs)
-        rows = list(map(dict, pairs))
-        self.left -= sum(map(len, rows))
+    def _keep_rows(
+        self, numbers: list[int], cells: Sequence[Sequence[str]], ways: Sequence[Sequence[tuple[str, Format]]]
+    ) -> None:
+        columns = [
+            self.stored.read_column(skimming.resolve(texts), ways[column], numbers, column) if any(texts) else texts
+            for column, texts in enumerate(cells)
+        ]
+        self.left -= sum(len(one) if all(one) else len(one) - one.count("") for one in columns)
         if self.left < 0:
             raise too_big()
-        self.ready += compress(zip(numbers, rows, strict=False), rows)
+        self.ready += gather(numbers, columns)
         self.row = numbers[-1]
 
 
 _MERGED = re.compile(rb"<(?:[\w.-]+:)?mergeCell\s[^<>]*?\bref\s*=\s*[\"']\$?([A-Z]+)\$?(\d+):\$?([A-Z]+)\$?(\d+)[\"']")
 
 
-def _spans(package: Package, part: str) -> dict[int, list[Span]]:
+def _spans(chunks: Iterator[bytes], copy: IO[bytes]) -> dict[int, list[Span]]:
     """Return the merged cells of a sheet by their first row; they stand at its end, so it is run through before."""
     found: dict[int, list[Span]] = {}
     count, rest = 0, b""
-    for piece in package.chunks(part):
+    for piece in chunks:
+        copy.write(piece)  # to unpack it again would take longer
         text = rest + piece
         end = 0
         for match in _MERGED.finditer(text) if b"mergeCell" in text else ():

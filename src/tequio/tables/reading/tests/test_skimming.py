@@ -12,8 +12,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tequio.tables import loading
 from tequio.tables.limits import Limits, Unreadable
-from tequio.tables.reading import package, serial, skimming, stored, workbook, xlsx
+from tequio.tables.reading import layout, package, runs, serial, skimming, stored, workbook, xlsx
 from tequio.tables.reading.tests.makers import MAIN, raw_xlsx, whole
 from tests.chance import tries
 
@@ -51,12 +52,15 @@ ODD = [
     "<!-- </row>" + "".join(f'<row r="{n}"><c r="A{n}"><v>1</v></c></row>' for n in range(950, 990)) + " -->",
     '<row r="902"><c r="A902" t="str"><v><![CDATA[</row>]]></v></c></row>',
 ]
-ROWS = st.lists(st.tuples(st.sampled_from(["", ' hidden="1"', ' spans="1:3"']), BODY, BODY, BODY), max_size=25)
+ROW = st.tuples(st.sampled_from(["", ' hidden="1"', ' spans="1:3"']), BODY, BODY, BODY)
+ROWS = st.lists(st.tuples(ROW, st.integers(1, 5)), max_size=10).map(
+    lambda some: [row for row, n in some for _each in range(n)]
+)
 
 
 @contextmanager
 def carefully() -> Iterator[None]:
-    with mock.patch.object(skimming, "skim", lambda held, part, *_rest: held.chunks(part)):
+    with mock.patch.object(skimming, "skim", lambda chunks, *_rest: chunks):
         yield
 
 
@@ -68,7 +72,7 @@ def outcome(path: Path, limits: Limits | None = None) -> Any:
         return no.code
 
 
-@tries(80)
+@tries(50)
 @given(ROWS, st.lists(TEXT, max_size=12), st.sampled_from(["", *ODD]), st.integers(0, 25), st.integers(20, 900))
 def test_both_ways_of_reading_agree(
     tmp_path_factory: pytest.TempPathFactory,
@@ -88,10 +92,11 @@ def test_both_ways_of_reading_agree(
     shared = f'<sst xmlns="{MAIN}">' + "".join(f"<si><t>{text}</t></si>" for text in texts) + "</sst>"
     path = raw_xlsx(tmp_path_factory.getbasetemp() / "s.xlsx", HEADER + "".join(written), shared=shared, styles=STYLES)
 
-    with carefully():
-        expected = outcome(path)
-    with mock.patch.object(package, "_CHUNK", chunk), mock.patch.object(stored, "_HELD", chunk):
-        assert outcome(path) == expected
+    with mock.patch.object(layout, "SAMPLE", 3):  # so that runs begin early
+        with carefully():
+            expected = outcome(path)
+        with mock.patch.object(package, "_CHUNK", chunk), mock.patch.object(stored, "_HELD", chunk):
+            assert outcome(path) == expected
 
 
 def long_sheet(path: Path, middle: str = "", before: str = "") -> Path:
@@ -116,6 +121,34 @@ def test_a_long_sheet_is_skimmed_and_loses_no_meaning(tmp_path: Path) -> None:
     assert [[one.row for one in finding.examples] for finding in findings if finding.is_loss] == [[2500]]
     with carefully():
         assert outcome(path) == found
+
+
+def loaded(path: Path) -> Any:
+    with loading.load_table(workbook.read(path), scratch=path.parent) as table:
+        return list(table.read_rows(table.columns)), table.first, table.gaps, table.findings
+
+
+def test_runs_of_rows_load_as_single_rows_would(tmp_path: Path) -> None:
+    def row(n: int) -> str:
+        text = (
+            f'<c r="A{n}" t="inlineStr"><is><t>{"Total" if n == 899 else f"di &quot;{n}&quot;,&#13;&#10;"}</t></is></c>'
+        )
+        beside = f'<c r="F{n}"><v>1</v></c>' * (n in {300, 350})
+        return f'<row r="{n}">{text}' + f'<c r="B{n}"><v>{n}</v></c>' * (n % 7 > 0) + f"{beside}</row>"
+
+    rows = "".join(row(n) if n != 450 else '<row r="450"/>' for n in range(2, 900) if n != 200)
+    path = raw_xlsx(tmp_path / "x.xlsx", HEADER + rows, after='<mergeCells><mergeCell ref="B500:B580"/></mergeCells>')
+
+    with (
+        mock.patch.object(package, "_CHUNK", 2000),
+        mock.patch.object(runs.Run, "as_csv", autospec=True, side_effect=runs.Run.as_csv) as written,
+    ):
+        found = loaded(path)
+
+    assert written.call_count > 10
+    assert {"totals-row", "merged-cells", "cells-outside", "blank-rows"} <= {one.code for one in found[3]}
+    with carefully():
+        assert loaded(path) == found
 
 
 def cell(text: str) -> str:

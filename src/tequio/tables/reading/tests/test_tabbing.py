@@ -67,6 +67,7 @@ def test_what_speaks_of_the_data_is_passed_over_in_a_note(make: Make, name: str)
 FIRST: dict[str, Rows] = {
     "Notas": [["alumno", "nota"], ["A1", 7], ["A2", 9]],
     "Índice": [["entidad", "índice"], ["Colima", 0.7], ["Sonora", 0.8]],
+    "Fuentes": [["fuente", "colonia"], *([f"Fuente {n}", "Centro"] for n in range(40))],
     "Lista": [["municipio"], ["León"], ["Silao"], ["Celaya"]],
     "Áreas": [["área", "tema"], ["Obras", "Calles"], ["Salud", "Vacunas"]],
 }
