@@ -20,6 +20,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any
 
+import duckdb
+
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import engine, loading
 from tequio.tables.assessment import Assessment, assess
@@ -28,7 +30,7 @@ from tequio.tables.limits import DEFAULT, Limits, Unreadable
 from tequio.tables.reading.opening import Source, open_table
 from tequio.tables.rules.engine import Catalogue
 from tequio.tables.rules.rule import Drift
-from tequio.tables.rules.schema import Schema
+from tequio.tables.rules.schema import BadRules, Schema
 
 if TYPE_CHECKING:
     from tequio.tables.packages.descriptor import Package
@@ -162,14 +164,19 @@ def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> 
             terms = replace(terms, schema=schema, catalogues={**lists, **(terms.catalogues or {})})
         source = _open_part(path, part, package, scratch, terms.limits)
         with loading.load_table(source, scratch=scratch, limits=terms.limits) as table:
-            found = assess(
-                table,
-                schema=terms.schema,
-                catalogues={**_read_own_lists(table, terms.schema), **(terms.catalogues or {})},
-                is_personal=terms.is_personal,
-                before=terms.before,
-            )
+            found = _assess_table(table, terms)
             yield Held(table, found, terms.schema, scratch, name, package.tell_about(name) if package else {})
+
+
+def _assess_table(table: loading.Loaded, terms: Terms) -> Assessment:
+    lists = {**_read_own_lists(table, terms.schema), **(terms.catalogues or {})}
+    try:
+        return assess(table, schema=terms.schema, catalogues=lists, is_personal=terms.is_personal, before=terms.before)
+    except (duckdb.InvalidInputException, duckdb.ParserException, duckdb.BinderException) as error:
+        if terms.schema is None:
+            raise
+        says = _("One of the rules cannot be followed: %(why)s")
+        raise BadRules("rules-failed", says, why=str(error).partition("\n")[0]) from error
 
 
 def _open_part(path: Path, part: str, package: Package | None, scratch: Path, limits: Limits) -> Source:

@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 from openpyxl import load_workbook
 
@@ -21,6 +21,7 @@ from tequio.tables.packages import writing
 from tequio.tables.rules import schema
 from tequio.tables.store.exporting import as_csv
 from tequio.tables.store.publishing import publish
+from tests.chance import tries
 
 WAYS = (
     ("1", "20", "-3", "S/D"),
@@ -67,7 +68,7 @@ def test_the_schema_tells_how_values_are_written_and_no_personal_one(described: 
     ]
 
 
-@settings(max_examples=3, deadline=None, derandomize=True)
+@tries(3)
 @given(st.permutations(WAYS), st.randoms(use_true_random=True))
 def test_its_schema_and_its_package_read_a_table_the_same(ways: list[tuple[str, ...]], chance: Any) -> None:
     rows = [[str(n), *(chance.choice(way) for way in ways)] for n in range(chance.randint(2, 20))]

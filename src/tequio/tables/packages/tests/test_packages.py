@@ -12,13 +12,14 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from tequio.tables import checked
 from tequio.tables.finding import Severity
 from tequio.tables.limits import DEFAULT, Unreadable
 from tequio.tables.packages import declared
+from tests.chance import tries
 
 AREAS = b"nombre,clave\nObras,01\nSalud,02\n"
 
@@ -152,6 +153,7 @@ def test_headers_of_several_rows_inline_rows_and_several_files(tmp_path: Path) -
         ({"schema": {"fields": name_fields("nombre")}}, ["column-extra"]),
         ({"schema": {"fields": name_fields("nombre", "cve")}}, ["column-misnamed"]),
         ({"schema": {"fields": [{"name": "nombre"}, {"name": "clave", "type": "duration"}]}}, ["rule-not-checked"]),
+        ({"schema": {"fields": [{"name": "nombre", "constraints": {"pattern": "a{5000}"}}]}}, ["rules-failed"]),
         ({"schema": {"fields": [7]}}, ["rules-field"]),
     ],
     ids=str,
@@ -195,7 +197,7 @@ def test_a_descriptor_that_is_none_is_refused(text: str, tmp_path: Path) -> None
     assert judge_one(tmp_path) == ["package-descriptor"]
 
 
-@settings(max_examples=60, deadline=None, derandomize=True)
+@tries(60)
 @given(
     st.lists(st.lists(st.text("añ,;|'\" \r\n", max_size=4), min_size=2, max_size=2), max_size=5),
     st.sampled_from(",;|"),
