@@ -72,12 +72,9 @@ _KINDS = {
 }
 _OURS = {"order", "compare", "sums", "implies", "drift", "severity"}
 _MATCHES = ("exact", "equal", "subset", "superset", "partial")
-# What of a reading the standard has no word for.
-BEYOND = tuple(
-    one.name
-    for one in fields(Reading)
-    if one.name not in {"kind", "decimal", "group", "scale", "has_signs", "yes", "no", "missing"}
-)
+# What of a reading the standard has no word for. Not what only spares a guess some work: the next file may differ.
+_STANDARD = {"kind", "decimal", "group", "has_signs", "yes", "no", "missing"}
+BEYOND = tuple(one.name for one in fields(Reading) if one.name not in {*_STANDARD, "scale", "zone", "is_iso"})
 _YES, _NO = ("true", "True", "TRUE", "1"), ("false", "False", "FALSE", "0")
 
 
