@@ -1,4 +1,4 @@
-"""Moves the rows that are no data from the table `data` to the table `aside`, and says which they were.
+"""Finds the rows that go from the table `data` to the table `aside`, and says which they are; loading.py moves them.
 
 What they are is told by reading/body.py; here the rows are found for it, in one look at the first two columns.
 """
@@ -88,7 +88,7 @@ class Held:
             # First their ids alone: to sort whole rows takes memory for every column.
             asked = f"SELECT rowid FROM data WHERE rowid >= {begin} AND rowid < {end} ORDER BY 1 {order} LIMIT {most}"
             if ids := [rowid for (rowid,) in self.connection.execute(asked).fetchall()]:
-                rows += self._fetch(f"rowid BETWEEN {min(ids)} AND {max(ids)}")
+                rows += self._rows_where(f"rowid BETWEEN {min(ids)} AND {max(ids)}")
             low, high, step = (low, begin, step * 8) if from_end else (end, high, step * 8)
         low, high = (bisect.bisect_left(self.long, one, key=lambda row: row[0]) for one in (start, stop))
         rows += self.long[max(low, high - most) : high] if from_end else self.long[low : min(high, low + most)]
@@ -107,41 +107,47 @@ class Held:
             for where in (lone, " OR ".join(starts))
             for (rowid,) in self.connection.execute(f"SELECT rowid FROM data WHERE {where} LIMIT {most}").fetchall()
         }
-        rows = self._fetch(f"rowid IN (SELECT {_unnest(found)})") if found else []
+        rows = self._rows_where(f"rowid IN (SELECT {_unnest(found)})") if found else []
         comments = [row for row in self.long if (row[1][0] or "").startswith("#")]
         return sorted([*rows, *comments], key=lambda row: row[0])
 
-    def move(self, body: Body) -> list[Finding]:
-        """Move what is no data, and return what is to be said of it."""
+    def list_findings(self, body: Body) -> list[Finding]:
+        """Return what is to be said of the rows that are no data, while they are still in the table."""
         findings = [_finding(code, _SAYS[code], rows, len(rows)).as_loss() for code, rows in body.parts.items()]
         findings += (_finding(code, _SAYS[code], rows, len(rows)) for code, rows in body.doubts.items() if rows)
         findings += ending.tail_findings(body.tail, body.end)
-        long = dict(self.long)
-        if ids := [self._rowid(number) for number in body.numbers if number not in long]:
-            self._move(f"rowid IN (SELECT {_unnest(ids)})")
         if body.second != END:
             rows = self.between(body.second, END, MOST_EXAMPLES)
-            count = self._move(f"rowid >= {self._rowid(body.second)}") + sum(one >= body.second for one in long)
+            below = f"SELECT count(*) FROM data WHERE rowid >= {self._rowid(body.second)}"
+            ((count,),) = self.connection.execute(below).fetchall()
+            count += sum(number >= body.second for number, _cells in self.long)
             findings.append(_finding("second-table", _SECOND, rows, count, row=body.second).as_loss())
         return findings
 
-    def _move(self, where: str) -> int:
+    def where_aside(self, body: Body) -> str:
+        """Return the condition that holds of the rows of `data` that are no data; "" if there are none."""
+        ids = [self._rowid(number) for number in body.numbers - set(dict(self.long))]
+        wheres = [f"rowid IN (SELECT {_unnest(ids)})"] if ids else []
+        if body.second != END:
+            wheres.append(f"rowid >= {self._rowid(body.second)}")
+        return " OR ".join(wheres)
+
+    def select_numbered(self, where: str) -> str:
+        """Return the query of some rows as `aside` has them: their numbers in the file, and their cells in a list."""
         cells = ", ".join(map(quote_name, self.columns))
         # From which rowid on how many gaps lie above.
         steps = {0: 0} | {gap - self.first - passed: passed + 1 for passed, gap in enumerate(self.gaps)}
-        self.connection.execute(
-            f"INSERT INTO aside SELECT {self.first} + place + passed, cells "
+        return (
+            f"SELECT {self.first} + place + passed, cells "
             f"FROM (SELECT rowid AS place, [{cells}] AS cells FROM data WHERE {where}) "
             f"ASOF JOIN (SELECT {_unnest(steps)} AS step, {_unnest(steps.values())} AS passed) ON place >= step"
         )
-        ((count,),) = self.connection.execute(f"DELETE FROM data WHERE {where}").fetchall()
-        return int(count)
 
     def _rowid(self, number: int) -> int:
         """Return the rowid of a row or, if it is not in the table, of the next."""
         return max(0, number - self.first - bisect.bisect_left(self.gaps, number))
 
-    def _fetch(self, where: str) -> list[Row]:
+    def _rows_where(self, where: str) -> list[Row]:
         found = self.connection.execute(f"SELECT rowid, * FROM data WHERE {where}").fetchall()
         return [(self.number(rowid), cells) for rowid, *cells in found]
 

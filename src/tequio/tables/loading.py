@@ -135,9 +135,11 @@ def _take_out(read: _Read, header: Sequence[str], margins: Margins, *, keeps_inn
         if keeps_inner
         else body.judge(held, header, read.blank, set(margins.headings))
     )
-    findings = held.move(found)
-    if findings:
+    findings = held.list_findings(found)
+    if where := held.where_aside(found):
+        made.connection.execute(f"INSERT INTO aside {held.select_numbered(where)}; DELETE FROM data WHERE {where}")
         made.rows = _count_rows(made.connection)
+    if findings:
         read.long = found.without(read.long)
         read.short = [number for number in read.short if number < found.second and number not in found.numbers]
     return findings

@@ -58,7 +58,7 @@ def find(sample: str, dialect: Dialect) -> Aligned | None:
             continue
         cuts = _find_cuts(filled[titles:])
         start = lines.index(filled[titles])
-        rows = [[line] if at < start else _cut(line, cuts) for at, line in enumerate(lines[: layout.SAMPLE])]
+        rows = [[line] if at < start else _split_line(line, cuts) for at, line in enumerate(lines[: layout.SAMPLE])]
         found = layout.find_header(rows)
         if len(cuts) > 1 and found.header_rows == (start,) and _is_header(rows[start], rows[start + 1 :]):
             says = _("The file has columns of fixed width. They were told apart by the blanks between them.")
@@ -108,7 +108,7 @@ def _is_header(cells: Cells, below: Sequence[Cells]) -> bool:
     return is_other or not all(firsts[:1]) or bool(named_columns(cells, below))
 
 
-def _cut(line: str, cuts: Sequence[int]) -> list[str | None]:
+def _split_line(line: str, cuts: Sequence[int]) -> list[str | None]:
     return [line[start:stop].strip() or None for start, stop in pairwise([*cuts, len(line) + cuts[-1]])]
 
 
@@ -126,7 +126,7 @@ def read_records(text: Path, skipped: int, cuts: Sequence[int], findings: list[F
                 yield number, [line.strip(), *[None] * (len(cuts) - 1)]
             else:
                 has_begun |= bool(_PADDING.search(line))
-                yield number, _cut(line, cuts)
+                yield number, _split_line(line, cuts)
     says = ngettext(
         "1 line does not keep to the width of the columns. All of it was put in the first: mend it in the file.",
         "%(n)s lines do not keep to the width of the columns. All of each was put in the first: mend them in the file.",

@@ -256,8 +256,25 @@ def test_what_was_written_well_comes_back_cell_by_cell(rows: list[list[str]]) ->
 
 LINES = st.sampled_from(
     [
-        *("León,1,2", "Silao,3,4", "7,8,9", "Romita,,", "Romita", "a,b,c,d", "", ",,", "m,n,o", "Año,Meta,", "0,,"),
-        *("# nota", "# a, b, c, d", ",pesos,%", "NORTE,,", "Subtotal,4,6", "Total,4,6", "Fuente: x", ",,Sur"),
+        "León,1,2",
+        "Silao,3,4",
+        "7,8,9",
+        "Romita,,",
+        "Romita",
+        "a,b,c,d",
+        "",
+        ",,",
+        "m,n,o",
+        "Año,Meta,",
+        "0,,",
+        "# nota",
+        "# a, b, c, d",
+        ",pesos,%",
+        "NORTE,,",
+        "Subtotal,4,6",
+        "Total,4,6",
+        "Fuente: x",
+        ",,Sur",
     ]
 )
 
