@@ -10,14 +10,13 @@ from dataclasses import replace
 
 from tequio.tables.mexico import names
 from tequio.tables.personal import kinds
-from tequio.tables.personal.setting import Noun, Setting, is_own, read_noun
-from tequio.tables.personal.sifting import Candidate, Candidates, Sought
-from tequio.tables.personal.tally import Tally, judge_candidates, spread
+from tequio.tables.personal.setting import PLACES, Noun, Setting, is_own, read_noun
+from tequio.tables.personal.sifting import TRIAL, Candidate, Candidates, Sought
+from tequio.tables.personal.tally import Tally, judge_candidates
 
 CONTACTS = (kinds.EMAIL, kinds.TELEPHONE, kinds.ADDRESS)
-CALLED_AFTER = (Noun.AREA, Noun.PREMISES)  # columns in which a name is never a person's
 # How much of a column's different cells are full names, at least, for these to be people.
-_LEAST = {Noun.THING: 0.5, Noun.NAME: 0.15, Noun.UNKNOWN: 0.15}
+_LEAST = {Noun.AREA: 0.5, Noun.PREMISES: 0.5, Noun.THING: 0.5, Noun.NAME: 0.15, Noun.UNKNOWN: 0.15}
 _THINGS = 0.2  # of a column of names: so many that cannot be a person's show that it names things
 
 
@@ -26,7 +25,7 @@ def believe(
 ) -> list[tuple[str, Tally]]:
     """Judge the candidates of a table's columns: first who is in it, then whose the contact data are."""
     tallies: list[tuple[str, Tally]] = []
-    has_somebody, has_places = setting.persons, setting.places
+    has_somebody, has_places = setting.persons, setting.places or setting.parties
     for column, some in found:
         if some.kind in CONTACTS:
             continue
@@ -43,7 +42,7 @@ def believe(
         if some.kind in CONTACTS:
             place, plain = column.places[some.kind.code], plains[column.name]
             if some.kind is kinds.ADDRESS:
-                is_home = has_somebody or setting.cases or "domicilio" in plain or read_noun(plain) not in CALLED_AFTER
+                is_home = has_somebody or setting.cases or "domicilio" in plain or read_noun(plain) not in PLACES
                 is_official = (is_public and (place.named or not setting.cases)) or not is_home
             else:
                 is_official = is_public and place.named
@@ -59,7 +58,7 @@ def _choose_names(found: Candidates, noun: Noun, setting: Setting, *, is_named: 
     """Return the names of a column that may be people's, and whether it is the names of things that a table lists."""
     told = [one for one in found.taken if not one.is_bare]
     bare = found.taken[len(told) :]
-    odds = [names.likelihood(one.texts[0]) for one in spread(bare)]
+    odds = [names.likelihood(one.texts[0]) for one in bare[:: len(bare) // TRIAL + 1]]
     if not odds or noun is Noun.PRIVATE:
         return found, False
     full, some, none = (_share(odds, names.ENOUGH), _share(odds, names.SOME), 1 - _share(odds, 0.01))
@@ -68,7 +67,7 @@ def _choose_names(found: Candidates, noun: Noun, setting: Setting, *, is_named: 
     is_mixed = noun is Noun.NAME and none >= _THINGS and odds.count(0) > 1 and full < 0.6 and not setting.parties
     if is_mixed and (setting.places or setting.maps or full < _LEAST[noun]):
         return Candidates(found.kind, told, 0), True
-    if is_named and noun is not Noun.THING and some >= (0.3 if full else 0.5):
+    if is_named and noun not in (*PLACES, Noun.THING) and some >= (0.3 if full else 0.5):
         return found, False
     if full < (0 if noun is Noun.NAME and setting.parties else _LEAST.get(noun, 0)):
         return Candidates(found.kind, told, 0), False

@@ -41,6 +41,8 @@ DOCUMENT_HEADER = (
     r"\b(dnis?|dui|nuip|nss|cedulas?|pasaporte|(documento|carnet?|tarjeta) (nacional )?(de )?(identidad|extranjeria))\b"
     r"|^(c ?i|d n i)$|\b(numero|num|nro|no) (de )?(seguro|seguridad) social\b|\bdoc identidad\b"
 )
+# An invoice has a number too: these announce a person's only in a table of people.
+VAGUE_HEADER = r"((numero|num|nro|no|n) ?(de )?)?(documento|identificacion|doc)"
 NOT_DOCUMENT_HEADER = (
     r"\b(tipo|total|cantidad|fecha|con|sin|emitid[oa]s|expedid[oa]s|entregad[oa]s|cedulas"
     r"|cedula (de )?(profesional|prof|catastral|juridica|real|presupuest[a-z]+|[a-z]+cion|habitabilidad))\b"

@@ -8,6 +8,7 @@ exact, unless a column has more different candidates than MOST_CANDIDATES.
 from __future__ import annotations
 
 import heapq
+import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -16,12 +17,12 @@ import duckdb
 
 from tequio.tables import engine
 from tequio.tables.mexico.shape import words
-from tequio.tables.personal import combination, kinds
-from tequio.tables.personal.believing import CALLED_AFTER, CONTACTS, believe
+from tequio.tables.personal import combination, foreign, kinds
+from tequio.tables.personal.believing import CONTACTS, believe
 from tequio.tables.personal.kinds import KINDS
 from tequio.tables.personal.rows import Number, below_header, source_with_places
-from tequio.tables.personal.setting import Noun, read_noun, read_setting
-from tequio.tables.personal.sifting import Sought, find_candidates, select_few, select_rows
+from tequio.tables.personal.setting import Noun, is_called_after, read_noun, read_setting
+from tequio.tables.personal.sifting import Candidates, Sought, find_candidates, select_few, select_rows
 from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion, Verdict
 from tequio.tables.personal.tally import Tally, judge_candidates
 from tequio.tables.rules.scan import Scan
@@ -109,12 +110,16 @@ class _Look:
         return [replace(one, filled=filled[one.column]) for one in found]
 
     def _judge(self, columns: Sequence[Sought], selects: Sequence[str]) -> list[Suspicion]:
-        found = list(find_candidates(self.connection, columns, selects, self.most))
+        found = list(find_candidates(self.connection, columns, selects, self.most, self._is_believed))
+        return [one for column, tally in self._tally(found) for one in self._suspicions(column, tally)]
+
+    def _tally(self, found: Sequence[tuple[Sought, Candidates]]) -> list[tuple[str, Tally]]:
         if self.is_wary:
-            tallies = [(column.name, judge_candidates(some, column.places[some.kind.code])) for column, some in found]
-        else:
-            tallies = believe(found, self.plains, self.setting)
-        return [one for column, tally in tallies for one in self._suspicions(column, tally)]
+            return [(column.name, judge_candidates(some, column.places[some.kind.code])) for column, some in found]
+        return believe(found, self.plains, self.setting)
+
+    def _is_believed(self, column: Sought, found: Candidates) -> bool:
+        return any(tally.is_believed for _column, tally in self._tally([(column, found)]))
 
     def _suspicions(self, column: str, tally: Tally) -> list[Suspicion]:
         """Return what a tally speaks for; how many cells are filled is not known yet."""
@@ -199,9 +204,12 @@ class _Look:
     def _make_column(self, name: str, *, has_words: bool) -> Sought:
         plain = self.plains[name]
         sought = [kind for kind in KINDS if has_words or kind not in (kinds.NAME, kinds.ADDRESS)]
-        if not self.is_wary and read_noun(plain) in CALLED_AFTER:
+        if not self.is_wary and is_called_after(plain):
             sought = [kind for kind in sought if kind is not kinds.NAME]
-        return Sought(name, self._text_sql(name), {kind.code: kind.place(plain) for kind in KINDS}, sought)
+        places = {kind.code: kind.place(plain) for kind in KINDS}
+        if self.setting.persons and re.fullmatch(foreign.VAGUE_HEADER, plain):
+            places[kinds.DOCUMENT.code] = replace(places[kinds.DOCUMENT.code], named=True)
+        return Sought(name, self._text_sql(name), places, sought)
 
     def _text_sql(self, column: str) -> str:
         quoted = engine.quote_name(column)

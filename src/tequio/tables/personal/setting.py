@@ -40,7 +40,8 @@ solicitante surname trabajador trabajadora tutor tutora usuario vecina vecino vi
 _PARTIES = "adjudicatario arrendador concesionario contratista donante ganador proveedor razon rfc"
 _OTHERS = """
 abogado asistente autor autora candidata candidato concejal contacto docente firmante instructor integrante intendente
-legislador maestra maestro medico participante persona ponente profesor profesora promotor representante titular
+legislador lider lideresa maestra maestro medico participante persona ponente profesor profesora promotor
+representante titular
 """
 _REMARKS = "comentario descripcion detalle mensaje nota observacion respuesta texto"
 # What is told of a person, of one case, and of a place that is open to the public.
@@ -48,6 +49,7 @@ _OF_PERSONS = "curp dni dpi edad gender nacimiento parentesco particular sex sex
 _OF_CASES = "adeudo denuncia expediente folio padron predial queja solicitud"
 _OF_PLACES = "aforo altitud cct clues cue giro horario rbd sostenimiento web website"
 _OF_MAPS = "lat latitud latitude geom geometry wkt"
+_FILLERS = frozenset({"de", "del", "desc", "el", "entre", "glosa", "la", "name", "nom", "nombre", "nombres"})
 _OWN = frozenset({"cel", "celular", "movil", "particular", "personal", "whatsapp", "casa", "residencia"})
 
 
@@ -63,6 +65,9 @@ class Noun(Enum):
     REMARK = auto()
     NAME = auto()  # it does not say of what
     UNKNOWN = auto()
+
+
+PLACES = (Noun.AREA, Noun.PREMISES)
 
 
 @cache
@@ -90,6 +95,12 @@ def read_noun(plain: str) -> Noun:
     nouns, said = _read_nouns(), _singulars(plain)
     unknown = Noun.UNKNOWN if {"nombre", "name", "nom", "denominacion"}.isdisjoint(said) else Noun.NAME
     return next((nouns[word] for word in said if word in nouns), unknown)
+
+
+def is_called_after(plain: str) -> bool:
+    """Tell whether a column surely holds places, whoever they are called after: not so “gestor de colonia”."""
+    said = [read_noun(word) for word in plain.split() if word not in _FILLERS]
+    return bool(said) and said[0] in PLACES and all(one in (*PLACES, Noun.THING, Noun.UNKNOWN) for one in said)
 
 
 def is_own(plain: str) -> bool:

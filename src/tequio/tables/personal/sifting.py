@@ -7,17 +7,20 @@ cells is sifted by these. The shapes themselves are compiled only where a hint w
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import NamedTuple
 
 import duckdb
 
 from tequio.tables.engine import quote_name, quote_text
-from tequio.tables.personal.kinds import KINDS, Kind, Place
+from tequio.tables.personal.kinds import KINDS, NAME, Kind, Place
 from tequio.tables.rules.scan import Scan
 
+TRIAL = 2_000  # cells that show whether a column is one of serial numbers, or of things
+_MANY = 5 * TRIAL
 _SIFTED = quote_name("sifted  cells")
 _AT_ONCE = 50  # columns in one statement
 _SHORTEST = 6  # bytes: a@b.mx
@@ -38,10 +41,6 @@ class Sought:
     def is_named(self) -> bool:
         """Whether its name announces some kind, of which there is then no hint."""
         return any(self.places[kind.code].named for kind in self.kinds)
-
-    def shape(self, kind: Kind) -> str:
-        """Return what a kind looks like in it."""
-        return kind.named if self.places[kind.code].named else kind.unnamed
 
 
 class Candidate(NamedTuple):
@@ -71,8 +70,8 @@ def select_rows(column: Sought, source: str, place: str, few: Scan | None = None
 
 
 def select_few(column: Sought, few: Scan) -> str:
-    """Return the same of a column's different cells, of which no place is known."""
-    return f"SELECT {column.text}, {few.times}, 0 FROM {few.source} WHERE {_worth_sql(column)}"
+    """Return the same of a column's different cells, of which no place is known; they meet the hints together."""
+    return f"SELECT {column.text}, {few.times}, 0 FROM {few.source} WHERE strlen({column.text}) >= {_SHORTEST}"
 
 
 def _worth_sql(column: Sought) -> str:
@@ -89,48 +88,82 @@ def _worth_sql(column: Sought) -> str:
 
 
 def find_candidates(
-    connection: duckdb.DuckDBPyConnection, columns: Sequence[Sought], selects: Sequence[str], most: int
+    connection: duckdb.DuckDBPyConnection,
+    columns: Sequence[Sought],
+    selects: Sequence[str],
+    most: int,
+    is_believed: Callable[[Sought, Candidates], bool],
 ) -> Iterator[tuple[Sought, Candidates]]:
     """Yield the candidates of each kind in each column, at most `most` different ones; `selects` give their cells."""
     if not columns:
         return
-    with _gather(connection, selects):
-        seen = ", ".join(f"bool_or(regexp_matches(text, {quote_text(hint)}))" for hint in _HINTS)
-        asked: dict[tuple[str, str], list[int]] = {}
-        for at, *flags in connection.execute(f"SELECT at_, {seen} FROM {_SIFTED} GROUP BY 1 ORDER BY 1").fetchall():
-            column, hinted = columns[at], dict(zip(_HINTS, flags, strict=True))
-            for kind in column.kinds:
-                if column.places[kind.code].named or (kind.unnamed and hinted[kind.hint]):
-                    asked.setdefault((kind.code, column.shape(kind)), []).append(at)
-        for kind in KINDS:
-            for shape in dict.fromkeys((kind.named, kind.unnamed)):
-                if among := asked.get((kind.code, shape)):
-                    for at, found in _extract(connection, kind, shape, among, most).items():
-                        yield columns[at], found
+    with _gather(connection, selects) as gathered:
+        hinted = _find_hints(connection) if gathered else {}
+        for kind in KINDS if gathered else ():
+            sought = [(at, one) for at, one in enumerate(columns) if kind in one.kinds]
+            named = [f"at_ = {at}" for at, one in sought if one.places[kind.code].named]
+            unnamed = [
+                _thin_sql(connection, kind, at, hinted[at, kind.hint], partial(is_believed, one))
+                for at, one in sought
+                if kind.unnamed and (at, kind.hint) in hinted and not one.places[kind.code].named
+            ]
+            for shape, among in ((kind.named, named), (kind.unnamed, unnamed)):
+                for start in range(0, len(among), _AT_ONCE):
+                    where = " OR ".join(among[start : start + _AT_ONCE])
+                    yield from (
+                        (columns[at], one) for at, one in _extract(connection, kind, shape, where, most).items()
+                    )
+
+
+def _thin_sql(
+    connection: duckdb.DuckDBPyConnection, kind: Kind, at: int, cells: int, is_believed: Callable[[Candidates], bool]
+) -> str:
+    """Return which cells of a column to judge: not thousands of serial numbers or of things, if a trial shows it.
+
+    What stands within a longer text, or behind a word that announces it, is never left out.
+    """
+    every = f"at_ = {at}"
+    if not kind.steady or cells <= _MANY:
+        return every
+    bare = f"regexp_full_match(text, {quote_text(kind.unnamed)})"
+    if kind is not NAME:
+        bare += " AND (text < ':' OR NOT contains(text, ' '))"
+    trial = f"{every} AND hash(rowid) % {cells // TRIAL} = 0 AND {bare}"
+    tried = _extract(connection, kind, kind.unnamed, trial, cells).get(at)
+    if tried is None or len(tried.taken) < TRIAL // 10 or is_believed(tried):
+        return every
+    return f"({every} AND NOT ({bare}))"
+
+
+def _find_hints(connection: duckdb.DuckDBPyConnection) -> dict[tuple[int, str], int]:
+    """Return how many cells of which column hold which hint, if any do."""
+    seen = ", ".join(f"count_if(regexp_matches(text, {quote_text(hint)}))" for hint in _HINTS)
+    found = connection.execute(f"SELECT at_, {seen} FROM {_SIFTED} WHERE regexp_matches(text, {_ANY}) GROUP BY 1")
+    return {(at, hint): n for at, *counts in found.fetchall() for hint, n in zip(_HINTS, counts, strict=True) if n}
 
 
 @contextmanager
-def _gather(connection: duckdb.DuckDBPyConnection, selects: Sequence[str]) -> Iterator[None]:
+def _gather(connection: duckdb.DuckDBPyConnection, selects: Sequence[str]) -> Iterator[int]:
+    """Hold the cells in a table for as long as the block lasts, and say how many they are."""
     connection.execute(f"CREATE OR REPLACE TEMP TABLE {_SIFTED} (at_ INT, text VARCHAR, times BIGINT, place BIGINT)")
     try:
         numbered = [f"SELECT {at}, * FROM ({select})" for at, select in enumerate(selects)]
-        for start in range(0, len(numbered), _AT_ONCE):
-            connection.execute(f"INSERT INTO {_SIFTED} {' UNION ALL '.join(numbered[start : start + _AT_ONCE])}")
-        yield
+        batches = (" UNION ALL ".join(numbered[at : at + _AT_ONCE]) for at in range(0, len(numbered), _AT_ONCE))
+        yield sum(connection.execute(f"INSERT INTO {_SIFTED} {batch}").fetchall()[0][0] for batch in batches)
     finally:
         with suppress(duckdb.Error):  # what interrupted the search is what is told
             connection.execute(f"DROP TABLE {_SIFTED}")
 
 
 def _extract(
-    connection: duckdb.DuckDBPyConnection, kind: Kind, shape: str, among: Sequence[int], most: int
+    connection: duckdb.DuckDBPyConnection, kind: Kind, shape: str, where: str, most: int
 ) -> dict[int, Candidates]:
     """Take out every different set of candidates that a cell holds, in all columns where a kind has this shape."""
     rows = connection.execute(
         "SELECT at_, sum(cells) OVER (PARTITION BY at_), found, cells, place, bare FROM ("
         "SELECT at_, found, sum(times) AS cells, min(place) AS place, bool_and(found[1] = text) AS bare FROM ("
         f"SELECT *, regexp_extract_all(text, {quote_text(shape)}) AS found "
-        f"FROM {_SIFTED} WHERE at_ IN ({', '.join(map(str, among))})) WHERE len(found) > 0 GROUP BY at_, found) "
+        f"FROM {_SIFTED} WHERE {where}) WHERE len(found) > 0 GROUP BY at_, found) "
         f"QUALIFY row_number() OVER (PARTITION BY at_ ORDER BY bare, place, found[1]) <= {max(1, int(most))} "
         "ORDER BY at_, bare, place, found[1]"
     ).fetchall()

@@ -31,12 +31,13 @@ def test_the_reference_file_of_municipalities_holds_no_personal_data() -> None:
 
 QUIET: dict[str, dict[str, list[str]]] = {
     "localities": {"NOM_LOC": PEOPLE, **MAP},
-    "streets": {"Calle": [f"Dr. {one}" for one in PEOPLE], "Comuna del solicitante": PEOPLE},
+    "streets": {"Calle": [f"Dr. {one}" for one in PEOPLE], "Nombre de la comuna": PEOPLE},
     "one among towns": {"columna_1": [*TOWNS, PEOPLE[0]]},
     "schools": {"nombre": SCHOOLS, "domicilio": HOUSES, "teléfono": TELEPHONES, **MAP},
     "museums": {"Museo": PEOPLE, "Dirección": HOUSES, "Tel.": TELEPHONES, "correo": ["info@example.org"] * 4, **MAP},
     "stops": {"id": list("1234"), "direccion": HOUSES, **MAP},
     "offices": {"Responsable": ["Cruz Roja", "Protección Civil", "Enlace Municipal"]},
+    "invoices": {"Nro. documento": ["79123456"], "Proveedor": ["Aceros, SA de CV"], "Dirección": HOUSES[:1]},
     "weapons": {"Arma empleada": ["ARMA BLANCA", "CONTUNDENTES"]},
     "a hospital in a text": {"texto": [f"Obras en el Hospital General Dr. {PEOPLE[0]} y su acceso"]},
     "other governments": {"correo": ["oirs@example.gob.cl", "datos@example.gov.co", "info@example.gub.uy"]},
@@ -57,6 +58,8 @@ LISTS: dict[str, tuple[dict[str, list[str]], set[str]]] = {
     "one among suppliers": ({"proveedor": [*TOWNS, PEOPLE[0]]}, {"proveedor"}),
     "one among offices": ({"responsable": [*TOWNS, PEOPLE[0]]}, {"responsable"}),
     "people under a wrong heading": ({"cargo": PEOPLE}, {"cargo"}),
+    "leaders": ({"Gestor de colonia": PEOPLE}, {"Gestor de colonia"}),
+    "a document": ({"Nro. documento": ["79123456"], "sexo": ["F"]}, {"Nro. documento"}),
     "homes of cases": ({"folio": list("1234"), "dirección": HOUSES}, {"dirección"}),
     "homes with telephones": ({"tel": TELEPHONES, "dirección": HOUSES}, {"tel", "dirección"}),
     "a home in a remark": ({"folio": ["1"], "escuela": ["Rural"], "nota": ["Vivo en calle Hidalgo 12"]}, {"nota"}),

@@ -63,10 +63,29 @@ def test_a_check_finds_a_person_in_a_column_of_numbers() -> None:
     assert (one.column, [at.row for at in one.examples]) == ("cantidad", [152])
 
 
-def test_serial_numbers_beyond_the_cap_need_no_decision_and_hide_no_account() -> None:
-    folios = [f"{330_000_000_000_000_000 + n * 7}" for n in range(3_000)]
+@pytest.mark.parametrize(
+    ("others", "cell", "kind"),
+    [
+        ("330000000000000000 + i * 7", f"cuenta {made_up.a_clabe(1)}", "clabe"),
+        ("(20000000 + i) || '-' || i % 3", "RUT 12345678-5", "rut"),
+        ("'Lote ' || translate(i::VARCHAR, '0123456789', 'ABCDEFGHIJ')", f"de la C. {made_up.a_name(1)}", "name"),
+    ],
+)
+def test_serial_numbers_and_things_are_only_tried_and_hide_nobody(others: str, cell: str, kind: str) -> None:
+    with table({"nada": []}) as connection:
+        connection.execute(
+            f"CREATE TABLE many AS SELECT CASE WHEN i = 11111 THEN ? ELSE ({others})::VARCHAR END AS dato "
+            "FROM range(12000) AS numbers(i)",
+            [cell],
+        )
+        [one] = scan(connection, "many", most=100)
 
-    with table({"a": folios, "b": [*folios[1:], f"pago a la cuenta {made_up.a_clabe(1)}"]}) as connection:
-        [one] = scan(connection, most=2_500)
+    assert (one.kind, one.cells, one.unchecked, one.rows) == (kind, 1, 0, (11_112,))
 
-    assert (one.column, one.kind, one.cells, one.rows) == ("b", "clabe", 1, (3_000,))
+
+def test_thousands_of_unannounced_people_are_all_counted() -> None:
+    with table({"dato": [made_up.a_name(n) for n in range(64)]}) as connection:
+        connection.execute("CREATE TABLE many AS SELECT dato FROM data, range(192)")
+        [one] = scan(connection, "many")
+
+    assert (one.kind, one.cells) == ("name", 64 * 192)
