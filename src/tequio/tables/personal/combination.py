@@ -34,21 +34,29 @@ _COUNTS = (
     r"|pob|habitantes|defunciones|nacimientos|frecuencia|matricula|hombres|mujeres|pacientes|alumnos|beneficiarios"
     r"|victimas|consultas|count|tasa|porcentaje)( total| [0-9]{4})?$"
 )
+_SURE_COUNTS = r"\b(conteo|recuento|casos|poblacion|pob|habitantes|defunciones|nacimientos|count)\b"
+_SMALL = 100
 _EXACT_AGE = r"^ *[0-9]{1,4}(?:[.,][0-9]+)?(?: ?[Aa][ñÑnN][Oo][Ss]?)? *$"
 _LEAST_GRID = 12  # rows
 
 Ask = Callable[[str], Sequence[Any]]  # the one row that some aggregates give
 
 
-def is_counted(plains: Mapping[str, str], texts: Mapping[str, str], ask: Ask) -> bool:
-    """Tell whether each row counts people: a column is called so, and does not say 1 of nearly all, nor number them."""
+def is_counted(plains: Mapping[str, str], texts: Mapping[str, str], ask: Ask, *, has_births: bool) -> bool:
+    """Tell whether each row counts people: a column is called so, and does not say 1 of nearly all.
+
+    A “total” may be money, and a “matrícula” a pupil's key: of groups so fine some count is small, and counts repeat.
+    Beside a date of birth only a word that counts nothing else is believed.
+    """
     for column in _find_columns(plains, _COUNTS):
+        if has_births and not re.search(_SURE_COUNTS, plains[column]):
+            continue
         number = f"TRY_CAST(replace({texts[column]}, ',', '') AS DOUBLE)"
         rows, others, least, different = ask(
             f"count(*), count(CASE WHEN {number} <> 1 THEN 1 END), min({number}), count(DISTINCT {number})"
         )
-        is_key = different == rows and (least or 0) >= 10_000  # a pupil's “matrícula”
-        if others > 0.1 * rows and not is_key:
+        is_sure = re.search(_SURE_COUNTS, plains[column])
+        if others > 0.1 * rows and (is_sure or (least < _SMALL and (different < rows or rows < _LEAST_GRID))):
             return True
     return False
 

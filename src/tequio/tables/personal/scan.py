@@ -149,7 +149,7 @@ class _Look:
         if not known and not births:
             return suspicions
         texts = {column: self._text_sql(column) for column in self.columns}
-        if combination.is_counted(plains, texts, self._read_row):
+        if combination.is_counted(plains, texts, self._read_row, has_births=bool(births)):
             is_listed = any(one.needs_decision and one not in births for one in suspicions)
             return [one for one in suspicions if is_listed or one not in births]
         if not known:

@@ -34,6 +34,11 @@ def test_the_reference_file_needs_a_decision() -> None:
     ("text", "expected"),
     [
         ("F. Nac.,curso\n02/03/1984,A\n05/06/1990,B\n", {"personal-birth": ("F. Nac.", 2)}),
+        ("matrícula,total,nacimiento\n17,2,1984-03-02\n17,5,1990-06-05\n", {"personal-birth": ("nacimiento", 2)}),
+        (
+            "matrícula,total,edad,sexo,colonia\n2020001,850,19,F,Centro\n2020001,850,20,F,Centro\n",
+            {"personal-combination": ("edad, sexo, colonia", 2)},
+        ),
         ("id,texto\n1,Nací el 2 de marzo de 1984 y pido copia\n2,Nada\n", {"personal-birth": ("texto", 1)}),
         (
             "Edad,Género,Barrio,Cantidad\n34,F,Centro,1\n34,F,Centro,1\n61,M,Sur,1\n",
