@@ -114,7 +114,8 @@ def _sample_objects(lines: Path, limits: Limits) -> list[Where]:
     found: dict[Where, None] = {}
     with lines.open("rb") as file:
         for _each in range(_SAMPLE):
-            waiting = [((), json.loads(line))] if (line := file.readline(_LONGEST)) else []
+            line = file.readline(_LONGEST)
+            waiting: list[tuple[Where, object]] = [((), json.loads(line))] if line else []
             while waiting:
                 where, value = waiting.pop()
                 if isinstance(value, list) or len(where) >= limits.most_depth or len(found) > limits.most_columns:

@@ -189,6 +189,7 @@ def table(source: Records, best: List, lists: Sequence[List]) -> Sheet:
 
 
 def list_findings(best: List, lists: Sequence[List]) -> list[Finding]:
+    """Say which list is read, and which are not."""
     findings = []
     if best.where:
         findings.append(note("json-list", _("The records are those of the list “%(name)s”."), name=best.name))
