@@ -26,7 +26,7 @@ def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DE
     """
     kind = kind_of(path)
     if kind in _PACKED:
-        unpacked = _unpack(kind, path, scratch, part, limits)
+        unpacked = _take_out_file(kind, path, scratch, part, limits)
         source = open_table(unpacked.path, scratch=scratch, part="" if kind is Kind.ZIP else part, limits=limits)
         source.findings[:0] = unpacked.findings
         return source
@@ -40,7 +40,7 @@ def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DE
     return _read_sheet(kind, path, part, limits)
 
 
-def _unpack(kind: Kind, path: Path, scratch: Path, part: str, limits: Limits) -> Unpacked:
+def _take_out_file(kind: Kind, path: Path, scratch: Path, part: str, limits: Limits) -> Unpacked:
     from tequio.tables.reading import archive, streams
 
     if kind is Kind.ZIP:

@@ -17,6 +17,7 @@ def as_csv(database: Path, to: Path) -> None:
         tempfile.TemporaryDirectory(prefix="tequio-data-") as scratch,
         engine.open_database(files.provide_database(database), scratch=Path(scratch), read_only=True) as connection,
     ):
+        connection.execute("SET threads = 1")  # several would each hold a group of rows, to write them in order
         width = len(connection.execute("DESCRIBE data").fetchall())
         spare_memory(connection, width=width, limits=SPARING).execute(
             f"COPY data TO {engine.quote_text(str(to))} (FORMAT csv, HEADER)"
