@@ -66,7 +66,9 @@ def test_is_read_typed_and_published_alike(samples: Path, tmp_path: Path) -> Non
 
     as_csv(version.database, tmp_path / "now.csv")
 
-    assert rows(tmp_path / "now.csv") == rows(samples / "table" / "version.csv")
+    # That release emptied “n/d” in a column of text, where it now stays as the file has it.
+    then = [{**row, "estado": row["estado"] or "n/d"} for row in rows(samples / "table" / "version.csv")]
+    assert rows(tmp_path / "now.csv") == then
     assert version.rows == 200
 
 
