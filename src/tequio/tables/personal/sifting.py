@@ -23,7 +23,7 @@ TRIAL = 2_000  # cells that show whether a column is one of serial numbers, or o
 _MANY = 5 * TRIAL
 _SIFTED = quote_name("sifted  cells")
 _AT_ONCE = 50  # columns in one statement
-_SHORTEST = 6  # bytes: a@b.mx
+_SHORTEST = 6  # bytes, of the shortest e-mail address
 _HINTS = list(dict.fromkeys(kind.hint for kind in KINDS if kind.unnamed))
 _ANY = quote_text("|".join(f"(?:{hint})" for hint in _HINTS))
 
@@ -95,8 +95,18 @@ def find_candidates(
     is_believed: Callable[[Sought, Candidates], bool],
 ) -> Iterator[tuple[Sought, Candidates]]:
     """Yield the candidates of each kind in each column, at most `most` different ones; `selects` give their cells."""
-    if not columns:
-        return
+    for start in range(0, len(columns), _AT_ONCE):
+        some = slice(start, start + _AT_ONCE)
+        yield from _sift_columns(connection, columns[some], selects[some], most, is_believed)
+
+
+def _sift_columns(
+    connection: duckdb.DuckDBPyConnection,
+    columns: Sequence[Sought],
+    selects: Sequence[str],
+    most: int,
+    is_believed: Callable[[Sought, Candidates], bool],
+) -> Iterator[tuple[Sought, Candidates]]:
     with _gather(connection, selects) as gathered:
         hinted = _find_hints(connection) if gathered else {}
         for kind in KINDS if gathered else ():
@@ -108,11 +118,8 @@ def find_candidates(
                 if kind.unnamed and (at, kind.hint) in hinted and not one.places[kind.code].named
             ]
             for shape, among in ((kind.named, named), (kind.unnamed, unnamed)):
-                for start in range(0, len(among), _AT_ONCE):
-                    where = " OR ".join(among[start : start + _AT_ONCE])
-                    yield from (
-                        (columns[at], one) for at, one in _extract(connection, kind, shape, where, most).items()
-                    )
+                found = _extract(connection, kind, shape, " OR ".join(among), most) if among else {}
+                yield from ((columns[at], one) for at, one in found.items())
 
 
 def _thin_sql(
@@ -145,11 +152,12 @@ def _find_hints(connection: duckdb.DuckDBPyConnection) -> dict[tuple[int, str], 
 @contextmanager
 def _gather(connection: duckdb.DuckDBPyConnection, selects: Sequence[str]) -> Iterator[int]:
     """Hold the cells in a table for as long as the block lasts, and say how many they are."""
-    connection.execute(f"CREATE OR REPLACE TEMP TABLE {_SIFTED} (at_ INT, text VARCHAR, times BIGINT, place BIGINT)")
+    cells = " UNION ALL ".join(f"SELECT {at}, * FROM ({select})" for at, select in enumerate(selects))
+    ((gathered,),) = connection.execute(
+        f"CREATE OR REPLACE TEMP TABLE {_SIFTED} AS FROM ({cells}) AS cells(at_, text, times, place)"
+    ).fetchall()
     try:
-        numbered = [f"SELECT {at}, * FROM ({select})" for at, select in enumerate(selects)]
-        batches = (" UNION ALL ".join(numbered[at : at + _AT_ONCE]) for at in range(0, len(numbered), _AT_ONCE))
-        yield sum(connection.execute(f"INSERT INTO {_SIFTED} {batch}").fetchall()[0][0] for batch in batches)
+        yield gathered
     finally:
         with suppress(duckdb.Error):  # what interrupted the search is what is told
             connection.execute(f"DROP TABLE {_SIFTED}")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tequio.tables.personal import email
 from tequio.tables.personal.scan import scan
 from tequio.tables.personal.tests import made_up
 from tequio.tables.personal.tests.made_up import table
@@ -40,7 +41,6 @@ QUIET: dict[str, dict[str, list[str]]] = {
     "invoices": {"Nro. documento": ["79123456"], "Proveedor": ["Aceros, SA de CV"], "Dirección": HOUSES[:1]},
     "weapons": {"Arma empleada": ["ARMA BLANCA", "CONTUNDENTES"]},
     "a hospital in a text": {"texto": [f"Obras en el Hospital General Dr. {PEOPLE[0]} y su acceso"]},
-    "other governments": {"correo": ["oirs@example.gob.cl", "datos@example.gov.co", "info@example.gub.uy"]},
 }
 
 
@@ -72,6 +72,11 @@ def test_people_are_still_found_in(name: str) -> None:
     columns, expected = LISTS[name]
 
     assert undecided(columns) == expected
+
+
+def test_other_governments_have_domains_of_their_own_too() -> None:
+    assert all(email.is_official(f"example.{end}") for end in ("gob.cl", "gov.co", "gub.uy", "go.cr"))
+    assert not email.is_official("gob.example.org")
 
 
 def test_who_is_wary_gets_every_name_and_telephone() -> None:

@@ -40,7 +40,7 @@ def test_check_digits_agree_with_python_stdnum(first: str) -> None:
 
 @pytest.mark.parametrize(
     ("kind", "cell"),
-    [("curp", made_up.a_curp(1)), ("email", "1@b.mx"), ("email", "$ a@b.mx"), ("telephone", "+528123456789")],
+    [("curp", made_up.a_curp(1)), ("email", "1@b.test"), ("email", "$ a@b.test"), ("telephone", "+528123456789")],
 )
 @pytest.mark.parametrize("others", ["i", "'$' || i || '.50'", "'2025-01-0' || i % 9 + 1", "'Sin novedad ' || i % 3"])
 def test_one_cell_among_thousands_is_found_in_its_row(kind: str, cell: str, others: str) -> None:
