@@ -22,7 +22,7 @@ from tequio.tables.limits import DEFAULT, Limits, Unreadable
 _CHUNK = 1 << 20
 _FREE = 10_000_000  # bytes that may unpack at any ratio: small tables of zeros are honest
 _MOST_DIRECTORY = 16_000_000  # bytes of a zip's directory: above 100,000 entries
-_DATA = (".csv", ".tsv", ".tab", ".psv", ".xlsx", ".ods", ".json", ".ndjson", ".jsonl", ".geojson", ".gpkg")
+_DATA = (".csv", ".tsv", ".tab", ".psv", ".xlsx", ".xls", ".ods", ".json", ".ndjson", ".jsonl", ".geojson", ".gpkg")
 # What holds tables too, though it is not looked for first; and what does only if its lines say so.
 _MORE_DATA = (
     ".xls", ".xlsm", ".xlsb", ".dbf", ".parquet", ".sav", ".dta", ".sas7bdat", ".rds", ".mdb", ".accdb", ".sqlite",

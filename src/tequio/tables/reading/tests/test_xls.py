@@ -12,7 +12,7 @@ import python_calamine
 
 from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.reading import sniffing, workbook
-from tequio.tables.reading.tests.makers import confined, said, whole
+from tequio.tables.reading.tests.makers import confined, said, whole, zipped
 from tequio.tables.tests.brought import bring
 
 CODES = ["General", "00000", "dd/mm/yyyy", '"$"#,##0.00', "[$USD] #,##0.00"]
@@ -94,6 +94,12 @@ def test_an_old_workbook_keeps_its_zeros_and_days_and_tells_its_losses(tmp_path:
     assert {one.code for one in brought.findings if one.is_loss} == {"formula-error", "currencies-by-format"}
     assert brought.said("formula-error")[0].examples[0].text == "#N/A"
     assert brought.said("cover-sheet")
+
+
+def test_an_old_workbook_is_found_in_a_zip(tmp_path: Path) -> None:
+    content = xls_of(tmp_path / "x", {"Datos": cells(TABLE)}).read_bytes()
+
+    assert bring(zipped({"leeme.txt": b"Notas", "datos.xls": content})).cells("cp") == ["03100", "64000", "01000"]
 
 
 def test_calamine_reads_the_same_cells(tmp_path: Path) -> None:
