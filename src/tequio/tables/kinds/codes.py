@@ -52,7 +52,7 @@ def _without_fraction(written: Written, numbers: Collection[str]) -> tuple[Writt
     cells = written.cells(numbers)
     if not all(cell.endswith(".0") for cell in cells):
         return written, numbers
-    whole = Written.of({cell.removesuffix(".0"): written.times[cell] for cell in cells})
+    whole = Written.from_counts({cell.removesuffix(".0"): written.times[cell] for cell in cells})
     return (whole, list(whole.shapes)) if all(map(str.isdecimal, whole.shapes)) else (written, numbers)
 
 

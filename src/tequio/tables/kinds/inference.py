@@ -35,11 +35,15 @@ def guess(cells: Iterable[str], *, least: float = LEAST, name: str = "", habits:
 
 def judge(times: Mapping[str, int], *, least: float = LEAST, name: str = "", habits: Habits | None = None) -> Guess:
     """Return how a column is read, from how often each of its cells stands in it."""
-    written = Written.of(times)
+    written = Written.from_counts(times)
     silent = {shape for shape in written.shapes if len(shape) <= _LONGEST_WORD and _is_silent(shape)}
     missing = tuple(sorted(cell for cell in written.cells(silent) if cell.strip()))
     valued = written.only(shape for shape in written.shapes if shape not in silent and not shape.isspace())
-    found = _guess_values(valued, missing, Name.of(name), habits or Habits(), least) if valued.shapes else as_text()
+    found = (
+        _guess_values(valued, missing, Name.from_header(name), habits or Habits(), least)
+        if valued.shapes
+        else as_text()
+    )
     if found.reading.kind is not Kind.STRING:
         return replace(found, reading=replace(found.reading, missing=missing))
     is_of_countries = bool(valued.shapes) and all(len(shape) == 2 and shape.isupper() for shape in valued.shapes)

@@ -40,7 +40,7 @@ class Name:
     words: tuple[str, ...] = ()
 
     @classmethod
-    def of(cls, name: str) -> Name:
+    def from_header(cls, name: str) -> Name:
         """Part a name into words: “CveMun”, “cve_mun”, “C.P.”."""
         parted = fold_text(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name))
         return cls(tuple(re.findall("[a-z]+", re.sub(r"\b([a-z])\.", r"\1", parted))))

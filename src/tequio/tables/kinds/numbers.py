@@ -17,7 +17,10 @@ Marks = tuple[str, str]  # before decimals, between thousands
 Parts = Mapping[str, tuple[str, Around]]  # by shape
 
 _MARKS: tuple[Marks, ...] = (
-    *((".", ""), (".", ","), (",", ""), (",", ".")),
+    (".", ""),
+    (".", ","),
+    (",", ""),
+    (",", "."),
     *((decimal, group) for group in " \u00a0\u202f'" for decimal in ".,"),
 )
 _EXPONENT = re.compile(r"[eE][-+]?[0-9]+")

@@ -27,7 +27,14 @@ _UNITS = {
     **dict.fromkeys(("₲", "gs", "gs.", "guaranies"), "PYG"),
     **dict.fromkeys(("q", "q.", "quetzales"), "GTQ"),
     **dict.fromkeys(("l", "l.", "lps", "lps.", "lempiras"), "HNL"),
-    **{"c$": "NIO", "rd$": "DOP", "$u": "UYU", "b/.": "PAB", "r$": "BRL", "£": "GBP", "¥": "¥", "%": PERCENT},
+    "c$": "NIO",
+    "rd$": "DOP",
+    "$u": "UYU",
+    "b/.": "PAB",
+    "r$": "BRL",
+    "£": "GBP",
+    "¥": "¥",
+    "%": PERCENT,
 }
 _LETTERS = ("q", "q.", "l", "l.")  # “Q1” is a quarter, “5 L” are litres
 _PARTS = re.compile(r"([^0-9]*?)([.,]?[0-9](?:[0-9.,' \u00a0\u202f]*[0-9])?(?:[eE][-+]?[0-9]{1,3})?)([^0-9]*)")

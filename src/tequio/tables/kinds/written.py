@@ -61,7 +61,7 @@ class Written:
     shapes: dict[str, list[str]]
 
     @classmethod
-    def of(cls, times: Mapping[str, int]) -> Written:
+    def from_counts(cls, times: Mapping[str, int]) -> Written:
         """Gather cells by their shapes; all that are too long for a value have one."""
         cells = [cell for cell in times if len(cell) <= LONGEST]
         joined = _PART.join([cell.encode(errors="replace") for cell in cells])

@@ -98,8 +98,13 @@ def test_what_a_spreadsheet_or_an_export_did_to_a_column_is_said() -> None:
     )
 
     assert graves(found) == {
-        *(("cp", "zeros-lost"), ("lugar", "zeros-lost"), ("tarjeta", "digits-lost"), ("dato", "digits-lost")),
-        *(("fecha_pago", "serial-days"), ("Vencimiento", "serial-days"), ("importe, programa", "spreadsheet-errors")),
+        ("cp", "zeros-lost"),
+        ("lugar", "zeros-lost"),
+        ("tarjeta", "digits-lost"),
+        ("dato", "digits-lost"),
+        ("fecha_pago", "serial-days"),
+        ("Vencimiento", "serial-days"),
+        ("importe, programa", "spreadsheet-errors"),
     }
     assert [one.row for one in found.said("spreadsheet-errors")[0].examples] == [3, 3, 4]
     assert ("importe, programa", "spreadsheet-errors") in losses(found)
@@ -131,8 +136,10 @@ def test_values_keep_their_meaning_or_it_is_said() -> None:
 
     assert losses(found) == {("cuota", "unit-dropped"), ("hora", "in-utc")}
     assert graves(found) - losses(found) == {
-        *(("pago", "mixed-currencies"), ("precio", "mixed-currencies")),
-        *(("avance", "mixed-scales"), ("logro", "mixed-scales")),
+        ("pago", "mixed-currencies"),
+        ("precio", "mixed-currencies"),
+        ("avance", "mixed-scales"),
+        ("logro", "mixed-scales"),
     }
     assert {found.kinds[one] for one in ("pago", "precio", "avance", "logro", "baja")} == {"string"}
     assert found.cells("cuota") == ["1200.50", "35.00", "-7.25"]
@@ -226,8 +233,12 @@ def test_one_cell_outside_the_sample_is_judged_with_its_column() -> None:
     }
     assert found.cells("hecho")[FAR] == "Parcial"
     assert graves(found) == {
-        *(("corto", "digits-lost"), ("divisa", "mixed-currencies"), ("parte", "mixed-scales")),
-        *(("iso", "ambiguous-order"), ("texto", "spreadsheet-errors"), ("clave", "zeros-lost")),
+        ("corto", "digits-lost"),
+        ("divisa", "mixed-currencies"),
+        ("parte", "mixed-scales"),
+        ("iso", "ambiguous-order"),
+        ("texto", "spreadsheet-errors"),
+        ("clave", "zeros-lost"),
         ("palabra", "not-a-value"),
     }
     assert ("palabra", "not-a-value") in losses(found)

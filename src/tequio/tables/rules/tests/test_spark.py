@@ -154,8 +154,14 @@ def test_there_is_no_year_0(session: Any, cell: str) -> None:
 
 def test_offsets_fractions_and_halves_of_the_day_are_read_by_both_engines(session: Any) -> None:
     cells = [
-        *("2024-04-06T23:30:00-06:00", "2024-04-07T05:30:00.250Z", "2024-04-07 11:00:00+0530", "2024-04-07 05:30:00.5"),
-        *("2024-04-06 20:00:00-03:30", "2024-04-07 05:30", "7/4/2024 12:05 a. m.", "07/04/2024 12:05:09 PM"),
+        "2024-04-06T23:30:00-06:00",
+        "2024-04-07T05:30:00.250Z",
+        "2024-04-07 11:00:00+0530",
+        "2024-04-07 05:30:00.5",
+        "2024-04-06 20:00:00-03:30",
+        "2024-04-07 05:30",
+        "7/4/2024 12:05 a. m.",
+        "07/04/2024 12:05:09 PM",
     ]
     asked = "SELECT a, {} FROM (VALUES " + ", ".join(f"('{cell}')" for cell in cells) + ") AS said(a)"
     reading = READINGS["moment"]
