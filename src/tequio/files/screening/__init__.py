@@ -84,11 +84,13 @@ def _is_table(kind: Kind, path: Path) -> bool:
 def _screen_tables(kind: Kind, path: Path, depth: Depth, larger: Cause) -> Screened:
     found: list[Found] = []
     left_out: dict[str, list[str]] = {}
+    around = Look()
     is_cut = is_headless = False
     with tempfile.TemporaryDirectory(prefix="tequio-screening-") as folder:
         opened = open_tables(path, is_workbook=kind.extension in WORKBOOKS, depth=depth, scratch=Path(folder))
         for one in opened:
             is_cut |= one.is_cut
+            around.read(one.read_margins(), 0)
             columns = one.table.columns
             suspicions = scan(one.table.connection, number=one.table.number, is_wary=True)
             suspicions += suspect_telephones(one.table, suspicions)
@@ -103,6 +105,8 @@ def _screen_tables(kind: Kind, path: Path, depth: Depth, larger: Cause) -> Scree
         return Screened(tuple(found), larger)
     if found and (is_headless or kind.extension not in COPIED):
         return Screened(tuple(found), Cause.PERSONAL)
+    if around.is_private and not found:  # a copy without some columns has nothing but its tables
+        return Screened(tuple(around.findings(has_pages=False)), Cause.PERSONAL)
     return Screened(tuple(found), "", left_out)
 
 

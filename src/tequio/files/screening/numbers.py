@@ -15,13 +15,22 @@ from tequio.tables.personal.suspicion import Confidence, Suspicion
 
 def suspect_telephones(table: Loaded, told: Sequence[Suspicion]) -> list[Suspicion]:
     """Return the columns of a list of people that hold telephones whatever they are called, unless they only count."""
-    people = [one for one in told if one.kind == kinds.NAME.code and one.needs_decision and one.share > MOST]
+    people = [one for one in told if one.kind == kinds.NAME.code and one.needs_decision]
     plain = {column: words(column) for column in table.columns}
     if not people or lists_officials(plain, people):
         return []
     known = {one.column for one in told if one.kind in CONTACTS and one.cells}
     asked = [one for one in table.columns if one not in known and not kinds.COUNTING_HEADER.search(plain[one])]
-    return [found for column in asked if (found := _suspect_column(table, column)).share > MOST]
+    is_list = any(one.share > MOST for one in people)
+    found = (_suspect_column(table, column) for column in asked)
+    return [one for one in found if (is_list and one.share > MOST) or (one.cells and _is_announced(table, one.column))]
+
+
+def _is_announced(table: Loaded, column: str) -> bool:
+    """Tell whether a cell among a column's own announces telephones: a second table stands there, with its header."""
+    text = engine.quote_name(column)
+    asked = f"SELECT DISTINCT {text} FROM data WHERE {text} SIMILAR TO '[^0-9]{{3,40}}' LIMIT 1000"  # noqa: S608 quoted
+    return any(kinds.TELEPHONE.header.search(words(cell)) for (cell,) in table.connection.execute(asked).fetchall())
 
 
 def _suspect_column(table: Loaded, column: str) -> Suspicion:

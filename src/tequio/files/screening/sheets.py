@@ -19,6 +19,7 @@ from tequio.tables.reading.opening import Source, open_table
 from tequio.tables.reading.sheet import Row, Sheet
 
 _LIMITS = Limits(most_cells=5_000_000, memory=200_000_000, threads=1)
+_ABOVE = ("header-below-title", "table-above")
 
 
 @dataclass
@@ -28,6 +29,14 @@ class Opened:
     name: str
     table: Loaded
     is_cut: bool
+
+    def read_margins(self) -> Iterator[str]:
+        """Yield the rows that are not in the table, with TAB between their cells: above it, too long, and footers."""
+        for finding in self.table.findings:
+            if finding.code in _ABOVE:
+                yield from (one.text.replace(" | ", "\t") for one in finding.examples)
+        for (cells,) in self.table.connection.execute("SELECT cells FROM aside ORDER BY number").fetchall():
+            yield "\t".join(filter(None, cells))
 
 
 def open_tables(path: Path, *, is_workbook: bool, depth: Depth, scratch: Path) -> Iterator[Opened]:

@@ -174,11 +174,38 @@ CONTACTS = [["Módulo", "Contacto"], *([row[0], row[2].replace(" ", "")] for row
 SERVANTS = [["Nombre", "Cargo", "Dependencia"], *([made_up.a_name(n), "Titular", "Cultura"] for n in range(20))]
 MILESTONES = [["Hito", "Responsable", "Fin"], *([f"Taller {n}", made_up.a_name(n), "2023-06-01"] for n in range(20))]
 WORKS = [["Folio", "Obra", "Monto"], *([f"81{23456789 + n}", f"Calle {n}", str(n)] for n in range(50))]
+WIDE = [["Obra", *(f"Meta {one}" for one in "ABCDEF")], *([f"Calle {n}", *"123456"] for n in range(20))]
+SIGNED = [[f"Elaboró: {made_up.a_name(1)}, tel. 81 2020 1210"]]
 
 
 @pytest.mark.parametrize(
     ("name", "content"),
     [
+        ("arriba.csv", people.delimited([*NEIGHBOURS[:7], [], *WIDE])),
+        ("arriba.xlsx", people.workbook([*NEIGHBOURS[:7], [], *WIDE])),
+        ("al-pie.xlsx", people.workbook([*WORKS, [], [f"Nota: se pagó a la CURP {made_up.a_curp(3)}"]])),
+        ("mas-ancha.csv", people.delimited([*(row[1:] for row in WORKS), [], *NEIGHBOURS[:7]])),
+    ],
+)
+def test_people_outside_the_table_keep_a_file_private(tmp_path: Path, name: str, content: bytes) -> None:
+    found = screen(tmp_path, name, content)
+
+    assert (found.cause, bool(found.found)) == (Cause.PERSONAL, True)
+
+
+def test_the_telephones_of_a_second_table_go_with_its_names(tmp_path: Path) -> None:
+    works = [["Obra", "Avance", "Meta"], *([f"Calle {n}", str(n), str(n + 9)] for n in range(20))]
+    below = [NEIGHBOURS[0], *([name, colony, f"81234567{n}0"] for n, (name, colony, _) in enumerate(NEIGHBOURS[1:9]))]
+
+    found = screen(tmp_path, "obras.xlsx", people.workbook([*works, [], *below]))
+
+    assert found.left_out == {"Hoja 1": ["Obra", "Meta"]}
+
+
+@pytest.mark.parametrize(
+    ("name", "content"),
+    [
+        ("firmada.xlsx", people.workbook([*WORKS, [], *SIGNED], title="Obras")),
         ("modulos.csv", people.delimited(OFFICES)),
         ("contactos.csv", people.delimited(CONTACTS)),
         ("directorio-oficial.csv", people.delimited(SERVANTS)),
