@@ -112,6 +112,38 @@ def test_a_row_set_aside_shows_no_personal_value(others: str) -> None:
     (aside,) = [one for one in json.loads(said)["findings"] if one["code"] == "long-rows"]
     assert aside["examples"] == [{"row": 6, "text": ""}]
     assert "XEXX" not in said + Path("x.xml").read_text() + Path("x.html").read_text()
+    code, _said, told = run_data("convert", "x.csv", "out.csv", "--aside", "aside.csv")
+    assert (code, "row 6" in told, "XEXX" in told) == (4, True, False)
+    assert "XEXX010101MNEXXXA8" in Path("aside.csv").read_text()
+
+
+@pytest.mark.parametrize(
+    ("above", "hidden"),
+    [
+        ("Obras del año\nInformes: ana.ruiz@gmail.com\n", "ana.ruiz"),
+        ("Nombre,Edad\nAna Ruiz Soto,31\nLuis Mora Paz,42\nEva Luna Gil,53\n", "Ruiz"),
+    ],
+    ids=["title", "table"],
+)
+def test_the_rows_above_a_table_show_no_personal_value(above: str, hidden: str) -> None:
+    works = "obra,monto,avance,meta,zona,fondo,ramo\n" + "".join(
+        f"Pozo {n},{n}0,{n},9,Sur,FAIS,33\n" for n in range(12)
+    )
+    Path("x.csv").write_text(f"{above}\n{works}")
+    Path("plain.csv").write_text(f"Obras del año\n\n{works}")
+
+    said = run_data("check", "x.csv", "plain.csv", "--json")[1]
+
+    assert [one["rows"] for one in json.loads(said)] == [12, 12]
+    assert hidden not in said
+    assert said.count("Obras del año") == 1
+
+
+def test_a_report_is_written_into_a_folder_that_was_not_there() -> None:
+    reports = {"--html": "a/x.html", "--xlsx": "b/x.xlsx", "--junit": "c/x.xml"}
+
+    assert run_data("check", "good.csv", *(word for pair in reports.items() for word in pair))[0] == 0
+    assert all(Path(one).stat().st_size for one in reports.values())
 
 
 @pytest.mark.parametrize(

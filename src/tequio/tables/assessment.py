@@ -8,10 +8,11 @@ from dataclasses import dataclass, replace
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables.doubts import find_doubts
-from tequio.tables.finding import Example, Finding, Severity, error, note, warning
+from tequio.tables.finding import Finding, Severity, error, note, warning
 from tequio.tables.guessing import Guessing
 from tequio.tables.kinds.reading import Kind, Reading
 from tequio.tables.loading import Loaded
+from tequio.tables.masking import mask_findings
 from tequio.tables.mexico.lists import LISTS
 from tequio.tables.personal import findings as personal
 from tequio.tables.personal.scan import scan
@@ -80,9 +81,8 @@ def assess(
     hidden = {one.column for one in suspicions if one.needs_decision}
     profiled = profile.profile_columns(on, checked)
     columns = [_mask_profile(one) if one.name in hidden else one for one in profiled]
-    is_masked = bool(hidden) or (is_personal and _is_aside_personal(table))
     findings = [
-        *(_without_rows(one, table.first) if is_masked else one for one in table.findings),
+        *table.findings,
         *(schema.match_columns(table.columns) if schema else ()),
         *(one for result in checked.results if (one := finding_of(result)) is not None),
         *find_doubts(table, guessing, on.language(readings, checked.odd), profiled),
@@ -90,7 +90,7 @@ def assess(
         *_count_repeated(on, table, rules),
         *personal.findings(suspicions),
     ]
-    findings = [_without_values(one) if hidden & set(one.column.split(", ")) else one for one in findings]
+    findings = mask_findings(table, findings, suspicions) if is_personal else findings
     order = {severity: place for place, severity in enumerate(Severity)}
     findings.sort(key=lambda one: order[one.severity])
     return Assessment(columns, checked.rows, checked.results, findings, suspicions, checked.odd)
@@ -108,29 +108,6 @@ def _mask_profile(column: Column) -> Column:
     """Return the profile of a column that holds personal data, without what stands in it."""
     spellings = tuple(tuple(_DOT for _way in ways) for ways in column.spellings)
     return replace(column, least=None, most=None, common=(), spellings=spellings)
-
-
-def _without_values(finding: Finding) -> Finding:
-    """Leave the rows of a finding, and not what stands in them: its column holds personal data."""
-    return replace(finding, examples=tuple(Example(one.row) for one in finding.examples))
-
-
-def _is_aside_personal(table: Loaded) -> bool:
-    """Tell whether a row that a finding shows may hold personal data: the search of the table does not see it."""
-    shown = [at.text for one in table.findings if one.is_loss and not one.column for at in one.examples if at.text]
-    if not shown:
-        return False
-    if any(one.code == "second-table" for one in table.findings):
-        return True  # its columns have names of their own, by which nothing was judged
-    table.connection.execute("CREATE OR REPLACE TEMP TABLE shown AS SELECT unnest(?::VARCHAR[]) AS shown", [shown])
-    return any(one.needs_decision for one in scan(table.connection, "shown"))
-
-
-def _without_rows(finding: Finding, first: int) -> Finding:
-    """Leave out the text of whole rows below the header: in one set aside, any cell may be the personal one."""
-    is_whole = not finding.column
-    shown = tuple(Example(one.row) if is_whole and one.row >= first else one for one in finding.examples)
-    return replace(finding, examples=shown)
 
 
 def _column_findings(column: Column) -> list[Finding]:

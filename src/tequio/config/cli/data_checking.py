@@ -19,6 +19,7 @@ from tequio.tables import checked
 from tequio.tables.checked import Terms, Verdict
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.limits import Unreadable
+from tequio.tables.masking import drop_text
 from tequio.tables.reports import losses, plain
 from tequio.tables.rules import schema
 from tequio.tables.rules.engine import Catalogue
@@ -43,6 +44,8 @@ def run_check(files: Sequence[Path], part: str, terms: Terms, reports: Reports) 
     for option, report in (("--html", reports.html), ("--xlsx", reports.xlsx), ("--junit", reports.junit)):
         if report and report.exists() and any(one.exists() and report.samefile(one) for one in files):
             raise typer.BadParameter(_("%(file)s is there already.") % {"file": report}, param_hint=option)
+        if report:
+            report.parent.mkdir(parents=True, exist_ok=True)
     if len(files) == 1 and (part or reports.html or reports.xlsx or not checked.is_package(files[0])):
         verdicts = [_check_one(files[0], part, terms, reports)]
     else:
@@ -51,7 +54,6 @@ def run_check(files: Sequence[Path], part: str, terms: Terms, reports: Reports) 
     if reports.junit:
         from tequio.tables.reports import junit
 
-        reports.junit.parent.mkdir(parents=True, exist_ok=True)
         reports.junit.write_bytes(junit.render(verdicts, failing, tongue()))
     failed = failing & {one.worst for one in verdicts}
     return REFUSED if Severity.ERROR in failed else WARNED if failed else 0
@@ -136,7 +138,7 @@ def tell_doubts(file: Path, findings: Iterable[Finding], *, shows_text: bool = T
     if doubts:
         complain(f"{plain.escape_text(str(file))}:")
     for finding in doubts:
-        for line in plain.spell_finding(finding if shows_text else losses.drop_text(finding), tongue()):
+        for line in plain.spell_finding(finding if shows_text else drop_text(finding), tongue()):
             typer.echo(f"  {line}", err=True)
     return any(map(losses.is_lost, doubts))
 

@@ -20,6 +20,9 @@ from tequio.config.cli.frame import _, complain, tongue
 from tequio.tables import checked
 from tequio.tables.checked import Held, Terms
 from tequio.tables.limits import SPARING
+from tequio.tables.masking import mask_findings
+from tequio.tables.personal.scan import scan
+from tequio.tables.reports.losses import select_doubts
 from tequio.tables.store.files import hash_file
 from tequio.tables.store.publishing import Version, publish
 
@@ -157,7 +160,10 @@ def _type_table(file: Path, part: str, terms: Terms, into: Path | None = None) -
     with checked.hold_file(file, replace(terms, is_personal=False, limits=limits), part=part) as held:
         source = hash_file(file / checked.DESCRIPTOR if file.is_dir() else file)
         version = publish(held.table, held.found, into or held.scratch / "version", source=source, sort=())
-        is_short = tell_doubts(file, [*held.found.findings, *version.findings])
+        doubts = select_doubts([*held.found.findings, *version.findings])
+        if any(at.text for one in doubts for at in one.examples):  # standard error ends up in logs
+            doubts = mask_findings(held.table, doubts, scan(held.table.connection, number=held.table.number))
+        is_short = tell_doubts(file, doubts)
         yield _Typed(held, version, is_short or bool(version.unread))
 
 

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 
-from tequio.tables.finding import Example, Finding, Severity
+from tequio.tables.finding import Finding, Severity
 
 # The table has these just as its file does.
 _AS_WRITTEN = frozenset({"spaces-at-ends", "written-several-ways", "rows-repeated", "empty-column"})
@@ -24,8 +23,3 @@ def select_doubts(findings: Iterable[Finding]) -> list[Finding]:
 def is_lost(finding: Finding) -> bool:
     """Tell whether a typed table lacks what a finding is about; a cell that is no value of its column stays empty."""
     return finding.is_loss or finding.code == "not-a-value"
-
-
-def drop_text(finding: Finding) -> Finding:
-    """Return a finding with its rows, and without what stands in them."""
-    return replace(finding, examples=tuple(Example(one.row) for one in finding.examples if one.row))

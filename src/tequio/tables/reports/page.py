@@ -14,7 +14,7 @@ from tequio.tables.quality import Score, scores
 _STYLE = """
 :root{color-scheme:light dark;font:1rem/1.5 system-ui,sans-serif}
 body{max-width:70rem;margin:0 auto;padding:1rem}
-h1,h2{line-height:1.2}
+h1{line-height:1.2;overflow-wrap:anywhere}
 .wide{overflow-x:auto}
 table{border-collapse:collapse;width:100%}
 caption{text-align:left;font-weight:600;padding:.5rem 0}
@@ -22,7 +22,8 @@ th,td{text-align:left;vertical-align:top;padding:.4rem .6rem;border-bottom:1px s
 small{overflow-wrap:anywhere;opacity:.8}
 td.n{text-align:right;font-variant-numeric:tabular-nums}
 .error{border-left:.4rem solid #b3261e}.warning{border-left:.4rem solid #b26a00}.note{border-left:.4rem solid #5b6b7a}
-@media print{body{max-width:none}}
+@media (max-width:30rem){body{padding:.5rem}th,td{padding:.4rem .3rem}}
+@media print{:root{color-scheme:light}body{max-width:none}tr{break-inside:avoid}}
 """.strip()
 _MOST = 5  # rows that a finding names
 _FINDINGS = (_("Severity"), _("What was found"))
@@ -70,6 +71,7 @@ def _score_html(one: Score, tongue: Tongue) -> str:
 
 def _finding_html(one: Finding, tongue: Tongue) -> str:
     rows = ", ".join(f"{at.row}" + (f" ({at.text})" if at.text else "") for at in one.examples[:_MOST])
+    rows += "…" if rows and one.count > _MOST else ""
     where = f"<br><small>{escape(tongue.gettext(_ROWS) % {'rows': rows})}</small>" if rows else ""
     severity = escape(tongue.gettext(str(one.severity)))
     return f'<tr><td class="{one.severity}">{severity}</td><td>{escape(one.say(tongue))}{where}</td></tr>'
