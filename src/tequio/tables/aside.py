@@ -14,7 +14,7 @@ import duckdb
 from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.engine import quote_name, quote_text
-from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, warning
+from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.reading import ending
 from tequio.tables.reading.body import END, Body
 from tequio.tables.reading.likeness import row_text
@@ -22,6 +22,7 @@ from tequio.tables.reading.sheet import Row
 
 _MOST_SUSPECTS = 10_000  # of each sort: more of them are what the table is like
 _MOST_CELLS = 400_000  # of them that are fetched
+_LONGEST = 1_000  # characters of a long row that a finding shows
 _SAYS: Mapping[str, Says] = {
     "header-repeated": ngettext(
         "1 row repeats the header. It was taken out of the data: delete it in the file.",
@@ -32,10 +33,10 @@ _SAYS: Mapping[str, Says] = {
         "%(n)s rows are comments: they begin with “#”. They were taken out of the data.",
     ),
     "units-row": ngettext(
-        "1 row below the header tells units or formats. It was taken out of the data: say them in the names of the "
-        "columns.",
-        "%(n)s rows below the header tell units or formats. They were taken out of the data: say them in the names of "
-        "the columns.",
+        "1 row below the header tells units, formats or other names. It was taken out of the data: say them in the "
+        "names of the columns.",
+        "%(n)s rows below the header tell units, formats or other names. They were taken out of the data: say them in "
+        "the names of the columns.",
     ),
     "subtotal-rows": ngettext(
         "1 row is a subtotal: it adds up the rows above it. It was taken out of the data.",
@@ -51,14 +52,14 @@ _SAYS: Mapping[str, Says] = {
         "%(n)s rows have one cell only, and may be headings of sections. They stay in the data: look whether they are.",
     ),
     "total-among-rows": _(
-        "One row is the sum of all the others. It stays in the data: whoever adds up a column counts everything twice."
+        "One row is the total of the others. It stays in the data, as do any subtotals: whoever adds up a column "
+        "counts everything more than once."
     ),
 }
 _SECOND = ngettext(
-    "A second table begins in row %(row)s, below a blank row. Its row was set aside: put each table in a file or sheet "
-    "of its own.",
-    "A second table begins in row %(row)s, below a blank row. Its %(n)s rows were set aside: put each table in a file "
-    "or sheet of its own.",
+    "A second table begins in row %(row)s. Its row was set aside: put each table in a file or sheet of its own.",
+    "A second table begins in row %(row)s. Its %(n)s rows were set aside: put each table in a file or sheet of its "
+    "own.",
 )
 
 
@@ -111,6 +112,25 @@ class Held:
         comments = [row for row in self.long if (row[1][0] or "").startswith("#")]
         return sorted([*rows, *comments], key=lambda row: row[0])
 
+    def find_words(self, column: int, most: int) -> list[Row]:
+        """Return the first rows whose cell in a column begins with a letter; of those that say the same, one."""
+        name = quote_name(self.columns[column])
+        asked = f"SELECT min(rowid) FROM data WHERE {name} >= 'A' GROUP BY {name} ORDER BY 1 LIMIT {most}"
+        ids = [rowid for (rowid,) in self.connection.execute(asked).fetchall()]
+        return sorted(self._rows_where(f"rowid IN (SELECT {_unnest(ids)})"), key=lambda row: row[0]) if ids else []
+
+    def add_up(self, column: int, point: str, without: Collection[int]) -> tuple[float, float, float]:
+        """Return the greatest number of a column, their sum, and that of the rows whose first cell is filled."""
+        digits = f"regexp_replace({quote_name(self.columns[column])}, '[^-0-9{point}]', '', 'g')"
+        ids = [self._rowid(number) for number in set(without) - set(dict(self.long))]
+        ((most, whole, keyed),) = self.connection.execute(
+            f"SELECT max(amount), sum(amount), sum(amount) FILTER (is_keyed) FROM ("
+            f"SELECT try_cast(replace({digits}, ',', '.') AS DOUBLE) AS amount, "
+            f"trim({quote_name(self.columns[0])}) <> '' AS is_keyed "
+            f"FROM data WHERE rowid NOT IN (SELECT {_unnest(ids)}))"
+        ).fetchall()
+        return most or 0.0, whole or 0.0, keyed or 0.0
+
     def list_findings(self, body: Body) -> list[Finding]:
         """Return what is to be said of the rows that are no data, while they are still in the table."""
         findings = [_finding(code, _SAYS[code], rows, len(rows)).as_loss() for code, rows in body.parts.items()]
@@ -159,3 +179,37 @@ def _unnest(numbers: Iterable[int]) -> str:
 def _finding(code: str, says: Says, rows: Sequence[Row], count: int, **values: int) -> Finding:
     at = [Example(number, row_text(cells)) for number, cells in rows[:MOST_EXAMPLES]]
     return warning(code, says, count=count, column="", at=at, **values)
+
+
+def blank_findings(numbers: Sequence[int]) -> list[Finding]:
+    """Say which rows were blank."""
+    says = ngettext("1 row is blank. It was left out.", "%(n)s rows are blank. They were left out.")
+    return [note("blank-rows", says, count=len(numbers), at=map(Example, numbers))] if numbers else []
+
+
+def short_findings(numbers: Sequence[int]) -> list[Finding]:
+    """Say which rows lacked cells."""
+    says = ngettext(
+        "1 row has fewer cells than the header has columns. What is missing was left empty.",
+        "%(n)s rows have fewer cells than the header has columns. What is missing was left empty.",
+    )
+    return (
+        [warning("short-rows", says, count=len(numbers), at=map(Example, numbers[:MOST_EXAMPLES]))] if numbers else []
+    )
+
+
+def long_findings(aside: Sequence[Row], width: int) -> list[Finding]:
+    """Say which rows had more cells than the header."""
+    if not aside:
+        return []
+    says = ngettext(
+        "1 row has more cells than the header, which has %(width)s. It was set aside: mend it in the file.",
+        "%(n)s rows have more cells than the header, which has %(width)s. They were set aside: mend them in the file.",
+    )
+    at = (Example(number, _row_text(cells)) for number, cells in aside[:MOST_EXAMPLES])
+    return [error("long-rows", says, count=len(aside), at=at, width=width).as_loss()]
+
+
+def _row_text(cells: Sequence[str | None]) -> str:
+    whole = " | ".join(cell or "" for cell in cells)
+    return whole if len(whole) <= _LONGEST else f"{whole[:_LONGEST]}…"

@@ -21,8 +21,8 @@ import duckdb
 
 from tequio.kit.tongue import ngettext
 from tequio.tables import engine
-from tequio.tables.aside import Held
-from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
+from tequio.tables.aside import Held, blank_findings, long_findings, short_findings
+from tequio.tables.finding import Finding, note, warning
 from tequio.tables.holding import hold_table
 from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading import body
@@ -32,7 +32,7 @@ from tequio.tables.reading.runs import Run, Runs, as_rows
 from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
 
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
-_LONGEST = 1_000  # characters of a row that a finding shows
+_SPACES = "({0} IS NULL OR trim({0}) = '')"
 _LINE = 2_000_000  # bytes of a line that DuckDB reads by itself
 
 
@@ -69,7 +69,7 @@ class _Read:
     made: Loaded
     blank: list[int]
     long: list[Row]
-    short: list[int] = field(default_factory=list)
+    short: dict[int, int] = field(default_factory=dict)  # with how many cells each has
 
 
 @contextmanager
@@ -88,7 +88,8 @@ def load_table(
     with hold_table(size=size, width=len(source.header), scratch=scratch / "spill", limits=limits) as connection:
         if isinstance(source, Sheet):
             read = _load_rows(connection, source.rows, None, name_columns(source.header)[0], scratch)
-            margins = source.margins
+            if margins := source.margins:
+                _take_spaces(read)
         else:
             read, source = _load_delimited(connection, source, scratch)
             margins = Margins()
@@ -100,9 +101,9 @@ def load_table(
         # The reader of a sheet kept its headings, and said so.
         has_sections = any(one.code == "section-row" for one in told)
         made.findings += [
-            *_blank_findings(read.blank),
-            *_short_findings(read.short),
-            *_long_findings(read.long, len(source.header)),
+            *blank_findings(read.blank),
+            *short_findings([number for number, cells in read.short.items() if cells < len(made.columns)]),
+            *long_findings(read.long, len(source.header)),
             *told,
             *(one for one in source.findings if not (has_sections and one.code == "section-row")),
             *name_columns(source.header[: len(made.columns)])[1],
@@ -121,7 +122,9 @@ def _load_delimited(connection: duckdb.DuckDBPyConnection, source: Delimited, sc
     )
     if (settled := source.settle_encoding(scratch=scratch)) is not source:
         return _load_delimited(connection, settled, scratch)
-    return _load_rows(connection, source.rows(), source.first_data, columns, scratch), source
+    read = _load_rows(connection, source.rows(), source.first_data, columns, scratch)
+    _take_spaces(read)
+    return read, source
 
 
 def _take_out(read: _Read, header: Sequence[str], margins: Margins, *, keeps_inner: bool) -> list[Finding]:
@@ -141,7 +144,7 @@ def _take_out(read: _Read, header: Sequence[str], margins: Margins, *, keeps_inn
         made.rows = _count_rows(made.connection)
     if findings:
         read.long = found.without(read.long)
-        read.short = [number for number in read.short if number < found.second and number not in found.numbers]
+        read.short = {at: cells for at, cells in read.short.items() if at < found.second and at not in found.numbers}
     return findings
 
 
@@ -217,7 +220,7 @@ class _Fast:
             return None
         gaps = sorted([*counted.blank, *(number for number, _cells in aside)])
         made = Loaded(self.connection, self.columns, kept, first, gaps)
-        return _Read(made, sorted([*counted.blank, *_take_blank(made)]), aside)
+        return _Read(made, sorted([*counted.blank, *_take_blank(made, _SPACES)]), aside)
 
     def _scan(self) -> str:
         skip = self.source.first_data - 1
@@ -261,7 +264,7 @@ def _load_rows(
         names = ", ".join(map(engine.quote_name, columns))
         connection.execute(f"CREATE TABLE data AS FROM read_parquet({engine.quote_text(str(rows.path))}) AS t({names})")
         made = Loaded(connection, columns, rows.count, 1, [])
-        return _Read(made, _take_blank(made), [])
+        return _Read(made, _take_blank(made, "{0} IS NULL"), [])
     clean = scratch / "clean.csv"
     fit = _Fit(len(columns), first)
     with clean.open("w", encoding="utf-8", newline="") as file:
@@ -286,7 +289,7 @@ class _Fit:
         self.gaps: list[int] = []
         self.blank: list[int] = []
         self.aside: list[Row] = []
-        self.short: list[int] = []
+        self.short: dict[int, int] = {}
 
     def write_runs(self, rows: Runs, file: TextIO) -> Iterator[Row]:
         """Write the runs that follow the last row as they are, and yield all other rows."""
@@ -319,7 +322,7 @@ class _Fit:
 
     def _fit_row(self, number: int, cells: list[str | None]) -> list[str | None] | None:
         if len(cells) < self.width:
-            self.short.append(number)
+            self.short[number] = len(cells)
             return cells + [None] * (self.width - len(cells))
         if any(cells[self.width :]):
             self.aside.append((number, cells))
@@ -353,42 +356,19 @@ def _set_aside(connection: duckdb.DuckDBPyConnection, rows: Sequence[Row]) -> No
         connection.executemany("INSERT INTO aside VALUES (?, ?)", list(rows[start : start + 1_000]))
 
 
-def _take_blank(made: Loaded) -> list[int]:
-    """Take the rows of nothing but delimiters out of the table, and return their numbers."""
-    is_blank = " AND ".join(f"{engine.quote_name(column)} IS NULL" for column in made.columns)
+def _take_spaces(read: _Read) -> None:
+    """Count the rows of nothing but spaces among the blank ones."""
+    for number in _take_blank(read.made, _SPACES):
+        read.blank.append(number)
+        read.short.pop(number, None)
+    read.blank.sort()
+
+
+def _take_blank(made: Loaded, is_empty: str) -> list[int]:
+    """Take the rows out of the table in which every cell is empty by some condition, and return their numbers."""
+    is_blank = " AND ".join(is_empty.format(engine.quote_name(column)) for column in made.columns)
     ids = [row for (row,) in made.connection.execute(f"SELECT rowid FROM data WHERE {is_blank} ORDER BY 1").fetchall()]
     if ids:
         made.connection.execute(f"DELETE FROM data WHERE {is_blank}")
         made.rows -= len(ids)
     return [made.number(one) for one in ids]
-
-
-def _blank_findings(numbers: Sequence[int]) -> list[Finding]:
-    says = ngettext("1 row is blank. It was left out.", "%(n)s rows are blank. They were left out.")
-    return [note("blank-rows", says, count=len(numbers), at=map(Example, numbers))] if numbers else []
-
-
-def _short_findings(numbers: Sequence[int]) -> list[Finding]:
-    says = ngettext(
-        "1 row has fewer cells than the header has columns. What is missing was left empty.",
-        "%(n)s rows have fewer cells than the header has columns. What is missing was left empty.",
-    )
-    return (
-        [warning("short-rows", says, count=len(numbers), at=map(Example, numbers[:MOST_EXAMPLES]))] if numbers else []
-    )
-
-
-def _long_findings(aside: Sequence[Row], width: int) -> list[Finding]:
-    if not aside:
-        return []
-    says = ngettext(
-        "1 row has more cells than the header, which has %(width)s. It was set aside: mend it in the file.",
-        "%(n)s rows have more cells than the header, which has %(width)s. They were set aside: mend them in the file.",
-    )
-    at = (Example(number, _row_text(cells)) for number, cells in aside[:MOST_EXAMPLES])
-    return [error("long-rows", says, count=len(aside), at=at, width=width).as_loss()]
-
-
-def _row_text(cells: Sequence[str | None]) -> str:
-    whole = " | ".join(cell or "" for cell in cells)
-    return whole if len(whole) <= _LONGEST else f"{whole[:_LONGEST]}…"

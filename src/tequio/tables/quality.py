@@ -70,7 +70,7 @@ _HINDERS_AS = {
     **dict.fromkeys(("stray-row", "section-row", "comment-rows", "second-table"), "footer-row"),
     **dict.fromkeys(("units-row", "header-repeated"), "header-of-several-rows"),
     "table-above": "header-below-title",
-    "fixed-width-uncut": "no-header",
+    **dict.fromkeys(("fixed-width-uncut", "unusual-separator"), "no-header"),
 }
 _UNLIKE = (
     "not-a-value",

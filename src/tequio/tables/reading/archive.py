@@ -30,6 +30,7 @@ _MORE_DATA = (
 )  # fmt: skip
 _TEXTS = (".txt", ".dat")
 _MOST_TEXTS = 200  # that are looked into
+_BOUNDED = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)  # Python unpacks the other methods without a bound
 _STREAM = re.compile(
     rb"(?P<gzip>\x1f\x8b)|(?P<xz>\xfd7zXZ\x00)"
     rb"|(?P<bzip2>BZh[1-9](?:1AY&SY|\x17rE8P\x90))"  # a block or the end: a text may begin with BZh
@@ -122,8 +123,8 @@ def other_tables(chosen: str, unread: Sequence[zipfile.ZipInfo]) -> list[Finding
 
 def _has_columns(package: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bool:
     """Tell whether nearly all the first lines of a text have a separator equally often; in prose a space follows it."""
-    if entry.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
-        return False  # Python unpacks the others without a bound
+    if entry.compress_type not in _BOUNDED:
+        return False
     try:
         with package.open(entry) as file:
             lines = [line for line in file.read(16_384).replace(b"\0", b"").splitlines()[:20] if line.strip()]
@@ -136,10 +137,20 @@ def _has_columns(package: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bool:
     return False
 
 
-def extract(path: Path, entry: zipfile.ZipInfo, target: Path, limits: Limits = DEFAULT) -> None:
-    """Write one file of a zip to a place of our choosing; raises Unreadable beyond the bounds, and leaves nothing."""
+def refuse_sealed(entry: zipfile.ZipInfo) -> None:
+    """Raise Unreadable for a file of a zip that has a password, or cannot be unpacked piece by piece."""
     if entry.flag_bits & 0x1:
         raise Unreadable("encrypted", _("The file is protected with a password. Save it without one."))
+    if entry.compress_type not in _BOUNDED:
+        says = _(
+            "The zip is packed by a method that is not read. Unpack it, or pack it again by the usual one, Deflate."
+        )
+        raise Unreadable("zip-method", says)
+
+
+def extract(path: Path, entry: zipfile.ZipInfo, target: Path, limits: Limits = DEFAULT) -> None:
+    """Write one file of a zip to a place of our choosing; raises Unreadable beyond the bounds, and leaves nothing."""
+    refuse_sealed(entry)
     try:
         with zipfile.ZipFile(path) as package, package.open(entry) as source:
             _copy(source, target, lambda: max(entry.compress_size, 1), limits)

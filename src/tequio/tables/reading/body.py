@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, field
-from itertools import pairwise
+from dataclasses import dataclass, field, replace
+from functools import partial
+from itertools import pairwise, takewhile
 from typing import Protocol
 
 from tequio.tables.reading import ending, subtotals
@@ -29,6 +30,7 @@ from tequio.tables.reading.sheet import Row
 END = 1 << 62  # after the last row
 _TITLES = 4  # lone rows above the header of a second table
 _MOST_GAPS = 100  # below which a second table is looked for; fewer in a table of more than ten columns
+_MOST_WORDS = 20  # in a column of numbers, that are looked at as the header of another table
 _DENSE = 0.7  # of its cells are filled, in a table in which a row of one cell stands out
 _UNIT = re.compile(
     r"\(\D.*\)|\[.+\]|[$%€#°]\S{0,4}|[dmay]{1,4}[-/. ][dmay]{1,4}(?:[-/. ][dmay]{1,4})?(?: hh.*)?|aaaa|yyyy|hh:mm\S*|"
@@ -49,6 +51,7 @@ _NAME = re.compile(
     r"variable|significado|valor|monto|cantidad)"
 )  # what columns are often called
 _ERROR = re.compile(r"#[¡¿]?[\w/]+[!?]|#N/[AD]", re.IGNORECASE)  # what a spreadsheet could not work out
+_SHORT_NAME = re.compile(r"[^\W\d_][\w.]*")
 _TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
 
 
@@ -60,6 +63,12 @@ class Table(Protocol):
 
     def suspects(self, first: str, second: Collection[str]) -> list[Row]:
         """Return the rows of one cell, and those that begin with a pattern or have some words in their second cell."""
+
+    def find_words(self, column: int, most: int) -> list[Row]:
+        """Return the first rows whose cell in a column begins with a letter; of those that say the same, one."""
+
+    def add_up(self, column: int, point: str, without: Collection[int]) -> tuple[float, float, float]:
+        """Return the greatest number of a column, their sum, and that of the rows whose first cell is filled."""
 
 
 @dataclass
@@ -92,8 +101,10 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     body, is_blank = Body(), set(blank)
     parts = [_parts_of(name) for name in header]
     suspects = table.suspects(_pattern(parts), subtotals.SECOND) if len(header) > 1 else []
+    top = table.between(0, END, 2 * NEAR)
     body.second = _find_second(table, parts, blank)
-    top = body.without(table.between(0, body.second, 2 * NEAR))
+    body.second = _find_joined(table, parts, body.without(top), body.second)
+    top = body.without(top)
     body.take("header-repeated", (row for row in suspects if _is_header(row[1], parts)))
     body.take("comment-rows", _comments(body.without(suspects), top, len(header)))
     top = body.without(top)
@@ -109,7 +120,22 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
         body.doubts["lone-rows"] = body.without(row for row in lone if row[0] in likely)
     if last and top and last[0][0] <= body.without([*top, last[0]])[0][0]:  # all rows of the table are at hand
         body.doubts["total-among-rows"] = subtotals.find_grand(body.without(last))
+    if len(header) > 1 and body.second == END and len(top := body.without(top)) > 3 and (last := body.without(last)):
+        _find_grand(body, table, top, last)
     return body
+
+
+def _find_grand(body: Body, table: Table, top: Sequence[Row], last: Sequence[Row]) -> None:
+    """Tell whether the first or last row is the total of a table of any length; a last one without a label goes."""
+    for row in (last[-1], top[0]):
+        others = [cells for number, cells in dict([*top, *last]).items() if number != row[0]]
+        count = subtotals.count_sums(row[1], others, partial(table.add_up, without={*body.numbers, row[0]}))
+        if row is last[-1] and count > 1 and "text" not in map(kind_of, row[1]):
+            body.tail = replace(body.tail, totals=(row[0], *body.tail.totals))
+            body.numbers.add(row[0])
+            body.doubts.pop("total-among-rows", None)
+        elif count:
+            body.doubts["total-among-rows"] = [row]
 
 
 def judge_end(table: Table, width: int, blank: Sequence[int]) -> Body:
@@ -183,8 +209,10 @@ def _is_units(row: Cells, below: Sequence[Cells]) -> bool:
     words = [column for column in filled if kinds[column] not in TYPED and not is_filler(row[column])]
     if units:
         return len(units) * 2 >= len(named) and (len(units) > 1 or len(words) < 2)
-    is_every = len(named) == sum(kind in TYPED for kind in kinds)
-    return is_every and len({text_of(row[column]) for column in named}) > 1 and (0 in named or not words)
+    texts = [text_of(row[column]) for column in filled]
+    is_short_names = all(map(_SHORT_NAME.fullmatch, texts)) and sum("_" in text for text in texts) > 1
+    is_every = len(named) >= 0.9 * sum(kind in TYPED for kind in kinds)
+    return is_every and len({text_of(row[at]) for at in named}) > 1 and (0 in named or not words or is_short_names)
 
 
 def _sections(lone: Sequence[Row], top: Sequence[Row], last: int, blank: Collection[int]) -> tuple[set[int], set[int]]:
@@ -237,6 +265,31 @@ def _find_second(table: Table, parts: Sequence[set[str]], blank: Sequence[int]) 
         if above and below and _begins_table(rows[head][1], above, below, parts):
             return rows[0][0]
     return END
+
+
+def _find_joined(table: Table, parts: Sequence[set[str]], top: Sequence[Row], end: int) -> int:
+    """Return where another table begins with no blank row above it; `end` if none does before that.
+
+    Its header has words wherever the first has numbers or dates, and some of them are what columns are called.
+    """
+    first = [cells for _number, cells in top[:5]]
+    typed = [at for at, kind in enumerate(usual_kinds(first, len(parts))) if kind in TYPED]
+    known = set().union(*parts)
+    for number, row in table.find_words(typed[0], _MOST_WORDS) if typed and len(parts) > 1 else ():
+        texts = {_fold(cell) for cell in row} - {""}
+        usual = sum(text in known or bool(_NAME.fullmatch(text)) for text in texts)
+        if number >= end or len(texts) < 2 or usual * 3 < len(texts) or not could_name(row) or _is_header(row, parts):
+            continue
+        before = table.between(0, number, NEAR, from_end=True)
+        above = [cells for _number, cells in before if len(where_filled(cells)) > 1]
+        below = [cells for _number, cells in table.between(number + 1, end, NEAR) if len(where_filled(cells)) > 1]
+        named = named_columns(row, above)
+        is_sure = len(above) > 1 and (usual > 1 or len(named) > 1 or _fold(row[0]) in known)
+        is_sure &= set(typed) & set(where_filled(row)) <= set(named)
+        if is_sure and below and _begins_table(row, above, below, parts):
+            titles = takewhile(lambda one: len(where_filled(one[1])) == 1, reversed(before[-_TITLES:]))
+            return min([number, *dict(titles)])
+    return end
 
 
 def _begins_table(row: Cells, above: Sequence[Cells], below: Sequence[Cells], parts: Sequence[set[str]]) -> bool:

@@ -26,7 +26,7 @@ from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.reading import fixed, layout
 from tequio.tables.reading.cells import Cells, text_of, where_filled
 from tequio.tables.reading.counting import Counter
-from tequio.tables.reading.dialect import TOLD, Dialect, detect
+from tequio.tables.reading.dialect import TOLD, Dialect, detect, find_unusual
 from tequio.tables.reading.encoding import Encoding, decode_lines, detect_mark, guess_encoding
 from tequio.tables.reading.layout import Layout
 from tequio.tables.reading.sheet import Row
@@ -160,6 +160,7 @@ def _open_text(path: Path, text: Path, encoding: Encoding, skipped: int, head: b
     if aligned is None:
         found = layout.find_header(first)
         header, findings = _name_all(first, found, sample), layout.header_findings(first, found)
+        findings += _one_column_findings(sample) if dialect.is_one_column else []
     else:
         found, header, findings = aligned.layout, aligned.header, aligned.findings
     beside = ThreadPoolExecutor(1)
@@ -181,6 +182,14 @@ def _open_text(path: Path, text: Path, encoding: Encoding, skipped: int, head: b
         findings=findings,
         cuts=aligned.cuts if aligned else (),
     )
+
+
+def _one_column_findings(sample: str) -> list[Finding]:
+    says = _(
+        "Each line was read as one cell, but “%(mark)s” seems to part it in columns. If it does, open the file in a "
+        "spreadsheet with that separator and save it as CSV."
+    )
+    return [warning("unusual-separator", says, mark=mark)] if (mark := find_unusual(sample)) else []
 
 
 def _name_all(rows: Sequence[Cells], found: Layout, sample: str) -> list[str]:

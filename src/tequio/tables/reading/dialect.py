@@ -19,6 +19,11 @@ TOLD = re.compile(r'"?sep=([,;\t|:^~ ])"?[,;\t]*(?:[\r\n]|$)', re.IGNORECASE)  #
 _ROWS = 1_000  # parsed to choose
 _LETTERS = 200_000
 _LEAST = 0.5
+_MOST = 0.9
+_UNUSUAL = "^~¬§¦"
+_JOINING = frozenset({"de", "del", "y", "o", "en", "of"})  # “Número de teléfono” is one name
+_PIECE = re.compile(r'"[^"]*"|\S+')
+_AMOUNT = re.compile(r"[-+$]?\d[\d.,]*%?")
 _NONE = "\x1f"  # ASCII's own separator, which no file has
 
 
@@ -63,6 +68,25 @@ def detect(sample: str) -> Dialect:
     best = max(found, key=lambda one: _regularity(rows_of(sample, one)))
     # A column of sentences, some of which hold a comma, is one column.
     return best if _regularity(rows_of(sample, best)) >= _LEAST else Dialect(_NONE, quote, escape)
+
+
+def find_unusual(sample: str) -> str:
+    """Return what seems to part the cells of a text that was read as one column, a space too; "" if nothing does."""
+    lines = [line for line in sample[:_LETTERS].splitlines()[:_ROWS] if line.strip()]
+    if len(lines) < 3:
+        return ""
+    for mark in _UNUSUAL:
+        if (count := lines[0].count(mark)) and sum(line.count(mark) == count for line in lines) >= _MOST * len(lines):
+            return mark
+    names, *rows = (_PIECE.findall(line[:2_000]) for line in lines)
+    if len(names) < 2 or any(_AMOUNT.fullmatch(name) or name.casefold() in _JOINING for name in names[:2]):
+        return ""
+    # A name may have spaces, so the places are counted from either end.
+    rows = [row for row in rows if len(row) >= len(names)]
+    is_even = sum(len(row) == len(names) for row in rows) >= _MOST * (len(lines) - 1)
+    places = range(len(names)) if is_even else (0, -2, -1)
+    amounts = sum(sum(bool(_AMOUNT.fullmatch(row[at])) for row in rows) >= _MOST * (len(lines) - 1) for at in places)
+    return " " if amounts > 1 or (amounts and is_even and len({row[0] for row in rows}) > 1) else ""
 
 
 def rows_of(sample: str, dialect: Dialect, most: int = _ROWS) -> list[list[str]]:

@@ -4,7 +4,7 @@ From the last row upwards, until a row of data:
 
 - A *footer* says so itself (“Fuente: INEGI”, “Elaboración propia”). A word is not enough: “Fuentes Brotantes” is a
   place and “Elaboración del manual” a task. Any other lone text is a footer only below a total, a footer or a blank
-  row, or in a column of numbers or dates.
+  row, or in a column of numbers or dates; so is a lone number far from the first column.
 - A *total* begins with a total's word and has only numbers besides. If the same word stands in that column among the
   data too, it is a category and no total.
 - A *stray* row has nothing but a zero, where the rows above are filled.
@@ -83,7 +83,7 @@ def tail(rows: Sequence[Row], width: int) -> Tail:
             loose = []
         elif not loose and data.is_stray(cells, filled):
             strays.append(number)
-        elif len(filled) * 2 <= width and _is_words(cells, filled):
+        elif len(filled) * 2 <= width and (_is_words(cells, filled) or (len(filled) == 1 and filled[0] > 1)):
             loose.append((number, cells))
         else:
             break

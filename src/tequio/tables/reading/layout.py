@@ -108,6 +108,9 @@ def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
         top -= 1
     while _goes_on(seen, top, bottom, spans) and bottom - top < _DEEPEST - 1:
         bottom += 1
+    # A name that is merged down into the header belongs to it, and so does the rest of its row.
+    reaching = (span.top for span in spans if top - _DEEPEST <= span.top < top <= span.bottom and _text_at(seen, span))
+    top = min((at for at in reaching if could_name(seen[at]) and len(where_filled(seen[at])) > 2), default=top)
     return Layout(tuple(range(top, bottom + 1)), bottom + 1, tuple(range(top)))
 
 
@@ -144,7 +147,8 @@ def _spread(upper: list[str | None], lower: Cells, spans: Sequence[Span]) -> Non
 def _join_names(parts: Sequence[str | None]) -> str:
     named = [" ".join(part.split()) if len(parts) > 1 else part for part in parts if part and part.strip()]
     distinct = [part for index, part in enumerate(named) if index == 0 or part != named[index - 1]]
-    return " / ".join(distinct)
+    whole = " / ".join(distinct)
+    return re.sub(r"(?<=[^\W\d])- / (?=[a-záéíóúñ])", "", whole) if len(distinct) > 1 else whole  # a word cut in two
 
 
 def _first_wide(rows: Sequence[Cells]) -> int | None:

@@ -41,8 +41,7 @@ class Package:
         if len(listed) > _MOST_PARTS:
             raise Unreadable("too-many-files", _("The workbook has too many parts to be a table."))
         for one in listed:
-            if one.flag_bits & 0x1:
-                raise Unreadable("encrypted", _("The file is protected with a password. Save it without one."))
+            archive.refuse_sealed(one)
             if one.file_size > _FREE and one.file_size > max(one.compress_size, 1) * limits.most_ratio:
                 raise too_big()
         if sum(one.file_size for one in listed) > limits.most_unpacked:

@@ -144,8 +144,10 @@ def _in_zip(path: Path) -> Kind:
 
 def _open_document(path: Path) -> Kind:
     try:
-        with zipfile.ZipFile(path) as package, package.open("mimetype") as part:
-            declared = part.read(200)
+        with zipfile.ZipFile(path) as package:
+            archive.refuse_sealed(package.getinfo("mimetype"))
+            with package.open("mimetype") as part:
+                declared = part.read(200)
     except archive.BROKEN as problem:
         raise archive.broken_file(problem) from None
     if b"spreadsheet" in declared:
