@@ -19,7 +19,7 @@ from urllib.parse import urljoin
 
 import pytest
 
-from tequio.people.tests.worlds import make_code
+from tequio.people.tests.codes import make_code
 from tests.cli.installation import Installation, installation
 from tests.cli.test_cloned_site import Neighbour
 from tests.cli.test_deploy import PROXIES, make_certificate

@@ -31,11 +31,12 @@ from django.core.cache import cache
 from django.test import Client
 from tequio.people.models import User
 from tequio.people.tests import worlds
+from tequio.people.tests.codes import make_code
 cache.clear()
 client = Client(SERVER_NAME="localhost")
 asked = client.post("/cuenta/login/", {{"login": {email!r}, "password": {password!r}}})
 print(asked["Location"])
-code = worlds.make_code()
+code = make_code(worlds.SECRET)
 answer = client.post("/cuenta/2fa/authenticate/", {{"code": code}})
 print(answer.status_code, client.get("/nl/personas/").status_code)
 if answer.status_code != 302:

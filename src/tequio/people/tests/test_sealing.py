@@ -15,6 +15,7 @@ from django.core.cache import cache
 from tequio.kit.policy import Denied
 from tequio.people import queries, tasks
 from tequio.people.tests import worlds
+from tequio.people.tests.codes import make_code
 from tequio.people.vocab import Seal
 
 
@@ -51,5 +52,5 @@ def _count_by_seal() -> dict[Seal, int]:
 
 def _enters(user: Any) -> bool:
     cache.clear()
-    code = worlds.make_code()
+    code = make_code(worlds.SECRET)
     return bool(TOTP(Authenticator.objects.get(user=user, type="totp")).validate_code(code))

@@ -18,11 +18,10 @@ Works with or without the `site` fixture, and on a database that was emptied. Ev
 
 from __future__ import annotations
 
-import time
 from datetime import date, datetime
 from types import SimpleNamespace
 
-from allauth.mfa.totp.internal.auth import TOTP, format_hotp_value, hotp_value
+from allauth.mfa.totp.internal.auth import TOTP
 
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.people import actions
@@ -128,10 +127,3 @@ def officer(
 
 def _institution(jurisdiction: Jurisdiction, name: str, sector: str, at: datetime) -> Institution:
     return actions.add_institution(jurisdiction=jurisdiction, name=name, sector=sector, actor=SYSTEM, at=at)
-
-
-def make_code(secret: str = SECRET) -> str:
-    """Return what an authenticator application shows; as people do, wait for the next code if this one is ending."""
-    if (left := 30 - time.time() % 30) < 3:
-        time.sleep(left)
-    return str(format_hotp_value(hotp_value(secret, int(time.time()) // 30)))

@@ -17,6 +17,7 @@ from django.test import Client
 from tequio.files.models import File
 from tequio.people.models import Invitation, Jurisdiction, Organisation
 from tequio.people.tests import worlds
+from tequio.people.tests.codes import make_code
 from tequio.people.views import organisations
 from tequio.sendings.models import Sending
 from tequio.sendings.tests.forms import IMAGE, REGISTER, REGISTRATION, logo
@@ -104,7 +105,7 @@ def test_a_session_that_ends_costs_a_password_and_a_code(
     page.fill("[name=login]", user.email)
     page.fill("[name=password]", PASSWORD)
     page.click(f"{SEND} >> nth=0")
-    page.fill("[name=code]", worlds.make_code())
+    page.fill("[name=code]", make_code(worlds.SECRET))
     page.click(f"{SEND} >> nth=0")
 
     assert page.url.endswith("/nl/reglas/")

@@ -21,6 +21,7 @@ from tequio.files.models import File
 from tequio.kit import clock
 from tequio.people.models import Jurisdiction, Organisation, User
 from tequio.people.tests import worlds
+from tequio.people.tests.codes import make_code
 from tequio.sendings.models import Sending
 from tequio.sendings.tests.forms import IMAGE, REGISTER, REGISTRATION, logo, look_at, read_name
 from tequio.sendings.vocab import WAITING
@@ -41,7 +42,7 @@ def sign_in(client: Client, user: User, address: str) -> Any:
     (following,) = parse_qs(urlsplit(address).query)["next"]
     answer = client.post(LOGIN, {"login": user.email, "password": PASSWORD, "next": following})
     if answer["Location"].startswith("/cuenta/2fa/"):
-        code = worlds.make_code()
+        code = make_code(worlds.SECRET)
         answer = client.post(answer["Location"], {"code": code})
     return answer
 
