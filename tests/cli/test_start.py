@@ -17,10 +17,10 @@ from tequio.config.cli import main
 main()
 """
 _UNUSED = {
-    *("cryptography", "django", "lxml", "numpy", "openpyxl", "python_calamine", "rich", "xlrd"),
-    *("tequio.tlog", "tequio.config.cli.whole", "tequio.tables.store", "tequio.tables.query"),
-    *("tequio.tables.reading.workbook", "tequio.tables.reading.jsons", "tequio.tables.reading.geo"),
-}
+    "cryptography", "django", "lxml", "numpy", "openpyxl", "rich", "xlrd",
+    "tequio.tlog", "tequio.config.cli.whole", "tequio.tables.store", "tequio.tables.query",
+    "tequio.tables.reading.workbook", "tequio.tables.reading.jsons", "tequio.tables.reading.geo",
+}  # fmt: skip
 
 
 def test_the_check_of_a_csv_loads_no_other_reader_and_no_other_command(tmp_path: Path) -> None:

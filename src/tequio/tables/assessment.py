@@ -30,6 +30,7 @@ from tequio.tables.rules.schema import Schema
 # A year or a code has no such thing as far, and more than a few far away are a second group, not strays.
 _LEAST_NUMBERS = 20
 _MOST_FAR = 0.01  # of a column
+_SHORT = 40  # characters
 _DOT = "•"
 
 
@@ -87,7 +88,7 @@ def assess(
         *(one for result in checked.results if (one := finding_of(result)) is not None),
         *find_doubts(table, guessing, on.language(readings, checked.odd), profiled),
         *(one for column in columns for one in _column_findings(column)),
-        *_count_repeated(on, table, rules),
+        *_count_repeated(on, profiled, rules),
         *personal.findings(suspicions),
     ]
     findings = mask_findings(table, findings, suspicions) if is_personal else findings
@@ -144,14 +145,21 @@ def _column_findings(column: Column) -> list[Finding]:
     return found
 
 
-def _count_repeated(on: Engine, table: Loaded, rules: Sequence[Rule]) -> list[Finding]:
-    """Say how many rows are the same as an earlier one in every column."""
+def _count_repeated(on: Engine, columns: Sequence[Column], rules: Sequence[Rule]) -> list[Finding]:
+    """Say how many rows are the same as an earlier one in every column; mostly two short ones show that none is."""
     if any(isinstance(rule.test, Unique) for rule in rules):
         return []
-    cells = ", ".join(map(on.language({}).name, table.columns))
-    groups = f"SELECT count(*) AS times FROM {on.table} GROUP BY hash({cells}) HAVING count(*) > 1"
-    ((count,),) = on.rows(f"SELECT coalesce(sum(times - 1), 0) FROM ({groups}) AS repeated")
+    telling = sorted((one for one in columns if one.longest <= _SHORT), key=lambda one: -one.distinct)[:2]
+    if telling and telling[0].is_estimated and not _count_alike(on, telling):
+        return []
+    count = _count_alike(on, columns)
     if not count:
         return []
     says = ngettext("1 row is the same as an earlier one.", "%(n)s rows are the same as an earlier one.")
-    return [warning("rows-repeated", says, count=int(count))]
+    return [warning("rows-repeated", says, count=count)]
+
+
+def _count_alike(on: Engine, columns: Sequence[Column]) -> int:
+    cells = ", ".join(on.language({}).name(one.name) for one in columns)
+    ((count,),) = on.rows(f"SELECT count(*) - count(DISTINCT hash({cells})) FROM {on.table}")
+    return int(count)

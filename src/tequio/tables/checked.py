@@ -26,7 +26,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import engine, loading
 from tequio.tables.assessment import Assessment, assess
 from tequio.tables.finding import Finding, Severity
-from tequio.tables.limits import DEFAULT, Limits, Unreadable
+from tequio.tables.limits import SPARING, Limits, Unreadable
 from tequio.tables.reading.opening import Source, open_table
 from tequio.tables.rules.engine import Catalogue
 from tequio.tables.rules.rule import Drift
@@ -50,7 +50,7 @@ class Terms:
     catalogues: Mapping[str, Catalogue] | None = None
     before: Drift | None = None
     is_personal: bool = True
-    limits: Limits = DEFAULT
+    limits: Limits = SPARING
 
 
 USUAL = Terms()
@@ -142,7 +142,7 @@ def hold_file(path: Path | str, terms: Terms = USUAL, *, part: str = "") -> Iter
 
 @contextmanager
 def load_file(
-    path: Path | str, *, part: str = "", limits: Limits = DEFAULT, keeps_inner: bool = False
+    path: Path | str, *, part: str = "", limits: Limits = SPARING, keeps_inner: bool = False
 ) -> Iterator[loading.Loaded]:
     """Hold the table of a file or a package as text (see `load_table`), and check nothing. Raises Unreadable."""
     package = _find_package(Path(path), part, limits)

@@ -18,6 +18,7 @@ from tequio.tables import engine
 from tequio.tables.limits import Limits
 
 _GROWTH = 2.5  # bytes in memory for each of a file of short cells
+_GROUP = 32_768  # rows: so many long texts fit in what is held
 _COLUMN = 400_000  # bytes that a statement over all columns needs for each
 
 
@@ -33,13 +34,13 @@ def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Itera
         TemporaryDirectory(dir=scratch) as folder,
         engine.open_database(scratch=Path(folder), limits=limits, width=width) as connection,
     ):
-        path = engine.quote_text(f"{folder}/held.duckdb")
+        path, rows = engine.quote_text(f"{folder}/held.duckdb"), min(_GROUP, engine.group_rows(width))
         connection.execute(
             # A checkpoint would close the gaps of deleted rows, and `rowid` tells where a row stood in its file.
             "SET checkpoint_threshold = '1000TB'; PRAGMA disable_checkpoint_on_shutdown; "
-            # Only what is cheap to pack and to unpack, and each group of rows as soon as it is full.
-            "SET disabled_compression_methods = 'fsst,dict_fsst,zstd'; SET write_buffer_row_group_count = 1; "
-            f"ATTACH {path} AS held (RECOVERY_MODE no_wal_writes, ROW_GROUP_SIZE {engine.group_rows(width)}); "
+            # Nothing is packed, and each group of rows is written as soon as it is full.
+            "SET force_compression = 'uncompressed'; SET write_buffer_row_group_count = 1; "
+            f"ATTACH {path} AS held (RECOVERY_MODE no_wal_writes, ROW_GROUP_SIZE {rows}); "
             "USE held; DETACH memory"  # cursors begin in the first database that there is
         )
         yield spare_memory(connection, width=width, limits=limits)

@@ -10,7 +10,8 @@ def main() -> None:
     """Run the command line. The commands for tables are typed often and wait for no other (decision 0027)."""
     words = renames.respelled(sys.argv[1:])
     if words[:1] == ["data"]:
-        gc.set_threshold(50_000)  # modules come in and none goes: to look for rubbish among them is time lost
+        # Modules come in and none goes: to look for rubbish among them is time lost.
+        gc.set_threshold(200_000)
         from tequio.config.cli import data
     else:
         from tequio.config.cli import whole

@@ -19,7 +19,6 @@ from tequio.config.cli.data_checking import print_json, tell_doubts
 from tequio.config.cli.frame import _, complain, tongue
 from tequio.tables import checked
 from tequio.tables.checked import Held, Terms
-from tequio.tables.limits import SPARING
 from tequio.tables.masking import mask_findings
 from tequio.tables.personal.scan import scan
 from tequio.tables.reports.losses import select_doubts
@@ -156,8 +155,7 @@ def run_diff(files: Sequence[Path], key: tuple[str, ...], terms: Terms, csv_: Pa
 @contextmanager
 def _type_table(file: Path, part: str, terms: Terms, into: Path | None = None) -> Iterator[_Typed]:
     """Make a version of a file, in a folder or for as long as the block lasts, and tell the doubts about it."""
-    limits = replace(terms.limits, held=SPARING.held)
-    with checked.hold_file(file, replace(terms, is_personal=False, limits=limits), part=part) as held:
+    with checked.hold_file(file, replace(terms, is_personal=False), part=part) as held:
         source = hash_file(file / checked.DESCRIPTOR if file.is_dir() else file)
         version = publish(held.table, held.found, into or held.scratch / "version", source=source, sort=())
         doubts = select_doubts([*held.found.findings, *version.findings])

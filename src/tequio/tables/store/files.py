@@ -101,7 +101,7 @@ def _scan(path: Path) -> str:
 def attach_database(connection: duckdb.DuckDBPyConnection, path: Path, *, width: int = 1) -> Iterator[None]:
     """Write a database, called `published` as long as the block lasts."""
     # Long texts as zstd, the others by dictionary: trying fsst on all of them takes longer than all else.
-    connection.execute("SET disabled_compression_methods = 'fsst,dict_fsst'")
+    connection.execute("RESET force_compression; SET disabled_compression_methods = 'fsst,dict_fsst'")
     connection.execute(f"SET zstd_min_string_length = {_LONG}")
     shape = f"BLOCK_SIZE {engine.block_bytes(width)}, ROW_GROUP_SIZE {engine.group_rows(width)}"
     connection.execute(f"ATTACH {engine.quote_text(str(path))} AS {OUT} ({shape})")

@@ -29,7 +29,9 @@ def test_a_table_on_disk_gives_the_same_findings_and_the_same_version(tmp_path: 
             found = assess(table, is_personal=False)
             version = publish(table, found, tmp_path / str(is_on_disk), source="0" * 64)
         with duckdb.connect(version.database, read_only=True) as published:
-            told[is_on_disk] = (version.id, found.findings, published.execute("FROM data").fetchall())
+            packed = published.execute("SELECT DISTINCT compression FROM pragma_storage_info('data') ORDER BY 1")
+            ways = packed.fetchall()
+            told[is_on_disk] = (version.id, found.findings, published.execute("FROM data").fetchall(), ways)
 
     assert told[True] == told[False]
     assert len(told[True][2]) == version.rows > 390
