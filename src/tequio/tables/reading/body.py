@@ -51,6 +51,7 @@ _NAME = re.compile(
     r"variable|significado|valor|monto|cantidad)"
 )  # what columns are often called
 _ERROR = re.compile(r"#[¡¿]?[\w/]+[!?]|#N/[AD]", re.IGNORECASE)  # what a spreadsheet could not work out
+_RULE = re.compile(r":?[-=_–—]+:?")
 _SHORT_NAME = re.compile(r"[^\W\d_][\w.]*")
 _TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
 
@@ -197,19 +198,22 @@ def _goes_on(cell: str | None) -> bool:
 
 
 def _is_units(row: Cells, below: Sequence[Cells]) -> bool:
-    """Say whether the first row tells in what, or how, the columns are written."""
+    """Say whether the first row tells in what, or how, the columns are written; or numbers or underlines them."""
     filled = where_filled(row)
     if len(filled) > 1 and all(_TAG.fullmatch(text_of(row[column])) for column in filled):
         return not any(text.startswith("#") for column in filled for text in column_of(below, column))
-    if any(kind_of(row[column]) != "text" for column in filled) or recurring_columns(row, below):
-        return False
+    texts = [text_of(row[column]) for column in filled]
     kinds = usual_kinds(below, len(row))
+    is_numbered = [text.strip("()") for text in texts] == [str(place + 1) for place in range(max(3, len(row)))]
+    if (is_numbered and "text" in kinds) or (len(texts) > 1 and all(map(_RULE.fullmatch, texts))):
+        return True
+    if any(kind_of(text) != "text" for text in texts) or recurring_columns(row, below):
+        return False
     named = named_columns(row, below)
     units = [column for column in named if _UNIT.fullmatch(text_of(row[column]))]
     words = [column for column in filled if kinds[column] not in TYPED and not is_filler(row[column])]
     if units:
         return len(units) * 2 >= len(named) and (len(units) > 1 or len(words) < 2)
-    texts = [text_of(row[column]) for column in filled]
     is_short_names = all(map(_SHORT_NAME.fullmatch, texts)) and sum("_" in text for text in texts) > 1
     is_every = len(named) >= 0.9 * sum(kind in TYPED for kind in kinds)
     return is_every and len({text_of(row[at]) for at in named}) > 1 and (0 in named or not words or is_short_names)

@@ -160,7 +160,9 @@ def _open_text(path: Path, text: Path, encoding: Encoding, skipped: int, head: b
     if aligned is None:
         found = layout.find_header(first)
         header, findings = _name_all(first, found, sample), layout.header_findings(first, found)
-        findings += _one_column_findings(sample) if dialect.is_one_column else []
+        # Commas may be those of decimals, where the first line has none.
+        if dialect.is_one_column or (dialect.delimiter == "," and len(first[0]) == 1 and not found.header_rows):
+            findings += _one_column_findings(sample)
     else:
         found, header, findings = aligned.layout, aligned.header, aligned.findings
     beside = ThreadPoolExecutor(1)

@@ -27,8 +27,8 @@ from tequio.tables.reading.sheet import Row
 TAIL = 200  # rows at the end that tail wants to see
 
 TOTAL = re.compile(
-    r"(?:(?:gran|grand)\s+)?(?:sub\s?-?)?(?:total(?:es)?|sumas?|sum)"
-    r"(?:\s+(?:general(?:es)?|global|nacional|estatal|municipal|anual|final|acumulado|total))?\s*[:.=]?",
+    r"(?:(?:gran|grand)\s+)?(?:sub\s?-?)?(?:total(?:es)?|t o t a l(?: e s)?|sumas?|sum)"
+    r"(?:\s+(?:general(?:es)?|global|nacional|estatal|municipal|anual|final|acumulado|total))?(?:\s*(?:\*+|\d/))?\s*[:.=]?",
     re.IGNORECASE,
 )
 _FOOTER = re.compile(
@@ -46,6 +46,7 @@ _FOOTER = re.compile(
 _FOOTNOTE = re.compile(
     r"\*|\d{1,2}/\s|\([\da-z]{1,2}\)\s|[a-z]/\s|[¹²³⁴⁵⁶⁷⁸⁹©]|Fuentes?\s+[A-Z]{3,}\b|\(?\d+ (?:rows?|filas?)\b"
 )
+_SUMMARY = re.compile(r"promedios?|medias?|medianas?|m[aá]ximos?|m[ií]nimos?|porcentajes?|%", re.IGNORECASE)
 _NOTHING = re.compile(r"\$?\s*0+(?:[.,]0+)?\s*%?|\x1a")  # the second ends a file of DOS
 
 
@@ -83,7 +84,7 @@ def tail(rows: Sequence[Row], width: int) -> Tail:
             loose = []
         elif not loose and data.is_stray(cells, filled):
             strays.append(number)
-        elif len(filled) * 2 <= width and (_is_words(cells, filled) or (len(filled) == 1 and filled[0] > 1)):
+        elif _is_loose(cells, filled, width):
             loose.append((number, cells))
         else:
             break
@@ -141,6 +142,13 @@ def _is_total(cells: Cells, filled: Sequence[int]) -> bool:
     texts = [text_of(cells[column]) for column in filled]
     others = [text for text in texts if not is_filler(text) and not TOTAL.fullmatch(text)]
     return bool(others) and all(kind_of(text) in {"number", "year"} for text in others)
+
+
+def _is_loose(cells: Cells, filled: Sequence[int], width: int) -> bool:
+    """Say whether a row is no data if it stands below the end of its table: a few words, a lone number, an average."""
+    if _SUMMARY.fullmatch(text_of(cells[filled[0]])) and all(kind_of(cells[at]) == "number" for at in filled[1:]):
+        return True
+    return len(filled) * 2 <= width and (_is_words(cells, filled) or (len(filled) == 1 and filled[0] > 1))
 
 
 def _is_words(cells: Cells, filled: Sequence[int]) -> bool:

@@ -83,12 +83,30 @@ def test_numbers_without_a_label_at_the_end(last: str, found: dict[str, list[int
     [
         ("NOM_MUN,POB_TOT,ANALF", {"units-row": [2]}),
         ("(texto),(personas),(%)", {"units-row": [2]}),
+        ("(1),(2),(3)", {"units-row": [2]}),
+        ("------,---,---", {"units-row": [2]}),
+        (",-,-", {"units-row": [2]}),
+        ("Armería,-,-", {}),
+        ("Armería,2,3", {}),
         ("Armería,alto,bajo", {}),
         ("SIN_DATO,SIN_DATO,SIN_DATO", {}),
     ],
 )
 def test_short_names_below_the_header_are_no_data(below: str, found: dict[str, list[int]]) -> None:
     assert warned(table_of(CASES.replace("¶", f"¶{below}¶", 1))) == found
+
+
+@pytest.mark.parametrize(
+    ("below", "found"),
+    [
+        ("T O T A L,12,13", {"totals-row": [5]}),
+        ("Total 1/,12,13", {"totals-row": [5]}),
+        ("Total,12,13¶Promedio,4,4.3", {"totals-row": [5], "footer-row": [6]}),
+        ("Media,7,7", {}),
+    ],
+)
+def test_totals_as_offices_write_them(below: str, found: dict[str, list[int]]) -> None:
+    assert warned(table_of(f"{CASES}¶{below}")) == found
 
 
 def test_names_that_are_merged_down_into_the_header_belong_to_it(tmp_path: Path) -> None:
@@ -146,6 +164,7 @@ def test_what_parts_the_lines_of_one_column(text: str, mark: str) -> None:
 def test_a_table_parted_by_spaces_is_warned_of() -> None:
     table = table_of(CASES.replace(",", " "))
     assert (len(table.rows), list(warned(table))) == (3, ["unusual-separator"])
+    assert "unusual-separator" in warned(table_of("municipio tasa¶Colima 1,5¶Comala 2,5¶Tecomán 3,25"))
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
