@@ -139,6 +139,15 @@ def test_the_rows_above_a_table_show_no_personal_value(above: str, hidden: str) 
     assert said.count("Obras del año") == 1
 
 
+@pytest.mark.parametrize("command", ["check", "personal", "describe"])
+def test_a_folder_is_wrong_usage_unless_it_is_a_package(command: str) -> None:
+    code, _said, told = run_data(command, ".")
+    assert (code, "is a folder" in told) == (2, True)
+
+    Path("datapackage.json").write_text(json.dumps({"resources": [{"name": "good", "path": "good.csv"}]}))
+    assert run_data(command, ".")[0] == 0
+
+
 def test_a_report_is_written_into_a_folder_that_was_not_there() -> None:
     reports = {"--html": "a/x.html", "--xlsx": "b/x.xlsx", "--junit": "c/x.xml"}
 

@@ -24,7 +24,16 @@ group = typer.Typer(
 )
 app.add_typer(group)
 
-File = Annotated[Path, typer.Argument(metavar="FILE", help=_("The file."), exists=True)]
+
+def refuse_folder(file: Path) -> Path:
+    """Take a folder for wrong usage, unless it is a Data Package."""
+    if file.is_dir() and not (file / "datapackage.json").exists():
+        says = _("%(file)s is a folder without a datapackage.json. Name a file in it.")
+        raise typer.BadParameter(says % {"file": file}, param_hint="FILE")
+    return file
+
+
+File = Annotated[Path, typer.Argument(metavar="FILE", help=_("The file."), exists=True, callback=refuse_folder)]
 Part = Annotated[str, typer.Option(help=_("Its sheet, layer, file or resource, where it holds several."))]
 Rules = Annotated[Path | None, typer.Option(help=_("Rules, as a Table Schema in JSON."), exists=True, dir_okay=False)]
 Lists = Annotated[
@@ -42,7 +51,7 @@ class FailOn(StrEnum):
 
 @command(_("Say what is wrong in a table: rows, cells, rules, personal data."), group=group)
 def check(
-    files: Annotated[list[Path], typer.Argument(metavar="FILE...", help=_("One file, or several."), readable=False)],
+    files: Annotated[list[Path], typer.Argument(metavar="FILE", help=_("One file, or several."), readable=False)],
     rules: Rules = None,
     part: Part = "",
     lists: Lists = None,

@@ -13,7 +13,7 @@ from typing import Any
 
 import typer
 
-from tequio.config.cli.data import DRIFT, WARNED
+from tequio.config.cli.data import DRIFT, WARNED, refuse_folder
 from tequio.config.cli.frame import REFUSED, _, complain, tongue
 from tequio.tables import checked
 from tequio.tables.checked import Terms, Verdict
@@ -39,7 +39,7 @@ class Reports:
 
 def run_check(files: Sequence[Path], part: str, terms: Terms, reports: Reports) -> int:
     """Check one table or several, and return the exit code of the worst."""
-    if len(files) == 1 and not files[0].exists():
+    if len(files) == 1 and not refuse_folder(files[0]).exists():
         raise typer.BadParameter(_("There is no file %(file)s.") % {"file": files[0]}, param_hint="FILE")
     for option, report in (("--html", reports.html), ("--xlsx", reports.xlsx), ("--junit", reports.junit)):
         if report and report.exists() and any(one.exists() and report.samefile(one) for one in files):

@@ -58,7 +58,7 @@ def run_convert(file: Path, to: Path, part: str, terms: Terms, aside: Path | Non
     if version.unread:
         typer.echo(_("Cells that could not be read as their column says, and have no value there: %(unread)s.") % said)
     if typed.is_short and not aside:
-        complain(_("What was written lacks something of the file. --aside FILE lists its rows and cells."))
+        complain(_("The result lacks something of the file. --aside FILE lists any rows and cells left out."))
     return WARNED if typed.is_short else 0
 
 
