@@ -5,7 +5,7 @@ Cells are counted on all rows, but only in a column that gives a reason to look.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from tequio.kit.tongue import Says, ngettext
@@ -13,7 +13,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import weekdays
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.guessing import Guessing
-from tequio.tables.kinds import signs, words
+from tequio.tables.kinds import days, signs, words
 from tequio.tables.kinds.reading import Kind, Reading
 from tequio.tables.kinds.written import Guess, Remark
 from tequio.tables.loading import Loaded
@@ -88,7 +88,7 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
     even = {one.name: str(one.shortest) for one in columns if one.shortest == one.longest}
     for name, guess in guessing.guesses.items():
         remarks = [one for one in guess.remarks if one.code != "zeros-lost" or even.get(name) != one.said]
-        found += [_open_finding(name, one, guess.reading) for one in sorted(guess.ambiguous)]
+        found += [_open_finding(name, one, guess.reading, guessing.times[name]) for one in sorted(guess.ambiguous)]
         found += [one for remark in remarks for one in asking.remark(name, remark)]
         found += asking.missing(name, guess)
         if guess.reading.kind in (Kind.DATE, Kind.DATETIME) and guess.reading.zone == "none":
@@ -97,9 +97,11 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
     return found
 
 
-def _open_finding(column: str, what: str, reading: Reading) -> Finding:
+def _open_finding(column: str, what: str, reading: Reading, cells: Iterable[str]) -> Finding:
+    """Say what a column leaves open. The day first is the custom: a loss only where the dates speak against it."""
     if what != "marks":
-        return warning(f"ambiguous-{what}", _OPEN[what], column=column)
+        found = warning(f"ambiguous-{what}", _OPEN[what], column=column)
+        return found.as_loss() if what == "order" and days.may_be_months(cells) else found
     written, read = f"1{reading.group or reading.decimal}250", "1250" if reading.group else "1.25"
     return warning("ambiguous-marks", _OPEN[what], column=column, written=written, read=read).as_loss()
 

@@ -36,13 +36,13 @@ def guess_code(written: Written, numbers: Collection[str], name: Name) -> Guess 
     longest = max(len(re.sub(r"\D", "", shape)) for shape in shapes)
     is_bare = all(shape.isdecimal() or _GROUPED.fullmatch(shape) or "e+" in shape.lower() for shape in shapes)
     is_named = is_bare and name.is_code(longest)
-    is_keyed = len(digits.shapes) == len(numbers) and not name.is_amount and _are_municipalities(digits)
+    is_keyed = len(digits.shapes) == len(numbers) and not name.is_amount and _are_municipalities(digits, name)
     if is_named or is_keyed or any(map(_ZERO.fullmatch, shapes)) or _are_long(digits, name):
         lost = [Remark("codes-kept")] if name.is_amount else _lost_zeros(digits, name, is_key=is_named or is_keyed)
         return as_text(*lost, Remark("digits-lost", SHORTENED))
     if any(map(_DIALLED.fullmatch, shapes)):
         return as_text()
-    if not name.is_amount and (_are_grouped_alike(written, shapes) or _is_numbering(written, numbers, name)):
+    if not name.is_amount and (_are_grouped_alike(written, shapes, name) or _is_numbering(written, numbers, name)):
         return as_text(Remark("codes-kept"))
     return None
 
@@ -68,11 +68,16 @@ def _are_long(digits: Written, name: Name) -> bool:
     return max(lengths) > _MOST_EXACT or (is_even and not name.is_amount)
 
 
-def _are_municipalities(digits: Written) -> bool:
-    """Tell whether numbers are keys of a state (to 32) and a municipality (to 570; mostly far below)."""
+def _are_municipalities(digits: Written, name: Name) -> bool:
+    """Tell whether numbers are keys of a state (to 32) and a municipality (to 570; mostly far below).
+
+    Under the name of such a place, those of any country are.
+    """
     if {len(shape.strip()) for shape in digits.shapes} != {4, 5}:
         return False
     cells = digits.cells()
+    if name.is_area and 2 * sum(cell.strip().endswith("0") for cell in cells) < len(cells):
+        return True
     if len(cells) < _ENOUGH or not all(int(cell) < 33_000 and 0 < int(cell) % 1000 <= 570 for cell in cells):
         return False
     return sum(int(cell) % 1000 <= 125 and int(cell) % 5 > 0 for cell in cells) > 0.5 * len(cells)
@@ -101,13 +106,13 @@ def _lost_zeros(digits: Written, name: Name, *, is_key: bool) -> list[Remark]:
     return [Remark("zeros-lost", f" *[1-9][0-9]{{0,{width - 2}}}([.]0)? *", str(width))] if is_lost else []
 
 
-def _are_grouped_alike(written: Written, shapes: Collection[str]) -> bool:
+def _are_grouped_alike(written: Written, shapes: Collection[str], name: Name) -> bool:
     """Tell whether all cells are parted in one way, as keys (14 039), telephones and documents (12.345.678) are."""
     if not all(map(_GROUPED.fullmatch, shapes)):
         return False
     lengths, cells = {len(shape) for shape in shapes}, written.cells()
     if all(" " in shape for shape in shapes):
-        return len(lengths) == 1 and len(cells) > 1
+        return name.is_area or (len(lengths) == 1 and len(cells) > 1)
     rounded = sum(cell.endswith("00") for cell in cells)
     return lengths in ({10}, {9, 10}) and len(cells) >= _ENOUGH and rounded < 0.2 * len(cells)
 

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Iterable, Sequence
+from datetime import date, timedelta
 
 from tequio.tables.kinds.names import Name
 from tequio.tables.kinds.reading import Kind, Order, Reading
@@ -13,6 +14,8 @@ from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
 DAY_FIRST = r" *(1[3-9]|[23][0-9])[-/. ](0?[1-9]|1[0-2])[-/. ][0-9]{2}.*"
 MONTH_FIRST = r" *(0?[1-9]|1[0-2])[-/. ](1[3-9]|[23][0-9])[-/. ][0-9]{2}.*"
 SERIAL = r"[1-6][0-9]{4}([.,][0-9]+)?"  # 1927 to 2091, as a spreadsheet counts days
+_DAY_ZERO = date(1899, 12, 30)
+_MANY_DAYS, _MANY_MONTHS = 25, 4  # that fall so by chance in fewer than one column of 4,000
 _PROBES, _MORE_PROBES = 3, 200  # cells of a shape that are read; and where they disagree
 _MAY_BE = re.compile(r"[09][^09]+[09]")
 _ISO = re.compile("9999-[09]9-[09]9")
@@ -101,13 +104,31 @@ def _zone(written: Written, read: Sequence[str]) -> tuple[str, Guess | None]:
     return "UTC" if all(map(_NO_OFFSET.search, written.cells(zoned))) else "offset", None
 
 
-def serial_days(written: Written, name: Name) -> list[Remark]:
-    """Say that a column named as a date holds the numbers by which a spreadsheet counts days."""
-    if not name.is_event:
-        return []
+def serial_days(written: Written, name: Name, *, has_days: bool = False) -> list[Remark]:
+    """Say that a column holds the numbers by which a spreadsheet counts days.
+
+    Its name speaks for that, or the dates among which they stand, or the days on which they fall.
+    """
     whole = [shape for shape in written.shapes if re.fullmatch(r"9+([.,]9+)?", shape)]
-    cells = written.cells(whole)
-    low, high = ("10000", "70000") if name.is_day else ("36526", "51136")  # else from 2000 to 2039
-    if cells and all(re.fullmatch(SERIAL, cell) and low <= cell < high for cell in cells):
-        return [Remark("serial-days", SERIAL)]
-    return []
+    if not whole or not all(re.fullmatch(r"9{5}([.,]9+)?", shape) for shape in whole):
+        return []
+    counted = {int(cell[:5]) for cell in written.cells(whole)}
+    low, high = (10_000, 70_000) if name.is_day else (36_526, 51_136)  # else from 2000 to 2039
+    if not low <= min(counted) <= max(counted) < high:
+        return []
+    is_said = has_days or name.is_event or name.may_be_day
+    return [Remark("serial-days", SERIAL)] if is_said or _follow_calendar(counted) else []
+
+
+def _follow_calendar(counted: Collection[int]) -> bool:
+    """Tell whether all numbers would be working days, or each the first or each the last of a month."""
+    days = [_DAY_ZERO + timedelta(one) for one in counted]
+    if len(days) >= _MANY_DAYS and len({one.weekday() for one in days}) == 5 > max(one.weekday() for one in days):
+        return True
+    return len(days) >= _MANY_MONTHS and any(all((one + timedelta(on)).day == 1 for one in days) for on in (0, 1))
+
+
+def may_be_months(cells: Iterable[str]) -> bool:
+    """Tell whether dates that all fall in early January would, with the month first, each begin a month."""
+    pairs = {(int(a), int(b)) for a, b in _PAIRS.findall("\n".join(one for one in cells if not one[:3].isdecimal()))}
+    return len(pairs) > 2 and all(second == 1 for _first, second in pairs)

@@ -24,6 +24,7 @@ from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
 __all__ = ["LEAST", "Guess", "guess", "judge"]
 
 LEAST = 0.9
+_MOSTLY = 0.6  # of a column of text: so many days in it are worth a word
 _LONGEST_WORD = 30
 _DIGIT = re.compile("[09]")
 
@@ -67,8 +68,12 @@ def _guess_values(written: Written, missing: tuple[str, ...], name: Name, habits
         return _guess_boolean(written, missing)
     parts = numbers.split_shapes(written)
     found = numbers.guess_number(written, parts, name, habits, least) or days.guess_day(written, name, habits, least)
+    has_days = found is not None and found.reading.kind in (Kind.DATE, Kind.DATETIME)
+    if found is None and (some := days.guess_day(written, name, habits, _MOSTLY)):
+        has_days = some.reading.kind is not Kind.STRING
+        found = as_text(Remark("numbers-among-text")) if has_days else None
     found = found or as_text(*([Remark("digits-lost", SHORTENED)] if any("E+" in one for one in parts) else []))
-    return replace(found, remarks=(*found.remarks, *days.serial_days(written, name)))
+    return replace(found, remarks=(*found.remarks, *days.serial_days(written, name, has_days=has_days)))
 
 
 def _guess_boolean(written: Written, missing: tuple[str, ...]) -> Guess:

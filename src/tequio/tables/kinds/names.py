@@ -19,7 +19,8 @@ _AMOUNT = _words(
 )
 _DOCUMENT = _words("telefono tel fono phone dni cedula rut ruc nit cuit cuil cui dpi nif")
 _CODE = _DOCUMENT | _words(
-    "clave cve cvegeo codigo cod code cp postal zip ubigeo divipola ageb scian ciiu cnae clabe nss"
+    "clave cve cvegeo codigo cod code cp postal zip ubigeo divipola ageb scian ciiu cnae clabe nss "
+    "cie coicop arancelaria isbn sku"
 )
 _PERSON = _DOCUMENT | _words("celular cel movil fax whatsapp documento ci")
 _LONG_CODE = _PERSON | _words("cuenta tarjeta expediente referencia")
@@ -30,6 +31,14 @@ _LABEL = _words("id folio numero num no nro ext exterior interior lote manzana p
 _OUTLINE = _words("hito numeral inciso apartado seccion capitulo articulo actividad compromiso version item")
 _DAY = _words("fecha fec fch date")
 _EVENT = _words("dia inicio fin termino vencimiento vigencia nacimiento recepcion emision corte periodo mes")
+_HAPPENING = _EVENT | _words(
+    "alta baja entrega registro firma cierre apertura publicacion captura respuesta creacion actualizacion creado "
+    "actualizado modificado created updated modified start end desde hasta plazo limite"
+)
+_AREA = _words("municipio muni mun mpio comuna canton distrito parroquia localidad cut ine inegi dane")
+_GLUED = re.compile(
+    r"\b(codigo(?!s\b)|cve(?!geo\b)|cod(?=mun|post|prov|dep|dpto|ent|dis|loc|reg|com|ine)|clave(?=mun|ent|loc)|ruc(?=....))"
+)
 _ABOUT = _words("de del por con sin en a la el")
 
 
@@ -41,9 +50,11 @@ class Name:
 
     @classmethod
     def from_header(cls, name: str) -> Name:
-        """Part a name into words: “CveMun”, “cve_mun”, “C.P.”."""
+        """Part a name into words: “CveMun”, “cve_mun”, “CODMUN”, “C.P.”."""
         parted = fold_text(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name))
-        return cls(tuple(re.findall("[a-z]+", re.sub(r"\b([a-z])\.", r"\1", parted))))
+        return cls(
+            tuple(re.findall("[a-z]+", _GLUED.sub(r"\1 ", re.sub(r"\b([a-z])\.", r"\1", parted).replace("_", " "))))
+        )
 
     @property
     def _head(self) -> frozenset[str]:
@@ -94,6 +105,18 @@ class Name:
     def is_event(self) -> bool:
         """Tell whether it names a date, or what happens on one."""
         return self.is_day or self._is_only(_EVENT)
+
+    @property
+    def may_be_day(self) -> bool:
+        """Tell whether anything in it speaks of a time: “alta”, “f_ingreso”, “día de pago”."""
+        if self.words[:1] in (("f",), ("dia",)) or self._head & _DAY:
+            return True
+        return not self.is_amount and not self.is_label and bool(self._head & _HAPPENING)
+
+    @property
+    def is_area(self) -> bool:
+        """Tell whether it names a municipality or the like, and nothing that is measured of one."""
+        return self._is_only(_AREA | _LABEL) and bool(self._head & _AREA)
 
     def _is_only(self, known: frozenset[str]) -> bool:
         return bool(self._head) and set(self.words) <= known | _ABOUT

@@ -30,6 +30,7 @@ _MOST_EXPONENT = 19
 _MOST_WAYS = 16  # of what stands around the numbers
 _FIXED = 3  # decimals up to which their number is a way of writing
 _MANY = 20  # different cells with three digits after a mark: of decimals, some would have fewer
+_ANSWERS, _ANSWERED = 3, 0.005  # cells with one word, and their share: that is an answer, and no slip
 # What says something although it is no number: a house, a bound, a span.
 _TELLING = re.compile(
     r"s/?n|s\.n\.?|sin n[uú]mero|[09]+[ -]*([a-z]|bis|ter|(int|depto|local|lote|lt)\b.*)|([a-z]|km|lote|lt|mz)[ .-]*9+"
@@ -59,9 +60,18 @@ def guess_number(written: Written, parts: Parts, name: Name, habits: Habits, lea
     if all(re.fullmatch(r"\([09]+\)", shape) for shape in read[marks]):  # calls of notes, or area codes
         return as_text()
     strays = [shape.strip() for shape in written.shapes.keys() - read[marks]]
-    if strays and (name.is_label or (marks == (".", "") and any(map(_TELLING.fullmatch, strays)))):
+    is_telling = marks == (".", "") and (any(map(_TELLING.fullmatch, strays)) or _has_answers(written, parts, name))
+    if strays and (name.is_label or is_telling):
         return as_text(Remark("codes-kept" if name.is_label else "numbers-among-text"))
     return _guess_amounts(written, {shape: parts[shape] for shape in read[marks]}, marks, name, habits)
+
+
+def _has_answers(written: Written, parts: Parts, name: Name) -> bool:
+    """Tell whether a word stands again and again among whole numbers that are no amounts: “Total” among years."""
+    if name.is_amount or not all(shape.strip().isdecimal() for shape in parts):
+        return False
+    least = max(_ANSWERS, _ANSWERED * written.count())
+    return any(written.count([shape]) >= least for shape in written.shapes if not re.search("[09]", shape))
 
 
 def _guess_mixed(written: Written, read: Mapping[Marks, list[str]], name: Name, least: float) -> Guess | None:

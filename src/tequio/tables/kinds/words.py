@@ -16,6 +16,8 @@ MISSING = frozenset(
         ".",
         "..",
         "...",
+        "…",
+        "///",
         "*",
         "?",
         "s/d",
@@ -57,14 +59,29 @@ MISSING = frozenset(
         "reservado",
         "\\n",
         "<na>",
+        "nat",
+        "n/e",
+        "n.e.",
+        "se ignora",
+        "ignorado",
+        "no determinado",
+        "sin determinar",
+        "no informado",
+        "no reportado",
+        "no registra",
+        "sin registro",
+        "sin fecha",
+        "s/f",
     }
 )
 NULL = "\\N"  # as MySQL and PostgreSQL export it: never a word of anybody's
 # Words that say the same. Those of _ANSWERS also say why there is no value, which an empty cell does not.
 _SAME = {
     **dict.fromkeys(("sd", "sindato", "sindatos", "nd", "nodisponible", "si", "sininformacion"), "none"),
-    **dict.fromkeys(("null", "none", "nan", "nulo", "vacio", "na", "n"), "none"),
-    **dict.fromkeys(("noespecificado", "noespecificada", "sinespecificar"), "unspecified"),
+    **dict.fromkeys(("null", "none", "nan", "nulo", "vacio", "na", "n", "nat"), "none"),
+    **dict.fromkeys(("noinformado", "noreportado", "noregistra", "sinregistro", "sinfecha", "sf"), "none"),
+    **dict.fromkeys(("seignora", "ignorado", "nodeterminado", "sindeterminar"), "unknown"),
+    **dict.fromkeys(("noespecificado", "noespecificada", "sinespecificar", "ne"), "unspecified"),
     **dict.fromkeys(("noidentificado", "noidentificada", "sedesconoce", "desconocido", "nosabe", "nsnc"), "unknown"),
     **dict.fromkeys(("noaplica", "nocorresponde"), "inapplicable"),
     **dict.fromkeys(("confidencial", "reservado"), "withheld"),
@@ -113,8 +130,9 @@ def fold_text(text: str) -> str:
 
 
 def is_missing(text: str) -> bool:
-    """Tell whether a cell says that there is no value."""
-    return fold_text(text) in MISSING or not text.strip()
+    """Tell whether a cell says that there is no value; also as a program writes it: SIN_DATO, (ND), [null]."""
+    said = fold_text(text)
+    return not said or said in MISSING or said.strip("()[]").replace("_", " ") in MISSING
 
 
 def is_error(text: str) -> bool:

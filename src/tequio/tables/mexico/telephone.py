@@ -13,9 +13,12 @@ import re
 
 HEADER = (
     r"\btel(efonos?|efonic[oa]s?|s|f)?\b|\bcel(ular(es)?|s)?\b|\bmovil(es)?\b|\bwhats ?(app)?\b|\bfax\b|\bconmutador\b"
-    r"|\b(numero|num|no) (de )?(contacto|telefono)\b|\bphone\b|\bmobile\b"
+    r"|\b(numero|num|no) (de )?(contacto|telefono)\b|\bphone\b|\bfono\b|\btlf\b|\bmobile\b"
     r"|^contactos?$|\bdatos? de contacto\b"
 )
+# In a column that is called a telephone and nothing else, a number of any country: ITU-T E.164 allows 15 digits.
+OWN_HEADER = r"^((numero|num|nro|no|n) (de )?)?(tel|telf|tlf|telefono|fono|cel|celular|whatsapp|phone)\b"
+ABROAD = r"^ *\(?\+?(?:[0-9][ ()-]{0,3}){7,14}[0-9] *$"
 _PREFIX = r"(?:\+ ?52[ .-]?(?:1[ .-]?)?|\b52[ .-](?:1[ .-]?)?|\b521?|\b0(?:1|44|45)[ .-]?)?"
 _AREA = r"(?:\([2-9][0-9]{1,2}\)[ .-]?|\b[2-9][0-9]{1,2}[ .-]?)"
 SHAPE = r"(?:" + _PREFIX + r"(?:" + _AREA + r"[0-9]{3,4}[ .-]?[0-9]{4}|[2-9][0-9](?:[ .-]?[0-9]{2}){4}))\b"
@@ -47,6 +50,11 @@ def national(text: str) -> str:
 def is_valid(text: str) -> bool:
     """Tell whether a text is ten digits that can be a telephone's. A digit ten times over is a filler, not a number."""
     return len(set(national(text))) > 1
+
+
+def is_dialled(text: str) -> bool:
+    """Tell whether a text may be a telephone of some country, and is no filler."""
+    return re.fullmatch(ABROAD, text) is not None and len(set(_PUNCTUATION.sub("", text))) > 2
 
 
 def is_told(text: str) -> bool:

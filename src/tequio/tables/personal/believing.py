@@ -17,6 +17,7 @@ from tequio.tables.personal.tally import Tally, judge_candidates
 CONTACTS = (kinds.EMAIL, kinds.TELEPHONE, kinds.ADDRESS)
 # How much of a column's different cells are full names, at least, for these to be people.
 _LEAST = {Noun.AREA: 0.5, Noun.PREMISES: 0.5, Noun.THING: 0.5, Noun.NAME: 0.15, Noun.UNKNOWN: 0.15}
+_CLASSES, _REPEATS = 5, 20  # so many names, each in so many rows, and few of them a person's: they are classes
 _THINGS = 0.2  # of a column of names: so many that cannot be a person's show that it names things
 
 
@@ -62,6 +63,9 @@ def _choose_names(found: Candidates, noun: Noun, setting: Setting, *, is_named: 
     if not odds or noun is Noun.PRIVATE:
         return found, False
     full, some, none = (_share(odds, names.ENOUGH), _share(odds, names.SOME), 1 - _share(odds, 0.01))
+    is_repeated = _REPEATS * len(bare) <= sum(one.cells for one in bare)
+    if noun is Noun.NAME and is_repeated and len(bare) >= _CLASSES and not full and some < 0.5:
+        return Candidates(found.kind, told, 0), False
     if noun is Noun.NAME and setting.persons and none < 0.5:
         return found, False
     is_mixed = noun is Noun.NAME and none >= _THINGS and odds.count(0) > 1 and full < 0.6 and not setting.parties

@@ -18,7 +18,7 @@ from tequio.tables.mexico.shape import compact
 _BETWEEN = r"\b[ .:#]{0,3}(?:(?:es|[Nn]ro\.?|[Nn]o\.?|[Nn][°º]|[Nn][úu]m(?:ero)?\.?)[ :]{0,2})?"
 _TOLD = re.compile(r"^(?:[A-Za-zéÉ.]{3})[^0-9]*?(?=[XYZKLMxyzklm]?[ -]?[0-9])")
 
-RUT_HEADER = r"\bruts?\b|^run\b|\brol unico (tributario|nacional)\b"
+RUT_HEADER = r"\bruts?\b|\brut(?=prov|bene|clie|func|pers|soli|cont|repr)|^run\b|\brol unico (tributario|nacional)\b"
 RUT = r"(?:\bR\.?U\.?[TN]" + _BETWEEN + r")?\b[0-9]{1,2}(?:\.[0-9]{3}\.|[0-9]{3})[0-9]{3}-[0-9Kk]\b"
 RUT_NAMED = RUT + r"|^ *[0-9]{1,2}\.?[0-9]{3}\.?[0-9]{3}[0-9Kk]? *$"
 NIF_HEADER = r"\b(nifs?|nies?|dnis?|cif)\b"
@@ -27,18 +27,19 @@ NIF = (
     r"\b(?:[0-9]{8}|[0-9]{2}\.[0-9]{3}\.[0-9]{3}|[XYZKLM]-?[0-9]{7})-?[A-Z]\b"
 )
 NIF_NAMED = NIF + r"|^ *(?:[0-9]{7,8}|[XYZxyz][ -]?[0-9]{7})[ -]?[A-Za-z] *$"
-CUIL_HEADER = r"\bcui[lt]s?\b"
+CUIL_HEADER = r"\b(nro|num|numero)?cui[lt]s?\b|\bcui[lt](?=prov|bene|clie|pers|soli|cont|titu)"
 CUIL = r"\bCUI[LT]" + _BETWEEN + r"[0-9]{2}-?[0-9]{8}-?[0-9]\b|\b2[0347]-[0-9]{8}-[0-9]\b"
 CUIL_NAMED = r"\b[23][0-9][ -]?[0-9]{2}\.?[0-9]{3}\.?[0-9]{3}[ /-]?[0-9]\b"
 CUI_HEADER = r"\b(cui|dpi)\b|\bdocumento personal de identificacion\b"
 CUI_NAMED = r"\b[0-9]{4}[ -]?[0-9]{5}[ -]?[0-9]{4}\b"
 CUI = r"\b(?:CUI|DPI)" + _BETWEEN + CUI_NAMED + r"|\b[0-9]{4} [0-9]{5} [0-9]{4}\b"
-RUC_HEADER = r"\brucs?\b"
+RUC_HEADER = r"\b(nro|num|numero)?ruc(s?\b|[a-z]{4})"
 RUC_NAMED = r"\b(?:[0-9]{10}001|[12][057][0-9]{9})\b"
 
 # Numbers of documents that have no check digit, or not everywhere: only a word calls them so.
 DOCUMENT_HEADER = (
-    r"\b(dnis?|dui|nuip|nss|cedulas?|pasaporte|(documento|carnet?|tarjeta) (nacional )?(de )?(identidad|extranjeria))\b"
+    r"\b((nro|num|numero)?dni[a-z]*|dui|nuip|nss|cedulas?|pasaporte"
+    r"|(documento|carnet?|tarjeta) (nacional )?(de )?(identidad|extranjeria))\b"
     r"|^(c ?i|d n i)$|\b(numero|num|nro|no) (de )?(seguro|seguridad) social\b|\bdoc identidad\b"
 )
 # An invoice has a number too: these announce a person's only in a table of people.

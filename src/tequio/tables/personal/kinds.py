@@ -26,11 +26,15 @@ COUNTING_HEADER = re.compile(
 
 @dataclass(frozen=True)
 class Place:
-    """What a column's name says about it: it announces the kind, it is an institution's, it only counts."""
+    """What a column's name says about it: it announces the kind, it is an institution's, it only counts.
+
+    `dialled`: it is called a telephone, and is no count of them.
+    """
 
     named: bool
     official: bool
     counting: bool
+    dialled: bool = False
 
 
 @dataclass(frozen=True, eq=False)
@@ -57,7 +61,9 @@ class Kind:
     def place(self, words: str) -> Place:
         """Read a column's name, given as plain words."""
         named = bool(self.header.search(words)) and not (self.not_header and self.not_header.search(words))
-        return Place(named, bool(OFFICIAL_HEADER.search(words)), not named and bool(COUNTING_HEADER.search(words)))
+        counting = not named and bool(COUNTING_HEADER.search(words))
+        dialled = named and bool(re.search(telephone.OWN_HEADER, words))
+        return Place(named, bool(OFFICIAL_HEADER.search(words)), counting, dialled)
 
 
 def _curp(text: str, place: Place) -> Verdict:
@@ -108,7 +114,7 @@ def _email(text: str, place: Place) -> Verdict:
 
 
 def _telephone(text: str, place: Place) -> Verdict:
-    if not telephone.is_valid(text):
+    if not telephone.is_valid(text) and not (place.dialled and telephone.is_dialled(text)):
         return Verdict.NO
     if place.official:
         return Verdict.OFFICIAL
@@ -212,7 +218,7 @@ EMAIL = Kind("email", re.compile(email.HEADER), email.SHAPE, email.SHAPE, _email
 TELEPHONE = Kind(
     "telephone",
     re.compile(telephone.HEADER),
-    telephone.SHAPE,
+    f"(?:{telephone.ABROAD}|{telephone.SHAPE})",
     f"(?:{telephone.TOLD}|{telephone.WRITTEN})",
     _telephone,
     announces=True,

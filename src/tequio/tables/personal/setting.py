@@ -75,7 +75,7 @@ def _read_nouns() -> dict[str, Noun]:
     lists = (
         (NAMESAKES - {"beca", "grupo", "hogar", "casa", "premio", "movimiento"}, Noun.PREMISES),
         (_THINGS.split(), Noun.THING),
-        (_AREAS.split(), Noun.AREA),
+        ([word[:cut] for word in _AREAS.split() for cut in (8, 10, None)], Noun.AREA),  # as SPSS and dBase cut them
         (_PREMISES.split(), Noun.PREMISES),
         (HOLDERS | {"supervisor", "supervisora", "inspector", "inspectora"}, Noun.HOLDER),
         (_PRIVATE.split(), Noun.PRIVATE),
