@@ -5,8 +5,10 @@ Cells are counted on all rows, but only in a column that gives a reason to look.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import product
 
 from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
@@ -14,7 +16,7 @@ from tequio.tables import weekdays
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.guessing import Guessing
 from tequio.tables.kinds import days, signs, words
-from tequio.tables.kinds.reading import Kind, Reading
+from tequio.tables.kinds.reading import SHORTENED, Kind, Reading
 from tequio.tables.kinds.written import Guess, Remark
 from tequio.tables.loading import Loaded
 from tequio.tables.profiling import Column
@@ -91,9 +93,22 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
         found += [_open_finding(name, one, guess.reading, guessing.times[name]) for one in sorted(guess.ambiguous)]
         found += [one for remark in remarks for one in asking.remark(name, remark)]
         found += asking.missing(name, guess)
-        if guess.reading.kind in (Kind.DATE, Kind.DATETIME) and guess.reading.zone == "none":
-            for beside in guessing.weekdays:
-                found += weekdays.find_changed(table, language, name, beside, list(guessing.times[beside]))
+    dated = [name for name, one in guessing.guesses.items() if one.reading.zone == "none"]
+    besides = {name: guessing.times[name] for name in guessing.weekdays}
+    ruled = {one.name: one.reading.kind for one in columns if one.name not in guessing.guesses}
+    for name, cells in guessing.take_sample(list(ruled)).items():  # rules say what a column is, not what it lost
+        times = Counter(filter(None, cells))
+        zone = days.zone_said(times) if ruled[name] is Kind.DATETIME else ""
+        if zone:
+            found += asking.remark(name, Remark("zones", said=zone))
+        elif ruled[name] in (Kind.DATE, Kind.DATETIME):
+            dated.append(name)
+        elif weekdays.are_weekdays(times):
+            besides[name] = times
+        elif "E+" in "".join(times):
+            found += asking.remark(name, Remark("digits-lost", SHORTENED))
+    for name, beside in product(dated, besides):
+        found += weekdays.find_changed(table, language, name, beside, list(besides[beside]))
     return found
 
 

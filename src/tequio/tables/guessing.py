@@ -32,7 +32,7 @@ class Guessing:
     def __init__(self, on: Engine, columns: Sequence[str], rows: int) -> None:
         sampled = min(_SAMPLE, max(_FIRST, _SAMPLE_CELLS // max(len(columns), 1)))
         self.on, self.step, self.rounds = on, max(1, rows // sampled), 0
-        self.sample = self._take_sample(columns)
+        self.sample = self.take_sample(columns)
         self.times = {name: Counter(filter(None, cells)) for name, cells in self.sample.items()}
         self.guesses = {name: judge(times, name=name) for name, times in self.times.items()}
         self.weekdays = [name for name, times in self.times.items() if weekdays.are_weekdays(times)]
@@ -70,7 +70,7 @@ class Guessing:
                 self.guesses[name] = as_text(Remark("numbers-among-text"))
         return self.readings != before
 
-    def _take_sample(self, columns: Sequence[str]) -> dict[str, Sequence[str | None]]:
+    def take_sample(self, columns: Sequence[str]) -> dict[str, Sequence[str | None]]:
         """Return the cells of rows that lie evenly in the table; of a long text, enough to see that it is one."""
         if not columns:
             return {}

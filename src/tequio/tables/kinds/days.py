@@ -104,6 +104,13 @@ def _zone(written: Written, read: Sequence[str]) -> tuple[str, Guess | None]:
     return "UTC" if all(map(_NO_OFFSET.search, written.cells(zoned))) else "offset", None
 
 
+def zone_said(cells: Iterable[str]) -> str:
+    """Return “UTC” or “offset” where some moments say their zone, else nothing."""
+    written = Written.from_counts(dict.fromkeys(cells, 1))
+    zoned = written.cells(filter(_OFFSET.search, written.shapes))
+    return "" if not zoned else "UTC" if all(map(_NO_OFFSET.search, zoned)) else "offset"
+
+
 def serial_days(written: Written, name: Name, *, has_days: bool = False) -> list[Remark]:
     """Say that a column holds the numbers by which a spreadsheet counts days.
 

@@ -17,7 +17,7 @@ HEADER = (
     r"|^contactos?$|\bdatos? de contacto\b"
 )
 # In a column that is called a telephone and nothing else, a number of any country: ITU-T E.164 allows 15 digits.
-OWN_HEADER = r"^((numero|num|nro|no|n) (de )?)?(tel|telf|tlf|telefono|fono|cel|celular|whatsapp|phone)\b"
+OWN_HEADER = r"^((numero|num|nro|no|n) (de )?)?(tel|telf|tlf|telefono|fono|cel|celular|whatsapp|phone)\b(?! \w+s$)"
 ABROAD = r"^ *\(?\+?(?:[0-9][ ()-]{0,3}){7,14}[0-9] *$"
 _PREFIX = r"(?:\+ ?52[ .-]?(?:1[ .-]?)?|\b52[ .-](?:1[ .-]?)?|\b521?|\b0(?:1|44|45)[ .-]?)?"
 _AREA = r"(?:\([2-9][0-9]{1,2}\)[ .-]?|\b[2-9][0-9]{1,2}[ .-]?)"

@@ -6,7 +6,8 @@
 from __future__ import annotations
 
 HEADER = (
-    r"\b(fechas?|fec|fech|fch|f|dia) ?(de )?(nac|nacim|nacto|nacimiento)\b|^nacimiento$|^nacid[oa] el$|\bcumpleanos\b"
+    r"\b(fechas?|fec|fech|fch|f|dia) ?(de )?(nac|nacim|nacto|nacimiento)\b|^nacimiento( fecha)?$"
+    r"|^nacid[oa] el$|\bcumpleanos\b"
     r"|\bfecha y lugar de nacimiento\b|\bbirth ?(date|day)\b|\bdate of birth\b|^dob$"
 )
 _IN_WORDS = r"[0-3]?[0-9](?: de |[ /.-])[A-Za-z]{3,10}\.?(?: del? |[ /.-])[0-9]{2,4}"

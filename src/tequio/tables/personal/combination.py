@@ -20,13 +20,13 @@ _NOT_ONE = r"\b(promedio|media|mediana|minima|maxima|min|max|grupo|rango|tramo|t
 _SEX = r"\b(sexo|genero|sex|gender)\b"
 _NEAR = (
     r"\b(colonia|barrio|localidad|manzana|ageb|vereda|aldea|caserio|asentamiento|fraccionamiento|comunidad|calle"
-    r"|lat|latitud|latitude|cp|c p|codigo postal|seccion (electoral|censal))(e?s)?\b(?! autonoma)"
+    r"|cp|c p|codigo postal|seccion (electoral|censal))(e?s)?\b(?! autonoma)"
 )
-_FAR = r"\b(municipio|mun|alcaldia|comuna|canton|distrito|parroquia|ciudad)\b"
+_FAR = r"\b(municipio|mun|alcaldia|comuna|canton|distrito|parroquia|ciudad|lat|latitud|latitude)\b"
 _SENSITIVE = (
     r"\b(diagnosticos?|enfermedad(es)?|padecimientos?|patologias?|comorbilidad(es)?|cie|vih|diabetes|discapacidad"
     r"|embarazo|embarazada|adiccion(es)?|causa (de )?(muerte|defuncion)|religion|etnia|indigena|orientacion sexual"
-    r"|desaparicion|desaparecid[oa]|suicidio"
+    r"|desapar[a-z]+|suicidio"
     r"|delitos?|violencia|(situacion|estatus|condicion) migratori[ao]|afiliacion (politica|sindical))\b"
 )
 _ANIMALS = r"\b(especie|mascotas?|animal(es)?|perros?|ganado)\b"

@@ -40,7 +40,7 @@ RUC_NAMED = r"\b(?:[0-9]{10}001|[12][057][0-9]{9})\b"
 DOCUMENT_HEADER = (
     r"\b((nro|num|numero)?dni[a-z]*|dui|nuip|nss|cedulas?|pasaporte"
     r"|(documento|carnet?|tarjeta) (nacional )?(de )?(identidad|extranjeria))\b"
-    r"|^(c ?i|d n i)$|\b(numero|num|nro|no) (de )?(seguro|seguridad) social\b|\bdoc identidad\b"
+    r"|^(c ?i|d n i|identidad)$|\b(numero|num|nro|no) (de )?(seguro|seguridad) social\b|\bdoc identidad\b"
 )
 # An invoice has a number too: these announce a person's only in a table of people.
 VAGUE_HEADER = r"((numero|num|nro|no|n) ?(de )?)?(documento|identificacion|doc)"

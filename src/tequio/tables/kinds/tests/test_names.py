@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from datetime import date
+from pathlib import Path
 
 import pytest
 
+from tequio.tables.checked import Terms, check_file
 from tequio.tables.kinds.inference import guess
+from tequio.tables.rules.schema import parse
 from tequio.tables.tests.brought import bring
 
 KEYS = ["5001", "5002", "11001", "76001", "8001", "52835"]
@@ -81,3 +84,17 @@ def test_dates_that_stay_text_get_a_word() -> None:
 def test_an_open_order_is_a_loss_where_the_dates_may_begin_months(day: str, is_loss: bool) -> None:
     found = bring("fecha,valor\n" + "".join(f"{day.format(one)},{one}\n" for one in range(1, 7)))
     assert [one.is_loss for one in found.said("ambiguous-order")] == [is_loss]
+
+
+@pytest.mark.parametrize(
+    ("row", "losses"),
+    [
+        ("1.23451E+11,2024-04-07T00:30:00-05:00,2017-01-02,miércoles", {"digits-lost", "in-utc", "weekday-changed"}),
+        ("123451000017,2024-04-07T00:30:00Z,2017-01-02,lunes", set()),
+    ],
+)
+def test_rules_do_not_silence_what_a_column_lost(tmp_path: Path, row: str, losses: set[str]) -> None:
+    kinds = {"cuenta": "string", "hora": "datetime", "fecha": "date", "día": "string"}
+    (tmp_path / "a.csv").write_text(f"{','.join(kinds)}\n{row}\n", encoding="utf-8")
+    rules = parse({"fields": [{"name": name, "type": kind} for name, kind in kinds.items()]})
+    assert {one.code for one in check_file(tmp_path / "a.csv", Terms(rules)).findings if one.is_loss} == losses

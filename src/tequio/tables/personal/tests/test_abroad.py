@@ -21,7 +21,7 @@ def test_a_column_of_telephones_is_known_in_any_country(name: str, number: str) 
     }
 
 
-@pytest.mark.parametrize("name", ["hogares con teléfono", "teléfonos móviles"])
+@pytest.mark.parametrize("name", ["hogares con teléfono", "teléfonos móviles", "tel_fijos"])
 def test_a_count_of_telephones_is_nobodys(name: str) -> None:
     assert not alarms(f"año,{name}", [f"202{one},1234567{one}" for one in range(4)])
 
@@ -33,9 +33,10 @@ def test_a_key_is_announced_by_a_name_without_spaces(name: str, key: str, code: 
     assert alarms(f"item,{name}", [f"{one},{key.format(one)}" for one in range(4)]) == {(f"personal-{code}", name)}
 
 
-def test_age_and_sex_at_a_point_of_the_map_single_people_out() -> None:
-    rows = [f"-0.21{one}37,-78.51{one}21,{14 + one},{'HM'[one % 2]}" for one in range(8)]
-    assert ("personal-combination", "Latitud, Edad, Sexo") in alarms("Latitud,Longitud,Edad,Sexo", rows)
+def test_missing_persons_at_a_point_of_the_map_are_singled_out() -> None:
+    rows = [f"-0.21{one}37,-78.51{one}21,{14 + one},{'HM'[one % 2]},Extravío" for one in range(8)]
+    found = alarms("Latitud,Longitud,Edad,Sexo,Motivo desaparición", rows)
+    assert ("personal-combination", "Latitud, Edad, Sexo, Motivo desaparición") in found
 
 
 def test_a_few_names_in_many_rows_are_classes_unless_they_are_given_names() -> None:
