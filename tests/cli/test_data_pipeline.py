@@ -120,7 +120,7 @@ def test_a_row_set_aside_shows_no_personal_value(others: str) -> None:
 @pytest.mark.parametrize(
     ("above", "hidden"),
     [
-        ("Obras del año\nInformes: ana.ruiz@gmail.com\n", "ana.ruiz"),
+        ("Obras del año\nInformes: ana.ruiz@example.com\n", "ana.ruiz"),
         ("Nombre,Edad\nAna Ruiz Soto,31\nLuis Mora Paz,42\nEva Luna Gil,53\n", "Ruiz"),
     ],
     ids=["title", "table"],
