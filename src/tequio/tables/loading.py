@@ -32,7 +32,7 @@ from tequio.tables.reading.runs import Run, Runs, as_rows
 from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
 
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
-_SPACES = "({0} IS NULL OR trim({0}) = '')"
+_SPACES = "CASE WHEN {0} >= '!' AND {0} < '\u00a0' THEN false ELSE {0} IS NULL OR trim({0}) = '' END"  # trim is slow
 _LINE = 2_000_000  # bytes of a line that DuckDB reads by itself
 
 
