@@ -9,7 +9,8 @@ HEGG560427MVZRRL04
 from __future__ import annotations
 
 import re
-from operator import mul
+
+from stdnum.mx import curp as stdnum
 
 from tequio.tables.mexico.inegi import STATES
 from tequio.tables.mexico.shape import compact, is_date
@@ -24,7 +25,6 @@ SHAPE = (
     r"[B-DF-HJ-NP-TV-Zb-df-hj-np-tv-z]{3}[ -]?[0-9A-Za-z][0-9]\b"
 )
 _WHOLE = re.compile(SHAPE)
-_WORTH = "0123456789ABCDEFGHIJKLMNÑOPQRSTUVWXYZ"  # each is worth its place
 
 
 def has_shape(text: str) -> bool:
@@ -35,7 +35,7 @@ def has_shape(text: str) -> bool:
 
 def check_digit(first: str) -> str:
     """Return the check digit of a CURP's first 17 characters, in capitals."""
-    return str(-sum(map(mul, map(_WORTH.index, first.replace("&", "Ñ")), range(18, 1, -1))) % 10)
+    return str(stdnum.calc_check_digit(first))
 
 
 def is_valid(text: str) -> bool:

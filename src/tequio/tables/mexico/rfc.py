@@ -9,7 +9,8 @@ GODE561231GR8   MAB9307148T4
 from __future__ import annotations
 
 import re
-from operator import mul
+
+from stdnum.mx import rfc as stdnum
 
 from tequio.tables.mexico.shape import compact, is_date
 
@@ -30,7 +31,6 @@ SHAPE = _FIRST + r"[A-Za-z&Ññ]{2,3}" + _DAY + _SERIAL
 _PERSON = re.compile(r"[A-Z&Ñ]{4}[0-9]{6}(?:[0-9A-Z]{2}[0-9A])?")
 _COMPANY = re.compile(r"[A-Z&Ñ]{3}[0-9]{6}[0-9A-Z]{2}[0-9A]")
 _ISSUED_SERIAL = re.compile(r"[1-9A-Z][1-9A-Z][0-9A]")
-_WORTH = "0123456789ABCDEFGHIJKLMN&OPQRSTUVWXYZ Ñ"  # each is worth its place
 
 
 def is_person(text: str) -> bool:
@@ -47,7 +47,7 @@ def is_company(text: str) -> bool:
 
 def check_digit(first: str) -> str:
     """Return the check digit of an RFC's first 11 (company) or 12 (person) characters, in capitals."""
-    return "0123456789A"[-sum(map(mul, map(_WORTH.index, first.rjust(12)[-12:]), range(13, 1, -1))) % 11]
+    return str(stdnum.calc_check_digit(first))
 
 
 def is_valid(text: str) -> bool:

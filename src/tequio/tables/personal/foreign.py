@@ -1,7 +1,7 @@
 """The keys of persons in other countries that write Spanish, and which of the same shape are a company's.
 
-Sources: the modules of python-stdnum 2.2 for Chile, Spain, Argentina, Peru and Ecuador, against which the tests hold
-these calculations; for Guatemala and Uruguay, the calculation on which public validators agree.
+Check digits are python-stdnum's, which imports a country when it is first asked for; for Guatemala and Uruguay, which
+it lacks, the calculation on which public validators agree.
 
 12.345.678-5 · 12345678Z · X1234567L · 20-12345678-6 · 1234 56789 0101 · 1.234.567-2
 """
@@ -10,8 +10,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from itertools import cycle
+from functools import cache
 from operator import mul
+from typing import Any
+
+from stdnum import get_cc_module
 
 from tequio.tables.mexico.shape import compact
 
@@ -62,8 +65,6 @@ HINT = (
 )
 
 _FIRST_COMPANY = 50_000_000  # of Chile's RUT
-_LETTERS = "TRWAGMYFPDXBNJZSQVHLCKE"
-_TAX_WEIGHTS = (5, 4, 3, 2, 7, 6, 5, 4, 3, 2)
 
 
 def is_told(text: str) -> bool:
@@ -76,13 +77,18 @@ def bare_key(text: str) -> str:
     return compact(_TOLD.sub("", text.strip()).replace("/", ""))
 
 
+@cache
+def _number_of(country: str, name: str) -> Any:
+    return get_cc_module(country, name)
+
+
 def _weigh(digits: str, weights: Iterable[int]) -> int:
     return sum(map(mul, map(int, digits), weights))
 
 
 def is_rut(key: str) -> bool:
     """Tell whether the last of a Chilean RUT or RUN is right."""
-    return key[-1] == "0123456789K"[-_weigh(key[-2::-1], cycle(range(2, 8))) % 11]
+    return bool(key[-1] == _number_of("cl", "rut").calc_check_digit(key[:-1]))
 
 
 def is_company_rut(text: str) -> bool:
@@ -94,13 +100,12 @@ def is_company_rut(text: str) -> bool:
 
 def is_nif(key: str) -> bool:
     """Tell whether the letter of a Spanish DNI, NIE or NIF of a person is right. A company's begins otherwise."""
-    digits = {"X": "0", "Y": "1", "Z": "2", "K": "", "L": "", "M": ""}.get(key[0], key[0]) + key[1:-1]
-    return key[-1] == _LETTERS[int(digits) % 23]
+    return bool(_number_of("es", "nif").is_valid(key.zfill(9) if key[0].isdecimal() else key))
 
 
 def is_cuil(key: str) -> bool:
     """Tell whether the last digit of an Argentine CUIL or CUIT is right."""
-    return key[-1] == "01234567899"[-_weigh(key, _TAX_WEIGHTS) % 11]
+    return bool(key[-1] == _number_of("ar", "cuit").calc_check_digit(key[:-1]))
 
 
 def is_cui(key: str) -> bool:
@@ -110,9 +115,7 @@ def is_cui(key: str) -> bool:
 
 def is_ecuadorian(key: str) -> bool:
     """Tell whether ten digits are a cédula of Ecuador: a province, and Luhn's check digit."""
-    if len(key) != 10 or not key.isdecimal() or not ("01" <= key[:2] <= "24" or key[:2] in ("30", "50")):
-        return False
-    return key[2] <= "6" and sum(sum(divmod(one, 10)) for one in map(mul, map(int, key), cycle((2, 1)))) % 10 == 0
+    return bool(_number_of("ec", "ci").is_valid(key))
 
 
 def is_uruguayan(key: str) -> bool:
@@ -129,4 +132,4 @@ def is_ruc(key: str) -> bool:
     """Tell whether the check digit of a person's RUC is right."""
     if len(key) != 11:
         return is_ecuadorian(key[:10])
-    return int(key[-1]) == (11 - _weigh(key, _TAX_WEIGHTS) % 11) % 10
+    return bool(key[-1] == _number_of("pe", "ruc").calc_check_digit(key))

@@ -3,38 +3,15 @@
 from __future__ import annotations
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
-from stdnum.ar import cuit
-from stdnum.cl import rut
-from stdnum.ec import ci
-from stdnum.es import nif
-from stdnum.pe import ruc
 
-from tequio.tables.personal import foreign
 from tequio.tables.personal.findings import findings
 from tequio.tables.personal.scan import scan
 from tequio.tables.personal.tests.made_up import table
-from tests.chance import tries
 
 
 def suspect(column: str, *cells: str) -> list[tuple[str, int, str]]:
     with table({column: cells}) as connection:
         return [(one.kind, one.cells, "company" if one.official else one.confidence) for one in scan(connection)]
-
-
-@tries(60)
-@given(st.integers(10_000_000, 99_999_999).map(str))
-def test_check_digits_agree_with_python_stdnum(number: str) -> None:
-    assert foreign.is_rut(number + rut.calc_check_digit(number))
-    for last in "0123456789":
-        assert foreign.is_rut(number[1:] + last) == rut.is_valid(number[1:] + last)
-        assert foreign.is_cuil(f"27{number}{last}") == cuit.is_valid(f"27{number}{last}")
-        assert foreign.is_ruc(f"10{number}{last}") == ruc.is_valid(f"10{number}{last}")
-        assert foreign.is_ecuadorian(f"1{number}{last}") == ci.is_valid(f"1{number}{last}")
-    for letter in "TRWAGMYFPDXBNJZSQVHLCKE":
-        for first in (number[0], "Y", "K"):
-            assert foreign.is_nif(first + number[1:] + letter) == nif.is_valid(first + number[1:] + letter)
 
 
 @pytest.mark.parametrize(

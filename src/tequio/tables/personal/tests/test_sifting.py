@@ -7,10 +7,7 @@ import re
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from stdnum.mx import curp as their_curp
-from stdnum.mx import rfc as their_rfc
 
-from tequio.tables.mexico import curp, rfc
 from tequio.tables.personal.kinds import KINDS, Kind
 from tequio.tables.personal.scan import scan
 from tequio.tables.personal.tests import made_up
@@ -28,14 +25,6 @@ def test_a_hint_is_wherever_its_shape_is(kind: Kind, data: st.DataObject) -> Non
 
     assert kind.hint
     assert re.search(kind.hint.replace(r"\b", ""), text)
-
-
-@tries(50)
-@given(st.text("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ&", min_size=17, max_size=17))
-def test_check_digits_agree_with_python_stdnum(first: str) -> None:
-    assert curp.check_digit(first) == their_curp.calc_check_digit(first)
-    for key in (first[:11], first[:12], "Ñ" + first[:11]):
-        assert rfc.check_digit(key) == their_rfc.calc_check_digit(key)
 
 
 @pytest.mark.parametrize(
