@@ -18,6 +18,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Example, Finding, note, warning
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
+from tequio.tables.reading.members import PIECEWISE, open_member
 
 _CHUNK = 1 << 20
 _FREE = 10_000_000  # bytes that may unpack at any ratio: small tables of zeros are honest
@@ -30,7 +31,6 @@ _MORE_DATA = (
 )  # fmt: skip
 _TEXTS = (".txt", ".dat")
 _MOST_TEXTS = 200  # that are looked into
-_BOUNDED = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)  # Python unpacks the other methods without a bound
 _STREAM = re.compile(
     rb"(?P<gzip>\x1f\x8b)|(?P<xz>\xfd7zXZ\x00)"
     rb"|(?P<bzip2>BZh[1-9](?:1AY&SY|\x17rE8P\x90))"  # a block or the end: a text may begin with BZh
@@ -123,10 +123,8 @@ def other_tables(chosen: str, unread: Sequence[zipfile.ZipInfo]) -> list[Finding
 
 def _has_columns(package: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bool:
     """Tell whether nearly all the first lines of a text have a separator equally often; in prose a space follows it."""
-    if entry.compress_type not in _BOUNDED:
-        return False
     try:
-        with package.open(entry) as file:
+        with open_member(package, entry) as file:
             lines = [line for line in file.read(16_384).replace(b"\0", b"").splitlines()[:20] if line.strip()]
     except BROKEN:
         return False
@@ -137,11 +135,11 @@ def _has_columns(package: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bool:
     return False
 
 
-def refuse_sealed(entry: zipfile.ZipInfo) -> None:
-    """Raise Unreadable for a file of a zip that has a password, or cannot be unpacked piece by piece."""
+def refuse_sealed(entry: zipfile.ZipInfo, methods: Sequence[int] = PIECEWISE) -> None:
+    """Raise Unreadable for a file of a zip that has a password, or another method: a workbook knows only two."""
     if entry.flag_bits & 0x1:
         raise Unreadable("encrypted", _("The file is protected with a password. Save it without one."))
-    if entry.compress_type not in _BOUNDED:
+    if entry.compress_type not in methods:
         says = _(
             "The zip is packed by a method that is not read. Unpack it, or pack it again by the usual one, Deflate."
         )
@@ -150,9 +148,9 @@ def refuse_sealed(entry: zipfile.ZipInfo) -> None:
 
 def extract(path: Path, entry: zipfile.ZipInfo, target: Path, limits: Limits = DEFAULT) -> None:
     """Write one file of a zip to a place of our choosing; raises Unreadable beyond the bounds, and leaves nothing."""
-    refuse_sealed(entry)
+    refuse_sealed(entry, (*PIECEWISE, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA))
     try:
-        with zipfile.ZipFile(path) as package, package.open(entry) as source:
+        with zipfile.ZipFile(path) as package, open_member(package, entry) as source:
             _copy(source, target, lambda: max(entry.compress_size, 1), limits)
     except BROKEN as problem:
         target.unlink(missing_ok=True)

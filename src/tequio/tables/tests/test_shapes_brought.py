@@ -168,8 +168,10 @@ def test_a_table_parted_by_spaces_is_warned_of() -> None:
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
-@pytest.mark.parametrize("names", [["a.csv"], ["mimetype", "content.xml"], ["[Content_Types].xml", "xl/workbook.xml"]])
-def test_a_zip_of_a_method_without_bounds_is_refused(tmp_path: Path, method: int, names: list[str]) -> None:
+@pytest.mark.parametrize("names", [["mimetype", "content.xml"], ["[Content_Types].xml", "xl/workbook.xml"]])
+def test_a_workbook_of_a_method_that_no_spreadsheet_opens_is_refused(
+    tmp_path: Path, method: int, names: list[str]
+) -> None:
     with zipfile.ZipFile(tmp_path / "a.zip", "w", method) as package:
         for name in names:
             package.writestr(name, "a,b\n1,2\n")
