@@ -7,9 +7,10 @@ cannot do with that is run again with all the memory that is allowed.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from threading import Timer
 from typing import Any, Self, cast
 
 import duckdb
@@ -18,15 +19,21 @@ from tequio.tables import engine
 from tequio.tables.limits import Limits
 
 _GROWTH = 2.5  # bytes in memory for each of a file of short cells
-_GROUP = 32_768  # rows: so many long texts fit in what is held
+_GROUP = 8_192  # rows: many groups of long texts fit in what is held, and each thread finds some to work on
+_SHARED = 4_000_000  # bytes of a file from which a second thread is worth having
+_BEGUN = 0.04  # seconds after which a statement has chosen its threads
+_LACK = (duckdb.OutOfMemoryException, duckdb.TransactionException)  # of memory; the second, at a commit
 _COLUMN = 400_000  # bytes that a statement over all columns needs for each
 
 
 @contextmanager
 def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Iterator[duckdb.DuckDBPyConnection]:
     """Open an empty database for a file of so many bytes and columns, for as long as the block lasts."""
+    rows = min(_GROUP, engine.group_rows(width))
     if limits.held is None or size * _GROWTH <= limits.held:
         with engine.open_database(scratch=scratch, limits=limits, width=width) as connection:
+            if limits.held is not None and size > _SHARED:
+                connection.execute(f"ATTACH ':memory:' AS held (ROW_GROUP_SIZE {rows}); USE held; DETACH memory")
             yield connection
         return
     scratch.mkdir(parents=True, exist_ok=True)
@@ -34,7 +41,7 @@ def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Itera
         TemporaryDirectory(dir=scratch) as folder,
         engine.open_database(scratch=Path(folder), limits=limits, width=width) as connection,
     ):
-        path, rows = engine.quote_text(f"{folder}/held.duckdb"), min(_GROUP, engine.group_rows(width))
+        path = engine.quote_text(f"{folder}/held.duckdb")
         connection.execute(
             # A checkpoint would close the gaps of deleted rows, and `rowid` tells where a row stood in its file.
             "SET checkpoint_threshold = '1000TB'; PRAGMA disable_checkpoint_on_shutdown; "
@@ -50,27 +57,56 @@ def spare_memory(connection: duckdb.DuckDBPyConnection, *, width: int, limits: L
     """Return the same connection, holding little for as long as that will do."""
     if limits.held is None:
         return connection
-    connection.execute(f"SET memory_limit = '{min(limits.memory, limits.held + width * _COLUMN)}B'")
-    return cast("duckdb.DuckDBPyConnection", _Sparing(connection, limits.memory))
+    least = min(limits.memory, limits.held + width * _COLUMN)
+    _limit_memory(connection, least)
+    return cast("duckdb.DuckDBPyConnection", _Sparing(connection, least, limits.memory))
+
+
+def fill_table(connection: duckdb.DuckDBPyConnection, query: str) -> None:
+    """Run the statement that reads a whole file into its table."""
+    if isinstance(sparing := cast("object", connection), _Sparing):
+        sparing.execute_widely(query)
+    else:
+        connection.execute(query)
+
+
+def _limit_memory(connection: duckdb.DuckDBPyConnection, most: int) -> None:
+    with suppress(duckdb.OutOfMemoryException):  # more than that is in use: the limit stays what it was
+        connection.execute(f"SET memory_limit = '{most}B'")
 
 
 class _Sparing:
     """A connection that takes more memory when a statement fails for lack of it."""
 
-    def __init__(self, connection: duckdb.DuckDBPyConnection, most: int) -> None:
-        self._connection, self._most = connection, most
+    def __init__(self, connection: duckdb.DuckDBPyConnection, least: int, most: int) -> None:
+        self._connection, self._least, self._most = connection, least, most
+
+    def execute_widely(self, query: str) -> None:
+        """Run a statement on all threads. DuckDB chooses how many by the limit at its start, which is lowered then."""
+        _limit_memory(self._connection, self._most)
+        with self._connection.cursor() as beside:
+            lowering = Timer(_BEGUN, _limit_memory, (beside, self._least))
+            lowering.start()
+            try:
+                self._connection.execute(query)
+                return
+            except _LACK:
+                pass
+            finally:
+                lowering.join()
+        self.execute(query)
 
     def execute(self, query: str, parameters: object = None) -> duckdb.DuckDBPyConnection:
         """Run a statement; one that failed has changed nothing."""
         try:
             return self._connection.execute(query, parameters)
-        except (duckdb.OutOfMemoryException, duckdb.TransactionException):  # the second, if it was at the commit
-            self._connection.execute(f"SET memory_limit = '{self._most}B'")
+        except _LACK:
+            _limit_memory(self._connection, self._most)
             return self._connection.execute(query, parameters)
 
     def cursor(self) -> _Sparing:
         """Return another connection of the same kind to the same database."""
-        return _Sparing(self._connection.cursor(), self._most)
+        return _Sparing(self._connection.cursor(), self._least, self._most)
 
     def __enter__(self) -> Self:
         return self

@@ -40,4 +40,4 @@ class Limits:
 
 
 DEFAULT = Limits()
-SPARING = Limits(held=60_000_000)  # the same memory whatever the size of a file, for up to a third more time
+SPARING = Limits(held=60_000_000)  # the same memory whatever the size of a file

@@ -23,7 +23,7 @@ from tequio.kit.tongue import ngettext
 from tequio.tables import engine
 from tequio.tables.aside import Held, blank_findings, long_findings, short_findings
 from tequio.tables.finding import Finding, note, warning
-from tequio.tables.holding import hold_table
+from tequio.tables.holding import fill_table, hold_table
 from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading import body
 from tequio.tables.reading.delimited import Delimited
@@ -205,7 +205,7 @@ class _Fast:
     def read(self) -> bool:
         """Fill the table; tell whether it could."""
         try:
-            self.connection.execute(f"CREATE TABLE data AS SELECT * FROM {self._scan()}")
+            fill_table(self.connection, f"CREATE TABLE data AS SELECT * FROM {self._scan()}")
         except duckdb.Error:
             return False
         return True

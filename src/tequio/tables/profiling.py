@@ -22,6 +22,7 @@ from tequio.tables.rules.scan import Scan, in_batches
 
 MOST_CATEGORIES = 500  # different values up to which all of them are counted
 MOST_COMMON = 10
+_WRITTEN = 1_000  # rows that show how a column writes its values, at least
 _SLIPS = 0.01  # of the values: fewer, written in another way, are no format
 _FAR = 3.0  # times the middle half beyond which a number is far away
 _NUMERIC = (Kind.INTEGER, Kind.NUMBER)
@@ -111,7 +112,7 @@ class Profile:
             reading=self.readings.get(name, TEXT),
             rows=checked.rows,
             filled=int(told["filled"]),
-            distinct=int(told["distinct"] or 0),
+            distinct=min(int(told["distinct"] or 0), checked.rows),
             is_estimated=few is None,
             shortest=told["shortest"] or 0,
             longest=told["longest"] or 0,
@@ -142,15 +143,16 @@ def sample_values(
         (found,) = on.rows(f"SELECT {asked} FROM {on.sample}")
         middle |= {one: (half[0], half[1]) for one, half in zip(some, found, strict=True) if half}
     written = [one for one in columns if readings.get(one, TEXT).kind in (*_NUMERIC, Kind.DATE, Kind.DATETIME)]
-    return middle, {one: _ways(on, language, one) for one in written}
+    ((rows,),) = on.rows(f"SELECT count(*) FROM {on.sample}")
+    return middle, {one: _ways(on, language, one, max(1, rows // _WRITTEN)) for one in written}
 
 
-def _ways(on: Local, language: Language, column: str) -> tuple[str, ...]:
+def _ways(on: Local, language: Language, column: str, step: int) -> tuple[str, ...]:
     """Return the ways in which a column writes its values, the commonest first; the few of a handful are slips."""
     cell, value = language.name(column), language.value(column)
     shapes = on.rows(
         f"SELECT translate({cell}, '012345678', '999999999'), count(*) FROM {on.sample} "
-        f"WHERE {value} IS NOT NULL GROUP BY 1 ORDER BY 1"
+        f"WHERE CASE WHEN {on.row} % {step} = 0 THEN {value} IS NOT NULL END GROUP BY 1 ORDER BY 1"
     )
     # Numbers differ by their signs; days by what parts them, and by whether the year comes first.
     is_number = language.readings[column].kind in _NUMERIC

@@ -65,8 +65,7 @@ def select_rows(column: Sought, source: str, place: str, few: Scan | None = None
     where = _worth_sql(column)
     if few:
         where = f"{column.text} IN (SELECT {column.text} FROM {few.source} WHERE {where})"
-        return f"SELECT {column.text}, count(*), min({place}) FROM {source} WHERE {where} GROUP BY 1"
-    return f"SELECT {column.text}, 1, {place} FROM {source} WHERE {where}"
+    return f"SELECT {column.text}, count(*), min({place}) FROM {source} WHERE {where} GROUP BY 1"
 
 
 def select_few(column: Sought, few: Scan) -> str:

@@ -52,7 +52,8 @@ class Local:
         name_ = quote_name(f"sample {self.table}")
         self.connection.execute(
             f"CREATE OR REPLACE TEMP TABLE {name_} AS "
-            f"SELECT * FROM {self.table} WHERE {self.row} % {max(1, count // _SAMPLE)} = 0"
+            f"SELECT * FROM {self.table} WHERE {self.row} % {max(1, count // _SAMPLE)} = 0 "
+            f"ORDER BY {self.row}"  # which lets all threads read
         )
         return name_
 
