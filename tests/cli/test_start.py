@@ -17,7 +17,7 @@ from tequio.config.cli import main
 main()
 """
 _UNUSED = {
-    "cryptography", "django", "lxml", "numpy", "openpyxl", "rich", "xlrd",
+    "cryptography", "django", "lxml", "numpy", "openpyxl", "pydantic", "rich", "xlrd",
     "tequio.tlog", "tequio.config.cli.whole", "tequio.tables.store", "tequio.tables.query",
     "tequio.tables.reading.workbook", "tequio.tables.reading.jsons", "tequio.tables.reading.geo",
 }  # fmt: skip

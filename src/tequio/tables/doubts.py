@@ -96,7 +96,8 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
     dated = [name for name, one in guessing.guesses.items() if one.reading.zone == "none"]
     besides = {name: guessing.times[name] for name in guessing.weekdays}
     ruled = {one.name: one.reading.kind for one in columns if one.name not in guessing.guesses}
-    for name, cells in guessing.take_sample(list(ruled)).items():  # rules say what a column is, not what it lost
+    # Rules say what a column is, not what it lost.
+    for name, cells in guessing.take_sample(list(ruled), guessing.on.sample).items():
         times = Counter(filter(None, cells))
         zone = days.zone_said(times) if ruled[name] is Kind.DATETIME else ""
         if zone:

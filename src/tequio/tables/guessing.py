@@ -17,7 +17,7 @@ from tequio.tables.kinds.reading import Kind, Reading
 from tequio.tables.kinds.words import NULL
 from tequio.tables.kinds.written import LONGEST, Guess, Habits, Remark, as_text
 from tequio.tables.rules.checking import Checked
-from tequio.tables.rules.engine import Engine
+from tequio.tables.rules.local import Local
 from tequio.tables.rules.rule import Readable, Rule
 
 _SAMPLE = 2_000  # rows from which the kind of a column is guessed, at least
@@ -29,7 +29,7 @@ _MOST_ROUNDS = 3  # after which a column that still changes is text
 class Guessing:
     """The guesses of some columns of a table."""
 
-    def __init__(self, on: Engine, columns: Sequence[str], rows: int) -> None:
+    def __init__(self, on: Local, columns: Sequence[str], rows: int) -> None:
         sampled = min(_SAMPLE, max(_FIRST, _SAMPLE_CELLS // max(len(columns), 1)))
         self.on, self.step, self.rounds = on, max(1, rows // sampled), 0
         self.sample = self.take_sample(columns)
@@ -70,13 +70,14 @@ class Guessing:
                 self.guesses[name] = as_text(Remark("numbers-among-text"))
         return self.readings != before
 
-    def take_sample(self, columns: Sequence[str]) -> dict[str, Sequence[str | None]]:
+    def take_sample(self, columns: Sequence[str], source: str = "") -> dict[str, Sequence[str | None]]:
         """Return the cells of rows that lie evenly in the table; of a long text, enough to see that it is one."""
         if not columns:
             return {}
         on = self.on
         cells = ", ".join(f"left({name}, {LONGEST + 1})" for name in map(on.language({}).name, columns))
-        rows = on.rows(f"SELECT {cells} FROM {on.table} WHERE {on.row} % {self.step} = 0 OR {on.row} < {_FIRST}")
+        source = source or f"{on.table} WHERE {on.row} % {self.step} = 0 OR {on.row} < {_FIRST}"
+        rows = on.rows(f"SELECT {cells} FROM {source}")
         return dict(zip(columns, zip(*rows, strict=True) if rows else [()] * len(columns), strict=True))
 
     def _add(self, name: str, cells: Sequence[str]) -> bool:

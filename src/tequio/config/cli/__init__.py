@@ -16,5 +16,6 @@ def main() -> None:
     else:
         from tequio.config.cli import whole
     from tequio.config.cli.frame import app
+    from tequio.config.cli.quick import NO_HELP
 
-    app(words, prog_name="tequio")
+    app(words, prog_name="tequio", default_map=NO_HELP)

@@ -12,6 +12,7 @@ from typing import Annotated
 import typer
 
 from tequio.config.cli.frame import Json, _, app, command
+from tequio.config.cli.quick import QuickCommand
 
 WARNED = 4
 DRIFT = 0.2
@@ -49,7 +50,7 @@ class FailOn(StrEnum):
     WARNING = "warning"
 
 
-@command(_("Say what is wrong in a table: rows, cells, rules, personal data."), group=group)
+@command(_("Say what is wrong in a table: rows, cells, rules, personal data."), group=group, cls=QuickCommand)
 def check(
     files: Annotated[list[Path], typer.Argument(metavar="FILE", help=_("One file, or several."), readable=False)],
     rules: Rules = None,

@@ -5,10 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 import duckdb
+import pytest
 
 from tequio.tables import loading
 from tequio.tables.assessment import assess
-from tequio.tables.holding import hold_table
+from tequio.tables.holding import fill_table, hold_table
 from tequio.tables.limits import DEFAULT, SPARING, Limits
 from tequio.tables.reading.opening import open_table
 from tequio.tables.store.publishing import publish
@@ -38,8 +39,9 @@ def test_a_table_on_disk_gives_the_same_findings_and_the_same_version(tmp_path: 
     assert not list(tmp_path.rglob("held.duckdb*"))
 
 
-def test_rows_on_disk_keep_their_numbers_when_others_are_deleted(tmp_path: Path) -> None:
-    with hold_table(size=10**9, width=1, scratch=tmp_path, limits=SPARING) as connection:
+@pytest.mark.parametrize("size", [10**7, 10**9], ids=["in memory", "on disk"])
+def test_rows_keep_their_numbers_when_others_are_deleted(tmp_path: Path, size: int) -> None:
+    with hold_table(size=size, width=1, scratch=tmp_path, limits=SPARING) as connection:
         connection.execute("CREATE TABLE data AS SELECT range AS n FROM range(400_000)")
         connection.execute("DELETE FROM data WHERE n < 130_000 OR n % 3 > 0")
         connection.execute("CREATE TABLE more AS SELECT hash(range) FROM range(3_000_000)")
@@ -50,3 +52,13 @@ def test_rows_on_disk_keep_their_numbers_when_others_are_deleted(tmp_path: Path)
 def test_a_statement_that_needs_more_memory_gets_it(tmp_path: Path) -> None:
     with hold_table(size=10**9, width=1, scratch=tmp_path, limits=Limits(held=5_000_000)) as connection:
         assert connection.execute("SELECT len(list(range)) FROM range(2_000_000)").fetchall() == [(2_000_000,)]
+
+
+def test_a_table_is_filled_in_order_and_little_is_held_afterwards(tmp_path: Path) -> None:
+    with hold_table(size=10**9, width=1, scratch=tmp_path, limits=SPARING) as connection:
+        limit = "SELECT current_setting('memory_limit')"
+        before = connection.execute(limit).fetchall()
+        fill_table(connection, "CREATE TABLE data AS SELECT range AS n FROM range(400_000)")
+
+        assert connection.execute("SELECT bool_and(rowid = n) FROM data").fetchall() == [(True,)]
+        assert connection.execute(limit).fetchall() == before
