@@ -23,7 +23,7 @@ from tequio.tables.reading.members import PIECEWISE, open_member
 _CHUNK = 1 << 20
 _FREE = 10_000_000  # bytes that may unpack at any ratio: small tables of zeros are honest
 _MOST_DIRECTORY = 16_000_000  # bytes of a zip's directory: above 100,000 entries
-_DATA = (".csv", ".tsv", ".tab", ".psv", ".xlsx", ".xls", ".ods", ".json", ".ndjson", ".jsonl", ".geojson", ".gpkg")
+_DATA = (".csv", ".tsv", ".tab", ".psv", ".xlsx", ".ods", ".json", ".ndjson", ".jsonl", ".geojson", ".gpkg")
 # What holds tables too, though it is not looked for first; and what does only if its lines say so.
 _MORE_DATA = (
     ".xls", ".xlsm", ".xlsb", ".dbf", ".parquet", ".sav", ".dta", ".sas7bdat", ".rds", ".mdb", ".accdb", ".sqlite",
@@ -70,9 +70,10 @@ def entries(path: Path) -> list[zipfile.ZipInfo]:
 
 
 def tables(path: Path) -> list[str]:
-    """Return the names of the files in a zip that may be tables: those called so or, if none is, all."""
+    """Return the names of the files in a zip that may be tables: those called so, else old workbooks, else all."""
     names = [one.filename for one in entries(path)]
-    return [name for name in names if name.casefold().endswith(_DATA)] or names
+    called = ([name for name in names if name.casefold().endswith(endings)] for endings in (_DATA, ".xls"))
+    return next(filter(None, called), names)
 
 
 def unzip(path: Path, into: Path, *, member: str = "", limits: Limits = DEFAULT) -> Unpacked:
