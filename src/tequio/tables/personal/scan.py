@@ -22,10 +22,9 @@ from tequio.tables.personal.believing import CONTACTS, believe
 from tequio.tables.personal.kinds import KINDS
 from tequio.tables.personal.rows import Number, below_header, source_with_places
 from tequio.tables.personal.setting import Noun, is_called_after, read_noun, read_setting
-from tequio.tables.personal.sifting import Candidates, Sought, find_candidates, select_few, select_rows
+from tequio.tables.personal.sifting import Candidates, Few, Sought, find_candidates, select_few, select_rows
 from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion, Verdict
 from tequio.tables.personal.tally import Tally, judge_candidates
-from tequio.tables.rules.scan import Scan
 
 MOST_CANDIDATES = 200_000  # different texts of one kind in one column
 MOST_ROWS = 5  # numbers of rows that are told as examples
@@ -40,7 +39,7 @@ def scan(
     sample: int | None = None,
     most: int = MOST_CANDIDATES,
     number: Number = below_header,
-    few: Mapping[str, Scan] | None = None,
+    few: Mapping[str, Few] | None = None,
     values: Collection[str] = (),
     is_wary: bool = False,
 ) -> list[Suspicion]:
@@ -86,7 +85,7 @@ class _Look:
             step = -(-rows // max(1, sample))
             self.source = f"(SELECT *, {self.place} FROM {self.source} WHERE {self.place} % {step} = 0)"
 
-    def suspect_columns(self, few: Mapping[str, Scan], values: Collection[str]) -> list[Suspicion]:
+    def suspect_columns(self, few: Mapping[str, Few], values: Collection[str]) -> list[Suspicion]:
         """Return what is suspected in each column, and a note where its name announces what is not in it.
 
         A column of few different cells is tried by these; only if they hold something are its rows looked for.

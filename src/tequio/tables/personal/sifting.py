@@ -11,13 +11,12 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 import duckdb
 
 from tequio.tables.engine import quote_name, quote_text
 from tequio.tables.personal.kinds import KINDS, NAME, Kind, Place
-from tequio.tables.rules.scan import Scan
 
 TRIAL = 2_000  # cells that show whether a column is one of serial numbers, or of things
 _MANY = 5 * TRIAL
@@ -26,6 +25,18 @@ _AT_ONCE = 50  # columns in one statement
 _SHORTEST = 6  # bytes, of the shortest e-mail address
 _HINTS = list(dict.fromkeys(kind.hint for kind in KINDS if kind.unnamed))
 _ANY = quote_text("|".join(f"(?:{hint})" for hint in _HINTS))
+
+
+class Few(Protocol):
+    """The different cells of a column, as a check has gathered them."""
+
+    @property
+    def source(self) -> str:
+        """Their table."""
+
+    @property
+    def times(self) -> str:
+        """Its column of how many rows each stands for."""
 
 
 @dataclass(frozen=True)
@@ -60,7 +71,7 @@ class Candidates(NamedTuple):
     left: int
 
 
-def select_rows(column: Sought, source: str, place: str, few: Scan | None = None) -> str:
+def select_rows(column: Sought, source: str, place: str, few: Few | None = None) -> str:
     """Return the SQL of a column's cells that are worth a look: text, how many times, first place."""
     where = _worth_sql(column)
     if few:
@@ -68,7 +79,7 @@ def select_rows(column: Sought, source: str, place: str, few: Scan | None = None
     return f"SELECT {column.text}, count(*), min({place}) FROM {source} WHERE {where} GROUP BY 1"
 
 
-def select_few(column: Sought, few: Scan) -> str:
+def select_few(column: Sought, few: Few) -> str:
     """Return the same of a column's different cells, of which no place is known; they meet the hints together."""
     return f"SELECT {column.text}, {few.times}, 0 FROM {few.source} WHERE strlen({column.text}) >= {_SHORTEST}"
 
