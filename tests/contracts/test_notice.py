@@ -22,13 +22,14 @@ from tequio.web.page import demo_notice
 
 PAPER = Paper("Ficha", "es-mx", "2026-01-01", header="Compromiso 13", blocks=(Heading("Uno"), Paragraph("Dos\n" * 200)))
 SHEETS = [spreadsheet.Sheet("Datos", [spreadsheet.Column("Hito")], [["Uno"]])]
-# Who may write such files: the writers that say it, the report on a table that its owner checks at a command line, and
-# the copy of a workbook that somebody handed in.
+# Who may write such files: the writers that say it, the report and the dictionary of a table that its owner checks at a
+# command line, and the copy of a workbook that somebody handed in.
 WRITERS = {
     "paper/typeset.py",
     "paper/word.py",
     "paper/spreadsheet.py",
     "tables/reports/marked.py",
+    "tables/dictionary.py",
     "files/publiccopy/table.py",
 }
 
