@@ -38,7 +38,7 @@ def believe(
         tallies.append((column.name, tally))
         is_listed = some.kind is not kinds.NAME or any(one.is_bare for one in kept.taken)
         has_somebody |= tally.is_believed and is_listed and not (noun is Noun.HOLDER and setting.places)
-    is_public = has_places and not has_somebody
+    is_public = has_places and not has_somebody and not setting.callers
     for column, some in sorted(found, key=lambda one: one[1].kind is kinds.ADDRESS):
         if some.kind in CONTACTS:
             place, plain = column.places[some.kind.code], plains[column.name]

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 HEADER = (
-    r"\b(fechas?|fec|fech|fch|f|dia) ?(de )?(nac|nacim|nacto|nacimiento)\b|^nacimiento( fecha)?$"
+    r"\b(fechas?|fec|fech|fch|fh|f|dt|dia) ?(de )?nac(i|im|imi[a-z]*|to)?\b|^nacimiento( fecha| dd mm [a-z]+)?$"
     r"|^nacid[oa] el$|\bcumpleanos\b"
     r"|\bfecha y lugar de nacimiento\b|\bbirth ?(date|day)\b|\bdate of birth\b|^dob$"
 )

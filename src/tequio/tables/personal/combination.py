@@ -15,7 +15,7 @@ from typing import Any
 from tequio.tables.engine import quote_text
 from tequio.tables.personal import kinds
 
-_AGE = r"^(edad|age)\b|\bedad$|\b(ano|anio|anyo) (de )?nac(imiento)?\b"
+_AGE = r"^(edad|age)\b|\bedad( (en )?(anos|anios))?$|\b(ano|anio|anyo) (de )?nac(imiento)?\b"
 _NOT_ONE = r"\b(promedio|media|mediana|minima|maxima|min|max|grupo|rango|tramo|tipo|unidad)\b"
 _SEX = r"\b(sexo|genero|sex|gender)\b"
 _NEAR = (

@@ -23,7 +23,7 @@ _TOLD = re.compile(r"^(?:[A-Za-zéÉ.]{3})[^0-9]*?(?=[XYZKLMxyzklm]?[ -]?[0-9])"
 
 RUT_HEADER = r"\bruts?\b|\brut(?=prov|bene|clie|func|pers|soli|cont|repr)|^run\b|\brol unico (tributario|nacional)\b"
 RUT = r"(?:\bR\.?U\.?[TN]" + _BETWEEN + r")?\b[0-9]{1,2}(?:\.[0-9]{3}\.|[0-9]{3})[0-9]{3}-[0-9Kk]\b"
-RUT_NAMED = RUT + r"|^ *[0-9]{1,2}\.?[0-9]{3}\.?[0-9]{3}[0-9Kk]? *$"
+RUT_NAMED = RUT + r"|^ *[0-9]{1,2}\.?[0-9]{3}\.?[0-9]{3}[0-9Kk]?(?:\.0)? *$"
 NIF_HEADER = r"\b(nifs?|nies?|dnis?|cif)\b"
 NIF = (
     r"(?:\b(?:D\.?N\.?I|N\.?I\.?[FE])" + _BETWEEN + r")?"
@@ -46,18 +46,21 @@ DOCUMENT_HEADER = (
     r"|^(c ?i|d n i|identidad)$|\b(numero|num|nro|no) (de )?(seguro|seguridad) social\b|\bdoc identidad\b"
 )
 # An invoice has a number too: these announce a person's only in a table of people.
-VAGUE_HEADER = r"((numero|num|nro|no|n) ?(de )?)?(documento|identificacion|doc)"
+VAGUE_HEADER = r"((numero|num|nro|no|n) ?(de )?)?(documento|identificacion|doc|c ?c)"
 NOT_DOCUMENT_HEADER = (
     r"\b(tipo|total|cantidad|fecha|con|sin|emitid[oa]s|expedid[oa]s|entregad[oa]s|cedulas"
     r"|cedula (de )?(profesional|prof|catastral|juridica|real|presupuest[a-z]+|[a-z]+cion|habitabilidad))\b"
     r"(?<!identificacion)"
 )
-_NUMBER = r"(?:[0-9]{1,3}(?:\.[0-9]{3}){2,3}|[0-9]{6,11})(?:-[0-9])?"
+_NUMBER = r"(?:[0-9]{1,3}(?:[.,][0-9]{3}){2,3}|[0-9]{6,11})(?:-[0-9])?"
 DOCUMENT = (
     r"\b(?:D\.?N\.?I|C\.[CI]|DUI|NSS|[Cc][ée]dula de (?:[Ii]dentidad|[Cc]iudadan[íi]a))" + _BETWEEN + _NUMBER + r"\b"
 )
 DOCUMENT_NAMED = (
-    r"^ *(?:[A-Za-z]{1,3}[ -]?)?(?:" + _NUMBER + r"|[0-9]{1,4}-[0-9]{3,7}-[0-9]{1,6}[A-Z]?|[0-9]{13}) *$|" + DOCUMENT
+    r"^ *(?:[A-Za-z]{1,3}[ -]?)?(?:"
+    + _NUMBER
+    + r"|[0-9]{1,4}-[0-9]{3,7}-[0-9]{1,6}[A-Z]?|[0-9]{13})(?:\.0)? *$|"
+    + DOCUMENT
 )
 HINT = (
     r"[0-9]{3}\.?[0-9]{3}(?:-[0-9Kk]|-?[A-Z])\b|[0-9]{5} [0-9]{4}"
@@ -73,8 +76,8 @@ def is_told(text: str) -> bool:
 
 
 def bare_key(text: str) -> str:
-    """Return a key as it is issued, without the word before it."""
-    return compact(_TOLD.sub("", text.strip()).replace("/", ""))
+    """Return a key as it is issued, without the word before it, or the “.0” of a program that took it for a decimal."""
+    return compact(_TOLD.sub("", text.strip().removesuffix(".0")).replace("/", "").replace(",", ""))
 
 
 @cache
@@ -94,7 +97,9 @@ def is_rut(key: str) -> bool:
 def is_company_rut(text: str) -> bool:
     """Tell whether a RUT is a company's; eight digits without a dash may lack their check digit, or end in it."""
     key = bare_key(text)
-    has_last = "-" in text or not key.isdecimal() or len(key) > 8 or (is_rut(key) and "." not in text)
+    has_last = (
+        "-" in text or not key.isdecimal() or len(key) > 8 or (is_rut(key) and "." not in text.removesuffix(".0"))
+    )
     return int(key[:-1] if has_last else key) >= _FIRST_COMPANY
 
 

@@ -46,7 +46,9 @@ representante titular
 _REMARKS = "comentario descripcion detalle mensaje nota observacion respuesta texto"
 # What is told of a person, of one case, and of a place that is open to the public.
 _OF_PERSONS = "curp dni dpi edad gender nacimiento parentesco particular sex sexo"
-_OF_CASES = "adeudo denuncia expediente folio padron predial queja solicitud"
+_ONLY_OF_PERSONS = frozenset({"nombres", "tipo identificacion", "tipo de identificacion"})  # as whole names
+_OF_CASES = "expediente folio padron predial"
+_OF_CALLERS = "adeudo denuncia diagnostico queja solicitud"
 _OF_PLACES = "aforo altitud cct clues cue giro horario rbd sostenimiento web website"
 _OF_MAPS = "lat latitud latitude geom geometry wkt"
 _FILLERS = frozenset({"de", "del", "desc", "el", "entre", "glosa", "la", "name", "nom", "nombre", "nombres"})
@@ -115,6 +117,7 @@ class Setting:
     persons: bool
     parties: bool  # to contracts, who may be persons or companies
     cases: bool
+    callers: bool  # each row is of somebody who came to an office, named or not
     places: bool
     maps: bool
 
@@ -126,9 +129,11 @@ def read_setting(plains: Iterable[str]) -> Setting:
     # “Alumnos” are counted and an “alumno” is named; a record has a “madre” or a “padre” too, and a “usuario”.
     singular = {word for plain in plains for word in plain.split()} - {"madre", "padre", "usuario"}
     return Setting(
-        persons=not singular.isdisjoint([*_OF_PERSONS.split(), *_PRIVATE.split(), "apellidos"]),
+        persons=not singular.isdisjoint([*_OF_PERSONS.split(), *_PRIVATE.split(), "apellidos"])
+        or not _ONLY_OF_PERSONS.isdisjoint(plains),
         parties=not said.isdisjoint(_PARTIES.split()),
-        cases=not singular.isdisjoint(_OF_CASES.split()),
+        cases=not singular.isdisjoint(f"{_OF_CASES} {_OF_CALLERS}".split()),
+        callers=not singular.isdisjoint(_OF_CALLERS.split()),
         places=not said.isdisjoint(_OF_PLACES.split()) or any(read_noun(one) is Noun.PREMISES for one in plains),
         maps=not said.isdisjoint(_OF_MAPS.split()),
     )

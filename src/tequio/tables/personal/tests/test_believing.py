@@ -39,6 +39,7 @@ QUIET: dict[str, dict[str, list[str]]] = {
     "stops": {"id": list("1234"), "direccion": HOUSES, **MAP},
     "offices": {"Responsable": ["Cruz Roja", "Protección Civil", "Enlace Municipal"]},
     "invoices": {"Nro. documento": ["79123456"], "Proveedor": ["Aceros, SA de CV"], "Dirección": HOUSES[:1]},
+    "cost centres": {"CC": ["79123456"], "Tipo de documento": ["Factura"], "Documento": ["79123457"]},
     "weapons": {"Arma empleada": ["ARMA BLANCA", "CONTUNDENTES"]},
     "a hospital in a text": {"texto": [f"Obras en el Hospital General Dr. {PEOPLE[0]} y su acceso"]},
 }
@@ -63,6 +64,26 @@ LISTS: dict[str, tuple[dict[str, list[str]], set[str]]] = {
     "homes of cases": ({"folio": list("1234"), "dirección": HOUSES}, {"dirección"}),
     "homes with telephones": ({"tel": TELEPHONES, "dirección": HOUSES}, {"tel", "dirección"}),
     "a home in a remark": ({"folio": ["1"], "escuela": ["Rural"], "nota": ["Vivo en calle Hidalgo 12"]}, {"nota"}),
+    "complaints at an office": (
+        {"módulo": list("ABCD"), "queja": ["Bache"] * 4, "teléfono": TELEPHONES, "domicilio": HOUSES},
+        {"teléfono", "domicilio"},
+    ),
+    "patients": ({"hospital": list("ABCD"), "diagnóstico": ["Asma"] * 4, "tel": TELEPHONES}, {"tel"}),
+    "keys that a program took for numbers": (
+        {"dni": ["23456789.0"], "cédula": ["79,123,456"], "rut": ["11111111.0"]},
+        {"dni", "cédula", "rut"},
+    ),
+    "a document of a stated kind": ({"Tipo de identificación": ["CC"], "número_doc": ["79123456"]}, {"número_doc"}),
+    "a document beside given names": ({"documento": ["79123456"], "nombres": PEOPLE[:1]}, {"documento", "nombres"}),
+    "a Colombian document": ({"C.C.": ["79123456"], "sexo": ["F"]}, {"C.C."}),
+    "births under short names": (
+        dict.fromkeys(("FEC_NACI", "dt_nacimiento", "Nacimiento (dd/mm/aaaa)", "fecha nacional"), ["02/03/1984"]),
+        {"FEC_NACI", "dt_nacimiento", "Nacimiento (dd/mm/aaaa)"},
+    ),
+    "an age in years": (
+        {"su_edad_en_años": ["34", "45"], "sexo": ["F", "M"], "colonia": ["Centro", "Norte"]},
+        {"su_edad_en_años", "sexo", "colonia"},
+    ),
     "a key among towns": ({"municipio": [*TOWNS, made_up.a_curp(1)]}, {"municipio"}),
 }
 
