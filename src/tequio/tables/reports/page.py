@@ -15,17 +15,20 @@ _STYLE = """
 :root{color-scheme:light dark;font:1rem/1.5 system-ui,sans-serif}
 body{max-width:70rem;margin:0 auto;padding:1rem}
 h1{line-height:1.2;overflow-wrap:anywhere}
-.wide{overflow-x:auto}
+.wide{overflow-x:auto;margin-bottom:1.5rem}
 table{border-collapse:collapse;width:100%}
 caption{text-align:left;font-weight:600;padding:.5rem 0}
 th,td{text-align:left;vertical-align:top;padding:.4rem .6rem;border-bottom:1px solid #8886}
 small{overflow-wrap:anywhere;opacity:.8}
 td.n{text-align:right;font-variant-numeric:tabular-nums}
+.text{overflow-wrap:anywhere;min-width:9em}.value{white-space:nowrap}
 .error{border-left:.4rem solid #b3261e}.warning{border-left:.4rem solid #b26a00}.note{border-left:.4rem solid #5b6b7a}
-@media (max-width:30rem){body{padding:.5rem}th,td{padding:.4rem .3rem}}
-@media print{:root{color-scheme:light}body{max-width:none}tr{break-inside:avoid}}
+@media (max-width:30rem){body{padding:.5rem}h1{font-size:1.4rem}th,td{padding:.4rem .3rem}}
+@media print{:root{color-scheme:light}body{max-width:none}tr{break-inside:avoid}
+:root{font-size:8pt}.wide{overflow:visible}th,td{padding:.3rem}.text{min-width:6em}}
 """.strip()
 _MOST = 5  # rows that a finding names
+_SHORT = 20  # letters of a text that stays on one line
 _FINDINGS = (_("Severity"), _("What was found"))
 _ROWS = _("Rows: %(rows)s")
 _QUALITY, _SCORES = _("Quality"), (_("Family"), _("Of 100"), _("What was counted"))
@@ -52,7 +55,7 @@ def render(found: Assessment, *, title: str, tongue: Tongue = ENGLISH) -> str:
         f'<!doctype html><html lang="{language}"><head><meta charset="utf-8">'
         f'<meta name="viewport" content="width=device-width,initial-scale=1"><title>{escape(title)}</title>'
         f"<style>{_STYLE}</style></head><body><main><h1>{escape(title)}</h1><p>{escape(size)}</p>"
-        f"{judged}{first}{second}</main></body></html>\n"
+        f"{first}{judged}{second}</main></body></html>\n"
     )
 
 
@@ -70,19 +73,25 @@ def _score_html(one: Score, tongue: Tongue) -> str:
 
 
 def _finding_html(one: Finding, tongue: Tongue) -> str:
-    rows = ", ".join(f"{at.row}" + (f" ({at.text})" if at.text else "") for at in one.examples[:_MOST])
+    rows = ", ".join(f"{at.row}" + (f" ({_value_html(at.text)})" if at.text else "") for at in one.examples[:_MOST])
     rows += "…" if rows and one.count > _MOST else ""
-    where = f"<br><small>{escape(tongue.gettext(_ROWS) % {'rows': rows})}</small>" if rows else ""
+    where = f"<br><small>{escape(tongue.gettext(_ROWS)) % {'rows': rows}}</small>" if rows else ""
     severity = escape(tongue.gettext(str(one.severity)))
-    return f'<tr><td class="{one.severity}">{severity}</td><td>{escape(one.say(tongue))}{where}</td></tr>'
+    return f'<tr><td class="{one.severity}">{severity}</td><td class="text">{escape(one.say(tongue))}{where}</td></tr>'
 
 
 def _column_html(one: Column, *, is_hidden: bool) -> str:
     about = "≈" if one.is_estimated else ""
     least, most = ("•", "•") if is_hidden else (one.least or "", one.most or "")
-    common = "•" if is_hidden else " · ".join(f"{text} ({count:,})" for text, count in one.common[:5])
+    common = "•" if is_hidden else " · ".join(f"{_value_html(text)}&nbsp;({n:,})" for text, n in one.common[:5])
     return (
-        f'<tr><th scope="row">{escape(one.name)}</th><td>{one.reading.kind}</td><td class="n">{one.share:.1%}</td>'
-        f'<td class="n">{about}{one.distinct:,}</td><td>{escape(least)}</td><td>{escape(most)}</td>'
-        f"<td>{escape(common)}</td></tr>"
+        f'<tr><th scope="row" class="text">{_value_html(one.name)}</th><td>{one.reading.kind}</td>'
+        f'<td class="n">{one.share:.1%}</td><td class="n">{about}{one.distinct:,}</td>'
+        f'<td class="text">{_value_html(least)}</td><td class="text">{_value_html(most)}</td>'
+        f'<td class="text">{common}</td></tr>'
     )
+
+
+def _value_html(text: str) -> str:
+    """Keep a date, a number or a key on one line."""
+    return f'<span class="value">{escape(text)}</span>' if len(text) <= _SHORT else escape(text)

@@ -176,3 +176,10 @@ def test_no_report_shows_what_stands_in_a_personal_column(tmp_path: Path) -> Non
     said = json.dumps(plain.as_json(found)) + "\n".join(plain.lines(found)) + page.render(found, title="x")
     assert "written-several-ways" in {one.code for one in found.findings}
     assert "xexx" not in said.lower()
+
+
+def test_the_page_begins_with_what_to_mend_and_keeps_a_date_on_one_line(tmp_path: Path) -> None:
+    shown = page.render(assessed(b"dia,obra\n2024-01-15,#REF!\n2024-02-20,Puente\n", tmp_path), title="x")
+
+    assert shown.index("What to look at") < shown.index("Quality") < shown.index("What each column holds")
+    assert '<span class="value">2024-01-15</span>' in shown
