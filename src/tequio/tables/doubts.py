@@ -5,6 +5,7 @@ Cells are counted on all rows, but only in a column that gives a reason to look.
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -16,6 +17,7 @@ from tequio.tables import weekdays
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.guessing import Guessing
 from tequio.tables.kinds import days, signs, words
+from tequio.tables.kinds.names import Name
 from tequio.tables.kinds.reading import SHORTENED, Kind, Reading
 from tequio.tables.kinds.written import Guess, Remark
 from tequio.tables.loading import Loaded
@@ -95,22 +97,42 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
         found += asking.missing(name, guess)
     dated = [name for name, one in guessing.guesses.items() if one.reading.zone == "none"]
     besides = {name: guessing.times[name] for name in guessing.weekdays}
-    ruled = {one.name: one.reading.kind for one in columns if one.name not in guessing.guesses}
+    ruled = {one.name: one.reading for one in columns if one.name not in guessing.guesses}
     # Rules say what a column is, not what it lost.
     for name, cells in guessing.take_sample(list(ruled), guessing.on.sample).items():
         times = Counter(filter(None, cells))
-        zone = days.zone_said(times) if ruled[name] is Kind.DATETIME else ""
+        zone = days.zone_said(times) if ruled[name].kind is Kind.DATETIME else ""
         if zone:
             found += asking.remark(name, Remark("zones", said=zone))
-        elif ruled[name] in (Kind.DATE, Kind.DATETIME):
+        elif ruled[name].kind in (Kind.DATE, Kind.DATETIME):
             dated.append(name)
+            other = days.OTHER_ORDER[ruled[name].order]
+            if any(map(re.compile(other).fullmatch, times)):
+                found += asking.remark(name, Remark("mixed-order", other))
         elif weekdays.are_weekdays(times):
             besides[name] = times
         elif "E+" in "".join(times):
             found += asking.remark(name, Remark("digits-lost", SHORTENED))
     for name, beside in product(dated, besides):
         found += weekdays.find_changed(table, language, name, beside, list(besides[beside]))
-    return found
+    return [*found, *_find_currencies(columns, guessing.guesses)]
+
+
+def _find_currencies(columns: Sequence[Column], guesses: Mapping[str, Guess]) -> Iterator[Finding]:
+    """Say which amounts have their currency in a column beside them, where it varies. Who gives rules knows it."""
+    for beside in (one for one in columns if Name.from_header(one.name).is_currency):
+        units = {max(signs.find_units(cell), default="") for cell, _times in beside.common} - {""}  # “$” sorts first
+        if signs.one_unit(units) is not None:
+            continue
+        numbers = [name for name, one in guesses.items() if one.reading.kind in (Kind.INTEGER, Kind.NUMBER)]
+        if amounts := [one for one in numbers if Name.from_header(one).is_money and not signs.find_units(one)]:
+            says = _(
+                "Column “%(column)s” names several currencies (%(said)s). Add amounts only within one of them, "
+                "in: %(amounts)s."
+            )
+            yield warning(
+                "currency-varies", says, column=beside.name, said=", ".join(sorted(units)), amounts=", ".join(amounts)
+            )
 
 
 def _open_finding(column: str, what: str, reading: Reading, cells: Iterable[str]) -> Finding:
@@ -148,7 +170,7 @@ class _Asking:
             yield note("in-utc", says, column=column) if is_same else warning("in-utc", says, column=column).as_loss()
         else:
             says = _("Column “%(column)s”: its numbers are in %(unit)s, and are given without that sign.")
-            if said in (signs.PESO, signs.HOME, signs.PERCENT) or signs.is_named(said, column):
+            if said in (signs.PESO, signs.HOME, signs.PERCENT) or said in signs.find_units(column):
                 yield note("unit-dropped", says, column=column, unit=said)
             else:
                 yield warning("unit-dropped", says, column=column, unit=said).as_loss()
@@ -159,7 +181,8 @@ class _Asking:
         if not said:
             return
         meanings, listed = set(map(words.meaning_of, said)), ", ".join(said[:10])
-        is_merged = len(meanings) > 1
+        # Alone, NA is a program's empty cell; beside ND, it is “no aplica”.
+        is_merged = len(meanings) > 1 or {"NA", "ND"} <= {one.strip().upper() for one in said}
         if not is_merged and any(map(words.is_answer, said)):
             is_merged = bool(self._find(column, self.language.is_blank(column))[0])
         if not is_merged:

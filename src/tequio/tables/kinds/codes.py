@@ -138,6 +138,8 @@ def _is_numbering(written: Written, numbers: Collection[str], name: Name) -> boo
         return True
     pairs = [(int(whole), int(after)) for whole, after in parts if after]
     known = set(pairs)
+    if "10" in afters and min(after for _whole, after in pairs) < 10 and max(after for _whole, after in pairs) <= 20:
+        return True  # decimals would keep their last zero everywhere or nowhere, and reach further
     is_twice = any((whole, after * 10) in known for whole, after in pairs if after <= 3)
     return is_twice or any((whole, 10) in known for whole, after in pairs if after == 9) or _is_counted_up(pairs)
 

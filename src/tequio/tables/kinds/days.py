@@ -13,6 +13,7 @@ from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
 
 DAY_FIRST = r" *(1[3-9]|[23][0-9])[-/. ](0?[1-9]|1[0-2])[-/. ][0-9]{2}.*"
 MONTH_FIRST = r" *(0?[1-9]|1[0-2])[-/. ](1[3-9]|[23][0-9])[-/. ][0-9]{2}.*"
+OTHER_ORDER = {Order.DAY_FIRST: MONTH_FIRST, Order.MONTH_FIRST: DAY_FIRST}
 SERIAL = r"[1-6][0-9]{4}([.,][0-9]+)?"  # 1927 to 2091, as a spreadsheet counts days
 _DAY_ZERO = date(1899, 12, 30)
 _MANY_DAYS, _MANY_MONTHS = 25, 4  # that fall so by chance in fewer than one column of 4,000
@@ -27,6 +28,8 @@ _IN_WORDS = re.compile(r"[^:]*[a-zA-Z]{3}")
 _OFFSET = re.compile(r":.*(Z|UTC|GMT|[-+][09]{2}(:?[09]{2})?)\s*\Z", re.IGNORECASE)
 _NO_OFFSET = re.compile(r"(Z|UTC|GMT|[-+]00(:?00)?)\s*\Z", re.IGNORECASE)
 _ZONE_WORD = re.compile(r":.*[^a-z](?!utc|gmt|hrs|hora)[a-z]{3,4}\s*\Z", re.IGNORECASE)
+_SPAN = re.compile(r" (\d\d?:\d\d) ?-(\d\d:\d\d)\s*\Z")
+_YEAR = re.compile(r"[^:]*?\b([0-9]{4})\b")
 _TOO_FINE = re.compile(r":\d\d[.,]\d{6}0*[1-9]")
 
 
@@ -44,7 +47,8 @@ def guess_day(written: Written, name: Name, habits: Habits, least: float) -> Gue
     numeric = {shape: found for shape in read if (found := _IN_NUMBERS.fullmatch(shape))}
     pairs = {(int(a), int(b)) for a, b in set(_PAIRS.findall("\n".join(written.cells(numeric))))}
     days, months = sum(a > 12 >= b for a, b in pairs), sum(b > 12 >= a for a, b in pairs)
-    if len(numeric) == len(read) and _are_codes(list(numeric.values()), name, has_days=bool(days)):
+    is_key = len(numeric) == len(read) and _are_codes(list(numeric.values()), name, has_days=bool(days))
+    if is_key or (not name.is_event and _are_far(written.cells(read))):
         return as_text(Remark("codes-kept"))
     zone, kept = _zone(written, read)
     if kept:
@@ -55,7 +59,7 @@ def guess_day(written: Written, name: Name, habits: Habits, least: float) -> Gue
     doubts = {"order": is_open, "years": any(map(_SHORT_YEAR.fullmatch, read))}
     remarks = [Remark("zones", said=zone)] if zone else []
     if days and months:
-        remarks.append(Remark("mixed-order", MONTH_FIRST if order is Order.DAY_FIRST else DAY_FIRST))
+        remarks.append(Remark("mixed-order", OTHER_ORDER[order]))
     reading = Reading(
         Kind.DATETIME if any(map(_CLOCK.search, read)) else Kind.DATE,
         order=order,
@@ -92,6 +96,12 @@ def _are_codes(shapes: Sequence[re.Match[str]], name: Name, *, has_days: bool) -
     return not all(one[1] == "/" or (one[1] == "-" and has_days) for one in shapes)
 
 
+def _are_far(cells: Sequence[str]) -> bool:
+    """Tell whether most years would be centuries away: 2111.1.1 is an account, and “5 de Mayo 1203” a house."""
+    years = [int(found[1]) for cell in cells[:: max(1, len(cells) // _MORE_PROBES)] if (found := _YEAR.match(cell))]
+    return sum(not 1800 <= year <= 2100 and year not in (1, 9999) for year in years) > len(years) / 2
+
+
 def _zone(written: Written, read: Sequence[str]) -> tuple[str, Guess | None]:
     """Return how moments say their zone; or the guess of text, where a timestamp would say less than they do."""
     if any(_TOO_FINE.search(cell) for cell in written.cells(shape for shape in read if "9999999" in shape)):
@@ -101,6 +111,8 @@ def _zone(written: Written, read: Sequence[str]) -> tuple[str, Guess | None]:
         return "", as_text(Remark("zones-kept"))
     if not zoned:
         return "", None
+    if all((span := _SPAN.search(cell)) and span[1].zfill(5) < span[2] for cell in written.cells(zoned)):
+        return "", as_text()  # from 10:00 to 12:00
     return "UTC" if all(map(_NO_OFFSET.search, written.cells(zoned))) else "offset", None
 
 

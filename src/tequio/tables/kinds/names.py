@@ -12,11 +12,15 @@ def _words(said: str) -> frozenset[str]:
     return frozenset(said.split())
 
 
-_AMOUNT = _words(
-    "monto montos importe total subtotal suma saldo precio costo coste valor cantidad presupuesto gasto gastos ingreso "
-    "ingresos sueldo salario pago poblacion habitantes personas viviendas hogares casos tasa promedio media porcentaje "
-    "pct superficie pib deuda aprobado ejercido devengado pagado pesos votos usuarios lineas amount price count"
+_MONEY = _words(
+    "monto montos importe total subtotal suma saldo precio costo coste valor presupuesto gasto gastos ingreso ingresos "
+    "sueldo salario pago pib deuda aprobado ejercido devengado pagado amount price"
 )
+_AMOUNT = _MONEY | _words(
+    "cantidad poblacion habitantes personas viviendas hogares casos tasa promedio media porcentaje pct superficie "
+    "pesos votos usuarios lineas count"
+)
+_CURRENCY = _words("moneda divisa currency")
 _DOCUMENT = _words("telefono tel fono phone dni cedula rut ruc nit cuit cuil cui dpi nif")
 _CODE = _DOCUMENT | _words(
     "clave cve cvegeo codigo cod code cp postal zip ubigeo divipola ageb scian ciiu cnae clabe nss "
@@ -26,7 +30,7 @@ _PERSON = _DOCUMENT | _words("celular cel movil fax whatsapp documento ci")
 _LONG_CODE = _PERSON | _words("cuenta tarjeta expediente referencia")
 _RATIO = _words("lat latitud lon lng longitud tasa indice promedio media porcentaje pct razon proporcion coeficiente")
 _COUNT = _words("poblacion habitantes personas viviendas hogares casos votos usuarios alumnos beneficiarios")
-_SCALED = _words("mil miles millones por km")
+_SCALED = _words("mil miles millones por per x km densidad porc porcentual prop relativa")
 _LABEL = _words("id folio numero num no nro ext exterior interior lote manzana partida")
 _OUTLINE = _words("hito numeral inciso apartado seccion capitulo articulo actividad compromiso version item")
 _DAY = _words("fecha fec fch date")
@@ -51,7 +55,7 @@ class Name:
     @classmethod
     def from_header(cls, name: str) -> Name:
         """Part a name into words: “CveMun”, “cve_mun”, “CODMUN”, “C.P.”."""
-        parted = fold_text(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name))
+        parted = fold_text(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name)).replace("%", " pct ")
         return cls(
             tuple(re.findall("[a-z]+", _GLUED.sub(r"\1 ", re.sub(r"\b([a-z])\.", r"\1", parted).replace("_", " "))))
         )
@@ -66,6 +70,16 @@ class Name:
     def is_amount(self) -> bool:
         """Tell whether it names what is added."""
         return bool(self._head & _AMOUNT) and not (_CODE | _DAY).intersection(self.words[:1])
+
+    @property
+    def is_money(self) -> bool:
+        """Tell whether it names what is paid or owed."""
+        return self.is_amount and bool(self._head & _MONEY) and not self._head & (_AMOUNT - _MONEY)
+
+    @property
+    def is_currency(self) -> bool:
+        """Tell whether it speaks of a currency: “tipo de moneda”."""
+        return not _CURRENCY.isdisjoint(self.words)
 
     @property
     def is_ratio(self) -> bool:

@@ -135,21 +135,20 @@ def _settle_marks(written: Written, parts: Parts, marks: Marks, name: Name, habi
     bare = {len(digits) for shape, (digits, _around) in parts.items() if shape not in marked and digits != "0"}
     cells = written.cells(marked)
     is_beside_small = bool(bare) and max(bare) <= 3
-    # Who writes 987 without decimals does not write 1.200 with them.
-    if is_beside_small and (len(cells) >= _MANY or any(re.search(r"[.,]\d\d0", cell) for cell in cells)):
-        return thousands, "", False
     units = {around.unit for _digits, around in parts.values()} - {""}
     is_money = bool(units - {signs.PERCENT})
-    if name.is_count and not units:
+    # Who writes 987 without decimals does not write 1.200 with them; but a 3 is typed beside 3.250 kilos.
+    seems_grouped = is_beside_small and (len(cells) >= _MANY or any(re.search(r"[.,]\d\d0", one) for one in cells))
+    if (seems_grouped and (is_money or 3 in bare)) or (name.is_count and not units):
         return thousands, "", False
     if habits.decimal:
         is_decimal = habits.decimal == mark
-        return decimals if is_decimal else thousands, "", is_decimal and (is_money or 3 in bare)
+        return decimals if is_decimal else thousands, "", is_decimal and (is_money or seems_grouped or 3 in bare)
     if signs.PERCENT in units or (name.is_ratio and mark == "." and not units):
         return decimals, "", False
     if mark == ",":
         return thousands, "", not (is_money or is_beside_small or (name.is_amount and not name.is_ratio))
-    return thousands if is_money or (is_beside_small and 3 in bare) else decimals, "", True
+    return thousands if is_money or seems_grouped or (is_beside_small and 3 in bare) else decimals, "", True
 
 
 def _scales(parts: Parts, powered: Collection[str], marks: Marks) -> set[int]:

@@ -95,6 +95,6 @@ def one_unit(units: Collection[str]) -> str | None:
     return unit
 
 
-def is_named(unit: str, name: str) -> bool:
-    """Tell whether the name of a column says its unit."""
-    return any(_UNITS.get(word) == unit for word in re.findall(r"[a-z]{2,}\$?|[€£₡₲%]|s/", fold_text(name)))
+def find_units(text: str) -> set[str]:
+    """Return the units that the name of a column or a cell speaks of: “Monto (USD)”, “Pesos mexicanos”."""
+    return {_UNITS[word] for word in re.findall(r"[a-z]{2,}\$?|[€£₡₲%]|s/", fold_text(text)) if word in _UNITS}

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import codecs
 import hashlib
+import re
 import shutil
 from collections.abc import Sequence
 from pathlib import Path
@@ -98,16 +100,21 @@ def _join_files(files: Sequence[Path], dialect: declared.Dialect, scratch: Path)
     """Return several files as one; where each begins with the header of the first, it stands once."""
     if len(files) == 1:
         return files[0]
-    head, last = None, b"\n"
+    head: list[bytes] = []
+    last = b"\n"
     with (scratch / "joined").open("w+b") as out:
         for file in files:
             with file.open("rb") as opened:
-                line = opened.readline(1 << 20)
-                if line.rstrip() != head or not dialect.get("header", True):
+                line = opened.readline(1 << 20).removeprefix(codecs.BOM_UTF8)
+                names = re.split(rb"[,;|\t]", line.rstrip().replace(b'"', b"")) if dialect.get("header", True) else []
+                if names != head and sorted(names) == sorted(head):
+                    says = _("The files of this resource have their columns in different orders. Give them one order.")
+                    raise Unreadable("package-columns", says)
+                if not names or names != head:
                     out.write(line if last == b"\n" else b"\n" + line)
                 elif last != b"\n":
                     out.write(b"\n")
-                head = line.rstrip() if head is None else head
+                head = head or names
                 shutil.copyfileobj(opened, out)
             out.seek(max(0, out.tell() - 1))
             last = out.read(1) or b"\n"

@@ -258,3 +258,65 @@ def test_more_moments_than_python_is_shown_are_read_in_sql() -> None:
 
     assert all(found.cells(name) == list(map(str, moments)) for name in columns)
     assert graves(found) == {("zona", "in-utc"), ("corta", "ambiguous-years")}
+
+
+def test_three_decimals_do_not_become_thousands_in_silence() -> None:
+    shares = ["13.234", "22.345", "33.456", "41.007"]
+
+    found = brought(
+        {
+            "peso_kg": ["3.250", "2.980", "3", "3.100"],
+            "Población (%)": shares,
+            "casos x 100000": shares,
+            "visitas": ["1.200", "987", "15.340", "12"],
+            "población": shares,
+        }
+    )
+
+    assert losses(found) == graves(found) == {("peso_kg", "ambiguous-marks"), ("casos x 100000", "ambiguous-marks")}
+    assert found.cells("Población (%)") == found.cells("casos x 100000") == shares
+    assert (found.cells("visitas")[0], found.cells("población")[0]) == ("1200", "13234")
+
+
+def test_what_only_looks_like_a_date_or_a_decimal_stays_as_it_is_written() -> None:
+    kept = {
+        "partida": ["2111.1.1", "2111.1.2", "3111.2.1"],
+        "cuenta": ["01-02-1234", "01-03-4567", "02-01-5555"],
+        "sitio": ["5 de Mayo 1203", "16 de Septiembre 1045", "20 de Noviembre 3312"],
+        "sesion": ["15/01/2024 10:00-12:00", "16/01/2024 9:00-11:00", "17/01/2024 16:00-17:30"],
+        "meta": ["16.10", "16.6", "5.5"],
+    }
+    typed = {
+        "fecha": ["13/08/1521", "27/09/1621", "16/09/1710"],
+        "vigente": ["9999-12-31", "0001-01-01", "2024-05-01"],
+        "envio": ["2024-01-15 01:00-06:00", "2024-01-15 23:30-06:00", "2024-01-16 10:00-06:00"],
+        "largo": ["16.10", "16.6", "5.75"],
+    }
+
+    found = brought({**kept, **typed})
+
+    assert {one: found.cells(one) for one in kept} == kept
+    assert [found.kinds[one] for one in typed] == ["date", "date", "datetime", "number"]
+
+
+def test_no_aplica_and_no_disponible_are_not_merged_in_silence() -> None:
+    found = brought({"dato": ["5", "NA", "ND", "7"], "otro": ["5", "NA", "NaN", ""]})
+
+    assert losses(found) == {("dato", "missing-words-merged")}
+
+
+@pytest.mark.parametrize(
+    ("columns", "amounts"),
+    [
+        ({"moneda": ["MXN", "USD", "MXN"], "monto": ["$1.50", "$2", "$3"], "cantidad": ["1", "2", "3"]}, ["monto"]),
+        ({"Tipo de moneda": ["Pesos mexicanos", "Dólares", "Euros"], "Importe": ["1", "2", "3"]}, ["Importe"]),
+        ({"moneda": ["Dólares ($)", "USD", "USD"], "monto": ["1", "2", "3"]}, []),
+        ({"moneda": ["MXN", "Pesos", "N/A"], "monto": ["1", "2", "3"]}, []),
+        ({"moneda": ["MXN", "USD", "EUR"], "monto_mxn": ["1", "2", "3"], "tipo_cambio": ["1", "17.2", "19"]}, []),
+    ],
+)
+def test_a_currency_that_varies_beside_amounts_is_said(columns: dict[str, Sequence[str]], amounts: list[str]) -> None:
+    found = brought(columns)
+
+    assert [one.values["amounts"] for one in found.said("currency-varies")] == amounts
+    assert losses(found) == set()

@@ -214,3 +214,21 @@ def test_rows_come_back_in_any_dialect(rows: list[list[str]], delimiter: str, qu
         sheet = declared.read_text(file, encoding, dialect, Path(folder), DEFAULT)
 
         assert [[cell or "" for cell in cells] for _number, cells in sheet.rows] == rows
+
+
+def test_the_header_of_a_later_file_is_no_row_and_its_order_counts(tmp_path: Path) -> None:
+    files = {"1.csv": b"\xef\xbb\xbfa,b\nx,y\n", "2.csv": b'"a","b"\r\nv,w\n', "3.csv": b"b,a\nu,t\n"}
+    resources = [{"name": "same", "path": ["1.csv", "2.csv"]}, {"name": "changed", "path": ["1.csv", "3.csv"]}]
+    path = make_package(tmp_path, resources, files)
+
+    assert read_table(path, "same") == [["a", "b"], ["x", "y"], ["v", "w"]]
+    with pytest.raises(Unreadable) as refused:
+        read_table(path, "changed")
+    assert refused.value.code == "package-columns"
+
+
+@pytest.mark.parametrize(("way", "codes"), [("%m/%d/%Y", ["mixed-order"]), ("%d/%m/%Y", [])])
+def test_a_date_against_its_declared_order_is_said(way: str, codes: list[str], tmp_path: Path) -> None:
+    schema = {"fields": [{"name": "id"}, {"name": "f", "type": "date", "format": way}]}
+
+    assert judge_one(make_one(tmp_path, b"id,f\na,01/02/2024\nb,13/02/2024\n", schema=schema)) == codes
