@@ -42,6 +42,10 @@ _SAYS: Mapping[str, Says] = {
         "1 row is a subtotal: it adds up the rows above it. It was taken out of the data.",
         "%(n)s rows are subtotals: they add up the rows above them. They were taken out of the data.",
     ),
+    "mean-row": ngettext(
+        "1 row at the end is the mean of the rows above it. It was taken out of the data.",
+        "%(n)s rows at the end sum up the rows above them, as their mean does. They were taken out of the data.",
+    ),
     "section-row": ngettext(
         "1 row is the heading of a section. It was taken out of the data: write what it says in a column of its own.",
         "%(n)s rows are headings of sections. They were taken out of the data: write what they say in a column of its "
@@ -121,15 +125,25 @@ class Held:
 
     def add_up(self, column: int, point: str, without: Collection[int]) -> tuple[float, float, float]:
         """Return the greatest number of a column, their sum, and that of the rows whose first cell is filled."""
+        amounts = self._select_amounts(column, point, without)
+        asked = f"SELECT max(amount), sum(amount), sum(amount) FILTER (is_keyed) FROM ({amounts})"
+        ((most, whole, keyed),) = self.connection.execute(asked).fetchall()
+        return most or 0.0, whole or 0.0, keyed or 0.0
+
+    def average(self, column: int, point: str, without: Collection[int]) -> float | None:
+        """Return the mean of the numbers of a column; None if it has fewer than two."""
+        asked = f"SELECT avg(amount), count(amount) FROM ({self._select_amounts(column, point, without)})"
+        ((mean, count),) = self.connection.execute(asked).fetchall()
+        return mean if count > 1 else None
+
+    def _select_amounts(self, column: int, point: str, without: Collection[int]) -> str:
         digits = f"regexp_replace({quote_name(self.columns[column])}, '[^-0-9{point}]', '', 'g')"
         ids = [self._rowid(number) for number in set(without) - set(dict(self.long))]
-        ((most, whole, keyed),) = self.connection.execute(
-            f"SELECT max(amount), sum(amount), sum(amount) FILTER (is_keyed) FROM ("
+        return (
             f"SELECT try_cast(replace({digits}, ',', '.') AS DOUBLE) AS amount, "
             f"trim({quote_name(self.columns[0])}) <> '' AS is_keyed "
-            f"FROM data WHERE rowid NOT IN (SELECT {_unnest(ids)}))"
-        ).fetchall()
-        return most or 0.0, whole or 0.0, keyed or 0.0
+            f"FROM data WHERE rowid NOT IN (SELECT {_unnest(ids)})"
+        )
 
     def list_findings(self, body: Body) -> list[Finding]:
         """Return what is to be said of the rows that are no data, while they are still in the table."""

@@ -21,6 +21,7 @@ from tequio.tables.reading.likeness import (
     column_of,
     could_name,
     is_filler,
+    is_usual_name,
     named_columns,
     recurring_columns,
     usual_kinds,
@@ -31,6 +32,8 @@ END = 1 << 62  # after the last row
 _TITLES = 4  # lone rows above the header of a second table
 _MOST_GAPS = 100  # below which a second table is looked for; fewer in a table of more than ten columns
 _MOST_WORDS = 20  # in a column of numbers, that are looked at as the header of another table
+_MOST_JOINED = 3  # tables below one of words
+_FIRST = 6  # columns in which their headers are looked for
 _DENSE = 0.7  # of its cells are filled, in a table in which a row of one cell stands out
 _UNIT = re.compile(
     r"\(\D.*\)|\[.+\]|[$%€#°]\S{0,4}|[dmay]{1,4}[-/. ][dmay]{1,4}(?:[-/. ][dmay]{1,4})?(?: hh.*)?|aaaa|yyyy|hh:mm\S*|"
@@ -45,11 +48,6 @@ _PART = re.compile(
     r"apartado|nivel|[aá]rea)\b|[IVX]+[.)]",
     re.IGNORECASE,
 )
-_NAME = re.compile(
-    r"(?:nombre|clave|id|folio|fecha|a[ñn]o|mes|tipo|descripci[oó]n|concepto|responsable|enlace|cargo|instituci[oó]n|"
-    r"dependencia|entidad|municipio|actividad|compromiso|indicador|meta|estatus|observaciones|tel[eé]fono|correo|"
-    r"variable|significado|valor|monto|cantidad)"
-)  # what columns are often called
 _ERROR = re.compile(r"#[¡¿]?[\w/]+[!?]|#N/[AD]", re.IGNORECASE)  # what a spreadsheet could not work out
 _RULE = re.compile(r":?[-=_–—]+:?")
 _SHORT_NAME = re.compile(r"[^\W\d_][\w.]*")
@@ -70,6 +68,9 @@ class Table(Protocol):
 
     def add_up(self, column: int, point: str, without: Collection[int]) -> tuple[float, float, float]:
         """Return the greatest number of a column, their sum, and that of the rows whose first cell is filled."""
+
+    def average(self, column: int, point: str, without: Collection[int]) -> float | None:
+        """Return the mean of the numbers of a column; None if it has fewer than two."""
 
 
 @dataclass
@@ -105,6 +106,7 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     top = table.between(0, END, 2 * NEAR)
     body.second = _find_second(table, parts, blank)
     body.second = _find_joined(table, parts, body.without(top), body.second)
+    body.second = _find_below_words(table, parts, body.without(top), body.second)
     top = body.without(top)
     body.take("header-repeated", (row for row in suspects if _is_header(row[1], parts)))
     body.take("comment-rows", _comments(body.without(suspects), top, len(header)))
@@ -113,6 +115,9 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
         body.take("units-row", top[:1])
     body.take("subtotal-rows", subtotals.find(table.between, body.without(suspects), is_blank | body.numbers))
     _take_end(body, table, len(header), is_blank)
+    if body.second == END:
+        last = [row for row in body.without(body.end) if row[1]]
+        body.take("mean-row", subtotals.find_mean(last, table.average, body.numbers))
     lone = [row for row in body.without(suspects) if len(where_filled(row[1])) == 1]
     last = [row for row in body.without(body.end) if row[1]]
     if lone and last:
@@ -241,7 +246,8 @@ def _sections(lone: Sequence[Row], top: Sequence[Row], last: int, blank: Collect
         elif is_words and kinds[column] not in TYPED:
             labels[number] = text
     found |= {number for number, text in labels.items() if text.endswith(":")}
-    if not labels or sum(len(where_filled(cells)) for cells in data) < _DENSE * width * len(data):
+    filled = [column for cells in data for column in where_filled(cells)]
+    if not labels or len(filled) < _DENSE * len(set(filled)) * len(data):
         return found, set()
     # Words in a column of words: only if the table begins with one, and they are written or placed as headings are.
     others = column_of(data, 0)
@@ -274,15 +280,19 @@ def _find_second(table: Table, parts: Sequence[set[str]], blank: Sequence[int]) 
 def _find_joined(table: Table, parts: Sequence[set[str]], top: Sequence[Row], end: int) -> int:
     """Return where another table begins with no blank row above it; `end` if none does before that.
 
-    Its header has words wherever the first has numbers or dates, and some of them are what columns are called.
+    Its header has words wherever the first has numbers or dates. Some of them are what columns are called, or they
+    are several and nothing stands in the corner.
     """
     first = [cells for _number, cells in top[:5]]
     typed = [at for at, kind in enumerate(usual_kinds(first, len(parts))) if kind in TYPED]
     known = set().union(*parts)
     for number, row in table.find_words(typed[0], _MOST_WORDS) if typed and len(parts) > 1 else ():
         texts = {_fold(cell) for cell in row} - {""}
-        usual = sum(text in known or bool(_NAME.fullmatch(text)) for text in texts)
-        if number >= end or len(texts) < 2 or usual * 3 < len(texts) or not could_name(row) or _is_header(row, parts):
+        usual = sum(text in known or is_usual_name(text) for text in texts)
+        if number >= end or len(texts) < 2 or not could_name(row) or _is_header(row, parts):
+            continue
+        is_cornered = len(texts) > 2 and not text_of(row[0]) and all(text_of(cells[0]) for cells in first[:2])
+        if usual * 3 < len(texts) and not is_cornered:
             continue
         before = table.between(0, number, NEAR, from_end=True)
         above = [cells for _number, cells in before if len(where_filled(cells)) > 1]
@@ -291,9 +301,46 @@ def _find_joined(table: Table, parts: Sequence[set[str]], top: Sequence[Row], en
         is_sure = len(above) > 1 and (usual > 1 or len(named) > 1 or _fold(row[0]) in known)
         is_sure &= set(typed) & set(where_filled(row)) <= set(named)
         if is_sure and below and _begins_table(row, above, below, parts):
-            titles = takewhile(lambda one: len(where_filled(one[1])) == 1, reversed(before[-_TITLES:]))
-            return min([number, *dict(titles)])
+            return _with_titles(number, before)
     return end
+
+
+def _find_below_words(table: Table, parts: Sequence[set[str]], top: Sequence[Row], end: int) -> int:
+    """Return where another table begins right below one of words alone, among the first or last rows; else `end`."""
+    if len(parts) < 2 or len(top) < 4 or any(kind_of(cell) not in {"", "text"} for _n, row in top[:2] for cell in row):
+        return end
+    last = table.between(top[-1][0] + 1, end, ending.TAIL, from_end=True) if len(top) >= 2 * NEAR else []
+    rows = [*top, *last]
+    wide = [row for row in rows if len(where_filled(row[1])) > 1 and not _is_header(row[1], parts)]
+    named = [at for at, (_number, cells) in enumerate(wide) if any(map(is_usual_name, cells[:_FIRST]))]
+    # Where many rows have such names, the table speaks of columns, or they are its categories.
+    for at in named if len(named) <= _MOST_JOINED else ():
+        above = [cells for _number, cells in wide[max(0, at - NEAR) : at]]
+        below = [cells for _number, cells in wide[at + 1 : at + NEAR]]
+        is_alone = not any(0 < abs(at - other) <= 2 for other in named)
+        if is_alone and len(above) > 1 and len(below) > 1 and _ends_words(wide[at][1], above, below, parts):
+            return _with_titles(wide[at][0], rows[: rows.index(wide[at])])
+    return end
+
+
+def _ends_words(row: Cells, above: Sequence[Cells], below: Sequence[Cells], parts: Sequence[set[str]]) -> bool:
+    """Say whether a row names the columns below it: numbers begin under a name, or it has little else than names."""
+    filled = where_filled(row)
+    texts = {_fold(row[column]) for column in filled}
+    if not could_name(row) or len(texts) < len(filled) or recurring_columns(row, [*above[-9:], *below]):
+        return False
+    usual, known = set(filter(is_usual_name, texts)), texts & set().union(*parts)
+    numbered = [at for at in named_columns(row, below) if set(map(kind_of, column_of(above, at))) <= {"text"}]
+    if len(numbered) > 1 or any(len(usual) > 1 or is_usual_name(row[at]) for at in numbered):
+        return True
+    is_other_shape = tuple(filled) not in {tuple(where_filled(cells)) for cells in above}
+    names = len(usual | known)
+    return names > 1 and names * 3 >= len(texts) * 2 and (names > 2 or bool(known) or is_other_shape)
+
+
+def _with_titles(number: int, before: Sequence[Row]) -> int:
+    titles = takewhile(lambda one: len(where_filled(one[1])) == 1, reversed(before[-_TITLES:]))
+    return min([number, *dict(titles)])
 
 
 def _begins_table(row: Cells, above: Sequence[Cells], below: Sequence[Cells], parts: Sequence[set[str]]) -> bool:
@@ -310,7 +357,7 @@ def _begins_table(row: Cells, above: Sequence[Cells], below: Sequence[Cells], pa
         is_year = kind_of(row[named[0]]) == "year"
         if len(named) > 1 or kinds != usual_kinds(above, len(row)) or (is_alike and not is_year):
             return True
-    usual = sum(bool(_NAME.fullmatch(text)) for text in texts)
+    usual = sum(map(is_usual_name, texts))
     if usual > 1 or len(set(texts) & set().union(*parts)) * 3 >= len(texts):
         return True
     # Among words alone, another table has other columns, or words where the first has none.

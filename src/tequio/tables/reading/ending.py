@@ -4,7 +4,8 @@ From the last row upwards, until a row of data:
 
 - A *footer* says so itself (“Fuente: INEGI”, “Elaboración propia”). A word is not enough: “Fuentes Brotantes” is a
   place and “Elaboración del manual” a task. Any other lone text is a footer only below a total, a footer or a blank
-  row, or in a column of numbers or dates; so is a lone number far from the first column.
+  row, or in a column of numbers or dates; so is a lone number far from the first column. Below a table of numbers, a
+  long text that cites something (a link, or names and a year) is one too.
 - A *total* begins with a total's word and has only numbers besides. If the same word stands in that column among the
   data too, it is a category and no total.
 - A *stray* row has nothing but a zero, where the rows above are filled.
@@ -47,6 +48,7 @@ _FOOTNOTE = re.compile(
     r"\*|\d{1,2}/\s|\([\da-z]{1,2}\)\s|[a-z]/\s|[¹²³⁴⁵⁶⁷⁸⁹©]|Fuentes?\s+[A-Z]{3,}\b|\(?\d+ (?:rows?|filas?)\b"
 )
 _SUMMARY = re.compile(r"promedios?|medias?|medianas?|m[aá]ximos?|m[ií]nimos?|porcentajes?|%", re.IGNORECASE)
+_CITATION = re.compile(r", .*\b(?:19|20)\d\d\W*$|https?://|www\.")
 _NOTHING = re.compile(r"\$?\s*0+(?:[.,]0+)?\s*%?|\x1a")  # the second ends a file of DOS
 
 
@@ -110,6 +112,7 @@ class _Data:
         self.is_dense = bool(wide) and counts.count(1) * 4 <= len(wide)
         firsts = (text_of(rows[index][1][0]) for index in wide if counts[index] * 2 > width)
         self.beginnings = Counter(text.partition(" ")[0] for text in firsts)
+        self.longest = max((len(text_of(rows[index][1][0])) for index in wide), default=0)
         gaps = sum(1 for before, count in pairwise(counts) if before and not count)
         self.is_spaced = gaps > 1 and gaps * 2 > len(wide)
 
@@ -121,6 +124,8 @@ class _Data:
             return False
         if len(filled) == 1:
             is_strange = first == 0 and self.kinds[0] in TYPED and text[0].isalpha() and not is_filler(text)
+            is_long = first == 0 and max(40, 2 * self.longest) < len(text) < 1_000 and self.is_dense
+            is_strange |= is_long and self.kinds.count("number") > 2 and bool(_CITATION.search(text))
             return is_strange or bool(_FOOTER.match(text) or (first <= 1 and _FOOTNOTE.match(text)))
         is_sentence = all((cells[column] or "").startswith(" ") for column in filled[1:]) and ":" in text
         is_few = len(filled) * 2 <= self.width or (len(filled) == 2 and text.endswith(":"))

@@ -21,7 +21,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from itertools import islice, pairwise
+from itertools import islice, pairwise, takewhile
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
@@ -35,6 +35,7 @@ from tequio.tables.reading.likeness import (
     column_of,
     could_name,
     is_filler,
+    is_usual_name,
     named_columns,
     recurring_columns,
     row_text,
@@ -57,6 +58,7 @@ __all__ = [
 
 SAMPLE = 60  # rows at the top that find_header wants to see
 _DEEPEST = 4  # rows of a header
+_TALLEST = 10  # rows of a header whose cells are merged, with the blank ones
 _WIDE = 0.6
 _ADDRESS = re.compile(r"\S+@\S+\.\w+|https?://\S+")
 
@@ -96,6 +98,8 @@ def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
         return Layout((), 0, ())
     above = seen[start - 1] if start else []
     if _is_data(seen[start], seen[start + 1 :]):
+        if stepped := _find_stepped(seen, start, spans):
+            return Layout(stepped, stepped[-1] + 1, tuple(range(stepped[0])))
         filled = where_filled(above)
         # Programs leave the columns that number the rows without a name.
         if could_name(above) and (len(filled) >= 2 or 0 < filled[0] == len(seen[start]) - 1 < 3):
@@ -112,6 +116,18 @@ def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
     reaching = (span.top for span in spans if top - _DEEPEST <= span.top < top <= span.bottom and _text_at(seen, span))
     top = min((at for at in reaching if could_name(seen[at]) and len(where_filled(seen[at])) > 2), default=top)
     return Layout(tuple(range(top, bottom + 1)), bottom + 1, tuple(range(top)))
+
+
+def _find_stepped(rows: Sequence[Cells], start: int, spans: Sequence[Span]) -> tuple[int, ...]:
+    """Return the rows of a header of merged cells of which none is wide, though together they name the columns."""
+    above = (at for at in reversed(range(max(0, start - _TALLEST), start)) if where_filled(rows[at]))
+    found = list(takewhile(lambda at: could_name(rows[at]) and not _is_label(rows[at]), above))
+    while found and len(where_filled(rows[found[-1]])) == 1:  # titles
+        found.pop()
+    named = {column for at in found for column in where_filled(rows[at])}
+    used = set(where_filled(rows[start]))
+    is_merged = any(span.top in found and span.bottom > span.top for span in spans)
+    return tuple(reversed(found)) if is_merged and len(found) > 1 and len(used & named) >= 0.8 * len(used) else ()
 
 
 def names(rows: Sequence[Cells], layout: Layout, merged: Iterable[Span] = ()) -> list[str]:
@@ -357,12 +373,15 @@ def header_findings(rows: Sequence[Cells], layout: Layout, numbers: Sequence[int
 
 
 def _holds_table(rows: Sequence[Cells]) -> bool:
-    """Say whether rows that were taken for a title have names, and numbers or dates below them."""
+    """Say whether rows that were taken for a title have names, and below them numbers, dates or rows of words."""
     wide = [row for row in rows if len(where_filled(row)) > 1 and not _is_label(row) and not _is_comment(row)]
     for index, row in enumerate(wide[:-2]):
         below = wide[index + 1 :]
         if max(where_filled(one)[-1] for one in below) > where_filled(row)[-1]:
             continue
         if any("text" not in map(kind_of, column_of(below, column)) for column in named_columns(row, below)):
+            return True
+        is_even = all(where_filled(one) == where_filled(row) for one in below[:2])
+        if is_even and sum(map(is_usual_name, row)) > 1 and not any(is_usual_name(one[0]) for one in below[:2]):
             return True
     return False

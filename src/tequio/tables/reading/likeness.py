@@ -17,11 +17,22 @@ _FILLER = re.compile(
     r"(?:cancelad|reservad|suspendid|gratuit|exent|indefinid)[oa]|confidencial|gratis|permanente|variable",
     re.IGNORECASE,
 )
+_NAME = re.compile(
+    r"nombre|clave|id|folio|fecha|a[ñn]o|mes|tipo|descripci[oó]n|concepto|responsable|enlace|cargo|instituci[oó]n|"
+    r"dependencia|entidad|municipio|actividad|compromiso|indicador|meta|estatus|observaciones|tel[eé]fono|correo|"
+    r"variable|significado|valor|monto|cantidad|presupuesto|importe|costo|avance|poblaci[oó]n",
+    re.IGNORECASE,
+)
 
 
 def is_filler(cell: str | None) -> bool:
     """Say whether a text is what people write where they have no number or date: it names nothing."""
     return bool(_FILLER.fullmatch(text_of(cell)))
+
+
+def is_usual_name(cell: str | None) -> bool:
+    """Say whether a text is what columns are often called."""
+    return bool(_NAME.fullmatch(text_of(cell)))
 
 
 def could_name(row: Cells) -> bool:

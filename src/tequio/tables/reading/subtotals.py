@@ -1,9 +1,10 @@
-"""Subtotals among the rows of a table: a total's word is not enough, the numbers must be the sums of those above."""
+"""Subtotals and means among the rows of a table: their word is not enough, the numbers must be those of the rows."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
+from functools import partial
 from itertools import takewhile
 
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
@@ -24,6 +25,9 @@ _WHOLE = re.compile(
     r"total\b.*|nacional|estatal|(?:todo el )?pa[ií]s|tod[oa]s\b.*|estados unidos mexicanos|rep[uú]blica mexicana", re.I
 )
 _SURE = re.compile(r"sub|\w+ (?:del?|por|en) ", re.IGNORECASE)
+_MEAN = re.compile(r"promedios?\b.{0,30}|media(?: (?:aritm[eé]tica|general|\w+al|del? .{1,20}))?:?", re.IGNORECASE)
+_BESIDE_MEAN = re.compile(r"(?:mediana|moda|m[aá]xim[oa]|m[ií]nim[oa]|desviaci[oó]n(?: \w+)?|total|suma)s?:?", re.I)
+_SCALE = re.compile(r"\b(?:alt[oa]|baj[oa]|b[aá]sica|superior|completa|entera|larga|corta|grande|buen[oa]|mal[oa])\b")
 
 
 def find(between: Callable[[int, int, int], list[Row]], suspects: Sequence[Row], gaps: Collection[int]) -> list[Row]:
@@ -54,6 +58,43 @@ def find_grand(rows: Sequence[Row]) -> list[Row]:
         if _is_whole(row[1]) and _adds_up(row[1], [cells for number, cells in rows if number != row[0]]):
             return [row]
     return []
+
+
+def find_mean(
+    rows: Sequence[Row], average: Callable[[int, str, Collection[int]], float | None], aside: Collection[int]
+) -> list[Row]:
+    """Return the last rows, if one is called the mean and is that of all above; “Máximo” and the like go with it.
+
+    Beside “Alta” and “Baja”, “Media” is a step of a scale, whatever its numbers are.
+    """
+    last = list(takewhile(lambda row: _is_summary(row[1]), reversed(rows)))[::-1]
+    means = [cells for _number, cells in last if _MEAN.fullmatch(text_of(cells[where_filled(cells)[0]]))]
+    if len(means) != 1:
+        return []
+    first, *others = where_filled(cells := means[0])
+    labels = [text_of(row[first]).casefold() for _number, row in rows[: -len(last)] if first < len(row)]
+    if any(_MEAN.fullmatch(label) or (len(label) < 20 and _SCALE.search(label)) for label in labels):
+        return []
+    without = {*aside, *dict(last)}
+    tried = [column for column in others if not is_filler(cells[column])][:_TRIED]
+    right = sum(_is_mean(text_of(cells[at]), partial(average, at, without=without)) for at in tried)
+    return last if right * 2 > len(tried) else []
+
+
+def _is_summary(cells: Cells) -> bool:
+    label, *others = (text_of(cells[column]) for column in where_filled(cells))
+    is_called = _MEAN.fullmatch(label) or _BESIDE_MEAN.fullmatch(label)
+    return bool(is_called and others) and all(is_filler(one) or kind_of(one) in {"number", "year"} for one in others)
+
+
+def _is_mean(text: str, average: Callable[[str], float | None]) -> bool:
+    """Say whether a number is the mean, as far as its decimals go."""
+    for point in ".,":
+        mean, value = average(point), _value(text, point)
+        decimals = sum(map(str.isdecimal, text.partition(point)[2]))
+        if mean is not None and abs(mean - value) <= 0.5 * 10**-decimals + abs(value) * 1e-9:
+            return True
+    return False
 
 
 def count_sums(cells: Cells, near: Sequence[Cells], add_up: Callable[[int, str], tuple[float, float, float]]) -> int:

@@ -6,6 +6,7 @@ What belongs to the table is decided by layout.py; what does not is listed, neve
 
 from __future__ import annotations
 
+import bisect
 import itertools
 import sys
 from collections import deque
@@ -162,7 +163,7 @@ class _Reading:
         numbers, rows = _square_rows(self.top[: layout.SAMPLE])
         place = {number: index for index, number in enumerate(numbers)}
         spans = [
-            replace(span, top=place[span.top], bottom=place.get(span.bottom, len(rows) - 1))
+            replace(span, top=place[span.top], bottom=bisect.bisect_right(numbers, span.bottom) - 1)
             for row, some in self.seen.spans.items()
             if row in place
             for span in some

@@ -149,6 +149,7 @@ class _Rows:
     cell: dict[str, str] = field(default_factory=dict)
     is_text: bool = False
     is_formula: bool = False
+    is_past: bool = False  # the rows; below them, “xdr:row” tells where a button or a check box stands
     parts: list[str] = field(default_factory=list)
     columns: dict[str, int] = field(default_factory=dict)
     spoken: int = 0
@@ -170,7 +171,7 @@ class _Rows:
             self._begin(attributes)
         elif name == "rPh":
             self.spoken += 1
-        elif name.endswith((":row", ":c", ":v", ":t")):
+        elif name.endswith((":c", ":v", ":t")) or (name.endswith(":row") and not self.is_past):
             # Half of the cells under another prefix: no program writes so, and none may be lost.
             raise archive.broken_file()
 
@@ -197,6 +198,8 @@ class _Rows:
                 self.cells = {}
         elif name == "rPh":
             self.spoken -= 1
+        elif name == "sheetData":
+            self.is_past = True
 
     def _begin(self, attributes: dict[str, str]) -> None:
         number = _read_whole(attributes.get("r"))
