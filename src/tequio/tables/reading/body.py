@@ -27,6 +27,7 @@ from tequio.tables.reading.likeness import (
     usual_kinds,
 )
 from tequio.tables.reading.sheet import Row
+from tequio.tables.reading.subheader import is_units
 
 END = 1 << 62  # after the last row
 _TITLES = 4  # lone rows above the header of a second table
@@ -35,23 +36,12 @@ _MOST_WORDS = 20  # in a column of numbers, that are looked at as the header of 
 _MOST_JOINED = 3  # tables below one of words
 _FIRST = 6  # columns in which their headers are looked for
 _DENSE = 0.7  # of its cells are filled, in a table in which a row of one cell stands out
-_UNIT = re.compile(
-    r"\(\D.*\)|\[.+\]|[$%€#°]\S{0,4}|[dmay]{1,4}[-/. ][dmay]{1,4}(?:[-/. ][dmay]{1,4})?(?: hh.*)?|aaaa|yyyy|hh:mm\S*|"
-    r"(?:en )?(?:(?:miles|millones|cientos)(?: de .+)?|(?:pesos|d[oó]lares|euros|soles|quetzales)(?: .+)?|porcentajes?|"
-    r"por ciento|personas|habitantes|unidades|piezas|a[ñn]os|meses|d[ií]as|horas|minutos|toneladas|hect[aá]reas|"
-    r"(?:kil[oó]|cent[ií]|mil[ií])?(?:metros|gramos|litros)(?: .+)?|grados(?: .+)?)|mxn|usd|eur|mdp|m\.n\.|hab\.?|"
-    r"(?:[kcmµu]?[mgl][23²³]?|has?|ton|[km]wh?|hpa|pp[mb]|[º°][cf])(?:/\w{1,3})?|n[uú]mero|num[eé]rico|entero|decimal|fecha",
-    re.IGNORECASE,
-)
 _PART = re.compile(
     r"(?:eje|regi[oó]n|zona|secci[oó]n|cap[ií]tulo|grupo|sector|distrito|jurisdicci[oó]n|etapa|fase|bloque|parte|"
     r"apartado|nivel|[aá]rea)\b|[IVX]+[.)]",
     re.IGNORECASE,
 )
 _ERROR = re.compile(r"#[¡¿]?[\w/]+[!?]|#N/[AD]", re.IGNORECASE)  # what a spreadsheet could not work out
-_RULE = re.compile(r":?[-=_–—]+:?")
-_SHORT_NAME = re.compile(r"[^\W\d_][\w.]*")
-_TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
 
 
 class Table(Protocol):
@@ -111,7 +101,7 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     body.take("header-repeated", (row for row in suspects if _is_header(row[1], parts)))
     body.take("comment-rows", _comments(body.without(suspects), top, len(header)))
     top = body.without(top)
-    if len(top) > 1 and len(header) > 1 and _is_units(top[0][1], [cells for _number, cells in top[1:]]):
+    if len(top) > 1 and len(header) > 1 and is_units(top[0][1], [cells for _number, cells in top[1:]]):
         body.take("units-row", top[:1])
     body.take("subtotal-rows", subtotals.find(table.between, body.without(suspects), is_blank | body.numbers))
     _take_end(body, table, len(header), is_blank)
@@ -200,28 +190,6 @@ def _comments(suspects: Sequence[Row], top: Sequence[Row], width: int) -> list[R
 
 def _goes_on(cell: str | None) -> bool:
     return bool(cell and cell.startswith(" ") and kind_of(cell) in {"text", "year"})
-
-
-def _is_units(row: Cells, below: Sequence[Cells]) -> bool:
-    """Say whether the first row tells in what, or how, the columns are written; or numbers or underlines them."""
-    filled = where_filled(row)
-    if len(filled) > 1 and all(_TAG.fullmatch(text_of(row[column])) for column in filled):
-        return not any(text.startswith("#") for column in filled for text in column_of(below, column))
-    texts = [text_of(row[column]) for column in filled]
-    kinds = usual_kinds(below, len(row))
-    is_numbered = [text.strip("()") for text in texts] == [str(place + 1) for place in range(max(3, len(row)))]
-    if (is_numbered and "text" in kinds) or (len(texts) > 1 and all(map(_RULE.fullmatch, texts))):
-        return True
-    if any(kind_of(text) != "text" for text in texts) or recurring_columns(row, below):
-        return False
-    named = named_columns(row, below)
-    units = [column for column in named if _UNIT.fullmatch(text_of(row[column]))]
-    words = [column for column in filled if kinds[column] not in TYPED and not is_filler(row[column])]
-    if units:
-        return len(units) * 2 >= len(named) and (len(units) > 1 or len(words) < 2)
-    is_short_names = all(map(_SHORT_NAME.fullmatch, texts)) and sum("_" in text for text in texts) > 1
-    is_every = len(named) >= 0.9 * sum(kind in TYPED for kind in kinds)
-    return is_every and len({text_of(row[at]) for at in named}) > 1 and (0 in named or not words or is_short_names)
 
 
 def _sections(lone: Sequence[Row], top: Sequence[Row], last: int, blank: Collection[int]) -> tuple[set[int], set[int]]:

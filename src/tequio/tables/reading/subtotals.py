@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Iterator, Sequence
-from functools import partial
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import takewhile
 
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
@@ -77,7 +76,7 @@ def find_mean(
         return []
     without = {*aside, *dict(last)}
     tried = [column for column in others if not is_filler(cells[column])][:_TRIED]
-    right = sum(_is_mean(text_of(cells[at]), partial(average, at, without=without)) for at in tried)
+    right = sum(_is_mean(text_of(cells[at]), (average(at, point, without) for point in ".,")) for at in tried)
     return last if right * 2 > len(tried) else []
 
 
@@ -87,10 +86,10 @@ def _is_summary(cells: Cells) -> bool:
     return bool(is_called and others) and all(is_filler(one) or kind_of(one) in {"number", "year"} for one in others)
 
 
-def _is_mean(text: str, average: Callable[[str], float | None]) -> bool:
-    """Say whether a number is the mean, as far as its decimals go."""
-    for point in ".,":
-        mean, value = average(point), _value(text, point)
+def _is_mean(text: str, means: Iterable[float | None]) -> bool:
+    """Say whether a number is the mean, as far as its decimals go; `means` are those by a point and by a comma."""
+    for point, mean in zip(".,", means, strict=True):
+        value = _value(text, point)
         decimals = sum(map(str.isdecimal, text.partition(point)[2]))
         if mean is not None and abs(mean - value) <= 0.5 * 10**-decimals + abs(value) * 1e-9:
             return True

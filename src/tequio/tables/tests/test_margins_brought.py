@@ -135,8 +135,12 @@ def test_a_header_in_steps_is_found(tmp_path: Path) -> None:
     table = merged_sheet(tmp_path, rows, "A2:A4", "B2:F2", "G2:G4", "B3:C3", "D3:E3", "F3:F4")
     assert table.columns == [
         "Año",
-        *(f"Propios / {one}" for one in ("Impuestos / Predial", "Impuestos / Nómina", "Derechos / Agua")),
-        *("Propios / Derechos / Luz", "Propios / Otros", "Federales"),
+        "Propios / Impuestos / Predial",
+        "Propios / Impuestos / Nómina",
+        "Propios / Derechos / Agua",
+        "Propios / Derechos / Luz",
+        "Propios / Otros",
+        "Federales",
     ]
     assert (table.numbers, warned(table)) == ([6, 7, 8], {})
 

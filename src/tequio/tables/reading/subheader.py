@@ -1,0 +1,43 @@
+"""Whether the row below a header still speaks of the columns: their units, formats, tags, numbers or short names."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
+from tequio.tables.reading.likeness import TYPED, column_of, is_filler, named_columns, recurring_columns, usual_kinds
+
+_UNIT = re.compile(
+    r"\(\D.*\)|\[.+\]|[$%€#°]\S{0,4}|[dmay]{1,4}[-/. ][dmay]{1,4}(?:[-/. ][dmay]{1,4})?(?: hh.*)?|aaaa|yyyy|hh:mm\S*|"
+    r"(?:en )?(?:(?:miles|millones|cientos)(?: de .+)?|(?:pesos|d[oó]lares|euros|soles|quetzales)(?: .+)?|porcentajes?|"
+    r"por ciento|personas|habitantes|unidades|piezas|a[ñn]os|meses|d[ií]as|horas|minutos|toneladas|hect[aá]reas|"
+    r"(?:kil[oó]|cent[ií]|mil[ií])?(?:metros|gramos|litros)(?: .+)?|grados(?: .+)?)|mxn|usd|eur|mdp|m\.n\.|hab\.?|"
+    r"(?:[kcmµu]?[mgl][23²³]?|has?|ton|[km]wh?|hpa|pp[mb]|[º°][cf])(?:/\w{1,3})?|n[uú]mero|num[eé]rico|entero|decimal|fecha",
+    re.IGNORECASE,
+)
+_RULE = re.compile(r":?[-=_–—]+:?")
+_SHORT_NAME = re.compile(r"[^\W\d_][\w.]*")
+_TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
+
+
+def is_units(row: Cells, below: Sequence[Cells]) -> bool:
+    """Say whether the first row tells in what, or how, the columns are written; or numbers or underlines them."""
+    filled = where_filled(row)
+    if len(filled) > 1 and all(_TAG.fullmatch(text_of(row[column])) for column in filled):
+        return not any(text.startswith("#") for column in filled for text in column_of(below, column))
+    texts = [text_of(row[column]) for column in filled]
+    kinds = usual_kinds(below, len(row))
+    is_numbered = [text.strip("()") for text in texts] == [str(place + 1) for place in range(max(3, len(row)))]
+    if (is_numbered and "text" in kinds) or (len(texts) > 1 and all(map(_RULE.fullmatch, texts))):
+        return True
+    if any(kind_of(text) != "text" for text in texts) or recurring_columns(row, below):
+        return False
+    named = named_columns(row, below)
+    units = [column for column in named if _UNIT.fullmatch(text_of(row[column]))]
+    words = [column for column in filled if kinds[column] not in TYPED and not is_filler(row[column])]
+    if units:
+        return len(units) * 2 >= len(named) and (len(units) > 1 or len(words) < 2)
+    is_short_names = all(map(_SHORT_NAME.fullmatch, texts)) and sum("_" in text for text in texts) > 1
+    is_every = len(named) >= 0.9 * sum(kind in TYPED for kind in kinds)
+    return is_every and len({text_of(row[at]) for at in named}) > 1 and (0 in named or not words or is_short_names)
