@@ -7,6 +7,7 @@ import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from threading import Event, Thread
 
 import duckdb
 
@@ -18,6 +19,7 @@ _BLOCK, _LEAST_BLOCK = 262_144, 16_384  # bytes: the largest that DuckDB knows, 
 _VECTOR, _GROUP = 2_048, 122_880  # rows that it handles at once, and that it stores together
 _NO_DISK = ("max_temp_directory_size", os.strerror(errno.ENOSPC), os.strerror(errno.EDQUOT))
 _NARROW = 32  # columns for which these are right
+_AGAIN = 0.05  # seconds between two interruptions: one that falls between two statements meets nobody
 _WIDE = 256  # columns beyond which one thread works: each holds some rows of every column
 
 
@@ -62,6 +64,25 @@ def _refuse_for_room(error: duckdb.Error, limits: Limits) -> Unreadable | None:
         says = _("The table needs more than %(megabytes)s MB of memory. Split it into fewer columns or fewer rows.")
         return Unreadable("no-memory", says, megabytes=limits.memory // 1_000_000)
     return None
+
+
+@contextmanager
+def interrupt_after(connection: duckdb.DuckDBPyConnection, seconds: float) -> Iterator[Event]:
+    """Interrupt every statement that runs when so many seconds of the block are over; the event says that they are."""
+    is_late, is_over = Event(), Event()
+
+    def watch() -> None:
+        while not is_over.wait(_AGAIN if is_late.is_set() else seconds):
+            is_late.set()
+            connection.interrupt()
+
+    watcher = Thread(target=watch)
+    watcher.start()
+    try:
+        yield is_late
+    finally:
+        is_over.set()
+        watcher.join()
 
 
 def block_bytes(width: int) -> int:

@@ -8,10 +8,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from itertools import islice
 from pathlib import Path
-from threading import Timer
 
 from tequio.files.screening.finding import Depth, OutOfTime
-from tequio.tables import loading
+from tequio.tables import engine, loading
 from tequio.tables.limits import Limits
 from tequio.tables.loading import Loaded
 from tequio.tables.reading import workbook
@@ -59,13 +58,11 @@ def _hold(source: Source, depth: Depth, until: float, scratch: Path) -> Iterator
     rows = _Rows(source.rows, depth.rows, until) if isinstance(source, Sheet) else None
     if isinstance(source, Sheet) and rows is not None:
         source = replace(source, rows=rows.read())
-    with loading.load_table(source, scratch=scratch, limits=_LIMITS, keeps_inner=True) as table:
-        clock = Timer(max(0.1, until - time.monotonic()), table.connection.interrupt)
-        clock.start()
-        try:
-            yield Opened(source.name if isinstance(source, Sheet) else "", table, rows is not None and rows.is_cut)
-        finally:
-            clock.cancel()
+    with (
+        loading.load_table(source, scratch=scratch, limits=_LIMITS, keeps_inner=True) as table,
+        engine.interrupt_after(table.connection, max(0.1, until - time.monotonic())),
+    ):
+        yield Opened(source.name if isinstance(source, Sheet) else "", table, rows is not None and rows.is_cut)
 
 
 class _Rows:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -14,6 +15,7 @@ from tequio.files.tests import makers, people
 from tequio.files.vocab import Cause
 from tequio.paper.tests.printed import PROGRAMS, printed
 from tequio.tables.personal.tests import made_up
+from tests import waiting
 
 NEIGHBOURS = people.neighbours()
 TYPED = [f"{name}, {colony}, {made_up.a_telephone(n)}" for n, (name, colony, _number) in enumerate(NEIGHBOURS[1:])]
@@ -254,11 +256,19 @@ def test_a_look_ends_in_time_and_says_why(tmp_path: Path, monkeypatch: pytest.Mo
     assert screen(tmp_path, "a.csv", b"a,b\n1,2\n", WHOLE).cause == Cause.TOO_LARGE
 
 
-def test_a_table_that_is_asked_for_too_long_is_interrupted(tmp_path: Path) -> None:
-    rows = [["Folio", "Nota"], *([str(n), f"{n} " * 200] for n in range(20_000))]
+@pytest.mark.parametrize("pause", [0, 0.3], ids=["within a statement", "between two"])
+def test_a_table_that_is_asked_for_too_long_is_interrupted(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pause: float
+) -> None:
+    def scan_slowly(connection: Any, **_more: object) -> list[object]:
+        waiting.moment(pause)
+        connection.execute("SELECT max(hash(range)) FROM range(20_000_000_000)").fetchall()
+        return []
+
+    monkeypatch.setattr(screening, "scan", scan_slowly)
     short = Depth(rows=100_000, bytes=100_000_000, pages=1, seconds=0.05)
 
-    assert screen(tmp_path, "notas.csv", people.delimited(rows), short).cause == Cause.TOO_LARGE
+    assert screen(tmp_path, "notas.csv", b"Folio,Nota\n1,una\n2,otra\n", short).cause == Cause.TOO_LARGE
 
 
 def test_a_file_that_cannot_be_read_is_shown_to_nobody(tmp_path: Path) -> None:

@@ -21,6 +21,7 @@ from typing import Any, Self
 
 import duckdb
 
+from tequio.tables.engine import interrupt_after
 from tequio.tables.query.building import Builder, Built
 from tequio.tables.query.locating import require_database
 from tequio.tables.query.question import Facet, Question
@@ -30,7 +31,6 @@ from tequio.tables.query.refused import Refused
 _EDITION = b"1"
 _MARK = 8  # bytes of a page mark that tell its question
 _PIECE = 64  # rows at a time: a row may be large
-_AGAIN = 0.05  # seconds between two interruptions of a late question: between two queries one meets nobody
 _PER_CELL = 32  # bytes that a kept value takes beside its text
 _OPENING = threading.Lock()
 
@@ -85,32 +85,14 @@ class _Open:
 class _Request:
     """One question at work: a cursor of its own, interrupted when it is late."""
 
-    def __init__(self, version: _Open, seconds: float, most_bytes: int) -> None:
-        self.cursor = version.base.cursor()
+    def __init__(
+        self, cursor: duckdb.DuckDBPyConnection, is_late: threading.Event, seconds: float, most_bytes: int
+    ) -> None:
+        self.cursor = cursor
         self.most_bytes = most_bytes
         self.bytes = 0
         self.kinds: tuple[str, ...] = ()  # of the columns of the last query
-        self._seconds = seconds
-        self._is_late, self._is_over = threading.Event(), threading.Event()
-        self._watch = threading.Thread(target=self._interrupt)
-
-    def __enter__(self) -> Self:
-        self._watch.start()
-        return self
-
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
-        self._is_over.set()
-        self._watch.join()
-        self.cursor.close()
-
-    def _interrupt(self) -> None:
-        left = self._seconds
-        while not self._is_over.wait(left):
-            self._is_late.set()
-            self.cursor.interrupt()
-            left = _AGAIN
+        self._is_late, self._seconds = is_late, seconds
 
     def fetch_all(self, built: Built) -> tuple[list[Row], bool]:
         """Return the rows of a query, fetched here and now, and whether they were cut at the most bytes."""
@@ -180,7 +162,12 @@ class Serving:
         if not self._slots.acquire(timeout=self.patience):
             raise Refused("busy")
         try:
-            with self._reading(name) as version, _Request(version, self.deadline, self.most_bytes) as request:
+            with (
+                self._reading(name) as version,
+                version.base.cursor() as cursor,
+                interrupt_after(cursor, self.deadline) as is_late,
+            ):
+                request = _Request(cursor, is_late, self.deadline, self.most_bytes)
                 result = _answer_question(request, question, version.columns, name)
         except (duckdb.InternalException, duckdb.FatalException):
             # The database may not be whole after it: the next question opens it anew.
