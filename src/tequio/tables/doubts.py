@@ -99,7 +99,7 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
     besides = {name: guessing.times[name] for name in guessing.weekdays}
     ruled = {one.name: one.reading for one in columns if one.name not in guessing.guesses}
     # Rules say what a column is, not what it lost.
-    for name, cells in guessing.take_sample(list(ruled), guessing.on.sample).items():
+    for name, cells in guessing.take_sample(list(ruled)).items():
         times = Counter(filter(None, cells))
         zone = days.zone_said(times) if ruled[name].kind is Kind.DATETIME else ""
         if zone:

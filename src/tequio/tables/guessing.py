@@ -32,6 +32,7 @@ class Guessing:
     def __init__(self, on: Local, columns: Sequence[str], rows: int) -> None:
         sampled = min(_SAMPLE, max(_FIRST, _SAMPLE_CELLS // max(len(columns), 1)))
         self.on, self.step, self.rounds = on, max(1, rows // sampled), 0
+        self._sampled = f"{on.table} WHERE {on.evenly(rows, sampled)} OR {on.row} < {_FIRST}"
         self.sample = self.take_sample(columns)
         self.times = {name: Counter(filter(None, cells)) for name, cells in self.sample.items()}
         self.guesses = {name: judge(times, name=name) for name, times in self.times.items()}
@@ -70,14 +71,13 @@ class Guessing:
                 self.guesses[name] = as_text(Remark("numbers-among-text"))
         return self.readings != before
 
-    def take_sample(self, columns: Sequence[str], source: str = "") -> dict[str, Sequence[str | None]]:
+    def take_sample(self, columns: Sequence[str]) -> dict[str, Sequence[str | None]]:
         """Return the cells of rows that lie evenly in the table; of a long text, enough to see that it is one."""
         if not columns:
             return {}
         on = self.on
         cells = ", ".join(f"left({name}, {LONGEST + 1})" for name in map(on.language({}).name, columns))
-        source = source or f"{on.table} WHERE {on.row} % {self.step} = 0 OR {on.row} < {_FIRST}"
-        rows = on.rows(f"SELECT {cells} FROM {source}")
+        rows = on.rows(f"SELECT {cells} FROM {self._sampled}")
         return dict(zip(columns, zip(*rows, strict=True) if rows else [()] * len(columns), strict=True))
 
     def _add(self, name: str, cells: Sequence[str]) -> bool:

@@ -6,7 +6,8 @@ cannot do with that is run again with all the memory that is allowed.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -68,6 +69,23 @@ def fill_table(connection: duckdb.DuckDBPyConnection, query: str) -> None:
         sparing.execute_widely(query)
     else:
         connection.execute(query)
+
+
+def execute_together(connection: duckdb.DuckDBPyConnection, queries: Sequence[str]) -> None:
+    """Run at once some statements that each keep one thread busy; those that then lack memory, one after the other."""
+
+    def is_done(query: str) -> bool:
+        with connection.cursor() as beside, suppress(*_LACK):
+            beside.execute(query)
+            return True
+        return False
+
+    ((threads,),) = connection.execute("SELECT current_setting('threads')").fetchall()
+    with ThreadPoolExecutor(threads) as pool:
+        done = list(pool.map(is_done, queries))
+    for query, was_done in zip(queries, done, strict=True):
+        if not was_done:
+            connection.execute(query)
 
 
 def _limit_memory(connection: duckdb.DuckDBPyConnection, most: int) -> None:

@@ -34,6 +34,7 @@ from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
 _SPACES = "CASE WHEN {0} >= '!' AND {0} < '\u00a0' THEN false ELSE {0} IS NULL OR trim({0}) = '' END"  # trim is slow
 _LINE = 2_000_000  # bytes of a line that DuckDB reads by itself
+_PIECE = 8_000_000  # bytes that a thread reads at once: of smaller pieces DuckDB copies more rows together
 
 
 @dataclass
@@ -335,13 +336,14 @@ def _read_csv(
 ) -> str:
     typed = ", ".join(f"{engine.quote_text(one)}: 'VARCHAR'" for one in columns)
     line = max(_LINE, 8 * longest + 8 * len(columns))  # four bytes a letter, and each may be a quote
+    piece = max(2 * line, min(_PIECE, path.stat().st_size // 4))
     # Left to itself, it takes a line break inside the first cells for the one between the rows.
     new_line = ends.replace("\r", "\\r").replace("\n", "\\n")
     return (
         f"read_csv({engine.quote_text(str(path))}, auto_detect=false, header=false, skip={skip}, "
         f"delim={engine.quote_text(delimiter)}, quote='\"', escape='\"', new_line='{new_line}', columns={{{typed}}}, "
         f"encoding='utf-8', store_rejects=true, rejects_limit={_MOST_ASIDE + 1}, max_line_size={line}, "
-        f"buffer_size={2 * line})"
+        f"buffer_size={piece})"
     )
 
 

@@ -50,14 +50,15 @@ class Counter:
         if not count.is_plain:
             return
         outside = self._outside_quotes(block)
-        if self._stray.search(outside):
+        feeds = outside.count(b"\n") - 1  # but for the one that was put before it
+        if _QUOTE in outside and self._stray.search(outside):  # `in` is many times faster than any other search
             self._refuse("a quote in the middle of a cell")
         elif b"\0" in block:
             self._refuse("a NUL byte")
-        elif self._is_mixed(outside):
+        elif self._is_mixed(outside, feeds):
             self._refuse("line breaks of several kinds")
         self._count_blank(outside)
-        count.records += outside.count(b"\n") - 1  # but for the one that was put before it
+        count.records += feeds
         self._is_ended = block.endswith(b"\n")
 
     def finish(self) -> Count:
@@ -82,23 +83,19 @@ class Counter:
 
     def _outside_quotes(self, block: bytes) -> bytes:
         """Return a block in which one quote stands for each quoted piece, after a line feed as at every beginning."""
-        parts = block.split(_QUOTE)
-        if len(parts) == 1 and not self._inside:
+        if not self._inside and _QUOTE not in block:
             return b"\n" + block
+        parts = block.split(_QUOTE)
         kept, inner = (parts[1::2], parts[::2]) if self._inside else (parts[::2], parts[1::2])
         if not self.count.has_break_in_quotes:
-            self.count.has_break_in_quotes = any(b"\n" in one for one in inner)
+            self.count.has_break_in_quotes = b"\n" in b"".join(inner)
         begins, ends = self._inside, len(parts) % 2 == (1 if self._inside else 0)
         self._inside = ends
         return b"\n" + (_QUOTE if begins else b"") + _QUOTE.join(kept) + (_QUOTE if ends and kept else b"")
 
-    def _is_mixed(self, outside: bytes) -> bool:
-        returns = outside.count(b"\r")
-        if returns and returns != outside.count(b"\r\n"):
-            return True
-        kind = b"\r\n" if returns else b"\n"
-        feeds = outside.count(b"\n") - 1
-        if returns and returns != feeds:
+    def _is_mixed(self, outside: bytes, feeds: int) -> bool:
+        kind = b"\r\n" if b"\r" in outside else b"\n"
+        if kind == b"\r\n" and not outside.count(b"\r") == outside.count(kind) == feeds:
             return True
         if feeds == 0:
             return False

@@ -30,7 +30,7 @@ class DuckDB(Language):
         cell = self.name(column)
         # Whatever begins with a letter or a digit lies outside these ranges: only the others are trimmed. A CASE, since
         # DuckDB changes the order of what AND joins.
-        spaced = f"{cell} < '!' OR ({cell} >= chr(160) AND {cell} < chr(161))"
+        spaced = f"{cell} < '!' OR ({cell} >= '\u00a0' AND {cell} < '¡')"
         return f"CASE WHEN {cell} IS NULL THEN true WHEN {spaced} THEN trim({cell}, {_SPACES}) = '' ELSE false END"
 
     def number(self, column: str, reading: Reading) -> str:
@@ -147,4 +147,4 @@ def _signed_shape(reading: Reading) -> str:
     return f"[-]?[$]?{shape.removeprefix('[-+]?')}" if reading.has_signs else shape
 
 
-_SPACES = "' ' || chr(9) || chr(10) || chr(13) || chr(160)"
+_SPACES = "' \t\n\r\u00a0'"

@@ -16,6 +16,7 @@ from tequio.tables.rules.language import Language, Odd
 from tequio.tables.rules.scan import CELL, ROW, TIMES, VALUE, Scan
 
 _SAMPLE = 5_000  # rows, of the whole table, that tell which columns have few different cells
+_STRETCHES, _STRETCH = 25, 2_048  # at least so many, of the rows that DuckDB reads at once
 _SURELY_FEW = 500
 _FEW = 0.8  # of the rows of the sample
 
@@ -52,10 +53,19 @@ class Local:
         name_ = quote_name(f"sample {self.table}")
         self.connection.execute(
             f"CREATE OR REPLACE TEMP TABLE {name_} AS "
-            f"SELECT * FROM {self.table} WHERE {self.row} % {max(1, count // _SAMPLE)} = 0 "
+            f"SELECT * FROM {self.table} WHERE {self.evenly(count, _SAMPLE)} "
             f"ORDER BY {self.row}"  # which lets all threads read
         )
         return name_
+
+    def evenly(self, rows: int, least: int) -> str:
+        """Return what is true of at least so many of its rows, which lie evenly in it.
+
+        In a large table they lie in some stretches, and what stands between these is not even read.
+        """
+        step = max(1, rows // least)
+        apart = max(1, min(step, rows // (_STRETCHES * _STRETCH)))
+        return f"CASE WHEN {self.row} // {_STRETCH} % {apart} = 0 THEN {self.row} % {step // apart} = 0 ELSE false END"
 
     def _gather_few(self, column: str) -> Scan:
         table, cell = self._table_name("few", column), quote_name(column)

@@ -60,8 +60,13 @@ def write_parquet(
     width: int = 1,
 ) -> None:
     """Write the rows of a query, the same bytes each time, with what is told about them."""
+    connection.execute(write_parquet_sql(query, to, about, width=width))
+
+
+def write_parquet_sql(query: str, to: Path, about: Mapping[str, Any] | None = None, *, width: int = 1) -> str:
+    """Return the statement that does so."""
     told = f", KV_METADATA {{tequio: {engine.quote_text(json.dumps(about, ensure_ascii=False))}}}" if about else ""
-    connection.execute(
+    return (
         f"COPY ({query}) TO {engine.quote_text(str(to))} "
         f"(FORMAT parquet, COMPRESSION zstd, ROW_GROUP_SIZE {min(GROUP, engine.group_rows(width))}{told})"
     )

@@ -24,6 +24,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import engine
 from tequio.tables.assessment import Assessment
 from tequio.tables.finding import Finding, warning
+from tequio.tables.holding import execute_together
 from tequio.tables.kinds.reading import TEXT, Kind, Reading
 from tequio.tables.loading import Loaded
 from tequio.tables.profiling import MOST_CATEGORIES, Column
@@ -134,7 +135,7 @@ class _Draft:
 
     def write(self, folder: Path) -> tuple[int, int]:
         """Write all; return how many cells are listed as unread and as missing."""
-        connection, parquet = self.table.connection, folder / "version.parquet"
+        connection = self.table.connection
         starts = range(0, len(self.readings), _BATCH)
         parts = [f"part{start}" for start in starts]
         self.casts.clear()
@@ -147,11 +148,16 @@ class _Draft:
                     self._list_cells(made, start)
                     self.casts += made.casts
             unread, missing = self._write_cells(folder / "version.cells.parquet")
-            rows = f"SELECT * FROM {' POSITIONAL JOIN '.join(parts)}"
-            files.write_parquet(connection, rows, parquet, self._describe_version(folder), width=len(self.casts))
-        with files.attach_database(connection, folder / "version.duckdb", width=len(self.casts)):
-            files.copy_tables(connection, parquet)
+            self._write_rows(f"SELECT * FROM {' POSITIONAL JOIN '.join(parts)}", folder)
         return unread, missing
+
+    def _write_rows(self, rows: str, folder: Path) -> None:
+        """Write the typed rows as Parquet and into the database, which then gets what the other files hold."""
+        connection, parquet, width = self.table.connection, folder / "version.parquet", len(self.casts)
+        to_parquet = files.write_parquet_sql(rows, parquet, self._describe_version(folder), width=width)
+        with files.attach_database(connection, folder / "version.duckdb", width=width):
+            execute_together(connection, [f"CREATE TABLE {files.OUT}.data AS {rows}", to_parquet])
+            files.copy_tables(connection, parquet)
 
     @contextmanager
     def _scratch_tables(self, names: Sequence[str]) -> Iterator[None]:

@@ -9,9 +9,10 @@ import pytest
 
 from tequio.tables import loading
 from tequio.tables.assessment import assess
-from tequio.tables.holding import fill_table, hold_table
+from tequio.tables.holding import execute_together, fill_table, hold_table
 from tequio.tables.limits import DEFAULT, SPARING, Limits
 from tequio.tables.reading.opening import open_table
+from tequio.tables.rules.local import Local
 from tequio.tables.store.publishing import publish
 
 WHERE = "SELECT path IS NOT NULL FROM duckdb_databases() WHERE database_name = current_database()"
@@ -62,3 +63,30 @@ def test_a_table_is_filled_in_order_and_little_is_held_afterwards(tmp_path: Path
 
         assert connection.execute("SELECT bool_and(rowid = n) FROM data").fetchall() == [(True,)]
         assert connection.execute(limit).fetchall() == before
+
+
+def test_statements_that_lack_memory_together_are_run_one_after_the_other(tmp_path: Path) -> None:
+    queries = [f"CREATE TABLE {name} AS SELECT len(list(range)) AS n FROM range(3_000_000)" for name in "ab"]
+    with hold_table(size=0, width=1, scratch=tmp_path, limits=Limits(memory=90_000_000)) as connection:
+        execute_together(connection, queries)
+
+        assert connection.execute("FROM a, b").fetchall() == [(3_000_000, 3_000_000)]
+
+
+def test_a_statement_that_fails_beside_another_is_told(tmp_path: Path) -> None:
+    with (
+        hold_table(size=0, width=1, scratch=tmp_path, limits=DEFAULT) as connection,
+        pytest.raises(duckdb.CatalogException),
+    ):
+        execute_together(connection, ["SELECT 1", "FROM nowhere"])
+
+
+@pytest.mark.parametrize("rows", [3, 9_999, 102_400, 276_481, 3_000_001])
+def test_a_sample_has_enough_rows_of_every_tenth_of_a_table(tmp_path: Path, rows: int) -> None:
+    with hold_table(size=0, width=1, scratch=tmp_path, limits=DEFAULT) as connection:
+        connection.execute(f"CREATE TABLE data AS SELECT range AS n FROM range({rows})")
+        asked = f"SELECT count(*), count(DISTINCT n * 10 // {rows}) FROM {Local(connection).sample}"
+        ((taken, tenths),) = connection.execute(asked).fetchall()
+
+    assert min(rows, 5_000) <= taken <= 11_000
+    assert tenths == min(rows, 10)
