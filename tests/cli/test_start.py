@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -17,7 +19,7 @@ from tequio.config.cli import main
 main()
 """
 _UNUSED = {
-    "cryptography", "django", "lxml", "numpy", "openpyxl", "pydantic", "rich", "xlrd",
+    "cryptography", "django", "lxml", "numpy", "openpyxl", "pydantic", "rich", "stdnum", "xlrd",
     "tequio.tlog", "tequio.config.cli.whole", "tequio.tables.store", "tequio.tables.query",
     "tequio.tables.reading.workbook", "tequio.tables.reading.jsons", "tequio.tables.reading.geo",
 }  # fmt: skip
@@ -33,3 +35,31 @@ def test_the_check_of_a_csv_loads_no_other_reader_and_no_other_command(tmp_path:
     assert done.returncode == 0
     assert "duckdb" in loaded
     assert not loaded & _UNUSED
+
+
+@pytest.mark.parametrize(
+    ("rows", "code"), [("Puente,12\nEscuela,3\n", 0), ("Puente,12\nPuente,12\n", 4), ("Puente,12\nC,1\nD,2,3\n", 1)]
+)
+def test_a_check_ends_with_its_code_and_all_its_output_and_leaves_nothing(tmp_path: Path, rows: str, code: int) -> None:
+    file, scratch = tmp_path / "obras.csv", tmp_path / "scratch"
+    file.write_text(f"obra,monto\n{rows}")
+    scratch.mkdir()
+    command = [str(Path(sys.executable).with_name("tequio")), "data", "check", str(file), "--json"]
+
+    done = subprocess.run(command, capture_output=True, text=True, env={**os.environ, "TMPDIR": str(scratch)})
+
+    assert (done.returncode, json.loads(done.stdout)["rows"]) == (code, 2)
+    assert not list(scratch.iterdir())
+
+
+def test_a_full_disk_is_told_in_words_where_there_is_no_installation(tmp_path: Path) -> None:
+    file = tmp_path / "obras.csv"
+    file.write_text("obra,monto\nPuente,12\n")
+    command = [str(Path(sys.executable).with_name("tequio")), "data", "check", str(file)]
+
+    with open("/dev/full", "w") as full:
+        done = subprocess.run(command, stdout=full, stderr=subprocess.PIPE, text=True, env={"LC_ALL": "C.UTF-8"})
+
+    assert done.returncode == 1
+    assert "A disk is full" in done.stderr
+    assert "Traceback" not in done.stderr

@@ -1,6 +1,8 @@
 """The command `tequio`."""
 
+import atexit
 import gc
+import os
 import sys
 
 from tequio.kit import renames
@@ -19,3 +21,26 @@ def main() -> None:
     from tequio.config.cli.quick import NO_HELP
 
     app(words, prog_name="tequio", default_map=NO_HELP)
+
+
+def run() -> None:
+    """Run it as a process of its own. After a check Python need not take its modules apart (decision 0027)."""
+    codes: list[int] = []
+    atexit.register(_leave, codes)  # the first is called last, when all threads and other handlers have ended
+    try:
+        main()
+    except SystemExit as end:
+        if sys.argv[1:3] == ["data", "check"] and isinstance(end.code, int):
+            codes.append(end.code)
+        raise
+
+
+def _leave(codes: list[int]) -> None:
+    if not codes:
+        return
+    try:
+        for stream in filter(None, (sys.stderr, sys.stdout)):
+            stream.flush()
+    except OSError:
+        os._exit(codes[0] or 1)
+    os._exit(codes[0])

@@ -64,6 +64,8 @@ def _explain_files(error: OSError) -> Trouble | None:
     """Tell of a disk, a folder or a file."""
     if not error.filename and error.errno not in (*_FULL, errno.EROFS):
         return None
+    if not error.filename and error.errno in _FULL and not settings.configured:  # `tequio data` has no home
+        return Trouble(_("A disk is full"), _("make room where it writes and in the temporary folder, and do it again"))
     place = Path(os.fsdecode(error.filename or settings.HOME))
     if error.errno in _FULL:
         return _full(place)

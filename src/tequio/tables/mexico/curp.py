@@ -10,8 +10,7 @@ from __future__ import annotations
 
 import re
 
-from stdnum.mx import curp as stdnum
-
+from tequio.tables.mexico.digits import find_number
 from tequio.tables.mexico.inegi import STATES
 from tequio.tables.mexico.shape import compact, is_date
 
@@ -35,7 +34,7 @@ def has_shape(text: str) -> bool:
 
 def check_digit(first: str) -> str:
     """Return the check digit of a CURP's first 17 characters, in capitals."""
-    return str(stdnum.calc_check_digit(first))
+    return str(find_number("mx", "curp").calc_check_digit(first))
 
 
 def is_valid(text: str) -> bool:

@@ -10,8 +10,7 @@ from __future__ import annotations
 
 import re
 
-from stdnum.mx import rfc as stdnum
-
+from tequio.tables.mexico.digits import find_number
 from tequio.tables.mexico.shape import compact, is_date
 
 HEADER = r"\brfcs?\b|\bregistro federal (de|del) (los )?(contribuyentes?|causantes?)\b"
@@ -47,7 +46,7 @@ def is_company(text: str) -> bool:
 
 def check_digit(first: str) -> str:
     """Return the check digit of an RFC's first 11 (company) or 12 (person) characters, in capitals."""
-    return str(stdnum.calc_check_digit(first))
+    return str(find_number("mx", "rfc").calc_check_digit(first))
 
 
 def is_valid(text: str) -> bool:

@@ -1,7 +1,7 @@
 """The keys of persons in other countries that write Spanish, and which of the same shape are a company's.
 
-Check digits are python-stdnum's, which imports a country when it is first asked for; for Guatemala and Uruguay, which
-it lacks, the calculation on which public validators agree.
+Check digits are python-stdnum's; for Guatemala and Uruguay, which it lacks, the calculation on which public validators
+agree.
 
 12.345.678-5 · 12345678Z · X1234567L · 20-12345678-6 · 1234 56789 0101 · 1.234.567-2
 """
@@ -10,12 +10,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from functools import cache
 from operator import mul
-from typing import Any
 
-from stdnum import get_cc_module
-
+from tequio.tables.mexico.digits import find_number
 from tequio.tables.mexico.shape import compact
 
 _BETWEEN = r"\b[ .:#]{0,3}(?:(?:es|[Nn]ro\.?|[Nn]o\.?|[Nn][°º]|[Nn][úu]m(?:ero)?\.?)[ :]{0,2})?"
@@ -80,18 +77,13 @@ def bare_key(text: str) -> str:
     return compact(_TOLD.sub("", text.strip().removesuffix(".0")).replace("/", "").replace(",", ""))
 
 
-@cache
-def _number_of(country: str, name: str) -> Any:
-    return get_cc_module(country, name)
-
-
 def _weigh(digits: str, weights: Iterable[int]) -> int:
     return sum(map(mul, map(int, digits), weights))
 
 
 def is_rut(key: str) -> bool:
     """Tell whether the last of a Chilean RUT or RUN is right."""
-    return bool(key[-1] == _number_of("cl", "rut").calc_check_digit(key[:-1]))
+    return bool(key[-1] == find_number("cl", "rut").calc_check_digit(key[:-1]))
 
 
 def is_company_rut(text: str) -> bool:
@@ -105,12 +97,12 @@ def is_company_rut(text: str) -> bool:
 
 def is_nif(key: str) -> bool:
     """Tell whether the letter of a Spanish DNI, NIE or NIF of a person is right. A company's begins otherwise."""
-    return bool(_number_of("es", "nif").is_valid(key.zfill(9) if key[0].isdecimal() else key))
+    return bool(find_number("es", "nif").is_valid(key.zfill(9) if key[0].isdecimal() else key))
 
 
 def is_cuil(key: str) -> bool:
     """Tell whether the last digit of an Argentine CUIL or CUIT is right."""
-    return bool(key[-1] == _number_of("ar", "cuit").calc_check_digit(key[:-1]))
+    return bool(key[-1] == find_number("ar", "cuit").calc_check_digit(key[:-1]))
 
 
 def is_cui(key: str) -> bool:
@@ -120,7 +112,7 @@ def is_cui(key: str) -> bool:
 
 def is_ecuadorian(key: str) -> bool:
     """Tell whether ten digits are a cédula of Ecuador: a province, and Luhn's check digit."""
-    return bool(_number_of("ec", "ci").is_valid(key))
+    return bool(find_number("ec", "ci").is_valid(key))
 
 
 def is_uruguayan(key: str) -> bool:
@@ -137,4 +129,4 @@ def is_ruc(key: str) -> bool:
     """Tell whether the check digit of a person's RUC is right."""
     if len(key) != 11:
         return is_ecuadorian(key[:10])
-    return bool(key[-1] == _number_of("pe", "ruc").calc_check_digit(key))
+    return bool(key[-1] == find_number("pe", "ruc").calc_check_digit(key))
