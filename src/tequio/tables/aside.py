@@ -105,6 +105,8 @@ class Held:
         one, two, *others = map(quote_name, self.columns)
         lone = " AND ".join([f"({one} IS NULL OR {two} IS NULL)", *(f"{other} IS NULL" for other in others)])
         starts = [f"regexp_matches(coalesce({one}, {two}), {quote_text(first)})"]
+        if not any(map(str.isdigit, one + two)):  # then neither a header nor a total begins with a digit
+            starts = [f"CASE WHEN {one} >= '0' AND {one} < ':' THEN false ELSE {starts[0]} END"]
         starts += (f"starts_with({two}, {quote_text(word)})" for word in second)
         most = min(_MOST_SUSPECTS, _MOST_CELLS // len(self.columns))
         found = {

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables.doubts import find_doubts
+from tequio.tables.engine import count_threads
 from tequio.tables.finding import Finding, Severity, error, note, warning
 from tequio.tables.guessing import Guessing
 from tequio.tables.kinds.reading import Kind, Reading
@@ -65,7 +66,7 @@ def assess(
     The rules may name lists: those of `catalogues`, by name, and the built-in ones (mexico.lists). `before` says how
     many rows the last version has.
     """
-    on = Local(table.connection)
+    on = Local(table.connection, threads=count_threads(table.connection))
     guessing = Guessing(on, [one for one in table.columns if not (schema and one in schema.readings)], table.rows)
     lacking = schema.lacking(table.columns) if schema else []
     given = [one for one in (schema.rules if schema else ()) if not set(one.columns) & set(lacking)]
@@ -75,7 +76,9 @@ def assess(
     while True:
         readings, rules = {**guessing.readings, **(schema.readings if schema else {})}, [*given, *guessing.rules]
         profile = Profile(table.columns, readings, *sample_values(on, readings, table.columns))
-        checked = checking.check(on, rules, readings, catalogues=lists, measures=profile, number=table.number)
+        checked = checking.check(
+            on, rules, readings, catalogues=lists, measures=profile, number=table.number, spread=on.spread
+        )
         if not guessing.revise(checked):
             break
     suspicions = _suspect(table, readings, checked) if is_personal else []

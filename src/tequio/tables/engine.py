@@ -85,6 +85,12 @@ def interrupt_after(connection: duckdb.DuckDBPyConnection, seconds: float) -> It
         watcher.join()
 
 
+def count_threads(connection: duckdb.DuckDBPyConnection) -> int:
+    """Return how many threads a database works with."""
+    ((threads,),) = connection.execute("SELECT current_setting('threads')").fetchall()
+    return int(threads)
+
+
 def block_bytes(width: int) -> int:
     """Return the size of a block for a table of so many columns: whoever reads or writes it holds one of each."""
     return max(_LEAST_BLOCK, _BLOCK >> ((max(width, 1) - 1) // _NARROW).bit_length())

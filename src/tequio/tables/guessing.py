@@ -32,7 +32,7 @@ class Guessing:
     def __init__(self, on: Local, columns: Sequence[str], rows: int) -> None:
         sampled = min(_SAMPLE, max(_FIRST, _SAMPLE_CELLS // max(len(columns), 1)))
         self.on, self.step, self.rounds = on, max(1, rows // sampled), 0
-        self._sampled = f"{on.table} WHERE {on.evenly(rows, sampled)} OR {on.row} < {_FIRST}"
+        self._sampled = on.select_some(rows, sampled, first=_FIRST)
         self.sample = self.take_sample(columns)
         self.times = {name: Counter(filter(None, cells)) for name, cells in self.sample.items()}
         self.guesses = {name: judge(times, name=name) for name, times in self.times.items()}

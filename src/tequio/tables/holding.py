@@ -80,8 +80,7 @@ def execute_together(connection: duckdb.DuckDBPyConnection, queries: Sequence[st
             return True
         return False
 
-    ((threads,),) = connection.execute("SELECT current_setting('threads')").fetchall()
-    with ThreadPoolExecutor(threads) as pool:
+    with ThreadPoolExecutor(engine.count_threads(connection)) as pool:
         done = list(pool.map(is_done, queries))
     for query, was_done in zip(queries, done, strict=True):
         if not was_done:

@@ -144,7 +144,8 @@ def sample_values(
         middle |= {one: (half[0], half[1]) for one, half in zip(some, found, strict=True) if half}
     written = [one for one in columns if readings.get(one, TEXT).kind in (*_NUMERIC, Kind.DATE, Kind.DATETIME)]
     ((rows,),) = on.rows(f"SELECT count(*) FROM {on.sample}")
-    return middle, {one: _ways(on, language, one, max(1, rows // _WRITTEN)) for one in written}
+    ways = on.spread(lambda one: _ways(on, language, one, max(1, rows // _WRITTEN)), written)
+    return middle, dict(zip(written, ways, strict=True))
 
 
 def _ways(on: Local, language: Language, column: str, step: int) -> tuple[str, ...]:

@@ -6,9 +6,9 @@ read as its column's kind is shown to Python, each distinct cell once; whatever 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, Protocol
 
 from tequio.kit.tongue import gettext_noop as _
@@ -23,6 +23,7 @@ from tequio.tables.rules.scan import ROW, Scan, in_batches, read
 
 MOST_ODD = 10_000  # distinct cells of a column that Python is shown
 _LONGEST = 200  # characters of a cell in an example
+Spread = Callable[[Callable[[Any], Any], Iterable[Any]], Iterable[Any]]  # as `map`
 
 
 @dataclass(frozen=True)
@@ -68,20 +69,19 @@ def check(
     catalogues: Mapping[str, Catalogue] | None = None,
     measures: Measures | None = None,
     number: Callable[[int], int] = lambda row: row + 1,
+    spread: Spread = map,
 ) -> Checked:
     """Count what breaks each rule, and what `measures` asks beside.
 
-    `number` turns the place of a row in the table into its number in the file.
+    `number` turns the place of a row in the table into its number in the file. `spread` runs the small questions.
     """
     ((rows,),) = on.rows(f"SELECT count(*) FROM {on.table}")
     columns = measures.columns if measures else list(dict.fromkeys(one for rule in rules for one in rule.columns))
     counting = _Counting(on, rules, readings, measures, on.few(columns))
-    counting.run(columns)
+    counting.run(columns, spread)
     apart = _Apart(on, counting.language, catalogues or {}, rows, number)
-    results = tuple(
-        apart.result(rule) if isinstance(rule.test, Unique | Listed | Drift) else counting.result(place, number)
-        for place, rule in enumerate(rules)
-    )
+    counted = dict(zip(counting.tests, spread(partial(counting.result, number=number), counting.tests), strict=True))
+    results = tuple(counted.get(place) or apart.result(rule) for place, rule in enumerate(rules))
     return Checked(rows, results, counting.odd, counting.measured, counting.few, counting.unread)
 
 
@@ -111,11 +111,14 @@ class _Counting:
         """How the rules are said, as far as the odd cells are known."""
         return self.on.language(self.readings, self.odd)
 
-    def run(self, columns: Sequence[str]) -> None:
+    def run(self, columns: Sequence[str], spread: Spread) -> None:
         """Count everything: what compares values comes last, when all odd ones are known."""
         homes = {place: self._home(place) for place in self.tests}
-        for column, scan in self.few.items():
-            self._count_faults(scan, [place for place, home in homes.items() if home == column], [column])
+
+        def count_few(column: str) -> None:
+            self._count_faults(self.few[column], [place for place, home in homes.items() if home == column], [column])
+
+        list(spread(count_few, self.few))
         rest = [place for place, home in homes.items() if not home and place not in self.compared]
         *batches, last = in_batches([one for one in columns if one not in self.few]) or [[]]
         for some in batches:

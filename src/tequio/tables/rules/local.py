@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
-from typing import Any
+from threading import local
+from typing import Any, TypeVar
 
 import duckdb
 
@@ -19,15 +21,19 @@ _SAMPLE = 5_000  # rows, of the whole table, that tell which columns have few di
 _STRETCHES, _STRETCH = 25, 2_048  # at least so many, of the rows that DuckDB reads at once
 _SURELY_FEW = 500
 _FEW = 0.8  # of the rows of the sample
+Item = TypeVar("Item")
+Done = TypeVar("Done")
 
 
 class Local:
-    """A table of a DuckDB database."""
+    """A table of a DuckDB database. With more `threads` than one, it leaves tables of its own there for all to see."""
 
     row = "rowid"
 
-    def __init__(self, connection: duckdb.DuckDBPyConnection, table: str = "data") -> None:
-        self.connection, self.table = connection, table
+    def __init__(self, connection: duckdb.DuckDBPyConnection, table: str = "data", *, threads: int = 1) -> None:
+        self.connection, self.table, self._threads = connection, table, threads
+        self._create = "CREATE OR REPLACE TABLE" if threads > 1 else "CREATE OR REPLACE TEMP TABLE"
+        self._mine = local()
 
     def language(self, readings: Mapping[str, Reading], odd: Odd | None = None) -> Language:
         """Return how it says the rules."""
@@ -35,7 +41,19 @@ class Local:
 
     def rows(self, sql: str) -> list[tuple[Any, ...]]:
         """Return what a question gives."""
-        return self.connection.execute(sql).fetchall()
+        return getattr(self._mine, "cursor", self.connection).execute(sql).fetchall()
+
+    def spread(self, work: Callable[[Item], Done], items: Iterable[Item]) -> list[Done]:
+        """Do some work for each item on all threads: a small question is mostly planning, which uses only one."""
+        if self._threads == 1:
+            return list(map(work, items))
+
+        def work_apart(item: Item) -> Done:
+            with self.connection.cursor() as self._mine.cursor:
+                return work(item)
+
+        with ThreadPoolExecutor(self._threads) as pool:
+            return list(pool.map(work_apart, items))
 
     def few(self, columns: Sequence[str]) -> Mapping[str, Scan]:
         """Return the different cells of those columns that have few of them."""
@@ -52,13 +70,20 @@ class Local:
         ((count,),) = self.rows(f"SELECT count(*) FROM {self.table}")
         name_ = quote_name(f"sample {self.table}")
         self.connection.execute(
-            f"CREATE OR REPLACE TEMP TABLE {name_} AS "
-            f"SELECT * FROM {self.table} WHERE {self.evenly(count, _SAMPLE)} "
+            f"{self._create} {name_} AS "
+            f"SELECT * FROM {self.table} WHERE {self._evenly(count, _SAMPLE)} "
             f"ORDER BY {self.row}"  # which lets all threads read
         )
         return name_
 
-    def evenly(self, rows: int, least: int) -> str:
+    def select_some(self, rows: int, least: int, *, first: int) -> str:
+        """Return, as a source, its first rows and at least so many that lie evenly in it; a large table is not read."""
+        if rows < 2 * _SAMPLE:
+            return f"{self.table} WHERE {self._evenly(rows, least)} OR {self.row} < {first}"
+        later = f"{self._evenly(_SAMPLE, least)} AND {self.row} >= {first * _SAMPLE // rows + 1}"
+        return f"(FROM {self.table} WHERE {self.row} < {first} UNION ALL FROM {self.sample} WHERE {later})"
+
+    def _evenly(self, rows: int, least: int) -> str:
         """Return what is true of at least so many of its rows, which lie evenly in it.
 
         In a large table they lie in some stretches, and what stands between these is not even read.
@@ -70,8 +95,7 @@ class Local:
     def _gather_few(self, column: str) -> Scan:
         table, cell = self._table_name("few", column), quote_name(column)
         self.connection.execute(
-            f"CREATE OR REPLACE TEMP TABLE {table} AS "
-            f"SELECT {cell}, count(*) AS {quote_name(TIMES)} FROM {self.table} GROUP BY 1"
+            f"{self._create} {table} AS SELECT {cell}, count(*) AS {quote_name(TIMES)} FROM {self.table} GROUP BY 1"
         )
         return Scan(table, quote_name(TIMES))
 
@@ -81,7 +105,7 @@ class Local:
         for column in columns:
             table, cell = self._table_name("read", column), quote_name(column)
             self.connection.execute(
-                f"CREATE OR REPLACE TEMP TABLE {table} AS SELECT {cell} AS {quote_name(CELL)}, "
+                f"{self._create} {table} AS SELECT {cell} AS {quote_name(CELL)}, "
                 f"{language.value(column)} AS {quote_name(VALUE)} FROM {few[column].source} WHERE {cell} IS NOT NULL"
             )
             known[column] = f"{table}.{quote_name(VALUE)}"

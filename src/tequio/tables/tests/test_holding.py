@@ -12,8 +12,10 @@ from tequio.tables.assessment import assess
 from tequio.tables.holding import execute_together, fill_table, hold_table
 from tequio.tables.limits import DEFAULT, SPARING, Limits
 from tequio.tables.reading.opening import open_table
+from tequio.tables.rules import schema
 from tequio.tables.rules.local import Local
 from tequio.tables.store.publishing import publish
+from tequio.tables.tests import planted
 
 WHERE = "SELECT path IS NOT NULL FROM duckdb_databases() WHERE database_name = current_database()"
 
@@ -90,3 +92,17 @@ def test_a_sample_has_enough_rows_of_every_tenth_of_a_table(tmp_path: Path, rows
 
     assert min(rows, 5_000) <= taken <= 11_000
     assert tenths == min(rows, 10)
+
+
+def test_two_threads_find_what_one_finds_in_the_same_order(tmp_path: Path) -> None:
+    planted.write(tmp_path / "x.csv", most_bytes=600_000)
+    found = []
+    for threads in (1, 2):
+        source = open_table(tmp_path / "x.csv", scratch=tmp_path)
+        with loading.load_table(source, scratch=tmp_path, limits=Limits(threads=threads)) as table:
+            found += [assess(table, schema=rules) for rules in (None, schema.parse(planted.SCHEMA))]
+
+    assert [(one.findings, one.results, one.odd) for one in found[:2]] == [
+        (one.findings, one.results, one.odd) for one in found[2:]
+    ]
+    assert sum(one.count for one in found[1].results) > 10
