@@ -214,8 +214,9 @@ def _find_examples(
     language = on.language({})
     cells = ", ".join(language.name(column) for column in columns)
     if scan is None or scan.source == on.table:
-        # Without an order it stops at the last of them; the table is in the order of the file.
-        asked = f"SELECT {on.row}, {cells} FROM {on.table} WHERE {where} LIMIT {MOST_EXAMPLES}"
+        # Without an order it stops at the last of them, and keeps that of the file; but not through a subquery.
+        order = "ORDER BY 1" if "(SELECT " in where else ""
+        asked = f"SELECT {on.row}, {cells} FROM {on.table} WHERE {where} {order} LIMIT {MOST_EXAMPLES}"
     else:
         asked = (
             f"SELECT {language.name(ROW)}, {cells} FROM {scan.source} WHERE {where} ORDER BY 1 LIMIT {MOST_EXAMPLES}"

@@ -10,10 +10,13 @@ import pytest
 from tequio.tables import loading
 from tequio.tables.assessment import assess
 from tequio.tables.holding import execute_together, fill_table, hold_table
+from tequio.tables.kinds.reading import Kind, Reading
 from tequio.tables.limits import DEFAULT, SPARING, Limits
 from tequio.tables.reading.opening import open_table
 from tequio.tables.rules import schema
+from tequio.tables.rules.checking import check
 from tequio.tables.rules.local import Local
+from tequio.tables.rules.rule import Listed, Readable, Rule
 from tequio.tables.store.publishing import publish
 from tequio.tables.tests import planted
 
@@ -106,3 +109,16 @@ def test_two_threads_find_what_one_finds_in_the_same_order(tmp_path: Path) -> No
         (one.findings, one.results, one.odd) for one in found[2:]
     ]
     assert sum(one.count for one in found[1].results) > 10
+
+
+def test_examples_are_the_first_rows_however_many_threads_look_for_them(tmp_path: Path) -> None:
+    rules = [Rule("edad.type", Readable("edad")), Rule("edad.list", Listed(("edad",), "edades"))]
+    with hold_table(size=10**7, width=1, scratch=tmp_path, limits=SPARING) as connection:
+        connection.execute("CREATE TABLE data AS SELECT if(range % 2_000 = 6, 'x', '1') AS edad FROM range(200_000)")
+        turns = [
+            check(Local(connection), rules, {"edad": Reading(Kind.INTEGER)}, catalogues={"edades": [("1",)]})
+            for _turn in range(10)
+        ]
+
+    told = {tuple(one.row for one in result.examples) for turn in turns for result in turn.results}
+    assert told == {tuple(range(7, 20_000, 2_000))}
