@@ -48,6 +48,8 @@ def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Itera
             "SET checkpoint_threshold = '1000TB'; PRAGMA disable_checkpoint_on_shutdown; "
             # Nothing is packed, and each group of rows is written as soon as it is full.
             "SET force_compression = 'uncompressed'; SET write_buffer_row_group_count = 1; "
+            # Blocks come and go all the time: those of a pool need not be asked of the system again.
+            f"SET block_allocator_memory = '{min(limits.held, limits.memory) // 2}B'; "
             f"ATTACH {path} AS held (RECOVERY_MODE no_wal_writes, ROW_GROUP_SIZE {rows}); "
             "USE held; DETACH memory"  # cursors begin in the first database that there is
         )
