@@ -41,11 +41,14 @@ def explain_refusal(refused: Refused) -> tuple[int, str]:
     return _STATUS.get(refused.code, 400), refused.say(translation)
 
 
+def send_kept(request: HttpRequest, version: Version) -> HttpResponse | None:
+    """Answer an address again with the bytes that this process kept of it, if any."""
+    written = find_written(version, _write_address(request))
+    return written and _send_answer(request, written)
+
+
 def answer_version(request: HttpRequest, version: Version) -> HttpResponse:
     """Answer the question of an address to a version whose rows everybody may read."""
-    address = f"{settings.BASE_URL}{request.path}?{request.META.get('QUERY_STRING', '')}"
-    if written := find_written(version, address):
-        return _send_answer(request, written)
     try:
         read = WishReader(name_fields(tuple(list_types(version).items())), request.GET.lists())
         if read.problems:
@@ -58,9 +61,13 @@ def answer_version(request: HttpRequest, version: Version) -> HttpResponse:
     except Refused as refused:
         status, sentence = explain_refusal(refused)
         return answer_problem(status, _("The question was not answered"), sentence)
-    keep_written(version, address, written)
+    keep_written(version, _write_address(request), written)
     held.content = written.content
     return held
+
+
+def _write_address(request: HttpRequest) -> str:
+    return f"{settings.BASE_URL}{request.path}?{request.META.get('QUERY_STRING', '')}"
 
 
 def _send_answer(request: HttpRequest, written: Written) -> HttpResponse:

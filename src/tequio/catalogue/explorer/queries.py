@@ -12,7 +12,7 @@ from tequio.catalogue.explorer.vocab import MONTH, YEAR, Holds, Test
 from tequio.catalogue.explorer.wish import Grouping, Wish
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import ask_version
-from tequio.catalogue.queries.datasets import has_rows
+from tequio.catalogue.queries.datasets import readable_versions
 from tequio.kit.prepared import prepared
 from tequio.tables.query.question import Measure, Question
 from tequio.tables.query.serving import Result
@@ -24,13 +24,13 @@ FEW_NUMBERS = 12
 
 @prepared
 def _read_versions(place: str, public_id: str, number: int) -> QuerySet[Version]:
-    found = Version.objects.filter(dataset__jurisdiction__slug=place, dataset__public_id=public_id, number=number)
-    return found.select_related("dataset").only("number", "standing", "sha256", "rows", "dataset__state").order_by()
+    found = readable_versions().filter(dataset__jurisdiction__slug=place, dataset__public_id=public_id, number=number)
+    return found.only("number", "sha256", "rows").order_by()
 
 
 def find_readable(place: str, public_id: str, number: int) -> Version | None:
     """Return a version whose rows everybody may read now, with no more of it than answering takes."""
-    return next(filter(has_rows, _read_versions(place, public_id, number)), None)
+    return next(iter(_read_versions(place, public_id, number)), None)
 
 
 def count_rows(version: Version, wish: Wish) -> int:

@@ -9,11 +9,11 @@ from typing import Any
 
 from django.db.models import Prefetch, Q, QuerySet
 
-from tequio.catalogue.models import Dataset, Version
+from tequio.catalogue.models import Dataset
 from tequio.catalogue.planning.models import PlanDeadline, PlanLine, PublicationPlan
 from tequio.catalogue.planning.vocab import Keeping
-from tequio.catalogue.queries.datasets import of_institution
-from tequio.catalogue.vocab import Standing, State
+from tequio.catalogue.queries.datasets import of_institution, readable_versions
+from tequio.catalogue.vocab import State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
@@ -37,8 +37,7 @@ def datasets_to_plan(institution: Institution) -> QuerySet[Dataset]:
 
 def publication_plans() -> QuerySet[PublicationPlan]:
     """Return every plan, with its lines and the versions that may keep them."""
-    standing = Version.objects.filter(standing=Standing.PUBLISHED, dataset__state=State.PUBLISHED)
-    versions = standing.only("dataset", "published_at").order_by("number")
+    versions = readable_versions().only("dataset", "published_at").order_by("number")
     return PublicationPlan.objects.select_related("jurisdiction", "institution__jurisdiction").prefetch_related(
         Prefetch("lines", PlanLine.objects.select_related("dataset__jurisdiction")),
         Prefetch("lines__dataset__versions", versions, to_attr="standing_versions"),

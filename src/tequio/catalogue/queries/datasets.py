@@ -72,6 +72,11 @@ def has_rows(version: Version) -> bool:
     return version.standing == Standing.PUBLISHED and version.dataset.state == State.PUBLISHED
 
 
+def readable_versions() -> QuerySet[Version]:
+    """Return the versions that `has_rows` is true of."""
+    return Version.objects.filter(standing=Standing.PUBLISHED, dataset__state=State.PUBLISHED)
+
+
 def with_same_rows(version: Version) -> QuerySet[Version]:
     """Return the other versions, of any dataset, that have the rows of one: their CSV is the same."""
     own = Distribution.objects.filter(version=version, shape=Shape.CSV).values("sha256")

@@ -158,8 +158,18 @@ def test_an_answer_costs_one_query_whoever_asks_and_is_counted(
     client.get(url, headers={"User-Agent": "Googlebot/2.1"})
 
     assert (again.content, again["ETag"], again.json()["total"]) == (first.content, first["ETag"], 16)
-    assert (again["X-Frame-Options"], "Content-Security-Policy" in again) == ("DENY", True)
+    assert (again["X-Frame-Options"], again["X-Content-Type-Options"]) == ("DENY", "nosniff")
+    assert again["Content-Security-Policy"] == "default-src 'none'; frame-ancestors 'none'"
+    assert (again["Content-Length"], again["Cache-Control"]) == (str(len(first.content)), "no-cache")
     assert counted == [(world.version.dataset.public_id, "calls")] * 2
+
+
+def test_a_refusal_is_in_the_language_of_whoever_asks(world: SimpleNamespace, client: Client) -> None:
+    url = f"{world.url}tabla.json?orden=nada"
+
+    titles = [client.get(url, headers={"Accept-Language": one}).json()["title"] for one in ("en", "es", "en")]
+
+    assert titles[0] == titles[2] == "The question is not understood" != titles[1]
 
 
 def test_a_kept_answer_is_for_its_own_address_alone(world: SimpleNamespace, client: Client) -> None:
