@@ -148,8 +148,13 @@ def test_columns_that_single_people_out_are_made_coarser_or_counted(world: Any) 
 
     post(world, upload, "columnas/", do0="bands", do1="leave", do2="leave", do3="leave")
     upload = check_here(upload, AT)
+    assert (upload.stage, Version.objects.count()) == (Stage.UNDECIDED, 0)
+    assert "con eso basta: edad." in read_page(world, upload)
+
+    post(world, upload, "columnas/", do0="drop", do1="leave", do2="leave", do3="leave")
+    upload = check_here(upload, AT)
     assert upload.stage == Stage.READY
-    assert upload.report["preview"][0][0] == "10 a 19"
+    assert upload.report["preview"][0] == ["Hombre", "Zona A", "Asma"]
 
     post(world, upload, "columnas/", by=["1"], do1="leave")
     upload = check_here(upload, AT)

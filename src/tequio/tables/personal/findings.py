@@ -9,7 +9,7 @@ from typing import Any
 from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Example, Finding, error, note, warning
-from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion
+from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE, Confidence, Suspicion
 
 _FOREIGN = ngettext(
     "Column “%(column)s”: 1 cell holds the %(key)s of a person.",
@@ -35,6 +35,12 @@ SAYS: dict[str, Says] = {
         "publish only counts.",
         "Together, the columns %(column)s single out the people of %(n)s rows. Leave some out, make them coarser, or "
         "publish only counts.",
+    ),
+    STILL_ALONE: ngettext(
+        "After your changes, the columns %(column)s still single out the person of 1 row. Leave out two of them, or "
+        "publish only counts.",
+        "After your changes, the columns %(column)s still single out the people of %(n)s rows. Leave out two of them, "
+        "or publish only counts.",
     ),
     "curp": ngettext("Column “%(column)s”: 1 cell holds a CURP.", "Column “%(column)s”: %(n)s cells hold a CURP."),
     "rfc": ngettext(
@@ -77,6 +83,12 @@ OFFICIAL: dict[str, Says] = {
         "Column “%(column)s”: %(n)s cells hold the RFC of a company. They are not personal data.",
     ),
 }
+_ONE_IS_ENOUGH = ngettext(
+    "After your changes, the columns %(column)s still single out the person of 1 row. Publish only counts, or leave "
+    "out one of these, which is enough: %(enough)s.",
+    "After your changes, the columns %(column)s still single out the people of %(n)s rows. Publish only counts, or "
+    "leave out one of these, which is enough: %(enough)s.",
+)
 _OFFICIAL_CONTACT = ngettext(
     "Column “%(column)s”: 1 cell looks like contact data of an institution. See that it is nobody's own.",
     "Column “%(column)s”: %(n)s cells look like contact data of an institution. See that they are nobody's own.",
@@ -104,6 +116,7 @@ def _suspicion_findings(one: Suspicion) -> list[Finding]:
         if one.column != one.together[0]:
             return []
         one = replace(one, column=", ".join(one.together))
+        key = {"enough": ", ".join(one.enough)} if one.enough else {}
     if not one.cells and not one.unchecked:
         says = _OTHER_SHAPE if one.filled else _EMPTY
         return [note("personal-header", says, column=one.column, count=one.filled, kind=one.kind)]
@@ -116,7 +129,7 @@ def _suspicion_findings(one: Suspicion) -> list[Finding]:
         found.append(
             say(
                 code,
-                SAYS[one.kind],
+                _ONE_IS_ENOUGH if one.enough else SAYS[one.kind],
                 count=one.cells,
                 column=one.column,
                 at=at,

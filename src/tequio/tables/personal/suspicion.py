@@ -8,6 +8,7 @@ from enum import IntEnum, StrEnum
 from tequio.kit.tongue import gettext_noop as _
 
 COMBINATION = "combination"  # the kind of columns that single a person out together
+STILL_ALONE = "still-alone"  # and of those that do so after a treatment
 
 
 class Confidence(StrEnum):
@@ -40,6 +41,7 @@ class Suspicion:
     name announces a kind, and in which no cell has its shape, has 0 cells. `rows` are numbers of a few rows.
 
     Of a COMBINATION there is one for each of the columns that are `together`; its `cells` are the rows that are alone.
+    So of STILL_ALONE, where leaving out any one of the columns that are `enough` leaves no row alone.
     """
 
     kind: str
@@ -52,6 +54,7 @@ class Suspicion:
     official: bool = False
     rows: tuple[int, ...] = ()
     together: tuple[str, ...] = ()
+    enough: tuple[str, ...] = ()
 
     @property
     def share(self) -> float:

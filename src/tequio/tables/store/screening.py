@@ -1,8 +1,8 @@
 """From the table that was delivered to the one that may be published: treated as was decided, and searched again.
 
 Leaving out a column never clears another one of its suspicion; only columns that single people out together are judged
-by what is left. A treated table is sorted by its own cells and numbered anew: the order of a file that was sorted by
-name would tell the names.
+by what is left, ranges and years included. A treated table is sorted by its own cells and numbered anew: the order of a
+file that was sorted by name would tell the names.
 """
 
 from __future__ import annotations
@@ -23,8 +23,9 @@ from tequio.tables.mexico.shape import words
 from tequio.tables.personal import decisions as deciding
 from tequio.tables.personal import treatment
 from tequio.tables.personal.decisions import Decisions, Do
+from tequio.tables.personal.remaining import suspect_remaining
 from tequio.tables.personal.scan import scan
-from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion
+from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE, Confidence, Suspicion
 from tequio.tables.reports.mending import list_columns
 
 # By column, the kinds of personal data that somebody had before them when deciding, and how sure each was.
@@ -99,6 +100,7 @@ def treat_table(held: Held, decided: Decisions, seen: Seen) -> Screened:
         treated = treatment.apply(connection, "data", decided, "treated")
     except Unreadable as problem:
         return Screened(held.table, held.found, first, undecided, problem=problem)
+    alone = _find_still_alone(held, decided, first)
     connection.execute("DROP TABLE data")
     connection.execute("CREATE TABLE data AS SELECT COLUMNS(*)::VARCHAR FROM treated ORDER BY ALL")
     connection.execute("DROP TABLE treated")
@@ -112,14 +114,30 @@ def treat_table(held: Held, decided: Decisions, seen: Seen) -> Screened:
         *(one for one in undecided if one.kind != COMBINATION),
         *deciding.find_undecided(again, decided),
         *(one for one in fresh if _is_news(one, seen) and not (decided.by and one.kind == COMBINATION)),
+        *(() if _is_answered_for(alone, decided, seen) else alone),
     ]
-    return Screened(table, found, [*first, *fresh], left, True, treated.findings())
+    return Screened(table, found, [*alone, *first, *fresh], left, True, treated.findings())
+
+
+def _find_still_alone(held: Held, decided: Decisions, first: Sequence[Suspicion]) -> list[Suspicion]:
+    """Measure the treated table again, if a column that singled people out was changed. Counts hide who is alone."""
+    altered = list_altered(held.table.columns, decided)
+    if decided.by or not any(one.kind == COMBINATION and one.column in altered for one in first):
+        return []
+    return suspect_remaining(held.table.connection, "treated", held.table.columns, first, held.table.number)
+
+
+def _is_answered_for(alone: Sequence[Suspicion], decided: Decisions, seen: Seen) -> bool:
+    """Tell whether somebody read that rows are still alone, decided about each column, and gave a reason for one."""
+    chosen = [decided.find(one.column) for one in alone]
+    has_reason = any(one and one.do is Do.KEEP for one in chosen)
+    return has_reason and all(chosen) and not any(_is_news(one, seen) for one in alone)
 
 
 def offer_coarser(found: Assessment, suspicions: Sequence[Suspicion], column: str) -> list[Do]:
     """Return the ways in which a column can be made coarser; a key, a name or a text has none."""
     kinds = {one.kind for one in suspicions if one.column == column}
-    if not kinds <= {COMBINATION, "birth", "coordinates"}:
+    if not kinds <= {COMBINATION, STILL_ALONE, "birth", "coordinates"}:
         return []
     kind = next((one.reading.kind for one in found.columns if one.name == column), Kind.STRING)
     if "birth" in kinds or kind in (Kind.DATE, Kind.DATETIME):

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.uploads.models import Upload, choose_sentence
 from tequio.tables.personal.small import LEAST
-from tequio.tables.personal.suspicion import COMBINATION
+from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE
 from tequio.web.forms import RefusableForm
 
 _LONGEST_REASON, _LONGEST_NOTE = 500, 2000
@@ -106,7 +106,7 @@ class DecisionsForm(ReportForm):
 
     def _add_suspect(self, place: int, suspect: Mapping[str, Any], decided: Mapping[str, Any]) -> None:
         ways = [(code, _WAYS[code][0]) for code in ("drop", *suspect["offers"], "keep")]
-        if is_shared := set(suspect["kinds"]) == {COMBINATION}:
+        if is_shared := set(suspect["kinds"]) <= {COMBINATION, STILL_ALONE}:
             ways.insert(0, (_LEAVE, _("Do not change this one, and see whether changing the others is enough")))
         way = self.fields[f"do{place}"] = forms.ChoiceField(
             label=_("What is done with “%(column)s”?") % {"column": suspect["column"]},
