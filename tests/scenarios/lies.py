@@ -15,7 +15,7 @@ from tequio.plans.models import Baseline, KeyAction, Party, Resource
 from tequio.questionnaires.models import Question
 from tequio.tracking.evaluations.models import Occasion, Score
 from tequio.tracking.models import AssessmentReply, PeriodReason, Review, Snapshot, Standing, StatusChange
-from tests.scenarios.lying import Change, add, drop, edit, forge, invent, swap
+from tests.scenarios.lying import Change, add, drop, edit, forge, invent, swap, swap_copy
 
 Tell = Callable[[Any], Change]
 
@@ -34,6 +34,11 @@ def one(model: Any, **values: Any) -> Any:
     found = model._default_manager.filter(**values).order_by("pk").first()
     assert found is not None, (model, values)
     return found
+
+
+def stored(version: Any, shape: str) -> Any:
+    """Return a stored file of a version."""
+    return version.distributions.get(shape=shape)
 
 
 def drop_milestone(w: Any) -> Change:
@@ -211,6 +216,23 @@ VOICES = (
     Lie("a version was erased for another reason", lambda w: edit(w.version_erased, reason="Nada."), field="reason"),
     Lie("a column means something else", lambda w: edit(w.shelved_column, w.shelved_first.urn, unit="km"), "text"),
     Lie("a version has other rows", lambda w: swap(w.shelved_csv, w.shelved.current.urn), "file", "csv_url"),
+    Lie("the explorer answers with another cell", lambda w: swap_copy(w.early, w.late), "cell", "2:taller"),
+    Lie("rows have other numbers", lambda w: swap(stored(w.early, "rows.parquet").blob, w.early.urn), "file"),
+    Lie("a version had no faults", lambda w: edit(w.dataset.current, quality={}), "text"),
+    Lie("no row was removed", lambda w: edit(w.late, changes=w.late.changes | {"removed": 0}), "text"),
+    Lie(
+        "a small chart is another",
+        lambda w: edit(w.layer.current.columns.get(name="arboles"), w.layer.current.urn, summary={}),
+        "text",
+    ),
+    Lie("a version has another hash", lambda w: edit(w.version_erased, sha256="0" * 64), "text"),
+    Lie("a version is older", lambda w: edit(w.late, published_at=w.at - timedelta(days=90)), field="published_at"),
+    Lie("a version is hidden", lambda w: edit(w.shelved.versions.get(number=3), standing="draft"), "missing"),
+    Lie("a version was invented", lambda w: invent(w.late, number=3), "unsaid"),
+    Lie("a dataset shows the rows of another", lambda w: edit(w.layer, current=w.early), field="version"),
+    Lie("a dataset has another licence", lambda w: edit(w.layer, licence="cc0-1.0"), "text"),
+    Lie("a dataset need not be updated", lambda w: edit(w.late.dataset, frequency="irreg"), "text"),
+    Lie("evidence is another version", lambda w: edit(w.citing, cited=stored(w.late, "parquet")), field="sha256"),
     Lie("missing data exist", lambda w: edit(w.holding, exists=True), "text"),
     Lie("a review found nothing", lambda w: edit(w.appraisal, checks=[]), "text"),
     Lie("a line of an inventory was invented", lambda w: edit(w.holding_draft, state="published"), "unsaid"),

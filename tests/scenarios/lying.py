@@ -20,6 +20,10 @@ from django.conf import settings
 from django.db import connection, transaction
 from django.db.models import Model
 
+from tequio.catalogue.inventory import actions as inventory
+from tequio.catalogue.models import Version
+from tequio.catalogue.queries import copies
+from tequio.catalogue.tests import worlds as catalogue
 from tequio.catalogue.tests import worlds_shelf as shelves
 from tequio.contributions import actions as speaking
 from tequio.contributions.tests import worlds as voices
@@ -93,13 +97,27 @@ def drop(row: Model, *beneath: Iterable[Model], thing: str = "") -> Change:
 def swap(blob: Blob, thing: str, words: bytes = b"Otra cosa.\n") -> Change:
     """Put other bytes where a stored file lies."""
     path = Path(settings.FILES_ROOT) / blob.sha256[:2] / blob.sha256[2:4] / blob.sha256
+    size = path.stat().st_size
+    return rewrite(path, thing, words.ljust(size)[:size])
+
+
+def swap_copy(version: Version, other: Version) -> Change:
+    """Let the explorer answer for a version with the rows of another; its stored files stay as they are."""
+    path = copies.provide_database(version)
+    change = rewrite(path, version.urn, copies.provide_database(other).read_bytes())
+    copies._SERVING.forget(path)
+    return Change(change.thing, lambda: (change.undo(), copies._SERVING.forget(path)))
+
+
+def rewrite(path: Path, thing: str, words: bytes) -> Change:
+    """Put other bytes in a file."""
     before = path.read_bytes()
 
     def write(body: bytes) -> None:
         path.chmod(0o640)
         path.write_bytes(body)
 
-    write(words.ljust(len(before))[: len(before)])
+    write(words)
     return Change(thing, lambda: write(before))
 
 
@@ -134,6 +152,7 @@ def build(at: datetime) -> SimpleNamespace:
     _count(world, at)
     _report(world, at)
     shelves.take_back(world, at)
+    _open_data(world, at)
     by = {"actor": world.coordination, "at": at}
     world.unused = people.add_institution(
         jurisdiction=world.jurisdiction, name="Universidad sin uso", sector="academia", **by
@@ -145,6 +164,17 @@ def build(at: datetime) -> SimpleNamespace:
         jurisdiction=world.jurisdiction, **rules, holidays=[date(2023, 9, 16)], retention_days=400, **by
     )
     return world
+
+
+def _open_data(world: SimpleNamespace, at: datetime) -> None:
+    """Publish two versions that differ in a cell, and prove a milestone with one; withdraw a line."""
+    dataset = catalogue.draft(world, at, title="Cursos")
+    world.early, world.late = (catalogue.publish(world, dataset, at, shelves.rows(one)) for one in ("Barro", "Vidrio"))
+    world.citing = worlds.hand_in(world.reported_leaf, world.liaison, at, url="", version=world.early)
+    worlds.accept(world.citing, world.coordination, at)
+    world.need_withdrawn = inventory.withdraw_line(
+        line=world.repository_need, reason="Ya hay sala.", actor=world.coordination, at=at
+    )
 
 
 def _speak(world: SimpleNamespace, at: datetime) -> None:

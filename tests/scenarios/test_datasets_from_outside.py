@@ -10,14 +10,22 @@ import pytest
 
 from tequio.catalogue.erasure.actions import erase_version
 from tequio.catalogue.models import Dataset
+from tequio.catalogue.tests import worlds
 from tequio.catalogue.tests.worlds_shelf import keep_apart, take_back
 from tequio.kit import clock
 from tequio.record import keeper
 from tequio.replay.monitor import Asked, watch
 from tests.browser import Visit
-from tests.scenarios.lying import edit, swap
+from tests.scenarios.lying import edit, swap, swap_copy
 
 pytestmark = pytest.mark.django_db(transaction=True)
+# What CSV and JSON may write differently.
+TYPED = """monto,exacto,grande,medida,dia,hora,activo,clave,nota
+1.50,12345678901234567.891,9007199254740993,1e-30,2023-01-02,2023-01-02 10:00:00.5,sí,007,"=1+1, ""dijo""
+y calló"
+0.10,0.001,-4,2.5e40,1899-12-31,2023-01-03 00:00:00,no,010,
+,,,,,,,011,ñ
+"""
 
 
 @pytest.mark.one_database
@@ -25,7 +33,7 @@ def test_a_monitor_finds_an_honest_catalogue_well_and_notices_other_words_and_by
     live_server: Any, settings: Any, tmp_path: Path, at: datetime
 ) -> None:
     def look() -> set[tuple[str, str]]:
-        asked = Asked(pages=0, files=100, per_minute=1_000_000, rest=lambda _seconds: None)
+        asked = Asked(pages=20, files=100, per_minute=1_000_000, rest=lambda _seconds: None)
         found = watch(live_server.url, tmp_path / "monitor", asked, edition="", now=clock.now)
         return {(one.code, one.values["thing"]) for one in found.findings if one.verdict == "SAYS OTHERWISE"}
 
@@ -35,14 +43,20 @@ def test_a_monitor_finds_an_honest_catalogue_well_and_notices_other_words_and_by
         world = keep_apart(settings, tmp_path, at)
         take_back(world, at)
         erase_version(version=world.shelved_first, reason="Tenía un domicilio.", **world.by)
+        typed, other = (worlds.published(world, at, text).current for text in (TYPED, TYPED.replace("1.50", "7.50")))
         keeper.settle(at=at)
         assert look() == set()
 
         edit(world.shelved, title="Otras funciones")
         swap(world.shelved_csv, "")
+        swap_copy(typed, other)
+        swap(other.distributions.get(shape="cells.parquet").blob, "")
 
         dataset = world.shelved
-        assert look() == {("text", dataset.urn), ("says", dataset.urn), ("file", dataset.current.urn)}
+        assert look() == {
+            *(("text", dataset.urn), ("says", dataset.urn), ("file", dataset.current.urn)),
+            *(("cell", typed.urn), ("file", typed.urn), ("file", other.urn)),  # both have that file
+        }
 
 
 @pytest.mark.browser

@@ -26,7 +26,7 @@ from tests.scenarios.lies import NAMED, Lie
 from tests.scenarios.unseen import UNHELD, UNSEEN
 from tests.standing import AT
 
-OF_FILES = frozenset({"file", "paper"})  # making every paper of a site takes half a minute
+OF_FILES = frozenset({"file", "paper", "cell"})  # making every paper of a site takes half a minute
 EVERYWHERE = frozenset({"id", "urn", "url", "entry"})
 
 

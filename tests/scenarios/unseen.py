@@ -6,9 +6,12 @@ that no fact tells which lie of those it is, or why it is none.
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, NamedTuple
 
+from tequio.catalogue.inventory.models import Support
+from tequio.catalogue.reading.exports.rows import provide_file
+from tequio.catalogue.usage.models import Reuse, UseDay
 from tequio.kit.reach import Outcome
 from tequio.plans.models import Template, Term
 from tequio.portal import tally
@@ -17,7 +20,7 @@ from tequio.tracking.formats.models import ObservationWindow
 from tequio.tracking.links.models import CheckedLink
 from tequio.tracking.models import Rules, Standing
 from tests.scenarios.lies import Tell, one
-from tests.scenarios.lying import add, edit, swap
+from tests.scenarios.lying import Change, add, drop, edit, rewrite, swap
 
 
 class Unseen(NamedTuple):
@@ -32,6 +35,11 @@ def tallied(w: Any, model: Any, **values: Any) -> Any:
     """Return a row of the tally, once that is up to date."""
     tally.catch_up(w.at)
     return one(model, **values)
+
+
+def rewrite_workbook(w: Any) -> Change:
+    """Change the workbook that this machine made of a version, and keeps."""
+    return rewrite(provide_file(w.late, list(w.late.columns.all()), "xlsx"), "", b"Otra cosa.")
 
 
 _EVIDENCE = (
@@ -67,6 +75,16 @@ _SUMMARIES = (
     "Summaries: the map and the figures of each state, which places and commitments the front page shows, and "
     "narrowed lists. Nor are these read: the pages of places, plans and institutions, cards, pictures, the workbook "
     "of what is late, and the download of everything."
+)
+_DATA = (
+    "Open data: files for spreadsheets, maps and packages, which have no fingerprint; what the explorer and the JSON "
+    "say of very large tables; the names of columns that are gone; and the quality and the small charts of a version "
+    "whose signed text does not hold them."
+)
+_AROUND_DATA = (
+    "Around open data: visits, downloads, supports and reuses; the days of a request for data; the steps of the "
+    "opening route; why a whole dataset or a line was withdrawn; and in a publication plan, its earlier reasons and "
+    "which dataset keeps a line that named none."
 )
 
 UNSEEN = (
@@ -117,6 +135,16 @@ UNSEEN = (
         _SUMMARIES,
     ),
     Unseen("a late one is not found", lambda w: edit(tallied(w, CommitmentTally), answerer_words="-"), _SUMMARIES),
+    Unseen("a column is gone", lambda w: edit(w.late, changes=w.late.changes | {"columns_removed": ["x"]}), _DATA),
+    Unseen("a workbook has other cells", rewrite_workbook, _DATA),
+    Unseen("more people downloaded it", lambda w: edit(one(UseDay), downloads=9000), _AROUND_DATA),
+    Unseen("nobody supports a request", lambda w: drop(one(Support)), _AROUND_DATA),
+    Unseen("a reuse is another", lambda w: edit(one(Reuse, accepted_at=w.at), title="Todo va bien"), _AROUND_DATA),
+    Unseen("data were asked for later", lambda w: edit(w.want, created_at=w.at + timedelta(days=9)), _AROUND_DATA),
+    Unseen("a step asks less", lambda w: edit(w.route_step, criteria="Nada."), _AROUND_DATA),
+    Unseen("a dataset went for another reason", lambda w: edit(w.dataset_withdrawn, reason="Nada."), _AROUND_DATA),
+    Unseen("a line went for another reason", lambda w: edit(w.need_withdrawn, reason="Nada."), _AROUND_DATA),
+    Unseen("any dataset keeps a line of a plan", lambda w: edit(w.plan_line, dataset=w.layer), _AROUND_DATA),
 )
 
 _DERIVED = "It follows from what facts tell."
@@ -149,5 +177,5 @@ UNHELD = {
     "responses": {"answers": _DERIVED},
     "reviews": {"opens_on": _DERIVED},
     "versions": {"kind text_url": _DERIVED},
-    "wants": {"asked_on purpose standing title": _DERIVED},
+    "wants": {"asked_on": _AROUND_DATA, "purpose standing title": _DERIVED},
 }

@@ -33,7 +33,8 @@ def _read_with_columns() -> QuerySet[Version]:
 
 
 def _of_current(name: str) -> Callable[[Dataset], Any]:
-    return lambda one: getattr(one.current, name) if one.current else None
+    """Read of the current version. That of another dataset is none: its number alone would pass for the right one."""
+    return lambda one: getattr(one.current, name) if one.current and one.current.dataset_id == one.pk else None
 
 
 def _link_newest(shape: Shape) -> Callable[[Dataset], str]:

@@ -77,6 +77,18 @@ class Paper:
 
 
 @dataclass(frozen=True)
+class File:
+    """A file whose SHA-256 stands in a text: its address, as in Text. Without a hash, it is not read.
+
+    With `rows_of`, the hash is that of the CSV at that address, and the file is JSON that has the same cells.
+    """
+
+    at: str
+    sha256: Callable[[Mapping[str, Any]], str]
+    rows_of: str = ""
+
+
+@dataclass(frozen=True)
 class Text:
     """A published text that a fact cites by its SHA-256, and what else it says of the object.
 
@@ -94,6 +106,7 @@ class Text:
     papers: tuple[Paper, ...] = ()
     # What no list repeats, and is needed to work out what follows from the record (replay/promises.py).
     notes: Mapping[str, Written] = field(default_factory=dict)
+    files: tuple[File, ...] = ()
 
 
 @dataclass(frozen=True)

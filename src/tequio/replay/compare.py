@@ -51,7 +51,8 @@ class Difference:
 class Download:
     """A file that stands behind a field of a row, or a paper that is made of its text.
 
-    `sha256` is what the record cites of a file; `words`, by field, what must stand in a paper.
+    `sha256` is what the record cites of a file; `words`, by field, what must stand in a paper; `rows_of` as in
+    kit.shown.File.
     """
 
     url: str
@@ -60,6 +61,7 @@ class Download:
     sha256: str = ""
     words: Mapping[str, str] = field(default_factory=dict)
     index: int = -1
+    rows_of: str = ""
 
 
 @dataclass(frozen=True)
@@ -292,6 +294,10 @@ class Comparison:
         for paper in text.papers:
             address = self._address(paper.at, item)
             self.told.papers.append(Download(address, thing, words=paper.holds(body), index=thing.since))
+        for file in text.files if item.get("is_shown") else ():
+            if cited := file.sha256(body):
+                at, table = self._address(file.at, item), self._address(file.rows_of, item)
+                self.told.files.append(Download(at, thing, sha256=cited, index=thing.since, rows_of=table))
 
     def _compare_now(self, text: Text, thing: Thing, item: _Object, body: _Object) -> None:
         """Hold what the pages of a thing show now against its text, field by field."""

@@ -1,4 +1,4 @@
-"""Files of a site, read as anybody downloads them: evidence by its hash, and papers by the words that they must hold.
+"""Files of a site, read as anybody downloads them: by their hash, tables by their cells, papers by their words.
 
 Only some are read at each look. Half of them are those that were not read for longest, so that in the end all are; the
 other half any, so that nobody knows when a file that was read once is read again.
@@ -8,9 +8,12 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
 from hashlib import sha256
 from typing import Any
 
+from tequio.replay.cells import find_other_cell
 from tequio.replay.compare import Compared, Difference, Download
 from tequio.replay.fold import Fold
 from tequio.replay.papers import read_letters, strip_letters
@@ -35,7 +38,7 @@ def choose(fold: Fold, urls: Collection[str], most: int) -> list[str]:
 
 def compare(site: Site, found: Sequence[Download], urls: Collection[str], told: Compared) -> int:
     """Hold files at some addresses against the record, adding to what was told; return how many were read."""
-    return _read_all(site, found, urls, told, _compare_file)
+    return _read_all(site, found, urls, told, partial(_compare_file, site))
 
 
 def compare_papers(site: Site, found: Sequence[Download], urls: Collection[str], told: Compared) -> int:
@@ -54,7 +57,7 @@ def _read_all(
     for url in urls:
         concerned = [one for one in found if one.url == url]
         try:
-            data = site.get(url, most_bytes=_MOST_BYTES)
+            told.differences += judge(concerned, site.get(url, most_bytes=_MOST_BYTES))
         except FileNotFoundError:
             told.differences += [_difference("file-missing", one) for one in concerned]
             continue
@@ -62,15 +65,17 @@ def _read_all(
             told.silent[url] = str(error)
             continue
         count += 1
-        told.differences += judge(concerned, data)
     return count
 
 
-def _compare_file(found: Sequence[Download], data: bytes) -> Iterator[Difference]:
-    shown = sha256(data).hexdigest()
+def _compare_file(site: Site, found: Sequence[Download], data: bytes) -> Iterator[Difference]:
     for one in found:
-        if one.sha256 != shown:
-            yield _difference("file", one, recorded=one.sha256, shown=shown)
+        cited = site.get(one.rows_of, most_bytes=_MOST_BYTES) if one.rows_of else data
+        if one.sha256 != (shown := sha256(cited).hexdigest()):
+            yield _difference("file", replace(one, url=one.rows_of or one.url), recorded=one.sha256, shown=shown)
+        elif one.rows_of and (cell := find_other_cell(cited, data)):
+            said = {"recorded": value_text(cell.recorded), "shown": value_text(cell.shown)}
+            yield _difference("cell", one, name=f"{cell.row}:{cell.column}", **said)
 
 
 def _compare_paper(found: Sequence[Download], data: bytes) -> Iterator[Difference]:

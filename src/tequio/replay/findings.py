@@ -25,6 +25,10 @@ _OTHERWISE = {  # the worst first
     ),
     "text": _("%(name)s: its published text is not the one that entry #%(entry)s cites: %(url)s"),
     "file": _("%(name)s: the file that anybody downloads is not the one that entry #%(entry)s cites: %(url)s"),
+    "cell": _(
+        "%(name)s, row %(row)s, column “%(column)s”: the file that entry #%(entry)s cites has “%(was)s”, and the site "
+        "answers “%(now)s”: %(url)s"
+    ),
     "paper": _(
         "%(name)s, %(what)s: the record says “%(was)s” (entry #%(entry)s), and the document that anybody downloads "
         "does not: %(url)s"
@@ -86,7 +90,7 @@ def _agreement_findings(told: Compared, *, pages: int, entries: int, files: int)
     yield matches("pages-match", says, n=max(0, pages - len(bad)))
     says = ngettext("%(n)s entry is shown as the log holds it", "%(n)s entries are shown as the log holds them")
     yield matches("entries-match", says, n=entries)
-    bad = {one.url for one in told.differences if one.code in ("file", "file-missing", "paper")}
+    bad = {one.url for one in told.differences if one.code in ("file", "file-missing", "paper", "cell")}
     says = ngettext(
         "%(n)s file that anybody downloads holds what the record cites; others are read at each look",
         "%(n)s files that anybody downloads hold what the record cites; others are read at each look",
@@ -142,6 +146,8 @@ def _finding(one: Difference, names: Names) -> Finding:
         return unproven(one.code, _SILENT, exit=UNVERIFIABLE, **about)
     was, now = names.name_values(one.recorded, one.shown)
     words: dict[str, Value] = {"what": name_field(one.field), "was": was, "now": now}
+    if one.code == "cell":
+        words["row"], _colon, words["column"] = one.field.partition(":")
     values: dict[str, Value] = {"field": one.field, "recorded": one.recorded, "shown": one.shown, "entry": one.index}
     return otherwise(one.code, _choose_sentence(one), **about, **values, **words)
 

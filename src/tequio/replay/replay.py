@@ -20,7 +20,7 @@ from tequio.tlog.remote import Unreachable
 PAGES = 500
 FILES = 20
 _ENTRY_PAGES = 200  # of a hundred each
-_OF_FILES = frozenset({"file", "file-missing", "paper"})
+_OF_FILES = frozenset({"file", "file-missing", "paper", "cell"})
 
 
 def replay(

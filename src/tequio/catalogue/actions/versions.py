@@ -33,6 +33,7 @@ def publish_version(*, version: Version, note: str = "", actor: Actor, at: datet
     people.list_institution(institution=dataset.institution.current, actor=actor, at=at)
     number = version.number = find_last_number(dataset) + 1
     version.standing, version.note, version.published_at = Standing.PUBLISHED, tidy(note), at
+    version.cites_measures = True
     version.save()
     dataset.state = State.PUBLISHED
     settle_current(dataset)

@@ -139,5 +139,5 @@ def _forget_comparisons(version: Version) -> None:
     names = set(version.columns.values_list("name", flat=True))
     for later in version.dataset.versions.filter(Q(number=None) | Q(number__gt=version.number or 0)):
         if names & set(later.changes.get("columns_removed", ())):
-            later.changes = {}
+            later.changes["columns_removed"] = []  # the rest is signed, and of its own columns
             later.save(update_fields=["changes"])

@@ -2,19 +2,42 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
+from functools import partial
+from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.events.datasets import DESCRIPTION
-from tequio.catalogue.vocab import Standing
+from tequio.catalogue.vocab import Shape, Standing
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import SUBJECT, Shown, Text, at, just
+from tequio.kit.shown import SUBJECT, File, Shown, Text, at, just
 from tequio.kit.topic import Topic
 
 _VERSIONS, _VERSION = "dataset-versions", {"urn": "version"}
-_CONTENTS = Text(cited="contents", says={name: name for name in ("note", "columns", "sha256")})
+_MOST_CELLS, _MOST_BYTES = 2_000_000, 50_000_000  # of a table whose every cell a monitor compares
+
+
+def _read_hash(shape: Shape, text: Mapping[str, Any]) -> str:
+    return str(text["files"][shape]["sha256"])
+
+
+def _read_small_csv(text: Mapping[str, Any]) -> str:
+    is_small = text["rows"] * max(2, len(text["columns"])) <= _MOST_CELLS
+    return _read_hash(Shape.CSV, text) if is_small and text["files"][Shape.CSV]["size"] <= _MOST_BYTES else ""
+
+
+_CONTENTS = Text(
+    cited="contents",
+    says={name: name for name in ("note", "columns", "sha256")},
+    files=(
+        *(File(f"{{url}}/datos.{one}", partial(_read_hash, one)) for one in (Shape.ROWS, Shape.CELLS)),
+        # Neither is stored: one comes from the copy that the explorer asks, the other is made once and kept.
+        *(File(f"{{url}}/{one}.json", _read_small_csv, rows_of="{csv_url}") for one in ("respuesta", "datos")),
+    ),
+)
 # Which version is the current one once another has gone, since when, and when the next is due.
 _FALLEN_BACK = Shown("datasets", says={"version": "current", "due_on": "due_on", "updated_at": "updated_at"})
 

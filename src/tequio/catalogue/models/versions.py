@@ -27,6 +27,8 @@ class Version(models.Model):
     # As tables/store/preparing.py tells them. Neither holds a cell.
     quality = models.JSONField(default=dict, blank=True)
     changes = models.JSONField(default=dict, blank=True)
+    # Whether its text holds these two and the summaries of its columns. The texts of earlier releases did not.
+    cites_measures = models.BooleanField(default=False)
     # What is new in it, in its institution's words; why it was corrected, withdrawn or erased. Both are public.
     note = models.TextField(blank=True)
     reason = models.TextField(blank=True)

@@ -52,7 +52,8 @@ def judge_lines(plan: PublicationPlan, today: date) -> list[PlanLine]:
     """
     lines = list(plan.lines.all())
     for one in lines:
-        days = (plan.jurisdiction.day_of(found.published_at) for found in getattr(one.dataset, "standing_versions", ()))
+        named = one.dataset if one.dataset and one.cited in ("", one.dataset.urn) else None  # as its text has it
+        days = (plan.jurisdiction.day_of(found.published_at) for found in getattr(named, "standing_versions", ()))
         one.kept_on = next((day for day in days if day.year >= plan.year or not one.cited), None)
         if one.kept_on:
             one.keeping = Keeping.IN_TIME if one.kept_on <= one.due_on else Keeping.LATE

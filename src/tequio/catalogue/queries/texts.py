@@ -10,7 +10,7 @@ from django.db.models import Max
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.events.versions import VersionErased, VersionPublished
-from tequio.catalogue.models import Dataset, Version
+from tequio.catalogue.models import Column, Dataset, Version
 from tequio.catalogue.queries.datasets import datasets, public_versions
 from tequio.catalogue.vocab import COLUMN_WORDS, DESCRIBING, State
 from tequio.kit.canonical import encode_document
@@ -33,6 +33,7 @@ def write_description(dataset: Dataset) -> tuple[str, str]:
 
 def write_contents(version: Version) -> tuple[str, str]:
     """Return what a version holds as canonical JSON, and its SHA-256 in hex. It has no cell."""
+    columns = list(version.columns.all())
     told = {
         "type": "dataset-version",
         "id": version.urn,
@@ -41,15 +42,29 @@ def write_contents(version: Version) -> tuple[str, str]:
         "rows": version.rows,
         "sha256": version.sha256,
         "note": version.note,
-        "columns": list_column_words(version),
+        "columns": [_tell_column(one) for one in columns],
         "files": {one.shape: {"sha256": one.sha256, "size": one.size} for one in version.distributions.all()},
     }
-    return encode_document(told)
+    return encode_document(told | (_tell_measures(version, columns) if version.cites_measures else {}))
+
+
+def _tell_measures(version: Version, columns: Iterable[Column]) -> dict[str, Any]:
+    """Return what was measured of a version: summaries by their hash, for they hold cells.
+
+    Not the names of the columns that are gone: they are erased with the version that had them.
+    """
+    changes = {name: told for name, told in version.changes.items() if name != "columns_removed"}
+    summaries = encode_document([[one.type, one.summary] for one in columns])[1]
+    return {"quality": version.quality, "changes": changes, "summaries": summaries}
 
 
 def list_column_words(version: Version) -> list[dict[str, Any]]:
     """Return the dictionary of a version."""
-    return [{name: getattr(one, name) for name in ("name", "kind", *COLUMN_WORDS)} for one in version.columns.all()]
+    return [_tell_column(one) for one in version.columns.all()]
+
+
+def _tell_column(column: Column) -> dict[str, Any]:
+    return {name: getattr(column, name) for name in ("name", "kind", *COLUMN_WORDS)}
 
 
 def find_last_number(dataset: Dataset) -> int:

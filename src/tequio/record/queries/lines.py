@@ -60,6 +60,11 @@ class Line:
         return str(_HEADLINES[self.state])
 
     @property
+    def has_copy(self) -> bool:
+        """Whether it cites a file and then the copy made of it for the public; an address is no copy."""
+        return len(self.evidence) == 2 and self.evidence[1]["type"] != "text/uri-list"
+
+    @property
     def url(self) -> str:
         """The page of this entry."""
         return reverse("record:entry", args=[self.event_id])

@@ -13,8 +13,8 @@ from django.urls import reverse
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from tequio.catalogue.events.versions import VersionPublished
-from tequio.catalogue.models import Column, Distribution, Version
+from tequio.catalogue.models import Column, Dataset, Distribution, Version
+from tequio.catalogue.queries.signed import hold_against_record
 from tequio.catalogue.reading import vocab
 from tequio.catalogue.vocab import Shape
 from tequio.record import queries as record
@@ -99,10 +99,9 @@ def cite_version(version: Version) -> str:
     }
 
 
-def find_proof(version: Version) -> dict[str, Any] | None:
-    """Return the `line` of the entry that published a version, and its `standing` in the public log."""
-    published = record.entries_of(version.dataset.urn).filter(type=VersionPublished.name).order_by("seq")
-    for entry in published[(version.number or 1) - 1 :][:1]:
-        if entry.stated is None or entry.stated.data.get("version") == version.urn:
-            return {"line": record.lines([entry])[0], "standing": record.standing_of(entry.pk)}
-    return None
+def find_proof(dataset: Dataset, version: Version | None) -> dict[str, Any]:
+    """Return what a page says `unlike` its record; and as `proof`, the entry that published a version."""
+    signed = hold_against_record(dataset, version)
+    entry = None if signed.unlike else signed.entry
+    proof = {"line": record.lines([entry])[0], "standing": record.standing_of(entry.pk)} if entry else None
+    return {"unlike": signed.unlike, "proof": proof}

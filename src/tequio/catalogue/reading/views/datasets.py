@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from django.core.paginator import Paginator
+from django.db.models import prefetch_related_objects
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.views.decorators.http import require_safe
@@ -69,6 +70,7 @@ def list_versions(request: Request, public_id: str) -> HttpResponse:
 
 def _answer_summary(request: Request, dataset: Dataset, version: Version | None, named: str = "") -> HttpResponse:
     due_on = dataset.due_on if dataset.state == State.PUBLISHED else None
+    prefetch_related_objects([version] if version else [], "columns", "distributions")
     return page(
         request,
         "catalogue/reading/dataset.html",
@@ -80,10 +82,10 @@ def _answer_summary(request: Request, dataset: Dataset, version: Version | None,
         mark=record.about(dataset.urn) if dataset.is_public else None,
         citations=find_citations(dataset),
         use=describe_use(dataset, now()) if dataset.is_public else None,
-        proof=versions.find_proof(version) if version else None,
         may=_allow_steps(request, version) if version else {},
         may_delete=policies.can_delete_dataset(request.actor, dataset),
         may_withdraw=policies.can_withdraw_dataset(request.actor, dataset),
+        **(versions.find_proof(dataset, version) if dataset.is_public else {}),
         **(_tell_rows(version) if version and has_rows(version) else {}),
     )
 
