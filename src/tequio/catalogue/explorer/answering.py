@@ -44,7 +44,7 @@ def explain_refusal(refused: Refused) -> tuple[int, str]:
 def send_kept(request: HttpRequest, version: Version) -> HttpResponse | None:
     """Answer an address again with the bytes that this process kept of it, if any."""
     written = find_written(version, _write_address(request))
-    return written and _send_answer(request, written)
+    return _send_answer(request, written) if written else None
 
 
 def answer_version(request: HttpRequest, version: Version) -> HttpResponse:
