@@ -50,7 +50,7 @@ def test_the_report_for_people_is_in_their_language(planted_file: Any) -> None:
     said = tequio("check", file, "--rules", rules, code=1)
 
     assert f"{told.rows:,} filas, 16 columnas" in said
-    assert f"Columna «edad»: {told.counts['age-in-words']} celdas no son lo que la columna contiene" in said
+    assert f"Columna «edad»: {told.counts['age-in-words']} celdas traen otro tipo de dato" in said
 
 
 def test_the_page_shows_the_file_and_runs_nothing_of_it(tmp_path: Path) -> None:
@@ -76,7 +76,7 @@ def test_the_workbook_marks_the_faulty_cells_and_says_why(planted_file: Any, tmp
     marked = [row for row in rows.iter_rows(min_row=2) if row[age].comment and row[age].value == "treinta"]
     assert {row[0].value for row in marked} == set(told.places["age-in-words"])
     assert all(row[age].fill.fgColor.rgb == "00F8D7DA" for row in marked)
-    assert "no son lo que la columna contiene" in marked[0][age].comment.text
+    assert "traen otro tipo de dato" in marked[0][age].comment.text
 
 
 def test_a_formula_in_a_file_is_text_in_the_workbook(tmp_path: Path) -> None:

@@ -61,6 +61,18 @@ def test_a_version_is_handed_in_and_its_pages_say_what_became_of_it(world: Simpl
             assert [one for one in ("Se retiró después", "Se borró después") if one in text] == [since] * bool(since)
 
 
+def test_a_version_needs_no_title_and_an_address_does(world: SimpleNamespace, client: Client) -> None:
+    client.force_login(world.liaison.user)
+    address = reverse("tracking:submit_evidence", args=["nl", world.leaf.public_id, world.leaf.slug])
+    sent = {"evidence-kind": "report", "evidence-credit": "UD", "evidence-licence": "cc-by-4.0"}
+
+    refused = client.post(address, sent | {"evidence-url": "https://datos.example/"}, follow=True)
+    client.post(address, sent | {"evidence-version": world.version.public_id})
+
+    assert 'href="#id_evidence-title"' in refused.text
+    assert Evidence.objects.get().title == "Solicitudes de información, versión 1"
+
+
 def test_only_a_version_that_stands_is_evidence_and_only_once(world: SimpleNamespace) -> None:
     def refuse(version: object, url: str = "") -> str | None:
         with pytest.raises(Refused) as refusal:

@@ -65,7 +65,7 @@ def test_without_a_script_the_form_warns_of_a_licence_and_asks_for_a_plan(
 ) -> None:
     world = keep_apart(settings, tmp_path, at)
     page = visit("/nl/datos/nuevo/", cookies={"sessionid": world.browser.cookies["sessionid"].value}, javascript=False)
-    warning, plan = page.get_by_text("no son datos abiertos"), page.get_by_label("Qué se hará para desagregarlo")
+    warning, plan = page.get_by_text("no son datos abiertos"), page.get_by_label("Qué se hará para distinguir")
     assert (warning.is_visible(), plan.is_visible()) == (False, False)
 
     page.get_by_label("Título").fill("Becas otorgadas")

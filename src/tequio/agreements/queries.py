@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.agreements.models import Pledge, PledgeQuerySet, Practice
 from tequio.agreements.vocab import Progress, State
 from tequio.catalogue.models import Dataset
-from tequio.catalogue.queries.citing import Citation, leads_to
+from tequio.catalogue.queries.citing import Citation, leads_to, name_addresses
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
@@ -83,6 +83,13 @@ def cite_dataset(dataset: Dataset) -> list[Citation]:
         Citation(_("A practice that was pledged"), f"{one.title} ({one.pledge})", one.pledge.get_absolute_url())
         for one in found.select_related("pledge__jurisdiction", "pledge__institution").order_by("pledge_id", "number")
     ]
+
+
+def list_practices(pledge: Pledge) -> list[tuple[Practice, str]]:
+    """Return each practice with the words of its link: the title of a dataset, or else the address."""
+    practices = pledge.practices.all()
+    titles = name_addresses(pledge.jurisdiction, (one.url for one in practices))
+    return [(one, titles.get(one.url, one.url)) for one in practices]
 
 
 def findable_pledges() -> Source:

@@ -33,6 +33,7 @@ def show_pledge(request: Request, public_id: str, slug: str) -> HttpResponse:
         request,
         "agreements/pledge.html",
         pledge=pledge,
+        practices=queries.list_practices(pledge),
         board=PLEDGES.link(request),
         headings=[_("Practice"), _("How it stands"), _("Where it can be seen")],
         may_change=policies.can_change_pledge(request.actor, pledge),

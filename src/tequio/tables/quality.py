@@ -104,25 +104,25 @@ def _intrinsic(found: Assessment) -> Score:
         and one.code not in ("required", "column-lacking")
         and not one.code.startswith("personal")
     )
-    says = _("%(good)s of %(all)s cells with a value have no error.")
+    says = _("Cells without an error, of those that have a value: %(good)s of %(all)s.")
     return Score(Family.INTRINSIC, max(0, filled - wrong), filled, says)
 
 
 def _contextual(found: Assessment) -> Score:
     cells = found.rows * len(found.columns)
-    says = _("%(good)s of %(all)s cells have a value.")
+    says = _("Cells that have a value: %(good)s of %(all)s.")
     return Score(Family.CONTEXTUAL, sum(one.filled for one in found.columns), cells, says)
 
 
 def _accessible(found: Assessment) -> Score:
     codes = {_HINDERS_AS.get(one.code, one.code) for one in found.findings}
     good = sum(one not in codes for one in _HINDRANCES)
-    says = _("%(good)s of %(all)s things that make a file open at once are as they should be.")
+    says = _("Tests of its layout that it passes, like one header and no rows of totals: %(good)s of %(all)s.")
     return Score(Family.ACCESSIBLE, good, len(_HINDRANCES), says)
 
 
 def _coherent(found: Assessment) -> Score:
     unlike = {one.column for one in found.findings if one.code in _UNLIKE}
     good = sum(one.name not in unlike for one in found.columns)
-    says = _("%(good)s of %(all)s columns hold one kind of value, each thing written in one way.")
+    says = _("Columns whose values are all written in the same way: %(good)s of %(all)s.")
     return Score(Family.COHERENT, good, len(found.columns), says)

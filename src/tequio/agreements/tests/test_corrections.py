@@ -121,7 +121,7 @@ def test_nobody_undoes_a_correction_that_they_did_not_see(world: SimpleNamespace
     answer = keeper.post(address, stale)
 
     assert answer.status_code == 422
-    assert "alguien más guardó" in answer.content.decode()
+    assert "Alguien más guardó" in answer.content.decode()
     assert "Dirección" in answer.content.decode()
     world.pledge.refresh_from_db()
     assert (world.pledge.topic, world.pledge.signatory) == ("Cultura", "Titular")

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -74,6 +75,15 @@ def write_source(version: Version) -> list[str]:
 def leads_to(dataset: Dataset) -> Q:
     """Keep the rows whose `url` is a page or a file of a dataset, whatever the site was called when it was written."""
     return Q(url__contains=f"/{dataset.jurisdiction.slug}/datos/{dataset.public_id}")
+
+
+def name_addresses(place: Jurisdiction, urls: Iterable[str]) -> dict[str, str]:
+    """Return the title of the dataset that each address leads to, for those that are in the catalogue of a place."""
+    shape = re.compile(re.escape(f"{settings.BASE_URL}/{place.slug}/datos/") + r"(\w{10})\b")
+    ids = {url: found[1] for url in urls if (found := shape.match(url))}
+    cited = Dataset.objects.filter(jurisdiction=place, state=State.PUBLISHED, public_id__in=ids.values())
+    titles = dict(cited.values_list("public_id", "title"))
+    return {url: titles[key] for url, key in ids.items() if key in titles}
 
 
 def find_cited_file(version: Version) -> Distribution | None:

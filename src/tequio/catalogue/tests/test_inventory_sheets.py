@@ -70,7 +70,7 @@ def test_one_wrong_row_saves_none_and_each_is_named(world: SimpleNamespace) -> N
     for said in (
         "3. Si existen: escribe «sí» o «no» en lugar de «quizá».",
         "4. Falta el nombre",
-        "5. Nombra los mismos datos que la fila 2.",
+        "5. Repite los datos de la fila 2.",
         "6. Calidad:",
         "7. Es de Secretaría de Participación",
         "8. «Agua y Drenaje» no está en el directorio",
@@ -81,7 +81,7 @@ def test_one_wrong_row_saves_none_and_each_is_named(world: SimpleNamespace) -> N
 @pytest.mark.parametrize(
     ("content", "said"),
     [
-        (b"folio,fecha\n1,2023-01-01\n", "Ninguna columna nombra los datos"),
+        (b"folio,fecha\n1,2023-01-01\n", "Falta la columna con el nombre de los datos"),
         (b"Conjunto,Existe\n" + b"Uno,no\n" * (MOST_ROWS + 1), "más de 1000 filas"),
         (b"a" * 2_000_001, "Pesa más de 2 MB"),
         (b"%PDF-1.7\n\x00\x01", "PDF"),

@@ -96,7 +96,7 @@ def test_many_points_are_all_counted_and_drawn_once_in_few_paths(client, world, 
 def test_a_table_without_places_says_what_a_map_needs(client, world, at) -> None:
     version = worlds.published(world, at).current
 
-    assert "Ninguna fila dice dónde está" in client.get(reverse("catalogue:map", args=version.address)).text
+    assert "Ninguna fila trae su ubicación" in client.get(reverse("catalogue:map", args=version.address)).text
     assert client.get(reverse("catalogue:geojson", args=version.address)).status_code == 404
 
 
@@ -144,7 +144,7 @@ def test_maplibre_comes_only_when_its_reader_asks(visit, shapes) -> None:
     assert (axe(page), overflow(page)) == ([], 0)
     assert page.evaluate("typeof maplibregl") == "undefined"
 
-    page.get_by_role("button", name="Acercar y recorrer").click()
+    page.get_by_role("button", name="Abrir el mapa interactivo").click()
     page.get_by_text("Toca un lugar").wait_for()
     box = page.locator("canvas").bounding_box()
     page.locator("canvas").click(position={"x": box["width"] * 0.25, "y": box["height"] * 0.7})

@@ -69,10 +69,10 @@ def test_a_citizen_learns_what_it_is_who_answers_how_good_it_is_and_how_to_cite_
         "Desagregado por sexo",
         "A-002 16/01/2023 Salud Hombre 12",
         "tema Texto Salud 3 Obra pública 2 Educación 1",
-        "¿Están completos? 96 % 29 de 30 celdas",
+        "¿Están completos? 96 % Celdas que traen un dato: 29 de 30.",
         "(2024). Solicitudes de información (versión 1, 24/06/2024) [Conjunto de datos].",
         f"{version.get_absolute_url()} SHA-256: {version.sha256}",
-        "Su publicación quedó anotada ahí",
+        "Su publicación quedó anotada en ese registro",
     ):
         assert words in said
     assert "no son datos abiertos" not in said
@@ -83,6 +83,30 @@ def test_a_citizen_learns_what_it_is_who_answers_how_good_it_is_and_how_to_cite_
         answer = Client().get(html.unescape(link))
         assert (answer.status_code, link) == (200, link)
         assert b"".join(answer)
+
+
+def test_what_cannot_be_shown_is_said_in_words(world: SimpleNamespace) -> None:
+    rows = "".join(f"F{n},{('Activo', 'Activo ')[n % 2]},${n}.50,{'NA' if n == 3 else 'Bien'}\n" for n in range(20))
+    dataset = worlds.published(world, AT, f"folio,estatus,costo,nota\n{rows}")
+
+    said = read(dataset.get_absolute_url())
+
+    assert "Activo 10 Activo (con espacios de más) 10" in said
+    assert "Hay 1 observación que no se muestra, porque podría revelar contenido del archivo original." in said
+    assert "original. Columnas: costo." in said
+    assert "Bien 19 NA 1" in said
+    assert "«nota»: algunas celdas traían palabras que pueden significar «sin dato»." in said
+
+
+@pytest.mark.parametrize(("text", "name"), [(worlds.REQUESTS, "CSV"), (worlds.PARKS, "GeoJSON")], ids=["table", "map"])
+def test_qgis_is_given_a_file_because_it_cannot_read_an_address(world: SimpleNamespace, text: str, name: str) -> None:
+    dataset = worlds.published(world, AT, text)
+
+    page = lxml.html.fromstring(Client().get(dataset.get_absolute_url()).text)
+
+    (link,) = page.xpath("//details[summary='QGIS']//a")
+    assert link.text == f"el archivo «{name}»"
+    assert link.get("href").endswith(f"{dataset.current.get_absolute_url()}datos.{name.lower()}")
 
 
 def test_it_warns_of_a_late_update_a_closed_licence_and_data_without_sex(world: SimpleNamespace) -> None:
@@ -123,7 +147,7 @@ def test_each_version_has_its_own_proof_and_says_what_became_of_it(world: Simple
     assert "Versión 2 Vigente Filas: 7 Trae junio. Filas agregadas: 1 Filas quitadas: 0" in listed
     assert "Versión 1 Retirada" in listed
     withdraw_version(version=second, reason="Tampoco.", actor=world.liaison, at=AT)
-    assert "No tiene versión vigente" in read(dataset.get_absolute_url())
+    assert "sus versiones se retiraron o se borraron" in read(dataset.get_absolute_url())
 
 
 def test_whoever_follows_it_hears_of_a_new_version(world: SimpleNamespace, smtp: Mailbox) -> None:

@@ -57,7 +57,10 @@ FAMILIES = {
 _CHOOSE_SHEET = _("A dataset is one table: choose the right sheet below, or join the sheets in your file.")
 # What to do about a finding whose sentence does not say it.
 ADVICE = {
-    "not-a-value": _("Write in those cells what the others hold (a number, a date), or leave them empty."),
+    "not-a-value": _(
+        "Write in those cells what the others hold (a number, a date), or leave them empty. "
+        "If you do not, what they say is published in a file apart."
+    ),
     "spaces-at-ends": _("Delete the spaces. In a spreadsheet, the function TRIM does it for a whole column."),
     "written-several-ways": _("Choose one way and use “Find and replace”, or each is counted apart."),
     "rows-repeated": _("If they are the same record twice, delete the repeated rows."),

@@ -41,7 +41,7 @@ _ON_A_PAGE: Mapping[str, Says] = {
 _WITHOUT_CELLS: Mapping[str, Says] = {
     "written-several-ways": _("Column “%(column)s”: one thing is written in several ways."),
     "mixed-formats": _("Column “%(column)s”: its values were written in several ways."),
-    "words-for-missing": _("Column “%(column)s”: words that say “no value” were left empty."),
+    "words-for-missing": _("Column “%(column)s”: some cells came with words that may mean “no value”."),
 }
 
 

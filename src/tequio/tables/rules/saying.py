@@ -78,8 +78,9 @@ _SAYS: dict[type, tuple[str, Says]] = {
     Readable: (
         "not-a-value",
         ngettext(
-            "Column “%(column)s”: 1 cell is not what the column holds. It is listed and stays without a value.",
-            "Column “%(column)s”: %(n)s cells are not what the column holds. They are listed and stay without a value.",
+            "Column “%(column)s”: 1 cell is of another kind than the rest (as text among numbers). It is left empty.",
+            "Column “%(column)s”: %(n)s cells are of another kind than the rest (as text among numbers). "
+            "They are left empty.",
         ),
     ),
     Matches: (

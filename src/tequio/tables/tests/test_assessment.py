@@ -106,7 +106,7 @@ def test_findings_for_programs_name_code_column_count_and_rows(tmp_path: Path) -
         "severity": "error",
         "column": "a",
         "count": 1,
-        "text": "Column “a”: 1 cell is not what the column holds. It is listed and stays without a value.",
+        "text": "Column “a”: 1 cell is of another kind than the rest (as text among numbers). It is left empty.",
         "values": {"rule": "a.type"},
         "examples": [{"row": 3, "text": "x"}],
     }

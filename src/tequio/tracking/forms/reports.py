@@ -7,7 +7,7 @@ from typing import Any
 
 from django import forms
 from django.conf import settings
-from django.utils.text import format_lazy
+from django.utils.text import Truncator, format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.models import Version
@@ -107,6 +107,17 @@ class EvidenceForm(PieceForm):
                 required=False,
             )
             self.order_fields(["kind", "upload", "url", "version"])
+            self.fields["title"].required = False
+            self.fields["title"].help_text = _("Needed for a file or an address. A dataset already has its title.")
+
+    def clean_title(self) -> str:
+        """Call a version by its own name where nobody gave it another; anything else needs a title."""
+        title: str = self.cleaned_data["title"]
+        if not title and (version := self.cleaned_data.get("version")):
+            return Truncator(name_version(version)).chars(TITLE_LENGTH)
+        if not title:
+            raise forms.ValidationError(self.fields["title"].error_messages["required"], code="required")
+        return title
 
 
 class ReviewForm(RefusableForm):

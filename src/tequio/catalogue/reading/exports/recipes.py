@@ -16,12 +16,11 @@ MOST_LISTED = 30  # columns whose types a recipe names; of more, R reads all as 
 
 
 def write_recipes(version: Version, columns: Sequence[Column]) -> dict[str, str]:
-    """Return the addresses of the `site` and the `csv`, and the lines for `python` and `r`; keys keep their zeros."""
+    """Return the address of the `csv`, and the lines for `python` and `r`; keys keep their zeros."""
     csv, parquet = (settings.BASE_URL + locate_file(version, one) for one in (Shape.CSV, Shape.PARQUET))
     listed = columns if len(columns) <= MOST_LISTED else ()
     classes = ", ".join(f'"{_IN_R.get(name_type(one), "character")}"' for one in listed) or '"character"'
     return {
-        "site": settings.BASE_URL,
         "csv": csv,
         "python": f'import pandas as pd\n\ndatos = pd.read_parquet("{parquet}")\nprint(datos.head())',
         "r": f'datos <- read.csv(\n  "{csv}",\n  encoding = "UTF-8", check.names = FALSE, na.strings = "",\n'

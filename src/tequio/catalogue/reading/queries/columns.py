@@ -9,6 +9,7 @@ from decimal import Decimal
 from typing import Any
 
 from django.utils.text import Truncator
+from django.utils.translation import gettext as _
 
 from tequio.catalogue.explorer.queries import Field, make_fields
 from tequio.catalogue.models import Column, Version
@@ -87,7 +88,7 @@ def _sketch_column(column: Column, field: Field, rows: int) -> Sketch:
         (say(one["from"]) + ("" if one["from"] == one["to"] else f" – {say(one['to'])}"), one["count"])
         for one in summary.get("bins", ())
     ]
-    common = [(say(one["value"]), one["count"]) for one in summary.get("common", ())]
+    common = [(_name_spaces(say(one["value"])), one["count"]) for one in summary.get("common", ())]
     filled = summary.get("filled", 0)
     return Sketch(
         column,
@@ -112,3 +113,8 @@ def _read_value(text: str, type_: str) -> Any:
     if type_ in ("integer", "number"):
         return Decimal(text)
     return text == "true" if type_ == "boolean" else text
+
+
+def _name_spaces(value: str) -> str:
+    """Say that a value has spaces at its ends, which a page does not show: it would seem to be counted twice."""
+    return value if value == value.strip() else _("%(value)s (with extra spaces)") % {"value": value.strip()}

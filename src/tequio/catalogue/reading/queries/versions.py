@@ -59,7 +59,10 @@ def _offer_file(version: Version, ending: str, stored: Distribution | None) -> O
 
 
 def tell_quality(version: Version, columns: Sequence[Column]) -> dict[str, Any]:
-    """Return the `scores` of the four families, and each sentence of the `findings` once, in the reader's language."""
+    """Return the `scores` of the four families, and each sentence of the `findings` once, in the reader's language.
+
+    A finding whose sentence could quote the file has none: `untold` counts those, and `untold_columns` says where.
+    """
     scores = [
         dict(zip(("question", "name"), vocab.FAMILIES[one["family"]], strict=True))
         | {"points": one["points"], "text": _choose_text(one["text"])}
@@ -72,7 +75,13 @@ def tell_quality(version: Version, columns: Sequence[Column]) -> dict[str, Any]:
         for one in said
         if one.get("text")
     )
-    return {"scores": scores, "findings": list(dict.fromkeys(findings))}
+    untold = [one["column"] for one in said if not one.get("text")]
+    return {
+        "scores": scores,
+        "findings": list(dict.fromkeys(findings)),
+        "untold": len(untold),
+        "untold_columns": [title for name, title in titles.items() if name in untold],
+    }
 
 
 def _choose_text(texts: Mapping[str, str]) -> str:
