@@ -105,7 +105,7 @@ def test_a_workbook_says_what_was_asked_and_of_which_version(world: SimpleNamesp
     notice, *_named, sha256, sentence, address = (line for (line,) in book["Fuente"].values)
     assert notice.startswith("Demostración")
     assert sha256 == f"SHA-256 {world.version.sha256}"
-    assert "es “Salud”" in sentence
+    assert "es «Salud»" in sentence
     assert address.endswith(f"{world.url}tabla/?tema.es=Salud")
 
 

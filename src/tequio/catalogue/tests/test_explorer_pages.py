@@ -91,7 +91,7 @@ def test_pages_follow_each_other_in_the_order_of_a_heading(world: SimpleNamespac
     second = first.click("Siguiente")
     third = second.click("Siguiente")
 
-    assert first.sentence == "Las 70 filas de la tabla. En orden de Monto pagado, de mayor a menor."
+    assert first.sentence == "Las 70 filas de la tabla. Ordenado por Monto pagado, de mayor a menor."
     folios = [int(row[0]) - 1000 for page in (first, second, third) for row in page.rows]
     assert folios[:63] == [n for n in reversed(range(70)) if n % 10]
     assert sorted(folios[63:]) == [*range(0, 70, 10)]
@@ -103,10 +103,10 @@ def test_pages_follow_each_other_in_the_order_of_a_heading(world: SimpleNamespac
 def test_facets_filter_add_up_and_let_go(world: SimpleNamespace, at: datetime) -> None:
     page = Page(publish_table(world, at)).click("2023").click("Salud", "//aside").click("Agua", "//aside")
 
-    assert page.sentence == "20 de 70 filas, donde fecha_recepcion cae en 2023 y tema es “Salud” o “Agua”."
+    assert page.sentence == "20 de 70 filas, donde fecha_recepcion es de 2023 y tema es «Salud» o «Agua»."
     assert page.read("//aside/div[h3='Tema']//li") == ["Salud 16", "Obra pública 12", "Educación 8", "Agua 4"]
     assert page.click("Salud", "//aside").sentence.startswith("4 de 70")
-    assert page.click("marzo", "//aside").sentence.startswith("4 de 70 filas, donde tema es “Salud” o “Agua” y fecha")
+    assert page.click("marzo", "//aside").sentence.startswith("4 de 70 filas, donde tema es «Salud» o «Agua» y fecha")
     assert page.click("Quitar el filtro: fecha").sentence.startswith("50 de 70")
     assert page.send("Buscar", {"buscar": "PREGUNTÁ 1013"}).rows[0][0] == "1013"
     assert page.send("Buscar", {"buscar": "nada"}).read("//p[@class='empty-title']")
@@ -122,7 +122,7 @@ def test_a_filter_reads_what_people_type_and_keeps_what_it_cannot(world: SimpleN
 
     assert found.url.endswith("/tabla/?monto.desde=1100.50&monto.hasta=1300")
     assert {row[0] for row in found.rows} == {"1011", "1012"}
-    assert "“mucho” no es un número" in wrong.read("//*[contains(@class, 'notice')]")[0]
+    assert "«mucho» no es un número" in wrong.read("//*[contains(@class, 'notice')]")[0]
     assert wrong.tree.xpath("//input[@type='text']/@value") == ["mucho", "300"]
     assert money.send("Aplicar el filtro", {"monto.falta": "si"}).sentence.startswith("7 de 70")
     assert days.send("Aplicar el filtro", typed).sentence.startswith("16 de 70")

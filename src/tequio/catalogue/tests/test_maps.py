@@ -62,7 +62,7 @@ def test_it_is_drawn_with_north_above_and_told_in_a_table(client, shapes) -> Non
     assert north < south
     assert [one["text"] for one in answer.context["legend"]] == ["30", "1,250,000.1"]
     assert [row[0][1] for row in answer.context["rows"]] == ["Centro <b>", "Canal", "Perdida", "Pozo"]
-    assert "1 fila no tiene" in answer.text
+    assert "1 fila no aparece en el mapa" in answer.text
     assert "Centro <b>" not in answer.text
 
 

@@ -77,7 +77,7 @@ def test_each_step_is_seen_and_the_two_that_bind_hold_the_version_back(world: Si
         publish(world, version)
     same.update(description="Las solicitudes.")
     assert route_of(dataset).position == "sex"
-    with pytest.raises(Denied, match="sexo"):
+    with pytest.raises(Denied, match="mujeres y hombres"):
         publish(world, version)
     same.update(by_sex="yes")
     assert route_of(dataset).position == "dictionary"
@@ -171,9 +171,7 @@ def test_a_place_rewords_steps_but_cannot_let_personal_data_pass(world: SimpleNa
     client, steps = browser(world.coordination), f"{BOARD}pasos/"
 
     client.post(f"{steps}screened/cambiar/", {"title": "Testar <b>datos</b>", "is_binding": ""})
-    client.post(
-        f"{steps}sex/cambiar/", {"title": "Responder sobre la variable sexo", "responsible": "Unidad de Género"}
-    )
+    client.post(f"{steps}sex/cambiar/", {"title": "Decir si distingue por sexo", "responsible": "Unidad de Género"})
 
     found = {one.code: one for one in steps_of(world.jurisdiction)}
     assert (found["screened"].is_binding, found["sex"].is_binding) == (True, False)

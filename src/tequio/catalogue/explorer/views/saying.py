@@ -25,7 +25,7 @@ def say_condition(condition: Condition) -> str:
         lacks = _("%(column)s has no value") if condition.values == (YES,) else _("%(column)s has a value")
         return lacks % {"column": field}
     values = [Truncator(field.say(one)).chars(_LONGEST) for one in condition.values]
-    values = [f"“{one}”" for one in values] if field.holds == Holds.TEXT else values
+    values = [_("“%(value)s”") % {"value": one} for one in values] if field.holds == Holds.TEXT else values
     if len(values) > _NAMED + 1:
         values[_NAMED:] = [_("%(number)s other values") % {"number": len(values) - _NAMED}]
     is_date = field.holds == Holds.DATE
