@@ -6,13 +6,20 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from django.utils import translation
+from django.utils.translation import gettext as _
+
 from tequio.catalogue.maps.checks import Place, read_point, read_shape
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.copies import ask_version
-from tequio.catalogue.vocab import Role, Shape
+from tequio.catalogue.vocab import MAP_ROLES, Role, Shape
 from tequio.tables.query.question import MOST_ROWS, Question
+from tequio.tables.query.refused import Refused
+from tequio.tables.query.serving import Result
+from tequio.web.problems import Unavailable
 
-_WHERE = (Role.LONGITUDE, Role.LATITUDE, Role.GEOMETRY)
+_WHERE = set().union(*MAP_ROLES)
+_AGAIN = 5  # seconds
 
 
 @dataclass(frozen=True)
@@ -34,17 +41,26 @@ def find_layer(version: Version) -> Layer | None:
     """Return a version as a map; None if no column says where."""
     columns = list(version.columns.all())
     where = {one.role: one.name for one in reversed(columns) if one.role in _WHERE}
-    if Role.GEOMETRY not in where and not {Role.LONGITUDE, Role.LATITUDE} <= where.keys():
+    if not any(needed <= where.keys() for needed in MAP_ROLES):
         return None
     told = [one for one in columns if one.name not in where.values()]
     return Layer(version, where, told, version.distributions.get(shape=Shape.CSV).size)
+
+
+def ask_layer(layer: Layer, question: Question) -> Result:
+    """Answer a question of our own. Raises Unavailable where the engine does not: no reader can ask it otherwise."""
+    try:
+        return ask_version(layer.version, question)
+    except Refused as refused:
+        seconds = _AGAIN if refused.code == "busy" else 0
+        raise Unavailable(_("These data cannot be read now"), refused.say(translation), seconds=seconds) from refused
 
 
 def read_places(layer: Layer, names: Sequence[str]) -> Iterator[tuple[Place | None, dict[str, Any]]]:
     """Yield the place of each row, if it has one, and some of its cells; never more than a page is held."""
     question = Question(columns=(*layer.where.values(), *names), size=MOST_ROWS)
     while True:
-        page = ask_version(layer.version, question)
+        page = ask_layer(layer, question)
         for row in page.rows:
             where = dict(zip(layer.where, row, strict=False))
             place = read_shape(where.get(Role.GEOMETRY)) or read_point(

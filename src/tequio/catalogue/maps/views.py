@@ -10,9 +10,8 @@ from django.views.decorators.http import require_safe
 
 from tequio.catalogue.explorer.queries import Field, make_fields
 from tequio.catalogue.maps import exports
-from tequio.catalogue.maps.queries import Layer, find_layer
+from tequio.catalogue.maps.queries import Layer, ask_layer, find_layer
 from tequio.catalogue.maps.vocab import LISTED, MOST_MOVING_BYTES, MOST_PLACES, MOST_SHAPE_BYTES, NO_AMOUNT
-from tequio.catalogue.queries.copies import ask_version
 from tequio.catalogue.views.asked import find_rows
 from tequio.catalogue.views.sending import send_file
 from tequio.catalogue.vocab import Role
@@ -60,7 +59,7 @@ def _list_places(layer: Layer, fields: list[Field], amount: Field | None) -> dic
     if not shown:
         return {}
     order = (Sort(amount.name, is_descending=True),) if amount else ()
-    found = ask_version(layer.version, Question(columns=tuple(one.name for one in shown), sort=order, size=LISTED))
+    found = ask_layer(layer, Question(columns=tuple(one.name for one in shown), sort=order, size=LISTED))
     rows = [[(one, one.show(cell)) for one, cell in zip(shown, row, strict=True)] for row in found.rows]
     return {"shown": shown, "rows": rows}
 

@@ -12,11 +12,11 @@ from django.conf import settings
 from django.urls import reverse
 from django.utils import translation
 
-from tequio.catalogue.models import Version
+from tequio.catalogue.models import Distribution, Version
 from tequio.catalogue.planning.vocab import PERIODICITY
+from tequio.catalogue.queries.copies import open_stored
 from tequio.catalogue.reading.queries.dictionary import DICTIONARY, list_dictionary
 from tequio.catalogue.vocab import MEDIA_TYPES, Frequency, Shape
-from tequio.files import queries as files
 from tequio.kit.table import rows_as_csv
 from tequio.web.downloads import as_csv
 from tequio.web.page import demo_notice
@@ -94,22 +94,22 @@ def stream_package(version: Version, read: Callable[[BinaryIO], Any]) -> Generat
             dictionary: as_csv(DICTIONARY, list_dictionary(version)),
             metadata: rows_as_csv(("campo", "valor"), list_metadata(version)),
         }
-    pieces = _write_zip(version.distributions.select_related("blob").get(shape=Shape.CSV).blob, read, rows, small)
+    pieces = _write_zip(version.distributions.select_related("blob").get(shape=Shape.CSV), read, rows, small)
     next(pieces)
     return pieces
 
 
 def _write_zip(
-    blob: Any, read: Callable[[BinaryIO], Any], name: str, small: dict[str, str]
+    csv: Distribution, read: Callable[[BinaryIO], Any], name: str, small: dict[str, str]
 ) -> Generator[bytes, None, None]:
     outlet = _Outlet()
-    with closing(read(files.open(blob))) as stored:
+    with closing(read(open_stored(csv))) as stored:
         yield b""
         with zipfile.ZipFile(cast("IO[bytes]", outlet), "w", zipfile.ZIP_DEFLATED, compresslevel=1) as package:
             for one, text in small.items():
                 with package.open(one, "w") as member:
                     member.write(text.encode())
-            with package.open(name, "w", force_zip64=blob.size > zipfile.ZIP64_LIMIT // 2) as member:
+            with package.open(name, "w", force_zip64=csv.size > zipfile.ZIP64_LIMIT // 2) as member:
                 for piece in stored:
                     member.write(piece)
                     yield outlet.empty()

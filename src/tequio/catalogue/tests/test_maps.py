@@ -7,6 +7,7 @@ import io
 import json
 import re
 from decimal import Decimal
+from unittest.mock import Mock
 
 import pyogrio
 import pytest
@@ -19,8 +20,10 @@ from tequio.catalogue.maps import exports, views
 from tequio.catalogue.maps.checks import read_point, read_shape
 from tequio.catalogue.maps.drawing import draw_map
 from tequio.catalogue.maps.queries import find_layer
+from tequio.catalogue.queries import copies
 from tequio.catalogue.tests import worlds
 from tequio.people.tests import worlds as people
+from tequio.tables.query.refused import Refused
 from tests.browser import axe, overflow
 from tests.chance import tries
 
@@ -150,3 +153,12 @@ def test_maplibre_comes_only_when_its_reader_asks(visit, shapes) -> None:
     page.locator("canvas").click(position={"x": box["width"] * 0.25, "y": box["height"] * 0.7})
 
     assert "Centro <b>" in page.locator(".maplibregl-popup-content").inner_text()
+
+
+def test_a_busy_site_asks_the_reader_of_a_map_to_wait(world, at, monkeypatch, client):
+    version = worlds.published(world, at, worlds.PARKS).current
+    monkeypatch.setattr(copies._SERVING, "answer", Mock(side_effect=Refused("busy")))
+
+    answers = [client.get(reverse(f"catalogue:{name}", args=version.address)) for name in ("map", "geojson")]
+
+    assert [(one.status_code, "Retry-After" in one) for one in answers] == [(503, True)] * 2

@@ -10,6 +10,7 @@ import zipfile
 from datetime import UTC, date, datetime
 from pathlib import Path
 from types import SimpleNamespace
+from typing import Any
 
 import pytest
 from django.test import Client
@@ -18,6 +19,7 @@ from django.urls import reverse
 from tequio.catalogue.actions.versions import withdraw_version
 from tequio.catalogue.tests import worlds
 from tequio.files import actions as files
+from tequio.files import disk
 from tequio.files.queries import incoming_folder
 from tequio.people.tests import worlds as places
 
@@ -71,7 +73,7 @@ def test_a_large_file_passes_through_little_memory(world: SimpleNamespace) -> No
     (path := Path(incoming_folder(), "large.csv")).write_bytes(rows)
     sha256 = hashlib.sha256(rows).hexdigest()
     blob = files.keep_bytes(path=path, sha256=sha256, media_type="text/csv", actor=world.liaison, at=AT)
-    version.distributions.filter(shape="csv").update(blob=blob)
+    version.distributions.filter(shape="csv").update(blob=blob, size=blob.size)
     client, address = Client(), reverse("catalogue:package_zip", args=version.address)
     client.head(address)
 
@@ -82,3 +84,19 @@ def test_a_large_file_passes_through_little_memory(world: SimpleNamespace) -> No
 
     assert size > 9_000_000
     assert peak < 3_000_000
+
+
+@pytest.mark.parametrize("left", [None, b"folio\n"], ids=["missing", "cut"])
+def test_none_is_made_of_a_damaged_file(
+    world: SimpleNamespace, settings: Any, tmp_path: Path, left: bytes | None
+) -> None:
+    settings.FILES_ROOT, settings.FILE_UPLOAD_TEMP_DIR = tmp_path, tmp_path / "tmp"
+    version = worlds.publish(world, worlds.draft(world, AT), AT)
+    (path := disk.path_of(sha256 := version.distributions.get(shape="csv").sha256)).unlink()
+    if left:
+        path.write_bytes(left)
+
+    answer = Client().get(reverse("catalogue:package_zip", args=version.address))
+
+    assert answer.status_code == 503
+    assert sha256 in answer.text
