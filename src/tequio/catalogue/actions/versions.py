@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from django.db import transaction
@@ -78,10 +78,11 @@ def describe_columns(
     columns = {one.name: one for one in version.columns.all()}
     if unknown := sorted(words.keys() - columns.keys()):
         raise Refused(None, _("This version has no column “%(name)s”.") % {"name": unknown[0]})
+    before = {name: {word: getattr(columns[name], word) for word in COLUMN_WORDS} for name in words}
     changed = [columns[name] for name, said in words.items() if _fill_column(columns[name], said)]
     if not changed:
         return version
-    Column.objects.bulk_update(changed, COLUMN_WORDS, batch_size=100)
+    Column.objects.bulk_update([*changed, *_follow_in_drafts(version, changed, before)], COLUMN_WORDS, batch_size=100)
     dataset.revision += 1
     dataset.save()
     if version.number is None:
@@ -128,6 +129,20 @@ def withdraw_version(*, version: Version, reason: str, actor: Actor, at: datetim
     )
     record(fact, actor=actor, at=at)
     return version
+
+
+def _follow_in_drafts(
+    version: Version, changed: Sequence[Column], before: Mapping[str, Mapping[str, str]]
+) -> list[Column]:
+    """Return the columns of the versions that wait, with the new words wherever they had the old ones."""
+    by_name = {one.name: one for one in changed}
+    waiting = Column.objects.filter(version__dataset=version.dataset_id, version__number=None, name__in=by_name)
+    found = list(waiting.exclude(version=version).defer("summary"))
+    for one in found:
+        for word, was in before[one.name].items():
+            if getattr(one, word) == was:
+                setattr(one, word, getattr(by_name[one.name], word))
+    return found
 
 
 def _fill_column(column: Column, said: Mapping[str, str]) -> bool:

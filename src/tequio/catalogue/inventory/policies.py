@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.inventory.models import Appraisal, Holding, Line, Want
 from tequio.catalogue.models import Version
 from tequio.catalogue.policies.datasets import can_open_data
-from tequio.catalogue.queries.datasets import has_rows
+from tequio.catalogue.queries.datasets import has_rows, opens_data
 from tequio.catalogue.vocab import State
 from tequio.contributions.policies import can_answer
 from tequio.kit.actor import Actor
@@ -27,10 +27,10 @@ def can_plan_repository(actor: Actor, jurisdiction: Jurisdiction | int) -> Decis
 
 
 def can_keep_inventory(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
-    """Write an inventory: any office of the place, that of its own institution; the coordination, all."""
-    if isinstance(actor, Officer) and actor.jurisdiction_id == jurisdiction.pk:
+    """Write an inventory: whoever opens the data of an institution, its own; the coordination, all."""
+    if opens_data(actor, jurisdiction):
         return YES
-    return no(_("Only the offices of this place write its inventories."))
+    return no(_("This is written by the liaison of each institution, or by the coordination."))
 
 
 def can_map_quality(actor: Actor, jurisdiction: Jurisdiction) -> Decision:

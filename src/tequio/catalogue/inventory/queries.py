@@ -16,7 +16,7 @@ from tequio.catalogue.inventory import vocab
 from tequio.catalogue.inventory.models import LINES, Appraisal, Holding, Line, Strategy, Support, Want
 from tequio.catalogue.inventory.vocab import Existence, Outcome, Quality
 from tequio.catalogue.models import Dataset, Version
-from tequio.catalogue.queries.datasets import of_institution, published_datasets
+from tequio.catalogue.queries.datasets import of_institution, of_own_institution, published_datasets
 from tequio.catalogue.vocab import State
 from tequio.contributions.vocab import State as Spoken
 from tequio.kit.actor import Actor
@@ -92,7 +92,9 @@ def lines_for(actor: Actor, jurisdiction: Jurisdiction, kind: type[Line]) -> Que
     found, public = lines_of(kind).filter(jurisdiction=jurisdiction), ~Q(state=State.DRAFT)
     if kind is not Appraisal and coordinates(actor, jurisdiction):
         return found
-    if kind in (Holding, Appraisal) and isinstance(actor, Officer):
+    if kind is Holding:
+        return found.filter(public | of_own_institution(actor))
+    if kind is Appraisal and isinstance(actor, Officer):
         return found.filter(public | of_institution(actor.institution_id))
     return found.filter(public)
 

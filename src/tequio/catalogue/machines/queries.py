@@ -8,6 +8,7 @@ from django.db.models import Q, QuerySet
 
 from tequio.catalogue.machines.models import Machine, Source, Token
 from tequio.catalogue.models import Dataset
+from tequio.catalogue.queries.datasets import opens_data
 from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.vocab import ANSWERED, Stage
 from tequio.catalogue.vocab import State
@@ -47,6 +48,8 @@ def due_sources(at: datetime) -> QuerySet[Source]:
 
 def failing_sources(officer: Officer) -> QuerySet[Source]:
     """Return the addresses that failed last, of an officer's institution or set up by her office."""
+    if not opens_data(officer, officer.jurisdiction_id):
+        return Source.objects.none()
     own = officer.institution_id
     mine = Q(dataset__institution=own) | Q(dataset__institution__merged_into=own) | Q(tenure__office=officer.office)
     found = Source.objects.filter(mine, failures__gt=0).exclude(dataset__state=State.WITHDRAWN)

@@ -6,18 +6,18 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.planning.models import PublicationPlan
 from tequio.catalogue.policies.datasets import can_open_data
+from tequio.catalogue.queries.datasets import opens_data
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
-from tequio.people.queries import Officer
 
 
 def can_draft_plans(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
-    """Begin a plan: any office of the place, for its own institution."""
-    if isinstance(actor, Officer) and actor.jurisdiction_id == jurisdiction.pk:
+    """Begin a plan: whoever opens data in the place."""
+    if opens_data(actor, jurisdiction):
         return YES
-    return no(_("Only the institutions of this place write publication plans."))
+    return no(_("This is written by the liaison of each institution, or by the coordination."))
 
 
 def can_change_plan(actor: Actor, plan: PublicationPlan) -> Decision:

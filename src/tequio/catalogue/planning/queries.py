@@ -12,14 +12,13 @@ from django.db.models import Prefetch, Q, QuerySet
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.planning.models import PlanDeadline, PlanLine, PublicationPlan
 from tequio.catalogue.planning.vocab import Keeping
-from tequio.catalogue.queries.datasets import of_institution, readable_versions
+from tequio.catalogue.queries.datasets import of_institution, of_own_institution, readable_versions
 from tequio.catalogue.vocab import State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
-from tequio.people.queries import Officer
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
@@ -76,9 +75,7 @@ def public_plans() -> QuerySet[PublicationPlan]:
 def plans_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[PublicationPlan]:
     """Return the plans of a place whose page an actor may see: a draft is for its institution and the coordination."""
     found, public = publication_plans().filter(jurisdiction=jurisdiction), Q(published_on__isnull=False)
-    if coordinates(actor, jurisdiction):
-        return found
-    return found.filter(public | of_institution(actor.institution_id) if isinstance(actor, Officer) else public)
+    return found if coordinates(actor, jurisdiction) else found.filter(public | of_own_institution(actor))
 
 
 def write_plan_text(plan: PublicationPlan) -> tuple[str, str]:

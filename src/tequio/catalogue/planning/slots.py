@@ -14,7 +14,7 @@ from tequio.catalogue.models import Version
 from tequio.catalogue.planning import policies, queries
 from tequio.catalogue.planning.lists import PUBLICATION_PLANS
 from tequio.catalogue.planning.models import PublicationPlan
-from tequio.catalogue.queries.datasets import of_institution
+from tequio.catalogue.queries.datasets import of_institution, opens_data
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
@@ -36,6 +36,8 @@ def fill_planning() -> None:
 
 def list_plan_duties(officer: Officer, at: datetime) -> list[Duty]:
     """Say what an institution owes: this year's plan, and the datasets of its plans of this year and the last."""
+    if not opens_data(officer, officer.jurisdiction_id):
+        return []
     today = officer.office.institution.jurisdiction.day_of(at)
     own = queries.publication_plans().filter(of_institution(officer.institution_id))
     plans = list(own.filter(year__gte=today.year - 1))

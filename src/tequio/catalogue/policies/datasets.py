@@ -5,13 +5,12 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.models import Dataset, Version
-from tequio.catalogue.queries.datasets import find_publisher, obstacles, with_same_rows
+from tequio.catalogue.queries.datasets import find_publisher, obstacles, opens_data, with_same_rows
 from tequio.catalogue.vocab import Standing, State
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import can_change_jurisdiction, coordinates
-from tequio.people.queries import Officer
 
 
 def can_open_data(actor: Actor, institution: Institution) -> Decision:
@@ -45,8 +44,7 @@ def can_publish_version(actor: Actor, version: Version) -> Decision:
 
 def can_draft_datasets(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
     """Describe a dataset in a place, for one's own institution; the coordination for any."""
-    is_here = isinstance(actor, Officer) and actor.jurisdiction_id == jurisdiction.pk
-    if coordinates(actor, jurisdiction) or (is_here and find_publisher(actor) is not None):
+    if opens_data(actor, jurisdiction):
         return YES
     return no(_("Datasets are described by the liaison of their institution, or by the coordination."))
 

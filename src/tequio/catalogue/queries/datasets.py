@@ -51,14 +51,24 @@ def find_publisher(actor: Actor) -> int | None:
     return actor.institution_id if is_ally or actor.role in (LIAISON, MONITORING) else None
 
 
+def opens_data(actor: Actor, jurisdiction: Jurisdiction | int) -> bool:
+    """Tell whether an actor works on data in a place: on its institution's, or as the coordination on all."""
+    key = jurisdiction if isinstance(jurisdiction, int) else jurisdiction.pk
+    is_here = isinstance(actor, Officer) and actor.jurisdiction_id == key
+    return coordinates(actor, jurisdiction) or (is_here and find_publisher(actor) is not None)
+
+
+def of_own_institution(actor: Actor) -> Q:
+    """Keep the rows of the institution on whose data an actor works; of any other seat in it, none."""
+    if isinstance(actor, Officer) and opens_data(actor, actor.jurisdiction_id):
+        return of_institution(actor.institution_id)
+    return Q(pk__in=())
+
+
 def datasets_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Dataset]:
     """Return the datasets of a place whose page an actor may see: drafts are for whoever works on them."""
     found, public = datasets().filter(jurisdiction=jurisdiction), ~Q(state=State.DRAFT)
-    if coordinates(actor, jurisdiction):
-        return found
-    if own := find_publisher(actor):
-        return found.filter(public | of_institution(own))
-    return found.filter(public)
+    return found if coordinates(actor, jurisdiction) else found.filter(public | of_own_institution(actor))
 
 
 def public_versions() -> QuerySet[Version]:

@@ -6,12 +6,12 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.policies.datasets import can_change_dataset
+from tequio.catalogue.queries.datasets import opens_data
 from tequio.catalogue.route.models import RouteStep
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
-from tequio.people.queries import Officer
 
 
 def can_shape_route(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
@@ -22,8 +22,8 @@ def can_shape_route(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
 
 
 def can_see_board(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
-    """See datasets by their step: it names drafts, so it is for the offices of the place."""
-    if isinstance(actor, Officer) and actor.jurisdiction_id == jurisdiction.pk:
+    """See datasets by their step: it names drafts, so it is for those who work on them."""
+    if opens_data(actor, jurisdiction):
         return YES
     return no(_("This board is for those who open data in this place."))
 

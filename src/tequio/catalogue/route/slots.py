@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy
 from tequio.catalogue.queries.datasets import obstacles
 from tequio.catalogue.route.policies import can_shape_route
 from tequio.catalogue.route.queries.progress import Station
-from tequio.catalogue.route.queries.routes import list_obstacles, routes_for
+from tequio.catalogue.route.queries.routes import list_obstacles, routes_for_desk
 from tequio.kit.duty import Duty
 from tequio.people import queries as people
 from tequio.people.policies import coordinates
@@ -40,7 +40,7 @@ def list_steps_owed(officer: Officer, at: datetime) -> list[Duty]:
             step=one.said.verb,
             is_awaited=_waits_for_coordination(one),
         )
-        for route in routes_for(officer, today)
+        for route in routes_for_desk(officer, today)
         for one in route.stations
         if not one.is_done and _is_owed(one, officer)
     ]

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.catalogue.models import Dataset
-from tequio.catalogue.queries.datasets import of_institution, published_datasets
+from tequio.catalogue.queries.datasets import of_own_institution, published_datasets
 from tequio.catalogue.usage.models import Reuse, UseDay
 from tequio.catalogue.usage.vocab import Use
 from tequio.kit.duty import Duty
@@ -68,7 +68,7 @@ def reuses_to_decide(actor: Officer, _at: datetime) -> list[Duty]:
     """Return a line for each dataset whose reuses wait for an officer's institution, or for the coordination."""
     found = published_datasets().filter(jurisdiction=actor.jurisdiction_id, reuses__proposed_at__isnull=False)
     if not coordinates(actor, actor.jurisdiction_id):
-        found = found.filter(of_institution(actor.institution_id))
+        found = found.filter(of_own_institution(actor))
     return [
         Duty(
             uid=f"{one.urn}#reuses",

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.models import Column, Dataset
-from tequio.catalogue.queries.datasets import of_institution, published_datasets
+from tequio.catalogue.queries.datasets import of_own_institution, published_datasets
 from tequio.catalogue.vocab import State
 from tequio.kit import urn
 from tequio.kit.duty import Duty
@@ -42,7 +42,7 @@ def datasets_to_update(actor: Officer, at: datetime) -> list[Duty]:
             about=one.title,
             step=_("Upload the file"),
         )
-        for one in overdue_datasets(place, at).filter(of_institution(actor.institution_id))
+        for one in overdue_datasets(place, at).filter(of_own_institution(actor))
     ]
 
 

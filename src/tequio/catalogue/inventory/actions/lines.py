@@ -144,7 +144,7 @@ def settle_drafts(*, drafts: Sequence[Line], is_deleting: bool = False, actor: A
     """Publish some drafts of one place, or delete them: all or none. Each states its own fact."""
     if not drafts:
         return
-    require(policies.can_keep_inventory(actor, drafts[0].jurisdiction))
+    require(policies.can_keep_line(actor, drafts[0]))
     for line in drafts:
         if is_deleting:
             delete_line(line=line, actor=actor, at=at)

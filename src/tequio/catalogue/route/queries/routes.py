@@ -8,11 +8,11 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, Max, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Count, Exists, Max, OuterRef, Q, QuerySet, Subquery
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.models import Dataset, Version
-from tequio.catalogue.queries.datasets import datasets, of_institution
+from tequio.catalogue.queries.datasets import datasets, of_own_institution
 from tequio.catalogue.route.models import RouteMark, RouteStep
 from tequio.catalogue.route.queries.progress import Route, Table
 from tequio.catalogue.route.vocab import BINDING_BY_DEFAULT, SEX_NAMES, Seen
@@ -45,11 +45,20 @@ def find_route(dataset: Dataset, today: date) -> Route:
 
 def routes_for(officer: Officer, today: date) -> list[Route]:
     """Return the routes that an office works on: those of its institution; for the coordination, of the whole place."""
-    place, own = officer.office.institution.jurisdiction, officer.institution_id
-    found = datasets().filter(jurisdiction=place).exclude(state=State.WITHDRAWN)
-    if not coordinates(officer, place):
-        found = found.filter(of_institution(own))
-    return _read_routes(found, place, today)
+    return _read_routes(_datasets_of_office(officer), officer.office.institution.jurisdiction, today)
+
+
+def routes_for_desk(officer: Officer, today: date) -> list[Route]:
+    """Return those of them that may ask for something: a step has a day, or a version waits."""
+    dated = RouteMark.objects.filter(dataset=OuterRef("pk"), due_on__isnull=False)
+    waiting = Version.objects.filter(dataset=OuterRef("pk"), number=None)
+    found = _datasets_of_office(officer).filter(Exists(dated) | Exists(waiting))
+    return _read_routes(found, officer.office.institution.jurisdiction, today)
+
+
+def _datasets_of_office(officer: Officer) -> QuerySet[Dataset]:
+    found = datasets().filter(jurisdiction=officer.jurisdiction_id).exclude(state=State.WITHDRAWN)
+    return found if coordinates(officer, officer.jurisdiction_id) else found.filter(of_own_institution(officer))
 
 
 def list_obstacles(version: Version) -> list[str]:

@@ -9,6 +9,7 @@ from typing import Any
 from django.db import transaction
 
 from tequio.catalogue.actions import keep_version
+from tequio.catalogue.actions.versions import discard_version
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.uploads.events.checking import CheckAdvanced, UploadChecked, UploadCompared
 from tequio.catalogue.uploads.models import Upload
@@ -56,12 +57,15 @@ def keep_check(*, upload: Upload, outcome: Outcome, actor: Actor, at: datetime) 
         return
     found.report, found.step, found.tries, found.checked_at = dict(outcome.report), "", 0, at
     found.faults = found.report.pop("faults", {})
+    outdated, found.version = found.version, None
     if outcome.prepared:
         found.stage = Stage.READY
         found.version = keep_version(dataset=found.dataset, prepared=outcome.prepared, actor=actor, at=at)
     else:
         found.stage = Stage.REFUSED if "refusal" in found.report else Stage.UNDECIDED
     found.save()
+    if outdated and not outdated.is_public:
+        discard_version(version=outdated, actor=actor, at=at)
     if found.refusal and found.report["refusal"]["code"] not in PASSING and len(found.report.get("sheets", ())) < 2:
         forget_delivered(found, actor, at)
     audit(UploadChecked(**name_upload(found), stage=found.stage), actor=actor, at=at)

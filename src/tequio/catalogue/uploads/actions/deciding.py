@@ -115,7 +115,7 @@ def _require_upload(upload: Upload) -> Upload:
 
 
 def _ask_check(upload: Upload, actor: Actor, at: datetime) -> Upload:
-    _discard_draft(upload, actor, at)
+    """Its version stays until the check ends, for the next one to take its dictionary; it cannot be published."""
     upload.stage, upload.asked_at, upload.report, upload.faults = Stage.WAITING, at, {}, {}
     upload.save()
     audit(CheckAsked(**name_upload(upload)), actor=actor, at=at)
