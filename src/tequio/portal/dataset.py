@@ -28,6 +28,7 @@ from tequio.agreements.events import PledgeWithdrawn
 from tequio.catalogue.events.datasets import DatasetWithdrawn
 from tequio.catalogue.events.versions import VersionErased, VersionWithdrawn
 from tequio.catalogue.inventory.events import LineWithdrawn
+from tequio.catalogue.planning.events import PublicationPlanWithdrawn
 from tequio.contributions.events import ContributionErased, ContributionHidden
 from tequio.kit import clock, table
 from tequio.kit.dataset import PAGE, OpenTable, every_table
@@ -56,7 +57,8 @@ LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, LineWithdrawn, OrganisationWithdrawn,
-    PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, VersionErased, VersionWithdrawn,
+    PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, VersionErased,
+    VersionWithdrawn,
 )  # fmt: skip
 
 _PLACE_FIELDS = (

@@ -8,6 +8,7 @@ from datetime import datetime
 
 from django.db import transaction
 
+from tequio.catalogue.actions.shelving import lock_dataset
 from tequio.catalogue.events.versions import VersionKept
 from tequio.catalogue.models import Column, Dataset, Distribution, Version
 from tequio.catalogue.policies.datasets import can_change_dataset
@@ -23,7 +24,7 @@ from tequio.tables.store.preparing import Prepared
 @transaction.atomic
 def keep_version(*, dataset: Dataset, prepared: Prepared, actor: Actor, at: datetime) -> Version:
     """Keep a version, private until it is published. Its files, made in `files.queries.incoming_folder()`, move."""
-    dataset = Dataset.objects.select_for_update().get(pk=dataset.pk)
+    dataset = lock_dataset(dataset.pk)
     require(can_change_dataset(actor, dataset))
     version = Version.objects.create(
         dataset=dataset,

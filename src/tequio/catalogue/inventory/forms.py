@@ -23,6 +23,7 @@ from tequio.kit.canonical import hash_text
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import InstitutionNames
+from tequio.web.fields import DayInput
 from tequio.web.forms import RefusableForm, reason_field
 
 MOST_PROBLEMS = 20
@@ -41,10 +42,6 @@ def _own_institutions(actor: Any, place: Jurisdiction) -> QuerySet[Institution]:
 def _datasets_of(place: Jurisdiction, chosen: int | None) -> QuerySet[Dataset]:
     found = Dataset.objects.filter(Q(state=State.PUBLISHED) | Q(pk=chosen), jurisdiction=place)
     return found.only("title").order_by("title")
-
-
-def _day_input() -> forms.DateInput:
-    return forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
 
 
 class LineForm(RefusableForm):
@@ -74,7 +71,7 @@ class LineForm(RefusableForm):
             elif column.choices:
                 one.choices = [("", _CHOOSE), *column.choices]
             elif isinstance(one, forms.DateField):
-                one.widget = _day_input()
+                one.widget = DayInput()
             elif isinstance(one.widget, forms.Textarea):
                 one.widget.attrs["rows"] = 3
             yield name, one
@@ -117,12 +114,6 @@ class AppraisalForm(LineForm):
         """Return what was found, in which version and by whom."""
         checks = {name: (self.cleaned_data[name], self.cleaned_data[f"{name}_issue"]) for name in CHECKS}
         return {"version": self.line.version, "institution": self.line.institution, "checks": checks}
-
-
-class ReasonForm(RefusableForm):
-    """Why a line leaves its list."""
-
-    reason = reason_field()
 
 
 class DraftsForm(RefusableForm):
@@ -247,7 +238,7 @@ class OutcomeForm(RefusableForm):
     """What becomes of some wanted data."""
 
     outcome = forms.ChoiceField(label=_("What is decided"), choices=Outcome.choices, widget=forms.RadioSelect)
-    promised_on = forms.DateField(label=_("If they will be opened: by which day"), required=False, widget=_day_input())
+    promised_on = forms.DateField(label=_("If they will be opened: by which day"), required=False, widget=DayInput())
     dataset = forms.ModelChoiceField(
         Dataset.objects.none(), label=_("If they are in the catalogue: where"), empty_label=_CHOOSE, required=False
     )

@@ -16,7 +16,7 @@ from tequio.catalogue.inventory import vocab
 from tequio.catalogue.inventory.models import LINES, Appraisal, Holding, Line, Strategy, Support, Want
 from tequio.catalogue.inventory.vocab import Existence, Outcome, Quality
 from tequio.catalogue.models import Dataset, Version
-from tequio.catalogue.queries.datasets import of_institution, of_own_institution, published_datasets
+from tequio.catalogue.queries.datasets import of_institution, of_own_institution, pick_ids, published_datasets
 from tequio.catalogue.vocab import State
 from tequio.contributions.vocab import State as Spoken
 from tequio.kit.actor import Actor
@@ -25,7 +25,6 @@ from tequio.kit.text import fold
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
-from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.web.counters import hash_text
 
@@ -221,19 +220,14 @@ def _keep_nearest(rows: QuerySet[Any], name: Any, stems: set[str]) -> list[Any]:
     return sorted(rows.filter(pk__in=keys), key=lambda one: keys.index(one.pk))
 
 
-def _ids_among(urns: Iterable[str], kind: str) -> list[str]:
-    prefix = record.urn(kind, "")
-    return [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
-
-
 def resolve_inventory(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what lines and wants some urns name. A want never goes by a stranger's words: mails and indexes keep it."""
     urns, found = list(urns), {}
     for kind in LINES.values():
-        if ids := _ids_among(urns, kind.__name__.lower()):
+        if ids := pick_ids(kind.__name__.lower(), urns):
             for one in lines_of(kind).filter(public_id__in=ids).exclude(state=State.DRAFT):
                 found[one.urn] = Resolved(str(one), one.get_absolute_url(), one.jurisdiction.urn, one.urn)
-    for one in Want.objects.filter(public_id__in=_ids_among(urns, "want")).select_related("jurisdiction", "holding"):
+    for one in Want.objects.filter(public_id__in=pick_ids("want", urns)).select_related("jurisdiction", "holding"):
         title = one.holding.title if one.holding else _("Request for data")
         found[one.urn] = Resolved(title, one.get_absolute_url(), one.jurisdiction.urn, one.urn, is_open=True)
     return found
@@ -241,5 +235,5 @@ def resolve_inventory(urns: Iterable[str]) -> dict[str, Resolved]:
 
 def find_answering(urns: Iterable[str]) -> dict[str, frozenset[int]]:
     """Say which institution answers what is said about some wants."""
-    found = Want.objects.filter(public_id__in=_ids_among(urns, "want")).select_related("institution")
+    found = Want.objects.filter(public_id__in=pick_ids("want", urns)).select_related("institution")
     return {one.urn: frozenset({one.institution.current_id}) for one in found if one.institution}

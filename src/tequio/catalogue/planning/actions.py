@@ -41,7 +41,7 @@ def draft_plan(
     if not FIRST_YEAR <= year <= today.year + 1:
         told = {"first": FIRST_YEAR, "last": today.year + 1}
         raise Refused("year", _("Write a year from %(first)s to %(last)s.") % told)
-    if PublicationPlan.objects.filter(institution=institution, year=year).exists():
+    if PublicationPlan.objects.filter(institution=institution, year=year, withdrawal="").exists():
         raise Refused("year", _("This institution has a plan for that year already: open it from the list."))
     plan = PublicationPlan.objects.create(jurisdiction=place, institution=institution, year=year)
     lines = (
@@ -129,6 +129,23 @@ def publish_plan(*, plan: PublicationPlan, actor: Actor, at: datetime) -> Public
         institution=plan.institution.urn,
         year=str(plan.year),
         text=queries.write_plan_text(plan)[1],
+    )
+    record(fact, actor=actor, at=at)
+    return plan
+
+
+@transaction.atomic
+def withdraw_plan(*, plan: PublicationPlan, reason: str, actor: Actor, at: datetime) -> PublicationPlan:
+    """Take a plan from the list; its page stays, with its lines and the reason. Once more changes nothing."""
+    plan = _lock_plan(plan)
+    require(can_open_data(actor, plan.institution))
+    if plan.withdrawal:
+        return plan
+    require(policies.can_withdraw_plan(actor, plan))
+    plan.withdrawal = take_reason(reason)
+    plan.save()
+    fact = events.PublicationPlanWithdrawn(
+        tenant=plan.jurisdiction.urn, subject=plan.urn, why=hash_text(plan.withdrawal)
     )
     record(fact, actor=actor, at=at)
     return plan
@@ -228,7 +245,7 @@ def _move_day(day: date, year: int) -> date:
 
 def _carry_lines(plan: PublicationPlan, today: date) -> list[PlanLine]:
     """Return the lines of the last plan a year on, but for what was withdrawn, or published once and for all."""
-    earlier = queries.publication_plans().filter(of_institution(plan.institution_id), year__lt=plan.year)
+    earlier = queries.publication_plans().filter(of_institution(plan.institution_id), year__lt=plan.year, withdrawal="")
     if (last := earlier.first()) is None:
         raise Refused("start", _("This institution has no earlier plan: choose another way to begin."))
     return [

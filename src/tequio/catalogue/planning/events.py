@@ -62,3 +62,15 @@ class PublicationPlanCorrected(Fact):
 
     text: str
     why: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class PublicationPlanWithdrawn(Fact):
+    """A plan left the list; its page stays, with its lines and the reason that `why` is the SHA-256 of."""
+
+    name = "catalogue.publication-plan-withdrawn"
+    topic = Topic.PROMISES
+    sentence = _("%(actor)s withdrew a publication plan.")
+    shown = (Shown("publication-plans", is_listed=False),)
+
+    why: str

@@ -29,7 +29,7 @@ class PlanForm(RefusableForm):
     start = forms.ChoiceField(label=_("Which datasets it begins with"), choices=Start.choices, widget=forms.RadioSelect)
 
     def __init__(self, data: Any = None, *, officer: Officer, year: int) -> None:
-        own = PublicationPlan.objects.filter(of_institution(officer.institution_id))
+        own = PublicationPlan.objects.filter(of_institution(officer.institution_id), withdrawal="")
         years = set(own.values_list("year", flat=True))
         said = {"year": year + 1 if year in years else year, "start": Start.LAST if years else Start.DATASETS}
         super().__init__(data, initial=said | {"institution": officer.institution_id})

@@ -44,10 +44,16 @@ class PublicationPlan(models.Model):
     due_on = models.DateField(null=True, blank=True)
     # Of each correction its day and its reason, the oldest first: public.
     corrections = models.JSONField(default=list, blank=True)
+    # Why it was withdrawn, if it was: public. Another plan may then take its year.
+    withdrawal = models.TextField(blank=True, default="")
 
     class Meta:
         ordering = ["-year", "pk"]
-        constraints = [models.UniqueConstraint(fields=["institution", "year"], name="catalogue_one_plan_a_year")]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["institution", "year"], condition=models.Q(withdrawal=""), name="catalogue_one_plan_a_year"
+            )
+        ]
 
     def __str__(self) -> str:
         told = {"year": self.year, "institution": self.institution.name}

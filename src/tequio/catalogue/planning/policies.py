@@ -22,7 +22,13 @@ def can_draft_plans(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
 
 def can_change_plan(actor: Actor, plan: PublicationPlan) -> Decision:
     """Write, publish and correct it: whoever works on its institution's data."""
-    return can_open_data(actor, plan.institution)
+    allowed = can_open_data(actor, plan.institution)
+    return no(_("This was withdrawn: write it down anew.")) if allowed and plan.withdrawal else allowed
+
+
+def can_withdraw_plan(actor: Actor, plan: PublicationPlan) -> Decision:
+    """Take a public plan from the list."""
+    return can_change_plan(actor, plan) if plan.is_public else no(_("It is a draft: delete it instead."))
 
 
 def can_delete_plan(actor: Actor, plan: PublicationPlan) -> Decision:

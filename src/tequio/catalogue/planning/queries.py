@@ -3,24 +3,28 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import date
 from typing import Any
 
 from django.db.models import Prefetch, Q, QuerySet
+from django.utils.translation import gettext as _
 
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.planning.models import PlanDeadline, PlanLine, PublicationPlan
 from tequio.catalogue.planning.vocab import Keeping
-from tequio.catalogue.queries.datasets import of_institution, of_own_institution, readable_versions
+from tequio.catalogue.queries.datasets import of_institution, of_own_institution, pick_ids, readable_versions
 from tequio.catalogue.vocab import State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
+from tequio.kit.finding import Document, Source
+from tequio.kit.urn import parse
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
-from tequio.record import queries as record
 from tequio.record.queries import Resolved
+
+_KIND = "publication-plan"
 
 
 def deadline_of(jurisdiction: Jurisdiction) -> PlanDeadline:
@@ -68,8 +72,8 @@ def count_lines(lines: Iterable[PlanLine]) -> dict[Keeping, int]:
 
 
 def public_plans() -> QuerySet[PublicationPlan]:
-    """Return the plans that everybody reads."""
-    return publication_plans().exclude(published_on=None)
+    """Return the plans of the public list."""
+    return publication_plans().filter(published_on__isnull=False, withdrawal="")
 
 
 def plans_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[PublicationPlan]:
@@ -81,7 +85,7 @@ def plans_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[PublicationP
 def write_plan_text(plan: PublicationPlan) -> tuple[str, str]:
     """Return the public text of a plan as canonical JSON, and its SHA-256 in hex: what its facts cite."""
     told: dict[str, Any] = {
-        "type": "publication-plan",
+        "type": _KIND,
         "id": plan.urn,
         "jurisdiction": plan.jurisdiction.urn,
         "institution": plan.institution.urn,
@@ -94,10 +98,25 @@ def write_plan_text(plan: PublicationPlan) -> tuple[str, str]:
 
 
 def resolve_plan_urns(urns: Iterable[str]) -> dict[str, Resolved]:
-    """Say what plans some urns name: the public ones."""
-    prefix = record.urn("publication-plan", "")
-    ids = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
+    """Say what plans some urns name: the public ones, also those that were withdrawn."""
+    found = publication_plans().prefetch_related(None).exclude(published_on=None)
     return {
         one.urn: Resolved(str(one), one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
-        for one in public_plans().prefetch_related(None).filter(public_id__in=ids)
+        for one in found.filter(public_id__in=pick_ids(_KIND, urns))
     }
+
+
+def findable_plans() -> Source:
+    """Return how plans are found by the site search: also by the datasets that they promise."""
+    return Source(
+        kinds={_KIND: (_("Publication plans"), 6)},
+        read=_describe_plans,
+        under=lambda subject: [subject] if parse(subject).kind == _KIND else [],
+        every=lambda: [one.urn for one in public_plans().prefetch_related(None)],
+    )
+
+
+def _describe_plans(urns: Iterable[str]) -> Iterator[Document]:
+    for one in public_plans().filter(public_id__in=pick_ids(_KIND, urns)):
+        text, place = "\n".join(line.title for line in one.lines.all()), one.jurisdiction
+        yield Document(one.urn, _KIND, one.urn, str(one), text, one.get_absolute_url(), place.pk, place.name)

@@ -15,6 +15,7 @@ from tequio.catalogue.planning import policies, queries
 from tequio.catalogue.planning.lists import PUBLICATION_PLANS
 from tequio.catalogue.planning.models import PublicationPlan
 from tequio.catalogue.queries.datasets import of_institution, opens_data
+from tequio.kit import finding
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
@@ -26,6 +27,7 @@ from tequio.record import queries as record
 def fill_planning() -> None:
     """Speak in the slots below."""
     record.resolvers.add(queries.resolve_plan_urns)
+    finding.sources.add(queries.findable_plans)
     dictionaries.add(lambda: PUBLICATION_PLANS.fields)
     open_tables.add(lambda: [PUBLICATION_PLANS.open_table(part="catalogue")])
     people.duties.add(list_plan_duties)
@@ -40,7 +42,7 @@ def list_plan_duties(officer: Officer, at: datetime) -> list[Duty]:
         return []
     today = officer.office.institution.jurisdiction.day_of(at)
     own = queries.publication_plans().filter(of_institution(officer.institution_id))
-    plans = list(own.filter(year__gte=today.year - 1))
+    plans = list(own.filter(year__gte=today.year - 1, withdrawal=""))
     lines = [
         Duty(
             uid=f"{plan.urn}:{one.public_id}",

@@ -23,6 +23,7 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{_ONE}-(?P<slug>[-\w]*)\.json$", plans.download_plan_text, name="publication_plan_text"),
     re_path(rf"{_ONE}/conjuntos\.csv$", plans.download_plan, name="publication_plan_csv"),
     re_path(rf"{_ONE}/publicar/$", plans.publish_plan, name="publish_publication_plan"),
+    re_path(rf"{_ONE}/retirar/$", plans.withdraw_plan, name="withdraw_publication_plan"),
     re_path(rf"{_ONE}/eliminar/$", plans.delete_plan, name="delete_publication_plan"),
     re_path(rf"{_ONE}/conjuntos/nuevo/$", plans.save_line, name="add_plan_line"),
     re_path(rf"{_LINE}/cambiar/$", plans.save_line, name="change_plan_line"),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from django.db.models import Q, QuerySet
 
@@ -14,6 +14,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.people.vocab import CIVIL_SOCIETY, LIAISON, MONITORING, Sector
+from tequio.record import queries as record
 
 # Why a version cannot be published yet: sentences that say what to do.
 obstacles: Slot[[Version], Sequence[str]] = Slot("catalogue.obstacles")
@@ -92,3 +93,9 @@ def with_same_rows(version: Version) -> QuerySet[Version]:
     own = Distribution.objects.filter(version=version, shape=Shape.CSV).values("sha256")
     found = Version.objects.filter(distributions__shape=Shape.CSV, distributions__sha256__in=own)
     return found.exclude(pk=version.pk).select_related("dataset__jurisdiction", "dataset__institution")
+
+
+def pick_ids(kind: str, urns: Iterable[str]) -> list[str]:
+    """Return the public ids of those urns that name things of a kind, of this site."""
+    prefix = record.urn(kind, "")
+    return [one.removeprefix(prefix) for one in urns if one.startswith(prefix)]

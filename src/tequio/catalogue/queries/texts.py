@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from tequio.catalogue.events.versions import VersionErased, VersionPublished
 from tequio.catalogue.models import Column, Dataset, Version
-from tequio.catalogue.queries.datasets import datasets, public_versions
+from tequio.catalogue.queries.datasets import datasets, pick_ids, public_versions
 from tequio.catalogue.vocab import COLUMN_WORDS, DESCRIBING, State
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
@@ -102,13 +102,8 @@ def _describe_thing(thing: Dataset | Version) -> Resolved:
 def _find_things(urns: Iterable[str]) -> dict[str, Dataset | Version]:
     wanted = list(urns)
     found: list[Dataset | Version] = []
-    if ids := _pick_ids("dataset", wanted):
+    if ids := pick_ids("dataset", wanted):
         found += datasets().exclude(state=State.DRAFT).filter(public_id__in=ids)
-    if ids := _pick_ids("dataset-version", wanted):
+    if ids := pick_ids("dataset-version", wanted):
         found += public_versions().filter(public_id__in=ids)
     return {one.urn: one for one in found}
-
-
-def _pick_ids(kind: str, urns: Iterable[str]) -> list[str]:
-    prefix = record.urn(kind, "")
-    return [one.removeprefix(prefix) for one in urns if one.startswith(prefix)]

@@ -9,6 +9,7 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
+from tequio.catalogue.actions.shelving import lock_dataset
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.policies.datasets import can_change_dataset
 from tequio.catalogue.route import events, policies
@@ -77,7 +78,7 @@ def assign_step(
     *, dataset: Dataset, code: str, responsible: str = "", due_on: date | None = None, actor: Actor, at: datetime
 ) -> None:
     """Say which post or unit sees to a step of a dataset, and by when. The day holds for this version alone."""
-    dataset = Dataset.objects.select_for_update().get(pk=dataset.pk)
+    dataset = lock_dataset(dataset.pk)
     require(can_change_dataset(actor, dataset))
     station = _find_station(dataset, code, at)
     after: dict[str, Any] = {"responsible": tidy(responsible), "due_on": due_on}
@@ -93,7 +94,7 @@ def assign_step(
 @transaction.atomic
 def tick_step(*, dataset: Dataset, code: str, is_done: bool = True, note: str = "", actor: Actor, at: datetime) -> None:
     """Say that a step of the place is done for a dataset, or take that back. Once more changes nothing."""
-    dataset = Dataset.objects.select_for_update().get(pk=dataset.pk)
+    dataset = lock_dataset(dataset.pk)
     station, place = _find_station(dataset, code, at), dataset.jurisdiction
     require(policies.can_tick_step(actor, dataset, station.step))
     if station.is_done == is_done:

@@ -21,6 +21,7 @@ from tequio.catalogue.planning.models import PublicationPlan
 from tequio.catalogue.planning.slots import list_plan_duties
 from tequio.catalogue.tests import worlds
 from tequio.catalogue.tests.worlds_planning import add_line, draft_plan
+from tequio.jobs import worker
 from tequio.kit import clock
 from tequio.kit.policy import Refused
 from tequio.people.tests import worlds as places
@@ -187,3 +188,38 @@ def test_a_plan_costs_as_many_queries_however_long(world: SimpleNamespace) -> No
         return counts
 
     assert count_queries(1) == count_queries(8)
+
+
+def test_a_withdrawn_plan_keeps_its_page_and_leaves_its_year_to_another(world: SimpleNamespace) -> None:
+    plan, client = draft_plan(world, AT), browser(world.liaison)
+    add_line(world, plan, AT)
+    here = f"{PLANS}{plan.public_id}/"
+    assert client.get(f"{here}retirar/").status_code == 403, "a draft is deleted"
+    publish(world, plan)
+    assert f"{here}retirar/" in client.get(plan.get_absolute_url()).text
+
+    assert [client.post(f"{here}retirar/", {"reason": one}).status_code for one in (" ", "Era de 2025.")] == [422, 302]
+
+    page = browser().get(plan.get_absolute_url()).text
+    assert ("Era de 2025." in page, "Padrón de museos" in page) == (True, True)
+    for address in (PLANS, f"{PLANS[:-1]}.csv", "/api/v1/publication-plans"):
+        assert plan.public_id not in browser().get(address).text
+    assert client.get(f"{here}conjuntos/nuevo/").status_code == 403
+    assert list_plan_duties(world.liaison, AT) == []
+    assert plan.urn in record.resolve([plan.urn])
+    assert draft_plan(world, AT).year == plan.year
+
+
+def test_the_site_search_finds_a_plan_by_its_datasets_while_it_stands(world: SimpleNamespace) -> None:
+    plan = draft_plan(world, AT)
+    add_line(world, plan, AT)
+
+    def is_found() -> bool:
+        worker.drain()
+        return plan.get_absolute_url() in browser().get("/buscar/?q=museos").text
+
+    assert not is_found()
+    publish(world, plan)
+    assert is_found()
+    actions.withdraw_plan(plan=plan, reason="Era de 2025.", actor=world.liaison, at=AT)
+    assert not is_found()

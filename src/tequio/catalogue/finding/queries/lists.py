@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.models import Column, Dataset
-from tequio.catalogue.queries.datasets import of_own_institution, published_datasets
+from tequio.catalogue.queries.datasets import of_own_institution, pick_ids, published_datasets
 from tequio.catalogue.vocab import State
 from tequio.kit import urn
 from tequio.kit.duty import Duty
@@ -57,10 +57,8 @@ def findable_datasets() -> Source:
 
 
 def _describe_datasets(urns: Iterable[str]) -> Iterator[Document]:
-    prefix = record.urn("dataset", "")
-    ids = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
     columns = Prefetch("current__columns", Column.objects.only("version", "name", "title"))
-    for one in published_datasets().filter(public_id__in=ids).prefetch_related(columns):
+    for one in published_datasets().filter(public_id__in=pick_ids("dataset", urns)).prefetch_related(columns):
         names = [f"{column.name} {column.title}" for column in one.current.columns.all()] if one.current else []
         text, place = "\n".join([one.description, one.institution.name, *one.keywords, *names]), one.jurisdiction
         yield Document(one.urn, "dataset", one.urn, one.title, text, one.get_absolute_url(), place.pk, place.name)

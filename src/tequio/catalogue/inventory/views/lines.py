@@ -13,6 +13,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from tequio.catalogue.forms.datasets import ReasonForm
 from tequio.catalogue.inventory import actions, forms, policies, queries
 from tequio.catalogue.inventory.lists import LISTS, list_terms
 from tequio.catalogue.inventory.models import LINES, Appraisal, Holding, Line
@@ -131,7 +132,7 @@ def withdraw_line(request: Request, noun: str, public_id: str) -> HttpResponse:
     """Take a line from its public list."""
     line = _find_line(request, noun, public_id)
     require(policies.can_withdraw_line(request.actor, line))
-    form, save = forms.ReasonForm(posted(request)), partial(actions.withdraw_line, line=line)
+    form, save = ReasonForm(posted(request)), partial(actions.withdraw_line, line=line)
     title, done = _("Withdraw"), _("It was withdrawn, and its page says why.")
     told: dict[str, Any] = {"title": title, "lede": line, "button": title, "is_danger": True}
     return answer_form(request, form, save, back=_back_to_line(line), done=done, **told)

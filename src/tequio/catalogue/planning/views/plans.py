@@ -12,6 +12,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from tequio.catalogue.forms.datasets import ReasonForm
 from tequio.catalogue.planning import actions, forms, policies, queries
 from tequio.catalogue.planning.lists import LINE_COLUMNS, PUBLICATION_PLANS
 from tequio.catalogue.planning.models import PublicationPlan
@@ -132,6 +133,24 @@ def publish_plan(request: Request, public_id: str) -> HttpResponse:
         button=_("Publish the plan"),
         back=_back_to(plan),
         done=_("The plan is public now."),
+    )
+
+
+@login_required
+def withdraw_plan(request: Request, public_id: str) -> HttpResponse:
+    """Take a public plan from the list, with a reason."""
+    plan = _find_own_plan(request, public_id)
+    require(policies.can_withdraw_plan(request.actor, plan))
+    return answer_form(
+        request,
+        ReasonForm(posted(request)),
+        partial(actions.withdraw_plan, plan=plan),
+        title=plan,
+        lede=_("Its page stays, with its datasets and your reason. Another plan can then be written for that year."),
+        button=_("Withdraw"),
+        is_danger=True,
+        back=_back_to(plan),
+        done=_("It was withdrawn, and its page says why."),
     )
 
 

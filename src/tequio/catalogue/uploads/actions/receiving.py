@@ -9,6 +9,7 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from tequio.catalogue.actions.shelving import lock_dataset
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.policies.datasets import can_change_dataset
 from tequio.catalogue.uploads.events.receiving import PieceReceived, TransferBegun, TransferDropped, UploadReceived
@@ -41,7 +42,7 @@ def hand_in_file(
     require(can_change_dataset(actor, dataset))
     # A bucket takes its time: the dataset is locked, and judged again, afterwards.
     blob = files.keep_bytes(path=path, sha256=sha256, media_type="application/octet-stream", actor=actor, at=at)
-    dataset = Dataset.objects.select_for_update().get(pk=dataset.pk)
+    dataset = lock_dataset(dataset.pk)
     require(can_change_dataset(actor, dataset))
     upload = Upload.objects.create(
         public_id=public_id or ids.public_id(),
@@ -66,7 +67,7 @@ def begin_transfer(
     *, dataset: Dataset, name: str, size: int, metadata: str = "", machine: str = "", actor: Actor, at: datetime
 ) -> Transfer:
     """Announce a file that comes by pieces."""
-    dataset = Dataset.objects.select_for_update().get(pk=dataset.pk)
+    dataset = lock_dataset(dataset.pk)
     require(can_change_dataset(actor, dataset))
     require_room(actor, dataset, size)
     if len(unfinished_of(actor, at)) >= MOST_UNFINISHED:
