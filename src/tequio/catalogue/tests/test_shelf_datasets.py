@@ -17,11 +17,13 @@ from django.urls import reverse
 from tequio.catalogue import actions
 from tequio.catalogue.models import Dataset, Series, Version
 from tequio.catalogue.periods import find_due_day
+from tequio.catalogue.planning.vocab import PERIODICITY
 from tequio.catalogue.policies.datasets import can_draft_datasets, can_open_data
 from tequio.catalogue.queries.datasets import datasets_for, rules_of
 from tequio.catalogue.tests import worlds
 from tequio.catalogue.tests.worlds_shelf import keep_apart, rows
 from tequio.catalogue.uploads import actions as uploads
+from tequio.catalogue.vocab import Frequency
 from tequio.contributions.tests import worlds as voices
 from tequio.files import storage
 from tequio.kit.policy import Denied, Refused
@@ -164,6 +166,11 @@ def test_a_public_dataset_is_corrected_with_a_reason_and_never_unseen(world: Sim
 )
 def test_the_next_version_is_due_a_period_later(frequency: str, published_on: date, due_on: date | None) -> None:
     assert find_due_day(frequency, published_on) == due_on
+
+
+def test_every_frequency_that_is_offered_has_its_period() -> None:
+    assert [one for one in Frequency if not find_due_day(one, date(2023, 6, 12))] == ["irreg", "never"]
+    assert set(PERIODICITY) == set(Frequency)
 
 
 def test_a_withdrawn_version_leaves_the_newest_that_stands(world: SimpleNamespace) -> None:
