@@ -111,7 +111,7 @@ def test_a_correction_needs_its_reason_and_leaves_the_first_day_in_sight(world: 
         actions.save_line(line=line, values=later, **by)
     assert keeping(plan)[line.title] == "overdue"
     actions.save_line(line=line, values=later, reason="Cambió el sistema.", revision=line.revision, **by)
-    with pytest.raises(Refused, match="alguien más"):
+    with pytest.raises(Refused, match="Alguien más"):
         actions.save_line(line=line, values=later | {"title": "Otro"}, reason="Otro.", revision=line.revision, **by)
     actions.remove_line(line=other, reason="Es de otra institución.", **by)
     with pytest.raises(Refused):
