@@ -54,8 +54,12 @@ def test_a_monitor_finds_an_honest_catalogue_well_and_notices_other_words_and_by
 
         dataset = world.shelved
         assert look() == {
-            *(("text", dataset.urn), ("says", dataset.urn), ("file", dataset.current.urn)),
-            *(("cell", typed.urn), ("file", typed.urn), ("file", other.urn)),  # both have that file
+            ("text", dataset.urn),
+            ("says", dataset.urn),
+            ("file", dataset.current.urn),
+            ("cell", typed.urn),
+            ("file", typed.urn),
+            ("file", other.urn),  # both have that file
         }
 
 

@@ -30,7 +30,8 @@ def find_other_cell(cited: bytes, answer: bytes) -> Cell | None:
     csv.field_size_limit(max(csv.field_size_limit(), len(cited)))
     recorded = (row or [""] for row in csv.reader(io.StringIO(cited.decode("utf-8", "replace"), newline="")))
     names: list[str] = []
-    for number, (was, now) in enumerate(zip_longest(recorded, _read_answer(answer), fillvalue=[]), start=1):
+    lacking: list[str] = []
+    for number, (was, now) in enumerate(zip_longest(recorded, _read_answer(answer), fillvalue=lacking), start=1):
         names = names or was
         for place, (one, other) in enumerate(zip_longest(was, now) if was != now else ()):
             if one is None or other is None or (one != other and _read_cell(one) != _read_cell(other)):

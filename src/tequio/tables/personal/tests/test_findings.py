@@ -14,7 +14,7 @@ from tequio.tables.personal.tests.made_up import table
 
 
 def test_every_kind_has_its_words() -> None:
-    assert {kind.code for kind in KINDS} | {"coordinates", "combination"} == set(SAYS) | set(OFFICIAL)
+    assert {kind.code for kind in KINDS} | {"coordinates", "combination", "still-alone"} == set(SAYS) | set(OFFICIAL)
 
 
 def test_what_is_certain_is_an_error_and_the_rest_a_warning_or_a_note() -> None:
