@@ -1,10 +1,12 @@
 """Sending a file of any size in the same memory, and leaving a thread to everybody else.
 
 The web server takes a piece when its client has read the last ones: a slow client keeps a thread while it reads.
+One that has stopped reading keeps it only until somebody else needs it.
 """
 
 from __future__ import annotations
 
+import math
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -17,9 +19,11 @@ from django.utils.cache import get_conditional_response
 from django.utils.translation import gettext as _
 
 from tequio.web.problems import Unavailable
+from tequio.web.stalled import hang_up_on_stalled
 
 SHORT = 500_000  # bytes that are handed to the server at once
 QUICK = 2.0  # seconds in which a proxy or a neighbour has taken a long file: its turn is worth waiting for
+STALLED = 30.0  # seconds in which a client that still reads has taken something
 _PIECE, _AGAIN = 256 * 1024, 10
 _TURN = threading.Condition()
 
@@ -70,9 +74,11 @@ def mark_open(answer: HttpResponseBase, tag: str) -> HttpResponseBase:
 
 def wait_for_turn(file: BinaryIO) -> _Sending:
     """Return a long file as pieces to send, which whoever asks closes. Raises Unavailable while no turn is free."""
+    turns = max(1, settings.WEB_THREADS - 1)
+    freed_at = time.monotonic() if len(_SENDING) >= turns and hang_up_on_stalled(STALLED) else -math.inf
     with _TURN:
-        while len(begun := [one.since for one in _SENDING]) >= max(1, settings.WEB_THREADS - 1):
-            if (left := max(begun) + QUICK - time.monotonic()) <= 0:
+        while len(begun := [one.since for one in _SENDING]) >= turns:
+            if (left := max(freed_at, *begun) + QUICK - time.monotonic()) <= 0:
                 file.close()
                 says = _("Several people are downloading large files right now. Yours starts when one of them ends.")
                 raise Unavailable(_("Your download is waiting for its turn"), says, seconds=_AGAIN)
