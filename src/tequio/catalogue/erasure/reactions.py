@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from tequio.catalogue.erasure import queries
+from tequio.catalogue.erasure import queries, tasks
+from tequio.catalogue.erasure.events import ErasureRepeated
 from tequio.catalogue.events.versions import VersionErased
 from tequio.catalogue.models import Version
 from tequio.files import actions as files
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.heard import Heard, Reactions
+from tequio.kit.journal import find_horizon
 from tequio.kit.urn import parse
 
 
@@ -21,4 +23,10 @@ def finish_erasure(heard: Heard) -> None:
         raise OSError(f"the store still holds files of the erased version {version.public_id}")
 
 
-REACTIONS: Reactions = {VersionErased: [finish_erasure]}
+def clear_tables(heard: Heard) -> None:
+    """Have PostgreSQL forget the rows that an erasure deleted or changed."""
+    if horizon := find_horizon():
+        tasks.drop_dead_rows.enqueue(horizon=horizon)
+
+
+REACTIONS: Reactions = {VersionErased: [finish_erasure, clear_tables], ErasureRepeated: [clear_tables]}

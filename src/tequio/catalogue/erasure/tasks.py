@@ -1,4 +1,7 @@
-"""Each machine drops its own copies. A job would reach only one of them, so this is a chore of every worker."""
+"""What an erasure leaves for later: PostgreSQL's dead rows, and the copies of each machine.
+
+A job would reach only one machine, so dropping copies is a chore of every worker.
+"""
 
 from __future__ import annotations
 
@@ -6,12 +9,22 @@ from dataclasses import dataclass
 from datetime import timedelta
 from time import monotonic
 
+from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.leftovers import drop_erased_copies, drop_old_copies
+from tequio.catalogue.uploads.models import Upload
+from tequio.jobs.actions import job
 from tequio.kit.clock import now
+from tequio.kit.journal import rewrite_tables
 
 # Seconds between two looks for copies of what was erased, and for all other copies that nobody needs.
 SOON, SELDOM = 5, 3600
 YOUNG = timedelta(hours=1)
+
+
+@job(attempts=60, longest=timedelta(minutes=30))
+def drop_dead_rows(horizon: str) -> None:
+    """Write the tables that held cells anew; tried for a day, which outlasts a backup."""
+    rewrite_tables([one._meta.db_table for one in (Column, Upload, Version)], horizon)
 
 
 @dataclass

@@ -18,7 +18,7 @@ from django.urls import reverse
 
 from tequio.catalogue.actions.datasets import draft_dataset
 from tequio.catalogue.actions.versions import publish_version, withdraw_version
-from tequio.catalogue.erasure import reactions
+from tequio.catalogue.erasure import reactions, tasks
 from tequio.catalogue.erasure.actions import erase_version, repeat_erasure
 from tequio.catalogue.erasure.tasks import Sweeper
 from tequio.catalogue.models import Version
@@ -28,6 +28,7 @@ from tequio.catalogue.tests.worlds_checking import check_here, make_curp, send_f
 from tequio.catalogue.tests.worlds_shelf import keep_apart, rows
 from tequio.catalogue.uploads.actions import publish_upload
 from tequio.files import bucket, storage
+from tequio.jobs.worker import drain
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.policy import Denied
@@ -104,6 +105,20 @@ def test_nothing_of_a_leak_is_left_in_any_file_table_or_answer(
     assert (again.stage, again.version) == ("cancelled", None)
     with pytest.raises(Denied, match="que se borró"):
         worlds.publish(world, dataset, at, LEAK)
+
+
+def test_postgresql_writes_anew_every_table_that_held_a_leak(
+    world: SimpleNamespace, at: datetime, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    leak = publish_upload(upload=check_here(send_file(world, worlds.draft(world, at), at, LEAK), at), **world.by)
+    held, rewritten = find_planted(tmp_path) & set(connection.introspection.table_names()), set()
+    monkeypatch.setattr(tasks, "rewrite_tables", lambda tables, _horizon: rewritten.update(tables))
+
+    erase_version(version=leak, reason="Tenía un domicilio.", **world.by)
+    drain()
+
+    assert held
+    assert held <= rewritten if connection.vendor == "postgresql" else not rewritten
 
 
 def test_versions_with_the_same_rows_are_named_and_keep_their_bytes_until_they_go(
