@@ -8,8 +8,10 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
+from django.urls import resolve
 
 from tequio.config.given import logs
 from tequio.config.probes import health
@@ -103,6 +105,14 @@ def test_an_event_is_one_line_and_names_nobody(capsys: pytest.CaptureFixture[str
     assert "\\nTraceback (most recent call last):\\n" in line
     assert line.endswith("\\nValueError: postgres://tequio:…@db.example/tequio")
     assert time.strptime(line.split()[0].partition(".")[0], "%Y-%m-%dT%H:%M:%S")
+
+
+def test_an_address_is_named_without_its_pattern() -> None:
+    path = "/nl/datos/4rxt2e3zzy/v1/datos.csv"
+    event = logging.LogRecord("django.request", logging.ERROR, "", 0, f"Service Unavailable: {path}", None, None)
+    event.request = SimpleNamespace(path=path, resolver_match=resolve(path))
+
+    assert logs.LineFormatter().format(event).endswith(" /<jurisdiction>/datos/<public_id>/v<number>/datos.<ending>")
 
 
 def test_what_ends_a_process_is_one_line_too() -> None:

@@ -11,8 +11,9 @@ import struct
 import subprocess
 import zlib
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
+from http.client import HTTPSConnection
 from io import BytesIO
 from pathlib import Path
 from typing import Any
@@ -182,6 +183,21 @@ def test_the_log_arrives_byte_for_byte_and_files_in_parts(front: Behind) -> None
     assert (part.status_code, len(part.content)) == (206, 10)
 
 
+@pytest.mark.parametrize(
+    ("method", "kind", "limit"), [("PUT", "application/problem+json", "8 MB"), ("POST", "text/html", "2 MB")]
+)
+def test_programs_and_people_are_each_told_their_limit(front: Behind, method: str, kind: str, limit: str) -> None:
+    _site, proxy = front
+    trusting = ssl.create_default_context(cafile=proxy.certificate)
+
+    with closing(HTTPSConnection(proxy.address.removeprefix("https://"), context=trusting, timeout=HANG)) as asking:
+        asking.request(method, "/nl/datos/0123456789/archivo/a.json", headers={"Content-Length": str(9 * MEGABYTE)})
+        answer = asking.getresponse()
+
+        assert (answer.status, answer.headers.get_content_type()) == (413, kind)
+        assert limit in answer.read().decode()
+
+
 def test_people_sign_in_and_send_files_and_nobody_lends_an_address(front: Behind) -> None:
     site, proxy = front
     thread = proxy.address + site.tell(SETUP).strip()
@@ -203,9 +219,9 @@ def test_people_sign_in_and_send_files_and_nobody_lends_an_address(front: Behind
     assert say(2 * MEGABYTE).status_code == 302
     too_large = say(2 * MEGABYTE + 1)
     assert (too_large.status_code, "2 MB" in too_large.text) == (422, True)
-    refused = say(9 * MEGABYTE)
-    # Caddy may hand on what fits, and the site then refuses the rest.
-    assert (refused.status_code in (400, 413), "2 MB" in refused.text, "<h1>" in refused.text) == (True, True, True)
+    if too_large.headers["Server"] == "nginx":  # Caddy hangs up on a client of HTTP/1.1 that sends before it reads
+        refused = say(9 * MEGABYTE)
+        assert (refused.status_code, "2 MB" in refused.text, "<h1>" in refused.text) == (413, True, True)
 
     forged = {"X-Forwarded-For": "203.0.113.{}", "X_Forwarded_For": "203.0.113.{}", "Forwarded": "for=203.0.113.{}"}
     codes = [say(**{name: text.format(n) for name, text in forged.items()}).status_code for n in range(3)]

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
 _AT_ONCE = 1 << 20  # bytes that one question brings
 _QUESTION, _UPLOAD = 5, 60  # seconds that an answer may take
-_OWNER = "owner"
+_OWNER, _PROBE = "owner", "probe"
 _DATABASE = "SELECT system_identifier || '/' || current_database() FROM pg_control_system()"
 
 
@@ -60,6 +60,12 @@ def belongs_to_another() -> bool:
         except FileNotFoundError:
             store.put(_OWNER, mine)
             return False
+
+
+def keeps_versions() -> bool:
+    """Tell whether the bucket keeps what is removed or written over: then it names the version of what it is given."""
+    with _asking() as store:
+        return store.put(_PROBE, b"")["version"] not in (None, "", "null")
 
 
 def _identify_database() -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import shutil
 from typing import IO
 
-from tequio.files import storage
+from tequio.files import bucket, storage
 
 
 def put_back(source: IO[bytes]) -> None:
@@ -16,4 +16,4 @@ def put_back(source: IO[bytes]) -> None:
 
 
 describe_place, try_place = storage.describe_place, storage.try_place
-belongs_to_another = storage.belongs_to_another
+belongs_to_another, keeps_versions = storage.belongs_to_another, bucket.keeps_versions

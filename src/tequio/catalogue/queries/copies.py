@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import fcntl
 import logging
 import os
@@ -20,6 +21,7 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.models import Distribution, Version
 from tequio.catalogue.vocab import Shape
 from tequio.files import queries as files
+from tequio.tables.limits import Unreadable
 from tequio.tables.query.keeping import Written
 from tequio.tables.query.question import Question
 from tequio.tables.query.serving import Result, Serving, Whole
@@ -30,6 +32,7 @@ logger = logging.getLogger(__name__)
 _AGAIN = 5  # seconds
 _SERVING = Serving()
 _WATCH = 5  # seconds
+_SPARE = 50 * 1024 * 1024  # bytes that a copy leaves free
 
 
 def forget_removed() -> None:
@@ -92,6 +95,7 @@ def provide_copy(version: Version, name: str, write: Callable[[Path, Path], None
     try:
         with _hold_folder(path.parent.parent, fcntl.LOCK_EX | fcntl.LOCK_NB):
             if not path.exists():
+                _require_disk(version)
                 with _fetch_stored(version, ".making-file", {Shape.PARQUET}) as parquet:
                     write(parquet, parquet.with_name(name))
                     store.place_file(parquet.with_name(name), path)
@@ -99,6 +103,17 @@ def provide_copy(version: Version, name: str, write: Callable[[Path, Path], None
         says = _("The first time that somebody asks for a file in this format, it takes a moment to prepare.")
         raise Unavailable(_("A file is being prepared"), says, seconds=_AGAIN) from None
     return path
+
+
+def _require_disk(version: Version) -> None:
+    """Refuse a file that may take the last room of a disk: anybody may ask for it, and the database may stand there."""
+    needed = 3 * max(version.distributions.values_list("size", flat=True), default=0) + _SPARE
+    if shutil.disk_usage(settings.COPIES_ROOT).free < needed:
+        logger.error(
+            "A file of a dataset needs %d MB free in %s: make room.", needed // 1_000_000, settings.COPIES_ROOT
+        )
+        says = _("The site has no room to prepare it. Download the CSV or the Parquet, and tell whoever runs the site.")
+        raise Unavailable(_("These data cannot be read now"), says)
 
 
 def open_stored(stored: Distribution) -> BinaryIO:
@@ -139,6 +154,10 @@ def _fetch_stored(version: Version, name: str, shapes: Collection[Shape]) -> Ite
             if store.hash_file(path) != one.sha256:
                 raise _report_lost(one)
         yield folder / f"{version.sha256}.{Shape.PARQUET}"
+    except Unreadable as error:
+        if error.code != "no-disk":
+            raise
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(folder)) from error
     finally:
         shutil.rmtree(folder, ignore_errors=True)
 

@@ -71,3 +71,9 @@ ADVICE = {
     "table-goes-on": _CHOOSE_SHEET,
     "other-tables-in-zip": _("Upload the table that you want by itself, outside the zip."),
 }
+
+
+UNATTENDED = _(
+    "The file is kept, but the site is checking no files now. Do not send it again: ask whoever runs the site to run "
+    "“tequio doctor”."
+)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shutil
 import subprocess
@@ -162,7 +163,12 @@ def _write_pages() -> dict[str, str]:
     with override(settings.LANGUAGE_CODE):
         limit = {"limit": settings.FILES_LIMIT // (1024 * 1024)}
         large = _("A file may have %(limit)d MB at most. Go back and send fewer files at once, or divide a large one.")
+        long = _("One request carries at most %(limit)d MB. Send a larger file by pieces (tus), none larger than that.")
+        problem = {"type": "about:blank", "title": "Content Too Large", "status": 413}
         return {
+            "too_long": json.dumps(
+                problem | {"detail": long % {"limit": settings.BODY_LIMIT // (1024 * 1024)}}, ensure_ascii=False
+            ),
             "too_large": _write_page(_("What you sent is too large"), large % limit),
             "away": _write_page(_("The site is being started"), _("Wait a minute, and load this page again.")),
         }

@@ -24,6 +24,7 @@ _CONTROL = re.compile(r"[\x00-\x08\x0a-\x1f\x7f-\x9f\u2028\u2029]")
 # Whoever stands before an @, and the part of a path that only its owner knows: long, with digits and capitals.
 _PERSON = re.compile(r"[^\s@/:'\"<>()\[\]{},;=]+@(?=[\w\[])")
 _SECRET = re.compile(r"(?<=/)(?=[^/\s]*[0-9])(?=[^/\s]*[A-Z])[\w:.~=%-]{20,}")
+_GROUP = re.compile(r"\(\?P(<\w+>)(?:[^()]|\([^()]*\))*\)")  # of an address's pattern: its name says enough
 # What the journal of systemd calls the levels (sd-daemon(3)).
 _PRIORITIES = {logging.DEBUG: 7, logging.INFO: 6, logging.WARNING: 4, logging.ERROR: 3, logging.CRITICAL: 2}
 
@@ -77,7 +78,9 @@ def _name_route(text: str, record: logging.LogRecord) -> str:
     """Name the kind of address instead of the address, where it leads to a page: some hold a secret."""
     request = getattr(record, "request", None)
     path, match = getattr(request, "path", ""), getattr(request, "resolver_match", None)
-    return text.replace(path, f"/{match.route}") if match and len(path) > 1 else text
+    if not match or len(path) <= 1:
+        return text
+    return text.replace(path, "/" + re.sub(r"[\\^$]", "", _GROUP.sub(r"\1", match.route)))
 
 
 def _is_journal(descriptor: int) -> bool:

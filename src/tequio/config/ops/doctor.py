@@ -23,6 +23,7 @@ WITH_DATABASE: tuple[Check, ...] = (
     addresses.check_name_of_log,
     copies.check_backups,
     copies.check_erased,
+    files.check_versions,
     *AFTER_RESTORE,
 )
 

@@ -46,3 +46,24 @@ def test_a_page_that_is_only_read_has_no_form() -> None:
 
 def test_a_fault_of_ours_is_no_pause() -> None:
     assert fail(ValueError("ours")).status_code == 500
+
+
+@pytest.mark.parametrize(
+    ("path", "headers", "is_problem"),
+    [
+        ("/api/v1/datasets", {}, True),
+        ("/nl/datos/x/v1/tabla.json", {"Accept": "*/*"}, True),
+        ("/nl/datos/x/archivo/a.csv", {"Authorization": "Bearer tequio_x"}, True),
+        ("/nl/datos/x/envios/", {"Tus-Resumable": "1.0.0"}, True),
+        ("/nl/datos/x/v1/tabla.json", {"Accept": "text/html,*/*"}, False),
+        ("/nl/", {"Accept": "*/*"}, False),
+    ],
+)
+def test_a_program_is_told_as_a_problem(path: str, headers: dict[str, str], is_problem: bool) -> None:
+    try:
+        raise OperationalError("away")
+    except OperationalError:
+        answer = views.server_error(RequestFactory().get(path, headers=headers))
+
+    assert (answer.status_code, answer["Retry-After"]) == (503, "30")
+    assert (answer["Content-Type"] == "application/problem+json") == is_problem

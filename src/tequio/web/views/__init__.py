@@ -16,6 +16,7 @@ from django.template.loader import render_to_string
 from django.templatetags.static import static
 from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
+from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST, require_safe
 from django.views.i18n import set_language
@@ -23,6 +24,7 @@ from django.views.i18n import set_language
 from tequio.kit import clock
 from tequio.web.forms import list_typed
 from tequio.web.page import closed_to_crawlers, page
+from tequio.web.problems import answer_problem
 from tequio.web.views import samples
 
 WORKER = settings.PACKAGE / "web" / "css" / "worker.js"
@@ -58,8 +60,20 @@ def server_error(request: HttpRequest) -> HttpResponse:
     context: dict[str, object] = {"site_title": settings.SITE_TITLE}
     if not cannot_save:
         return HttpResponse(render_to_string("500.html", context), status=500)
+    if _is_program(request):
+        says = _("The site cannot read or store anything just now. Nothing was lost: try again in a minute.")
+        answer = answer_problem(503, "Service Unavailable", says)
+        answer["Retry-After"] = "30"
+        return answer
     context |= {"is_form": request.method == "POST", "sent": _list_sent(request)}
     return HttpResponse(render_to_string("503.html", context), status=503, headers={"Retry-After": "30"})
+
+
+def _is_program(request: HttpRequest) -> bool:
+    """Tell whether a request is none that a person's browser would show the answer of."""
+    is_data = request.path.startswith("/api/") or request.path.endswith(".json")
+    is_sent = "Tus-Resumable" in request.headers or request.headers.get("Authorization", "").startswith("Bearer ")
+    return (is_data or is_sent) and "text/html" not in request.headers.get("Accept", "")
 
 
 def _list_sent(request: HttpRequest) -> list[tuple[str, str]]:

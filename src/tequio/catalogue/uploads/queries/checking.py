@@ -12,6 +12,8 @@ from tequio.catalogue.models import Column, Dataset
 from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.vocab import ANSWERED, KEPT_DAYS, Stage
 from tequio.catalogue.vocab import Role, Standing
+from tequio.jobs import queries as jobs
+from tequio.jobs.vocab import SILENCE
 from tequio.kit.urn import parse
 from tequio.people.models import Tenure, User
 
@@ -25,6 +27,14 @@ def uploads() -> QuerySet[Upload]:
 def list_uploads(dataset: Dataset) -> QuerySet[Upload]:
     """Return the uploads of a dataset, newest first, without their reports."""
     return dataset.uploads.select_related("version").defer("faults", "report", "decisions", "seen")
+
+
+def is_unattended(upload: Upload, at: datetime) -> bool:
+    """Tell whether a file has waited for its check a while, and no worker lives that could make it."""
+    if not upload.is_at_work or at - (upload.asked_at or upload.created_at) <= SILENCE:
+        return False
+    beat_at = jobs.state().last_beat_at
+    return beat_at is None or at - beat_at > SILENCE
 
 
 def key_of(dataset: Dataset) -> list[str]:

@@ -20,7 +20,7 @@ from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.policies import checking as policies
 from tequio.catalogue.uploads.queries import checking as queries
 from tequio.catalogue.uploads.queries.report import describe_report, list_findings
-from tequio.catalogue.uploads.vocab import ANSWERED, KEPT_DAYS, Stage, Step
+from tequio.catalogue.uploads.vocab import ANSWERED, KEPT_DAYS, UNATTENDED, Stage, Step
 from tequio.catalogue.views.asked import find_dataset
 from tequio.kit.clock import now
 from tequio.kit.policy import require
@@ -161,7 +161,9 @@ def _describe_upload(request: Request, upload: Upload) -> dict[str, Any]:
 def _describe_progress(upload: Upload) -> dict[str, Any]:
     steps = [one for one in Step if one != Step.COMPARING or upload.dataset.current_id]
     at = next((place for place, one in enumerate(steps, start=1) if one == upload.step), 0)
-    return {"steps": [one.label for one in steps], "step": at, "is_moving": upload.is_at_work or upload.is_stale}
+    delay = UNATTENDED if queries.is_unattended(upload, now()) else ""
+    told = {"steps": [one.label for one in steps], "step": 0 if delay else at, "delay": delay}
+    return told | {"mark": "-" if delay else str(at), "is_moving": upload.is_at_work or upload.is_stale}
 
 
 def _tell_progress(request: Request, upload: Upload) -> HttpResponse:
@@ -169,6 +171,6 @@ def _tell_progress(request: Request, upload: Upload) -> HttpResponse:
     told = _describe_progress(upload)
     if not told["is_moving"]:
         return HttpResponse(status=204, headers={"HX-Refresh": "true"})
-    if request.GET.get("paso") == str(told["step"]):
+    if request.GET.get("paso") == told["mark"]:
         return HttpResponse(status=204)
     return keep_private(render(request, "catalogue/uploads/_progress.html", {"upload": upload, **told}))

@@ -33,8 +33,9 @@ from tequio.catalogue.uploads.models import Transfer, Upload, choose_sentence
 from tequio.catalogue.uploads.policies.checking import can_publish_upload
 from tequio.catalogue.uploads.policies.receiving import FULL, GONE
 from tequio.catalogue.uploads.queries import receiving as queries
+from tequio.catalogue.uploads.queries.checking import is_unattended
 from tequio.catalogue.uploads.queries.receiving import MB, Sender
-from tequio.catalogue.uploads.vocab import Stage
+from tequio.catalogue.uploads.vocab import UNATTENDED, Stage
 from tequio.catalogue.views.asked import find_dataset
 from tequio.kit.clock import now
 from tequio.kit.policy import Denied, Refused, require
@@ -260,11 +261,12 @@ def _describe_upload(request: Request, sender: Sender, upload: Upload) -> dict[s
     version = upload.version if upload.version and upload.version.is_public else None
     report = {**version.quality, "rows": version.rows} if version else upload.report
     is_held = upload.is_open and not upload.is_at_work
+    delay = UNATTENDED if is_unattended(upload, now()) else ""
     return _describe_file(request, upload, Stage(upload.stage)) | {
         "received": upload.size,
         "sha256": upload.sha256,
         "page": request.build_absolute_uri(upload.get_absolute_url()),
-        "obstacle": str(can_publish_upload(sender.actor, upload).reason) if is_held else "",
+        "obstacle": str(can_publish_upload(sender.actor, upload).reason if is_held else delay),
         "rows": report.get("rows"),
         "findings": [_describe_finding(one) for one in report.get("findings", ())],
         "personal_data": [one["column"] for one in report.get("suspects", ()) if one["is_open"]],

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import shutil
 from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 from typing import Any, cast
 
@@ -12,13 +13,16 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from tequio.catalogue.queries.texts import find_last_erasure
 from tequio.config.ops.finding import Finding, fault, fine, warning
 from tequio.files import cli as stored
 from tequio.files import queries as files
 from tequio.files.models import Blob
+from tequio.kit.clock import now
 
 SAMPLE = 50  # stored files that are hashed again, unless all are asked for
 GIB = 1 << 30
+AFTER_ERASURE = timedelta(days=30)
 
 
 def check_files() -> Iterator[Finding]:
@@ -58,6 +62,26 @@ def _check_blobs(*, every_file: bool) -> Iterator[Finding]:
     else:
         says = ngettext("%(n)d file hashed, and whole.", "%(n)d files hashed, and whole.", len(blobs))
         yield fine("files", says % {"n": len(blobs)})
+
+
+def check_versions() -> Iterator[Finding]:
+    """Say if the bucket keeps what the site removes; as a warning for a month after an erasure."""
+    try:
+        if not (settings.FILES_BUCKET and stored.keeps_versions()):
+            return
+    except OSError:
+        return  # `check_files` tells why
+    told, erased_at = {"folder": stored.describe_place()}, find_last_erasure()
+    if erased_at is None or now() - erased_at > AFTER_ERASURE:
+        says = _("%(folder)s keeps removed files as old versions, until a lifecycle rule of yours expires them.")
+        yield fine("files", says % told)
+        return
+    says = _("A version of a dataset was erased on %(day)s, and %(folder)s may still hold its files as old versions.")
+    do = _(
+        "Give the bucket a lifecycle rule with NoncurrentVersionExpiration, and see that they go. The site cannot "
+        "look: it says this for 30 days."
+    )
+    yield warning("files", says % (told | {"day": erased_at.date()}), do)
 
 
 def _is_whole(blob: Blob) -> bool:

@@ -19,7 +19,8 @@ def check_worker() -> Iterator[Finding]:
     """See whether a worker runs, and what it could not do."""
     state = jobs.state()
     if state.last_beat_at is None or now() - state.last_beat_at > SILENCE:
-        yield warning("worker", _("No worker is running: mails and reactions wait."), _("Start `tequio serve`."))
+        says = _("No worker is running: mails, reactions and the checks of datasets wait.")
+        yield warning("worker", says, _("Start `tequio serve`."))
     elif state.oldest_at and now() - state.oldest_at > timedelta(hours=1):
         says = _("Work has waited since %(at)s.") % {"at": state.oldest_at.isoformat(timespec="minutes")}
         yield warning("worker", says, _("Look at the log of `tequio serve`."))
