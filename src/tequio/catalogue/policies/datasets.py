@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.models import Dataset, Version
@@ -111,9 +112,22 @@ def _tell_repeated(version: Version) -> str:
                 "version": one
             }
         if one.pk == version.dataset.current_id and _list_types(one) == _list_types(version):
-            says = _("These are the same rows as in version %(number)s: there is nothing new to publish.")
-            return says % {"number": one.number}
+            return _tell_unchanged(version, one)
     return ""
+
+
+def _tell_unchanged(version: Version, current: Version) -> str:
+    """Rows that still hold count as the next update, once half of the promised period has passed."""
+    place, due_on = version.dataset.jurisdiction, version.dataset.due_on
+    says = _("These are the same rows as in version %(number)s: there is nothing new to publish.")
+    said = says % {"number": current.number}
+    if not (due_on and current.published_at):
+        return said
+    first = due_on - (due_on - place.day_of(current.published_at)) // 2
+    if place.day_of(version.created_at) >= first:
+        return ""
+    later = _("If they still hold on %(day)s or later, upload them again: they will count as the update.")
+    return f"{said} {later % {'day': date_format(first, 'DATE_FORMAT')}}"
 
 
 def _list_types(version: Version) -> list[str]:

@@ -217,6 +217,20 @@ def test_the_same_rows_are_not_published_again(world: SimpleNamespace, at: datet
         worlds.publish(world, dataset, at, rows("Cine").replace(",", ";"))
 
 
+def test_rows_that_still_hold_are_the_update_after_half_a_period(world: SimpleNamespace, at: datetime) -> None:
+    dataset = worlds.published(world, at, rows("Cine"), frequency=Frequency.WEEKLY)
+    today = dataset.jurisdiction.day_of(at)
+
+    with pytest.raises(Denied, match=f"Si siguen vigentes el {(today + timedelta(days=4)).day} de "):
+        worlds.publish(world, dataset, at + timedelta(days=3), rows("Cine"))
+    again = worlds.publish(world, dataset, at + timedelta(days=4), rows("Cine"))
+
+    assert (again.number, dataset.due_on) == (2, today + timedelta(days=11))
+    actions.withdraw_version(version=dataset.versions.get(number=1), reason="Se repite.", **world.by)
+    assert "Cine" in Client().get(address("answer", dataset, 2)).text
+    assert "Cine" in Client().get(again.get_absolute_url()).text
+
+
 def test_the_words_of_columns_are_a_trace_and_then_a_fact(world: SimpleNamespace, at: datetime) -> None:
     version = worlds.keep(world, worlds.draft(world, at), at, rows("Cine"))
     actions.describe_columns(version=version, words={"taller": {"title": " Taller "}}, **world.by)
