@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from django.db.models import F, Q, QuerySet
 
 from tequio.kit.prepared import prepared
+from tequio.people.models import Institution
 from tequio.plans.models import Share
 from tequio.tracking.queries.lists import public
 
@@ -27,7 +28,8 @@ def find_joined(places: list[int]) -> Mapping[int, list[Share]]:
 def _select_joined(places: list[int]) -> QuerySet[Share]:
     home = F("commitment__plan__jurisdiction")
     itself = Q(jurisdiction__in=places) & ~Q(jurisdiction=home)
-    through = Q(institution__jurisdiction__in=places) & ~Q(institution__jurisdiction=home)
+    theirs = Institution.objects.with_unlisted().filter(jurisdiction__in=places)  # by a join, all shares would be read
+    through = Q(institution__in=theirs) & ~Q(institution__jurisdiction=home)
     elsewhere = Share.objects.filter(itself | through, public("commitment__"))
     bodies = ("institution__jurisdiction", "institution__merged_into__jurisdiction")
     return elsewhere.select_related("commitment__plan__jurisdiction", *bodies).order_by("commitment", "order", "pk")

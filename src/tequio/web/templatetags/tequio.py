@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from decimal import Decimal
 from fractions import Fraction
+from functools import lru_cache
 from typing import Any
 
 from django import template
@@ -98,16 +99,17 @@ def typed_texts(request: Any) -> list[str]:
 @register.simple_tag
 def loom(rows: Sequence[looms.Row], compact: bool = False) -> SafeString:
     """Draw the loom of some rows (tequio.web.loom.Row)."""
-    return mark_safe(looms.draw(rows, _translate_faces(), compact=compact))
+    return mark_safe(looms.draw(rows, _translate_faces(get_language()), compact=compact))
 
 
 @register.simple_tag
 def strip(threads: Sequence[looms.Thread]) -> SafeString:
     """Draw some threads (tequio.web.loom.Thread) as one light row."""
-    return mark_safe(looms.draw_strip(threads, _translate_faces()))
+    return mark_safe(looms.draw_strip(threads, _translate_faces(get_language())))
 
 
-def _translate_faces() -> dict[str, str]:
+@lru_cache
+def _translate_faces(_language: str) -> Mapping[str, str]:
     """One thread stands for what has not started and for what nobody has reported on."""
     besides = {"not-started": _("Not started or no report"), "late": _("Late"), "milestones": _("Milestones")}
     return {name: str(said) for name, said in WORDS.items()} | besides
