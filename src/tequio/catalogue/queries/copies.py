@@ -9,7 +9,7 @@ import os
 import shutil
 import threading
 import time
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager, suppress
 from functools import cache, lru_cache
 from pathlib import Path
@@ -78,7 +78,8 @@ def provide_database(version: Version) -> Path:
         path.parent.mkdir(parents=True, exist_ok=True)
         with _hold_folder(path.parent, fcntl.LOCK_EX):
             if not path.exists():
-                with _fetch_stored(version, ".making-database", set(Shape) - {Shape.CSV}) as parquet:
+                stored = version.distributions.exclude(shape=Shape.CSV).select_related("blob")
+                with _fetch_stored(version, ".making-database", stored) as parquet:
                     store.provide_database(parquet.with_suffix(".duckdb")).replace(path)
     return path
 
@@ -95,8 +96,9 @@ def provide_copy(version: Version, name: str, write: Callable[[Path, Path], None
     try:
         with _hold_folder(path.parent.parent, fcntl.LOCK_EX | fcntl.LOCK_NB):
             if not path.exists():
-                _require_disk(version)
-                with _fetch_stored(version, ".making-file", {Shape.PARQUET}) as parquet:
+                stored = {one.shape: one for one in version.distributions.select_related("blob")}
+                _require_disk(max(one.size for one in stored.values()))
+                with _fetch_stored(version, ".making-file", [stored[Shape.PARQUET]]) as parquet:
                     write(parquet, parquet.with_name(name))
                     store.place_file(parquet.with_name(name), path)
     except BlockingIOError:
@@ -105,9 +107,9 @@ def provide_copy(version: Version, name: str, write: Callable[[Path, Path], None
     return path
 
 
-def _require_disk(version: Version) -> None:
+def _require_disk(largest: int) -> None:
     """Refuse a file that may take the last room of a disk: anybody may ask for it, and the database may stand there."""
-    needed = 3 * max(version.distributions.values_list("size", flat=True), default=0) + _SPARE
+    needed = 3 * largest + _SPARE
     if shutil.disk_usage(settings.COPIES_ROOT).free < needed:
         logger.error(
             "A file of a dataset needs %d MB free in %s: make room.", needed // 1_000_000, settings.COPIES_ROOT
@@ -138,7 +140,7 @@ def _report_lost(stored: Distribution) -> Unavailable:
 
 
 @contextmanager
-def _fetch_stored(version: Version, name: str, shapes: Collection[Shape]) -> Iterator[Path]:
+def _fetch_stored(version: Version, name: str, wanted: Iterable[Distribution]) -> Iterator[Path]:
     """Lend a version's Parquet in a folder of some of its files, each held against its hash.
 
     The folder lies among its copies: if the version is erased meanwhile, nothing made in it finds a place.
@@ -147,7 +149,7 @@ def _fetch_stored(version: Version, name: str, shapes: Collection[Shape]) -> Ite
     shutil.rmtree(folder, ignore_errors=True)  # what a maker left who was killed
     folder.mkdir()
     try:
-        for one in version.distributions.filter(shape__in=shapes).select_related("blob"):
+        for one in wanted:
             path = folder / f"{version.sha256}.{one.shape}"
             with open_stored(one) as stored, path.open("wb") as to:
                 shutil.copyfileobj(stored, to)
