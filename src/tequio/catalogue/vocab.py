@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from django.db import models
+from django.utils.translation import get_language, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 LONGEST_LINE = 250
 DEFAULT_MOST_MB = 500
@@ -100,3 +102,8 @@ class Role(models.TextChoices):
 
 # A version has a map if its columns have all roles of one of these.
 MAP_ROLES = ({Role.LATITUDE, Role.LONGITUDE}, {Role.GEOMETRY})
+
+
+def choose_sentence(text: Mapping[str, str]) -> str:
+    """Return what a report says in both languages, in the reader's."""
+    return text["en" if (get_language() or "").startswith("en") else "es"]

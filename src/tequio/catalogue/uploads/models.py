@@ -2,24 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
 from django.db import models
 from django.urls import reverse
-from django.utils.translation import get_language
 
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.uploads.vocab import AT_WORK, KEPT_DAYS, MANY_GONE, OPEN, Origin, Stage, Step
+from tequio.catalogue.vocab import choose_sentence
 from tequio.files.models import Blob
 from tequio.files.vocab import NAME_LENGTH
 from tequio.kit import ids
-
-
-def choose_sentence(text: Mapping[str, str]) -> str:
-    """Return what a report says in both languages, in the reader's."""
-    return text["en" if (get_language() or "").startswith("en") else "es"]
 
 
 class Transfer(models.Model):

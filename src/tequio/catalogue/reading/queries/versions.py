@@ -10,13 +10,12 @@ from zoneinfo import ZoneInfo
 
 from django.conf import settings
 from django.urls import reverse
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.models import Column, Dataset, Distribution, Version
 from tequio.catalogue.queries.signed import hold_against_record
 from tequio.catalogue.reading import vocab
-from tequio.catalogue.vocab import Shape
+from tequio.catalogue.vocab import Shape, choose_sentence
 from tequio.record import queries as record
 from tequio.tables.query.writing import MOST_SHEET_ROWS
 
@@ -65,13 +64,13 @@ def tell_quality(version: Version, columns: Sequence[Column]) -> dict[str, Any]:
     """
     scores = [
         dict(zip(("question", "name"), vocab.FAMILIES[one["family"]], strict=True))
-        | {"points": one["points"], "text": _choose_text(one["text"])}
+        | {"points": one["points"], "text": choose_sentence(one["text"])}
         for one in version.quality.get("scores", ())
     ]
     said: Sequence[Mapping[str, Any]] = version.quality.get("findings", ())
     titles = {one.name: str(one) for one in columns}
     findings = (
-        _QUOTED.sub(lambda found: titles.get(found[0], found[0]), _choose_text(one["text"]))
+        _QUOTED.sub(lambda found: titles.get(found[0], found[0]), choose_sentence(one["text"]))
         for one in said
         if one.get("text")
     )
@@ -82,10 +81,6 @@ def tell_quality(version: Version, columns: Sequence[Column]) -> dict[str, Any]:
         "untold": len(untold),
         "untold_columns": [title for name, title in titles.items() if name in untold],
     }
-
-
-def _choose_text(texts: Mapping[str, str]) -> str:
-    return texts["en" if get_language() == "en" else "es"]
 
 
 def cite_version(version: Version) -> str:

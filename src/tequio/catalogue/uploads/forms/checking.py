@@ -9,7 +9,8 @@ from django import forms
 from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
-from tequio.catalogue.uploads.models import Upload, choose_sentence
+from tequio.catalogue.uploads.models import Upload
+from tequio.catalogue.vocab import choose_sentence
 from tequio.tables.personal.small import LEAST
 from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE
 from tequio.web.forms import RefusableForm

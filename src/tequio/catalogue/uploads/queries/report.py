@@ -7,8 +7,9 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from tequio.catalogue.uploads.models import Upload, choose_sentence
+from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.vocab import ADVICE, FAMILIES, Stage
+from tequio.catalogue.vocab import choose_sentence
 
 
 def list_findings(upload: Upload) -> list[dict[str, Any]]:

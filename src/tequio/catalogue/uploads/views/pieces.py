@@ -29,7 +29,7 @@ from django.views.decorators.csrf import csrf_exempt
 from tequio.catalogue.policies.datasets import can_change_dataset
 from tequio.catalogue.queries.datasets import rules_of
 from tequio.catalogue.uploads import actions, intake
-from tequio.catalogue.uploads.models import Transfer, Upload, choose_sentence
+from tequio.catalogue.uploads.models import Transfer, Upload
 from tequio.catalogue.uploads.policies.checking import can_publish_upload
 from tequio.catalogue.uploads.policies.receiving import FULL, GONE
 from tequio.catalogue.uploads.queries import receiving as queries
@@ -37,6 +37,7 @@ from tequio.catalogue.uploads.queries.checking import is_unattended
 from tequio.catalogue.uploads.queries.receiving import MB, Sender
 from tequio.catalogue.uploads.vocab import UNATTENDED, Stage
 from tequio.catalogue.views.asked import find_dataset
+from tequio.catalogue.vocab import choose_sentence
 from tequio.kit.clock import now
 from tequio.kit.policy import Denied, Refused, require
 from tequio.people.queries import Request
