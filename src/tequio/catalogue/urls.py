@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from django.urls import URLPattern, re_path
 
+from tequio.catalogue.ckan import urls as ckan
 from tequio.catalogue.erasure import urls as erasure
 from tequio.catalogue.explorer import urls as explorer
 from tequio.catalogue.finding import urls as finding
+from tequio.catalogue.harvest import urls as harvest
 from tequio.catalogue.inventory import urls as inventory
+from tequio.catalogue.layers import urls as layers
 from tequio.catalogue.lists import DATASETS, VERSIONS
 from tequio.catalogue.machines import urls as machines
 from tequio.catalogue.maps import urls as maps
@@ -43,4 +46,7 @@ urlpatterns: list[URLPattern] = [
     *planning.urlpatterns,
     *inventory.urlpatterns,
     *erasure.urlpatterns,
+    *harvest.urlpatterns,
+    *ckan.urlpatterns,
+    *layers.urlpatterns,
 ]
