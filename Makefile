@@ -62,7 +62,10 @@ catalogue: venv ## Collect the messages to translate into the rooms' Spanish cat
 bench: venv ## Measure the speed, as ratios against named peers in the same run
 	@$(BIN)/python -m benchmarks $(ARGS)
 
+interop: venv ## Let real clients (CKAN, GDAL, QGIS, DuckDB, R…) read the demo with 1,000 datasets
+	@$(BIN)/python tests/run.py --soak --on sqlite -n 0 tests/interop $(ARGS)
+
 soak: venv ## Everything on both databases, fuzz and kill rounds whole
 	@TEQUIO_SOAK=1 $(BIN)/python tests/run.py --soak $(ARGS)
 
-.PHONY: help venv pins demo serve test check lint types format catalogue bench soak
+.PHONY: help venv pins demo serve test check lint types format catalogue bench interop soak
