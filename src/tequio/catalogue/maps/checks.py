@@ -5,9 +5,11 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import Any
 
 Position = tuple[float, float]  # longitude, latitude
+Box = tuple[float, float, float, float]  # west, south, east, north
 # Of each type: what its parts are, how many lists deep they stand, and how many positions each has at least.
 _TYPES = {
     "Point": ("point", -1, 1),
@@ -49,6 +51,45 @@ def read_shape(cell: Any) -> Place | None:
         return _read_geometry(json.loads(cell))
     except (TypeError, ValueError, KeyError, RecursionError):
         return None
+
+
+def bound_place(place: Place) -> Box:
+    """Return the least box that holds a place."""
+    across, up = zip(*(one for stroke in place.strokes for one in stroke.positions), strict=True)
+    return min(across), min(up), max(across), max(up)
+
+
+def meets_box(geometry: dict[str, Any], box: Box) -> bool:
+    """Tell whether the geometry of a place has a point in a box, or on its edge."""
+    if geometry["type"] == "GeometryCollection":
+        return any(meets_box(one, box) for one in geometry["geometries"])
+    kind, depth, _least = _TYPES[geometry["type"]]
+    if kind == "area":
+        return any(_meets_area(rings, box) for rings in _open_lists([geometry["coordinates"]], depth))
+    runs = _open_lists([geometry["coordinates"]], depth + 1)
+    steps = (step for run in runs for step in (pairwise(run) if kind == "line" else zip(run, run, strict=True)))
+    return any(_meets_step(start, end, box) for start, end in steps)
+
+
+def _meets_area(rings: list[Any], box: Box) -> bool:
+    """Where no edge meets the box, all of it is inside or outside: a ray from one corner tells which."""
+    x, y, is_inside = box[0], box[1], False
+    for ring in rings:
+        for start, end in pairwise([*ring, ring[0]]):
+            if _meets_step(start, end, box):
+                return True
+            if (start[1] > y) != (end[1] > y):
+                is_inside ^= x < start[0] + (y - start[1]) * (end[0] - start[0]) / (end[1] - start[1])
+    return is_inside
+
+
+def _meets_step(start: Position, end: Position, box: Box) -> bool:
+    """A segment misses a box that lies beside its own, or whose corners are all on one side of it."""
+    (west, south, east, north), x, y, to_x, to_y = box, start[0], start[1], end[0], end[1]
+    if x < west > to_x or x > east < to_x or y < south > to_y or y > north < to_y:
+        return False
+    sides = [(to_x - x) * (up - y) - (to_y - y) * (across - x) for across in (west, east) for up in (south, north)]
+    return min(sides) <= 0 <= max(sides)
 
 
 def _read_geometry(geometry: Any) -> Place:

@@ -107,6 +107,29 @@ def provide_copy(version: Version, name: str, write: Callable[[Path, Path], None
     return path
 
 
+def locate_index(version: Version, name: str) -> Path:
+    """Return where an index of a version stands, if it was made."""
+    return copies_folder(version) / "indexes" / name
+
+
+def provide_index(version: Version, name: str, write: Callable[[Path, Path], None], *, size: int) -> Path:
+    """Return an index that `write` makes of a version's Parquet; `size` is that of its rows as text.
+
+    It is for programs that never ask twice: whoever comes meanwhile waits, and other copies are no obstacle.
+    """
+    path = locate_index(version, name)
+    if not path.exists():
+        path.parent.mkdir(parents=True, exist_ok=True)
+        with _hold_folder(path.parent, fcntl.LOCK_EX):
+            if not path.exists():
+                _require_disk(size)
+                stored = version.distributions.filter(shape=Shape.PARQUET).select_related("blob")
+                with _fetch_stored(version, ".making-index", stored) as parquet:
+                    write(parquet, parquet.with_name(name))
+                    store.place_file(parquet.with_name(name), path)
+    return path
+
+
 def _require_disk(largest: int) -> None:
     """Refuse a file that may take the last room of a disk: anybody may ask for it, and the database may stand there."""
     needed = 3 * largest + _SPARE

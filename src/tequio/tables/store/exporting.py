@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -42,10 +42,10 @@ def write_json(parquet: Path, to: Path) -> None:
         connection.execute(f"COPY ({rows}) TO {engine.quote_text(str(to))} (FORMAT json, ARRAY true)")
 
 
-def read_rows(parquet: Path) -> Iterator[tuple[Any, ...]]:
-    """Yield the rows of a version, in their order."""
+def read_rows(parquet: Path, names: Sequence[str] = ()) -> Iterator[tuple[Any, ...]]:
+    """Yield the rows of a version, in their order: the columns that are named, else all."""
     with _open_parquet(parquet) as connection:
-        connection.execute("FROM data")
+        connection.execute(f"FROM data SELECT {', '.join(map(engine.quote_name, names)) or '*'}")
         while piece := connection.fetchmany(_PIECE):
             yield from piece
 

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import json
+import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from decimal import Decimal
 from typing import Any
 
 from django.utils import translation
@@ -20,6 +23,7 @@ from tequio.web.problems import Unavailable
 
 _WHERE = set().union(*MAP_ROLES)
 _AGAIN = 5  # seconds
+_ENCODER = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), default=lambda when: when.isoformat())
 
 
 @dataclass(frozen=True)
@@ -36,15 +40,25 @@ class Layer:
         """The column by which a place is called: the first of words."""
         return next((one for one in self.told if one.kind == "string"), None)
 
+    @property
+    def dated(self) -> Column | None:
+        """The column that says when: the first of days or moments."""
+        return next((one for one in self.told if one.kind in ("date", "datetime")), None)
+
 
 def find_layer(version: Version) -> Layer | None:
     """Return a version as a map; None if no column says where."""
-    columns = list(version.columns.all())
+    layer = make_layer(version, list(version.columns.all()), 0)
+    return layer and replace(layer, size=version.distributions.get(shape=Shape.CSV).size)
+
+
+def make_layer(version: Version, columns: Sequence[Column], size: int) -> Layer | None:
+    """Return what `find_layer` does, of columns that were read already."""
     where = {one.role: one.name for one in reversed(columns) if one.role in _WHERE}
     if not any(needed <= where.keys() for needed in MAP_ROLES):
         return None
     told = [one for one in columns if one.name not in where.values()]
-    return Layer(version, where, told, version.distributions.get(shape=Shape.CSV).size)
+    return Layer(version, where, told, size)
 
 
 def ask_layer(layer: Layer, question: Question) -> Result:
@@ -63,10 +77,21 @@ def read_places(layer: Layer, names: Sequence[str]) -> Iterator[tuple[Place | No
         page = ask_layer(layer, question)
         for row in page.rows:
             where = dict(zip(layer.where, row, strict=False))
-            place = read_shape(where.get(Role.GEOMETRY)) or read_point(
-                where.get(Role.LONGITUDE), where.get(Role.LATITUDE)
-            )
-            yield place, dict(zip(names, row[len(where) :], strict=True))
+            yield choose_place(where), dict(zip(names, row[len(where) :], strict=True))
         if not page.after:
             return
         question = replace(question, after=page.after)
+
+
+def choose_place(where: dict[str, Any]) -> Place | None:
+    """Return the place that some cells say, given by their roles: a shape, else a point."""
+    return read_shape(where.get(Role.GEOMETRY)) or read_point(where.get(Role.LONGITUDE), where.get(Role.LATITUDE))
+
+
+def write_value(value: Any) -> str:
+    """Return a cell or a geometry as JSON."""
+    if isinstance(value, Decimal):
+        return format(value, "f")  # with every digit
+    if isinstance(value, float) and not math.isfinite(value):
+        return "null"
+    return _ENCODER.encode(value)

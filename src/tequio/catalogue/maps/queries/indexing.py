@@ -1,0 +1,124 @@
+"""The index of a layer: a SQLite file among the copies of its version, with every row and an R*Tree of their boxes.
+
+A row is the JSON `[id, longitude, latitude, geometry, cells]`. A plain point has no geometry, any other place has no
+longitude and latitude, and a row without a place has none of the three. Ids count from 1, as in `datos.geojson`.
+"""
+
+from __future__ import annotations
+
+import errno
+import json
+import os
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from dataclasses import asdict, dataclass
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from tequio.catalogue.maps.checks import Box, Place, bound_place
+from tequio.catalogue.maps.queries.layer import Layer, choose_place, write_value
+from tequio.catalogue.queries.copies import locate_index, provide_index
+from tequio.kit.canonical import hash_text
+from tequio.tables.store.exporting import read_rows
+from tequio.web.problems import Unavailable
+
+_EDITION = 1  # raise it when an index holds something else
+_PER_ROW = 50  # bytes that a row takes beside its cells, a third of them
+_AGAIN = 5  # seconds
+_TABLES = """
+    PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -16000;
+    CREATE TABLE places (id INTEGER PRIMARY KEY, moment TEXT, row TEXT);
+    CREATE TABLE unplaced (id INTEGER PRIMARY KEY);
+    CREATE VIRTUAL TABLE boxes USING rtree (id, west, east, south, north);
+    CREATE TABLE survey (told TEXT);
+"""
+
+
+@dataclass(frozen=True)
+class Survey:
+    """What a layer holds. `box` is None where no row has a place; `types` are those of GeoJSON, sorted.
+
+    `first` and `last` are the ends of the column that says when, in ISO 8601.
+    """
+
+    box: Box | None
+    placed: int
+    types: list[str]
+    first: str | None
+    last: str | None
+
+
+def survey_layer(layer: Layer) -> Survey:
+    """Return what a layer holds; the first time, this makes its index. Raises Unavailable."""
+    with open_index(layer) as index:
+        told = json.loads(index.execute("SELECT told FROM survey").fetchone()[0])
+    return Survey(**told | {"box": told["box"] and tuple(told["box"])})
+
+
+def recall_survey(layer: Layer) -> Survey | None:
+    """Return what a layer holds, if this machine has its index already."""
+    return survey_layer(layer) if locate_index(layer.version, _name_index(layer)).exists() else None
+
+
+@contextmanager
+def open_index(layer: Layer) -> Iterator[sqlite3.Connection]:
+    """Lend the index of a layer; whoever asks while it is made waits for it. Raises Unavailable."""
+    size = layer.size + _PER_ROW * layer.version.rows
+    path = provide_index(layer.version, _name_index(layer), partial(_write_index, layer), size=size)
+    try:
+        index = sqlite3.connect(f"{path.absolute().as_uri()}?mode=ro&immutable=1", uri=True)
+    except sqlite3.OperationalError as error:  # it was removed just now
+        raise Unavailable(_("These data cannot be read now"), "", seconds=_AGAIN) from error
+    with closing(index):
+        yield index
+
+
+def _name_index(layer: Layer) -> str:
+    """Name it by the columns that say where, which may be corrected."""
+    return f"{hash_text(json.dumps([_EDITION, layer.where], sort_keys=True))[:16]}.sqlite3"
+
+
+def _write_index(layer: Layer, parquet: Path, to: Path) -> None:
+    try:
+        with closing(sqlite3.connect(to)) as index:
+            index.executescript(_TABLES)
+            survey = _fill_index(index, layer, parquet)
+            index.execute("INSERT INTO survey VALUES (?)", [json.dumps(asdict(survey))])
+            index.commit()
+    except sqlite3.OperationalError as error:
+        if error.sqlite_errorcode != sqlite3.SQLITE_FULL:
+            raise
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(to)) from error
+
+
+def _fill_index(index: sqlite3.Connection, layer: Layer, parquet: Path) -> Survey:
+    names = [*layer.where.values(), *(one.name for one in layer.told)]
+    dated = names.index(layer.dated.name) if layer.dated else None
+    box: Box = (180, 90, -180, -90)
+    placed, types = 0, set()
+    for number, row in enumerate(read_rows(parquet, names), start=1):
+        place = choose_place(dict(zip(layer.where, row, strict=False)))
+        moment = row[dated].isoformat() if dated and row[dated] else None
+        written = f"[{number},{_write_place(place)},[{','.join(map(write_value, row[len(layer.where) :]))}]]"
+        index.execute("INSERT INTO places VALUES (?, ?, ?)", (number, moment, written))
+        if place is None:
+            index.execute("INSERT INTO unplaced VALUES (?)", (number,))
+            continue
+        west, south, east, north = bound_place(place)
+        index.execute("INSERT INTO boxes VALUES (?, ?, ?, ?, ?)", (number, west, east, south, north))
+        box = min(box[0], west), min(box[1], south), max(box[2], east), max(box[3], north)
+        placed += 1
+        types.add(place.geometry["type"])
+    first, last = index.execute("SELECT min(moment), max(moment) FROM places").fetchone()
+    return Survey(box if placed else None, placed, sorted(types), first, last)
+
+
+def _write_place(place: Place | None) -> str:
+    geometry: Any = place and place.geometry
+    if geometry and geometry["type"] == "Point" and len(geometry["coordinates"]) == 2:
+        return "{!r},{!r},null".format(*geometry["coordinates"])
+    return f"null,null,{write_value(geometry)}"
