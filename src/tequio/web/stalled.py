@@ -19,14 +19,26 @@ _LISTENING = 10
 
 def hang_up_on_stalled(seconds: float) -> int:
     """End the connections to this process whose client has taken nothing of its answer for so long; return how many."""
-    served = {port for _one, port, state, *_more in _list_sockets() if state == _LISTENING}
     ended = 0
-    for one, port, state, quiet, unsent in _list_sockets():
-        if port in served and state != _LISTENING and unsent and quiet >= seconds * 1000:
+    for one, quiet in _list_unfinished():
+        if quiet >= seconds * 1000:
             with suppress(OSError):
                 one.shutdown(socket.SHUT_RDWR)
                 ended += 1
     return ended
+
+
+def count_unfinished() -> int:
+    """Return how many connections to this process have yet to send something of their answer."""
+    return sum(1 for _one in _list_unfinished())
+
+
+def _list_unfinished() -> Iterator[tuple[socket.socket, int]]:
+    """Lend each of those, with the milliseconds since it last sent any."""
+    served = {port for _one, port, state, *_more in _list_sockets() if state == _LISTENING}
+    for one, port, state, quiet, unsent in _list_sockets():
+        if port in served and state != _LISTENING and unsent:
+            yield one, quiet
 
 
 def _list_sockets() -> Iterator[tuple[socket.socket, int, int, int, int]]:

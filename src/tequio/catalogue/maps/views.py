@@ -13,7 +13,7 @@ from tequio.catalogue.maps import exports
 from tequio.catalogue.maps.queries import Layer, ask_layer, find_layer
 from tequio.catalogue.maps.vocab import LISTED, MOST_MOVING_BYTES, MOST_PLACES, MOST_SHAPE_BYTES, NO_AMOUNT
 from tequio.catalogue.views.asked import find_rows
-from tequio.catalogue.views.sending import send_file
+from tequio.catalogue.views.sending import open_to_programs, send_copy
 from tequio.catalogue.vocab import Role
 from tequio.people.queries import Request
 from tequio.record import queries as record
@@ -64,14 +64,12 @@ def _list_places(layer: Layer, fields: list[Field], amount: Field | None) -> dic
     return {"shown": shown, "rows": rows}
 
 
-@require_safe
+@open_to_programs
 def download_geojson(request: Request, public_id: str, number: str) -> HttpResponseBase:
     """Hand over the rows of a version with their places."""
     version = find_rows(request, public_id, number)
     layer = find_layer(version)
     if layer is None:
         raise Http404
-    path = exports.provide_geojson(layer)
-    name, tag = f"{version.dataset.slug}-v{number}.geojson", f"{version.sha256[:16]}-{path.stem}"
-    size = path.stat().st_size
-    return send_file(request, lambda: path.open("rb"), name=name, media_type="application/geo+json", size=size, tag=tag)
+    name = f"{version.dataset.slug}-v{number}.geojson"
+    return send_copy(request, exports.provide_geojson(layer), name=name, media_type="application/geo+json")

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import logging
 import re
-from collections import Counter, defaultdict
+from collections import Counter, OrderedDict, defaultdict
 from collections.abc import Iterable, Mapping
 from datetime import UTC, date, datetime
 from threading import Event, Lock, Thread, main_thread
@@ -20,6 +20,7 @@ from tequio.catalogue.models import Dataset
 from tequio.catalogue.usage.vocab import Use
 from tequio.catalogue.vocab import State
 from tequio.kit import clock
+from tequio.web.rate import visitor_key
 
 SECONDS = 5.0
 # Of numbers that wait: past it, only those that are there go on counting.
@@ -27,6 +28,8 @@ MOST_HELD = 50_000
 # In every time zone a day begins with a quarter of an hour.
 _QUARTER = 900
 _AT_ONCE = 500
+_ONE_READ = 60  # seconds in which the ranges that a visitor asks of a file are one read
+_MOST_READERS = 1000
 # What crawlers and previews of links call themselves. A program that somebody wrote to fetch the data is a use.
 _CRAWLER = re.compile(r"bot[-/;) ]|bot$|crawl|spider|facebookexternalhit", re.IGNORECASE)
 
@@ -34,15 +37,33 @@ Key = tuple[str, str, int]  # the public id of a dataset, a kind of use, a quart
 
 log = logging.getLogger(__name__)
 _held: Counter[Key] = Counter()
+_readers: OrderedDict[int, float] = OrderedDict()  # since when, by a hash that only this process can make
 _lock = Lock()
 _is_due = Event()
 
 
 def count_answer(request: HttpRequest, answer: HttpResponse, public_id: str, kind: str) -> None:
-    """Count an answer about a dataset, if it is whole and for no crawler."""
-    is_answered = request.method == "GET" and answer.status_code in (200, 304)
-    if is_answered and not _CRAWLER.search(request.META.get("HTTP_USER_AGENT", "")):
+    """Count an answer about a dataset that is for no crawler: a whole one, or one of the ranges of a read in place."""
+    if request.method != "GET" or _CRAWLER.search(request.META.get("HTTP_USER_AGENT", "")):
+        return
+    is_whole = answer.status_code == 200 or (answer.status_code == 304 and "HTTP_RANGE" not in request.META)
+    if is_whole or (answer.status_code == 206 and _stands_for_read(request, answer)):
         count_use(public_id, kind)
+
+
+def _stands_for_read(request: HttpRequest, answer: HttpResponse) -> bool:
+    """Tell whether a range is the first of its reader to reach the end of a file, where Parquet and ZIP are opened."""
+    last, _sign, size = answer["Content-Range"].partition("-")[2].partition("/")
+    if int(last) + 1 < int(size):
+        return False
+    reader, now = hash((visitor_key(request), request.path)), clock.now().timestamp()
+    with _lock:
+        if is_new := not 0 <= now - _readers.get(reader, 0) < _ONE_READ:
+            _readers[reader] = now
+            _readers.move_to_end(reader)
+        if len(_readers) > _MOST_READERS:
+            _readers.popitem(last=False)
+    return is_new
 
 
 def count_use(public_id: str, kind: str) -> None:

@@ -11,7 +11,7 @@ from tequio.catalogue.usage.vocab import COUNTED
 
 
 class UsageMiddleware:
-    """Count each whole answer about a dataset; of whoever asked, nothing is kept."""
+    """Count each answer about a dataset; of whoever asked, nothing is written."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response

@@ -1,41 +1,61 @@
-"""Sending a file of any size in the same memory, and leaving a thread to everybody else.
+"""Sending a file of any size, or a range of it, in bounded memory, and leaving a thread to everybody else.
 
-The web server takes a piece when its client has read the last ones: a slow client keeps a thread while it reads.
-One that has stopped reading keeps it only until somebody else needs it.
+The web server takes a piece when its client has read the last ones: a slow client keeps a thread while it reads, so
+long answers take turns. One that has stopped reading keeps its turn only until somebody else needs it.
+
+Whoever reads a file in place asks for many ranges at once, and gives up if one is refused. A range therefore takes no
+turn: it is handed to the server whole, which sends it without a thread, as long as there is room for it in memory.
 """
 
 from __future__ import annotations
 
 import math
+import sys
 import threading
 import time
-from collections.abc import Callable, Iterator
-from typing import BinaryIO
+from collections.abc import Callable, Iterable, Iterator
+from functools import lru_cache, wraps
+from io import BufferedReader
+from pathlib import Path
+from typing import Any, BinaryIO, cast
 from weakref import WeakSet
 
 from django.conf import settings
-from django.http import HttpRequest, HttpResponseBase, StreamingHttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.utils.cache import get_conditional_response
 from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
 
-from tequio.web.problems import Unavailable
-from tequio.web.stalled import hang_up_on_stalled
+from tequio.catalogue.views.ranges import read_range
+from tequio.tables.store.files import hash_file
+from tequio.web.problems import Gone, Unavailable, answer_problem
+from tequio.web.stalled import count_unfinished, hang_up_on_stalled
 
-SHORT = 500_000  # bytes that are handed to the server at once
+SHORT = 500_000  # bytes that are always handed to the server at once
+LONGEST_RANGE, ROOM = 32_000_000, 128_000_000  # bytes of a range that is so too, and of all that wait there
 QUICK = 2.0  # seconds in which a proxy or a neighbour has taken a long file: its turn is worth waiting for
 STALLED = 30.0  # seconds in which a client that still reads has taken something
-_PIECE, _AGAIN = 256 * 1024, 10
+_PIECE, _FETCHED, _AGAIN = 256 * 1024, 4 * 1024 * 1024, 10
 _TURN = threading.Condition()
+_HANDED: list[int] = []  # the lengths of the ranges that the server may still hold
+_EXPOSED = "ETag, Content-Range, Accept-Ranges, Content-Length, Content-Disposition, Link, Retry-After"
+_PREFLIGHT = {
+    "Allow": "GET, HEAD, OPTIONS",
+    "Access-Control-Allow-Methods": "GET, HEAD, OPTIONS",
+    "Access-Control-Allow-Headers": "Range, If-Range, If-Match, If-None-Match, *",
+    "Access-Control-Max-Age": "86400",
+}
 
 
 class _Sending:
     """A long file on its way. Its turn ends when the server closes it, or when nobody knows of it any more."""
 
-    def __init__(self, file: BinaryIO) -> None:
-        self.file, self.since = file, time.monotonic()
+    def __init__(self, file: BinaryIO, length: int) -> None:
+        self.file, self.left, self.since = file, length, time.monotonic()
 
     def __iter__(self) -> Iterator[bytes]:
-        while piece := self.file.read(_PIECE):
+        while self.left and (piece := self.file.read(min(_PIECE, self.left))):
+            self.left -= len(piece)
             yield piece
 
     def close(self) -> None:
@@ -48,31 +68,113 @@ class _Sending:
 _SENDING: WeakSet[_Sending] = WeakSet()
 
 
+def open_to_programs(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
+    """Let a view answer GET and HEAD to any site's scripts; whoever asks for no page is refused with a problem."""
+
+    @require_http_methods(["GET", "HEAD", "OPTIONS"])
+    @wraps(view)
+    def answer(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        if request.method == "OPTIONS":
+            return _let_read(HttpResponse(status=204, headers=_PREFLIGHT))
+        try:
+            return _let_read(view(request, *args, **kwargs))
+        except (Gone, Http404) as refusal:
+            if "text/html" in request.headers.get("Accept", "text/html"):
+                raise
+            if isinstance(refusal, Gone):
+                return answer_problem(410, refusal.title, refusal.detail)
+            return answer_problem(404, _("There is nothing public here"))
+
+    return answer
+
+
 def send_file(
     request: HttpRequest, open_file: Callable[[], BinaryIO], *, name: str, media_type: str, size: int, tag: str
 ) -> HttpResponseBase:
     """Answer with open data under a strong entity tag. Raises Unavailable while slow clients have all turns."""
-    answer = get_conditional_response(request, etag=f'"{tag}"')
-    if answer is None:
-        if request.method == "HEAD" or size <= SHORT:
-            with open_file() as file:
-                body = StreamingHttpResponse([] if request.method == "HEAD" else [file.read()])
-        else:
-            body = StreamingHttpResponse(wait_for_turn(open_file()))
-        body["Content-Type"], body["Content-Length"] = media_type, str(size)
-        body["Content-Disposition"] = f'attachment; filename="{name}"'
-        return mark_open(body, tag)
+    if unchanged := check_conditions(request, tag):
+        return unchanged
+    is_the_same = request.headers.get("If-Range", f'"{tag}"') == f'"{tag}"'
+    part = read_range(request.headers.get("Range", ""), size) if request.method == "GET" and is_the_same else None
+    answer: HttpResponseBase
+    if part is not None and not part:
+        answer = answer_problem(416, "Range Not Satisfiable", f"The file has {size} bytes.")
+        answer["Content-Range"] = f"bytes */{size}"
+    else:
+        answer = StreamingHttpResponse(_read_file(request, open_file(), part, size), status=206 if part else 200)
+        answer["Content-Type"], answer["Content-Length"] = media_type, str(len(part) if part else size)
+        answer["Content-Disposition"] = f'attachment; filename="{name}"'
+        if part:
+            answer["Content-Range"] = f"bytes {part.start}-{part[-1]}/{size}"
+    answer["Accept-Ranges"] = "bytes"
     return mark_open(answer, tag)
+
+
+def send_copy(request: HttpRequest, path: Path, *, name: str, media_type: str) -> HttpResponseBase:
+    """Answer with a file that this machine made. Its entity tag is its SHA-256, as that of a stored one."""
+    made = path.stat()
+    tag = _hash_copy(path, made.st_ino, made.st_mtime_ns)
+    return send_file(request, lambda: path.open("rb"), name=name, media_type=media_type, size=made.st_size, tag=tag)
+
+
+@lru_cache(maxsize=4096)
+def _hash_copy(path: Path, *_made: int) -> str:
+    return hash_file(path)
+
+
+def check_conditions(request: HttpRequest, tag: str) -> HttpResponseBase | None:
+    """Return the 304 or the 412 that a request's conditions ask for, if any."""
+    asked = HttpRequest()  # with no date to compare, RFC 9110 ignores the conditions on dates; Django does not
+    asked.method, asked.path = request.method, request.path
+    asked.META = {name: request.META.get(name, "") for name in ("HTTP_IF_MATCH", "HTTP_IF_NONE_MATCH")}
+    answer = get_conditional_response(asked, etag=f'"{tag}"')
+    if answer and answer.status_code == 412:
+        answer = answer_problem(412, "Precondition Failed", "The file has another entity tag: read it from its start.")
+    return answer and mark_open(answer, tag)
 
 
 def mark_open(answer: HttpResponseBase, tag: str) -> HttpResponseBase:
     """Let any page read an answer, and any cache keep it that asks here each time: what was erased must not live on."""
     answer["ETag"], answer["Cache-Control"] = f'"{tag}"', "public, no-cache"
-    answer["Access-Control-Allow-Origin"], answer["Access-Control-Expose-Headers"] = "*", "ETag, Content-Disposition"
+    return _let_read(answer)
+
+
+def _let_read(answer: HttpResponseBase) -> HttpResponseBase:
+    answer["Access-Control-Allow-Origin"], answer["Access-Control-Expose-Headers"] = "*", _EXPOSED
     return answer
 
 
-def wait_for_turn(file: BinaryIO) -> _Sending:
+def _read_file(request: HttpRequest, file: BinaryIO, part: range | None, size: int) -> Iterable[bytes]:
+    length = 0 if request.method == "HEAD" else len(part) if part else size
+    file.seek(part.start if part else 0)
+    if length > SHORT and not (part and _find_room(request, length)):
+        return wait_for_turn(file, length)
+    pieces = []
+    with file:  # `read1` takes from a bucket no more than is asked for
+        while length and (piece := cast("BufferedReader", file).read1(min(length, _FETCHED))):
+            pieces.append(piece)
+            length -= len(piece)
+    return [b"".join(pieces)]
+
+
+def _find_room(request: HttpRequest, length: int) -> bool:
+    """Tell whether the server may hold one more range, and count it.
+
+    It does not say when one has left. But in HTTP/1 it holds one for each connection that has yet to send something:
+    at worst, the longest.
+    """
+    if length > LONGEST_RANGE or sys.platform != "linux" or not request.META["SERVER_PROTOCOL"].startswith("HTTP/1"):
+        return False
+    with _TURN:
+        _HANDED[:] = sorted(_HANDED, reverse=True)[: count_unfinished()]
+        if has_room := sum(_HANDED) + length <= ROOM:
+            _HANDED.append(length)
+    if not has_room:
+        hang_up_on_stalled(STALLED)
+    return has_room
+
+
+def wait_for_turn(file: BinaryIO, length: int = sys.maxsize) -> _Sending:
     """Return a long file as pieces to send, which whoever asks closes. Raises Unavailable while no turn is free."""
     turns = max(1, settings.WEB_THREADS - 1)
     freed_at = time.monotonic() if len(_SENDING) >= turns and hang_up_on_stalled(STALLED) else -math.inf
@@ -83,5 +185,5 @@ def wait_for_turn(file: BinaryIO) -> _Sending:
                 says = _("Several people are downloading large files right now. Yours starts when one of them ends.")
                 raise Unavailable(_("Your download is waiting for its turn"), says, seconds=_AGAIN)
             _TURN.wait(left)
-        _SENDING.add(sending := _Sending(file))
+        _SENDING.add(sending := _Sending(file, length))
     return sending

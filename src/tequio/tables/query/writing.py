@@ -114,12 +114,11 @@ def write_xlsx(file: IO[bytes], headings: Sequence[str], rows: Rows, source: Seq
     openpyxl makes an object of every cell, and takes too long for somebody who waits.
     """
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=1) as book:
-        for name, part in _PARTS.items():
-            book.writestr(name, part)
         lines = "".join(f"<row>{_text_cell(one)}</row>" for one in source)
-        book.writestr(
-            "xl/worksheets/sheet2.xml", f'<worksheet xmlns="{_MAIN}"><sheetData>{lines}</sheetData></worksheet>'
-        )
+        second = {"xl/worksheets/sheet2.xml": f'<worksheet xmlns="{_MAIN}"><sheetData>{lines}</sheetData></worksheet>'}
+        for name, part in (_PARTS | second).items():
+            with book.open(name, "w") as member:  # which writes no hour: the same rows are the same bytes
+                member.write(part.encode())
         with book.open("xl/worksheets/sheet1.xml", "w") as sheet:
             sheet.write(f"{_SHEET}<row>{''.join(_text_cell(one, style=1) for one in headings)}</row>".encode())
             for row in rows:

@@ -8,8 +8,6 @@ from functools import partial
 
 from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
-from django.utils.cache import get_conditional_response
-from django.views.decorators.http import require_safe
 
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import open_stored
@@ -20,13 +18,13 @@ from tequio.catalogue.reading.queries.dictionary import DICTIONARY, list_diction
 from tequio.catalogue.reading.queries.versions import fits_workbook, locate_file
 from tequio.catalogue.reading.vocab import MARKED_CSV, XLSX
 from tequio.catalogue.views.asked import choose_ending, find_dataset, find_rows
-from tequio.catalogue.views.sending import mark_open, send_file
+from tequio.catalogue.views.sending import check_conditions, mark_open, open_to_programs, send_copy, send_file
 from tequio.catalogue.vocab import MEDIA_TYPES, Shape
 from tequio.people.queries import Request
 from tequio.web.downloads import TYPES, hand_over
 
 
-@require_safe
+@open_to_programs
 def download_version(request: Request, public_id: str, number: str, ending: str) -> HttpResponseBase:
     """Hand over the rows of a version. What is too large for a workbook leads to the CSV that a spreadsheet opens."""
     version = find_rows(request, public_id, number)
@@ -44,10 +42,7 @@ def _send_made(request: Request, version: Version, ending: str) -> HttpResponseB
     size = version.distributions.get(shape=Shape.CSV).size
     if ending == XLSX and not fits_workbook(version, width=len(columns), size=size):
         return redirect(locate_file(version, MARKED_CSV))
-    path = provide_file(version, columns, ending)
-    made = path.stat()
-    tag = f"{version.sha256[:16]}-{made.st_size:x}-{made.st_mtime_ns:x}"
-    return send_file(request, lambda: path.open("rb"), size=made.st_size, tag=tag, **_name_file(version, ending))
+    return send_copy(request, provide_file(version, columns, ending), **_name_file(version, ending))
 
 
 def _name_file(version: Version, ending: str) -> dict[str, str]:
@@ -55,21 +50,21 @@ def _name_file(version: Version, ending: str) -> dict[str, str]:
     return {"name": f"{version.dataset.slug}-v{version.number}.{ending}", "media_type": media_type}
 
 
-@require_safe
+@open_to_programs
 def download_dictionary(request: Request, public_id: str, number: str, ending: str) -> HttpResponse:
     """Hand over what each column of a version means."""
     version = find_rows(request, public_id, number)
     return hand_over(ending, f"{version.dataset.slug}-v{number}-diccionario", DICTIONARY, list_dictionary(version))
 
 
-@require_safe
+@open_to_programs
 def download_standard(request: Request, public_id: str, number: str, name: str) -> HttpResponseBase:
     """Describe the CSV of a version as one of the standards does."""
     _title, media_type, write = STANDARDS[name]
     return _answer_document(request, write(find_rows(request, public_id, number)), media_type)
 
 
-@require_safe
+@open_to_programs
 def download_dcat(request: Request, public_id: str) -> HttpResponseBase:
     """Describe a dataset in DCAT, as long as it has a version in force."""
     current = find_dataset(request, public_id).current
@@ -82,5 +77,4 @@ def download_dcat(request: Request, public_id: str) -> HttpResponseBase:
 def _answer_document(request: Request, document: Document, media_type: str) -> HttpResponseBase:
     body = (json.dumps(document, ensure_ascii=False, indent=1) + "\n").encode()
     tag = hashlib.sha256(body).hexdigest()[:32]
-    unchanged = get_conditional_response(request, etag=f'"{tag}"')
-    return mark_open(unchanged or HttpResponse(body, content_type=media_type), tag)
+    return check_conditions(request, tag) or mark_open(HttpResponse(body, content_type=media_type), tag)
