@@ -23,7 +23,7 @@ root = Interface(
     docs_url=None,
     urls_namespace="api",
     throttle=PerMinute(),
-    openapi_extra={"info": {"license": {"name": "CC BY 4.0", "identifier": "CC-BY-4.0"}}},
+    openapi_extra={"info": {"license": {"name": "CC BY 4.0", "identifier": "CC-BY-4.0"}}, "security": []},
 )
 answer_problems(root, Http404, ValidationError)
 

@@ -12,7 +12,7 @@ from typing import Any, Generic, TypeVar
 
 from django.db.models import Choices, Model, QuerySet
 from django.http import HttpRequest, HttpResponse
-from django.urls import URLPattern, URLResolver
+from django.urls import URLPattern, URLResolver, reverse
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from ninja import Field, NinjaAPI, Schema
@@ -22,7 +22,7 @@ from ninja.throttling import BaseThrottle
 from pydantic import WithJsonSchema
 
 from tequio.kit.ids import PUBLIC_ID
-from tequio.web import problems, rate
+from tequio.web import cors, problems, rate
 
 M = TypeVar("M", bound=Model)
 T = TypeVar("T")
@@ -189,6 +189,7 @@ def build_page(
     asked.pop("after", None)
     here = request.build_absolute_uri(request.path)
     links = [f'<{here}{"?" if asked else ""}{asked.urlencode()}>; rel="first"']
+    links.append(f'<{request.build_absolute_uri(reverse("api:openapi-json"))}>; rel="service-desc"')
     following = None
     if len(rows) > limit:
         rows = rows[:limit]
@@ -287,16 +288,14 @@ class Interface(NinjaAPI):
                 yield from view.operations
 
     def _get_urls(self) -> list[URLResolver | URLPattern]:
-        """Let HEAD ask whatever GET does; the server leaves the body out."""
+        """Let any page ask, and HEAD whatever GET does; the server leaves the body out."""
         for operation in self._list_operations():
             operation.methods = ["GET", "HEAD"] if operation.methods == ["GET"] else operation.methods
-        return super()._get_urls()
-
-    def create_response(self, *args: Any, **kwargs: Any) -> HttpResponse:
-        response = super().create_response(*args, **kwargs)
-        response["Access-Control-Allow-Origin"] = "*"
-        response["Access-Control-Expose-Headers"] = "ETag, Link, Retry-After"
-        return response
+        addresses = super()._get_urls()
+        for one in addresses:
+            if isinstance(one, URLPattern):
+                one.callback = cors.open_to_programs(one.callback)
+        return addresses
 
 
 def answer_problems(api: Interface, not_found: type[Exception], invalid: type[Exception]) -> None:
