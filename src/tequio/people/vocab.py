@@ -217,6 +217,7 @@ RESERVED_SLUGS = frozenset(
         "opensearch.xml",
         "mapa-del-sitio",
         "moderacion",
+        "oai",
     }
 )
 

@@ -12,7 +12,9 @@ from django.utils.translation import gettext as _
 from tequio.kit.policy import Denied
 from tequio.web import excel
 from tequio.web.page import page
-from tequio.web.problems import Gone, Unavailable, answer_problem
+from tequio.web.problems import Gone, Unavailable, answer_problem, is_for_programs
+
+_OF_TEXT = ("text/", "application/json", "application/ld+json", "application/atom+xml", "application/rdf+xml")
 
 
 class RefusalMiddleware:
@@ -24,7 +26,7 @@ class RefusalMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         # No address holds a NUL, and PostgreSQL refuses to look for one.
         if "\0" in request.path or "%00" in request.META.get("QUERY_STRING", ""):
-            if _is_for_programs(request):
+            if is_for_programs(request):
                 return answer_problem(404, _("There is nothing public here"))
             return page(request, "404.html", status=404)
         return self.get_response(request)
@@ -34,7 +36,7 @@ class RefusalMiddleware:
         if isinstance(exception, Unavailable):
             return _answer_unavailable(request, exception)
         if isinstance(exception, Gone):
-            if _is_for_programs(request) or request.path.endswith(".json"):
+            if is_for_programs(request) or request.path.endswith(".json"):
                 return answer_problem(410, exception.title, exception.detail)
             return page(request, exception.template, status=410, title=exception.title, **exception.context)
         if isinstance(exception, Denied):
@@ -43,7 +45,7 @@ class RefusalMiddleware:
 
 
 def _answer_unavailable(request: HttpRequest, why: Unavailable) -> HttpResponse:
-    if _is_for_programs(request) or "text/html" not in request.headers.get("Accept", "text/html"):
+    if is_for_programs(request) or "text/html" not in request.headers.get("Accept", "text/html"):
         answer = answer_problem(503, why.title, why.detail)
     else:
         answer = page(request, "web/unavailable.html", status=503, why=why)
@@ -60,7 +62,7 @@ class ExcelMiddleware:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
-        is_asked = request.GET.get(excel.WORD) == "xlsx" and not _is_for_programs(request)
+        is_asked = request.GET.get(excel.WORD) == "xlsx" and not is_for_programs(request)
         if is_asked:
             asked = request.GET.copy()
             asked[excel.WORD] = "csv"
@@ -75,16 +77,12 @@ class ExcelMiddleware:
         return excel.put_mark(response) if request.method == "POST" else response
 
 
-def _is_for_programs(request: HttpRequest) -> bool:
-    return request.path.startswith("/api/") and request.path != "/api/"
-
-
 class GZipPagesMiddleware(GZipMiddleware):
     """Compress pages and data, never stored files: those keep their bytes, their ranges and their entity tags."""
 
     def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
         """Compress what is whole in memory and made of text."""
         kind = response.headers.get("Content-Type", "")
-        if response.streaming or not kind.startswith(("text/", "application/json", "application/atom+xml")):
+        if response.streaming or not kind.startswith(_OF_TEXT):
             return response
         return super().process_response(request, response)

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from django.http import HttpResponse, JsonResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 
 MEDIA_TYPE = "application/problem+json"
+_HARVESTED = (".ttl", ".rdf", "catalog.xml", "dcat.xml", ".jsonld", ".atom", "/oai")
 
 
 class Gone(Exception):
@@ -24,6 +25,11 @@ class Unavailable(Exception):
     def __init__(self, title: str, detail: str, *, seconds: int = 0) -> None:
         super().__init__(title)
         self.title, self.detail, self.seconds = title, detail, seconds
+
+
+def is_for_programs(request: HttpRequest) -> bool:
+    """Tell whether an address is one that only programs ask for: no error of it is a page."""
+    return (request.path.startswith("/api/") and request.path != "/api/") or request.path.endswith(_HARVESTED)
 
 
 def answer_problem(status: int, title: str, detail: str = "", errors: Sequence[Any] = ()) -> HttpResponse:

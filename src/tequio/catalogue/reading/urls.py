@@ -15,7 +15,6 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{ONE}-(?P<slug>[-\w]*)/$", datasets.show_dataset, name="dataset"),
     route_dataset(datasets.lead_to_dataset, "shortened", ""),
     route_dataset(datasets.list_versions, "versions", "versiones/"),
-    route_dataset(downloads.download_dcat, "dcat", r"dcat\.jsonld"),
     route_dataset(columns.change_columns, "change_columns", rf"columnas/(?P<version_id>{PUBLIC_ID})/"),
     route_version(datasets.show_version, "version"),
     route_version(columns.show_dictionary, "dictionary", "diccionario/"),

@@ -148,7 +148,7 @@ def test_dcat_leads_to_the_dataset_and_to_files_that_are_there(world: SimpleName
 
     assert Client().get(told["@id"].removeprefix(settings.BASE_URL))["Location"] == dataset.get_absolute_url()
     assert told["dct:temporal"]["dcat:startDate"]["@value"] == "2022-01-01"
-    assert len(told["dcat:distribution"]) == 4
+    assert len(told["dcat:distribution"]) == 5
     for one in told["dcat:distribution"]:
         answer = Client().get(one["dcat:downloadURL"]["@id"].removeprefix(settings.BASE_URL))
         assert one["dcat:mediaType"]["@id"].endswith(answer["Content-Type"].partition(";")[0])

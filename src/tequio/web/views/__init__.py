@@ -24,7 +24,7 @@ from django.views.i18n import set_language
 from tequio.kit import clock
 from tequio.web.forms import list_typed
 from tequio.web.page import closed_to_crawlers, page
-from tequio.web.problems import answer_problem
+from tequio.web.problems import answer_problem, is_for_programs
 from tequio.web.views import samples
 
 WORKER = settings.PACKAGE / "web" / "css" / "worker.js"
@@ -42,6 +42,8 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
 
 def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpResponse:
     """Say that there is nothing here."""
+    if is_for_programs(request):
+        return answer_problem(404, _("There is nothing public here"))
     return page(request, "404.html", status=404)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import datetime
 from typing import Any
 
@@ -14,6 +15,7 @@ from tequio.catalogue.finding.vocab import NEWEST
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.vocab import State
 from tequio.kit import urn, words
+from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
 from tequio.record import queries as record
 
@@ -32,6 +34,9 @@ _RENAMINGS = {
     "people.institutions-merged": "merged",
     "people.institutions-parted": "merged",
 }
+
+# The keys of the datasets that `q` and `fq` find in a place or on the site, as CKAN reads them. Raises ValueError.
+searches: Slot[[str, str, Jurisdiction | None], Collection[int]] = Slot("catalogue.searches")
 
 
 def keeps_catalogue(place: Jurisdiction) -> bool:

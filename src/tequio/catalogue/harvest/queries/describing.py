@@ -11,7 +11,9 @@ from typing import Any
 from django.conf import settings
 from django.db.models import Count, F, OuterRef, Q, QuerySet, Subquery, Window
 from django.db.models.functions import RowNumber
+from django.utils.translation import gettext as _
 
+from tequio.catalogue.harvest.queries.choosing import choose_datasets
 from tequio.catalogue.harvest.queries.files import File, list_files
 from tequio.catalogue.models import Column, Dataset, Distribution, Version
 from tequio.catalogue.vocab import MAP_ROLES, Standing, State
@@ -57,6 +59,17 @@ class Described:
         return f"{self.uri.removesuffix('/')}{self.dataset.slug}/"
 
     @property
+    def summary(self) -> str:
+        """Its description; where it has none, which several standards forbid, what is known of it."""
+        return self.dataset.description or self.introduction
+
+    @property
+    def introduction(self) -> str:
+        """A sentence that says what it is, and whose."""
+        told = {"title": self.dataset.title, "who": self.publisher.name, "place": self.dataset.jurisdiction.name}
+        return _("“%(title)s” is a dataset published by %(who)s, in the data catalogue of %(place)s.") % told
+
+    @property
     def address(self) -> tuple[str, str]:
         """The arguments of every address below its own."""
         return self.dataset.jurisdiction.slug, self.dataset.public_id
@@ -68,9 +81,8 @@ def describe_datasets(found: QuerySet[Dataset], *, with_columns: bool = False) -
     Names of files are in the active language.
     """
     changed = date_datasets(found)
-    first = Version.objects.filter(dataset=OuterRef("pk"), number__isnull=False).order_by("number")
     whole = Dataset.objects.select_related(*_RELATED).defer("current__quality", "current__changes")
-    rows: dict[int, Any] = whole.annotate(issued_at=Subquery(first.values("published_at")[:1])).in_bulk(changed)
+    rows: dict[int, Any] = whole.annotate(issued_at=_tell_first_issue()).in_bulk(changed)
     in_force = [one.current_id for one in rows.values() if one.current_id and one.state == State.PUBLISHED]
     stored = _group_by_version(Distribution.objects.filter(version__in=in_force))
     columns = _group_by_version(Column.objects.filter(version__in=in_force if with_columns else ()).defer("summary"))
@@ -88,10 +100,27 @@ def describe_datasets(found: QuerySet[Dataset], *, with_columns: bool = False) -
     return told
 
 
+def describe_shown(dataset: Dataset, version: Version) -> Described | None:
+    """Describe a dataset whose page has read the columns and files of its version in force; two more queries."""
+    found: Any = choose_datasets(dataset.jurisdiction).filter(pk=dataset.pk)
+    dates = found.annotate(issued=_tell_first_issue(), changed=F("changed_at")).values_list("issued", "changed").first()
+    if dates is None:
+        return None
+    columns = list(version.columns.all())
+    has_map = any(needed <= {one.role for one in columns} for needed in MAP_ROLES)
+    files = list_files(version, version.distributions.all(), width=len(columns), has_map=has_map)
+    return Described(dataset, version, dates[0], dates[1], [version.number or 0], has_map, files, columns)
+
+
 def date_datasets(found: QuerySet[Dataset]) -> dict[int, datetime]:
     """Return when each dataset of a page of `choose_datasets` last changed, by its key; nothing else is read."""
     dated: Any = found.annotate(changed=F("changed_at"))
     return dict(dated.values_list("pk", "changed"))
+
+
+def _tell_first_issue() -> Subquery:
+    first = Version.objects.filter(dataset=OuterRef("pk"), number__isnull=False).order_by("number")
+    return Subquery(first.values("published_at")[:1])
 
 
 def _group_by_version(found: Iterable[Any]) -> dict[int, list[Any]]:

@@ -6,18 +6,17 @@ import hashlib
 import json
 from functools import partial
 
-from django.http import Http404, HttpResponse, HttpResponseBase
+from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import open_stored
-from tequio.catalogue.reading.exports.dcat import write_dcat
 from tequio.catalogue.reading.exports.rows import provide_file
 from tequio.catalogue.reading.exports.standards import STANDARDS, Document
 from tequio.catalogue.reading.queries.dictionary import DICTIONARY, list_dictionary
 from tequio.catalogue.reading.queries.versions import fits_workbook, locate_file
 from tequio.catalogue.reading.vocab import MARKED_CSV, XLSX
-from tequio.catalogue.views.asked import choose_ending, find_dataset, find_rows
+from tequio.catalogue.views.asked import choose_ending, find_rows
 from tequio.catalogue.views.sending import check_conditions, mark_open, open_to_programs, send_copy, send_file
 from tequio.catalogue.vocab import MEDIA_TYPES, Shape
 from tequio.people.queries import Request
@@ -62,16 +61,6 @@ def download_standard(request: Request, public_id: str, number: str, name: str) 
     """Describe the CSV of a version as one of the standards does."""
     _title, media_type, write = STANDARDS[name]
     return _answer_document(request, write(find_rows(request, public_id, number)), media_type)
-
-
-@open_to_programs
-def download_dcat(request: Request, public_id: str) -> HttpResponseBase:
-    """Describe a dataset in DCAT, as long as it has a version in force."""
-    current = find_dataset(request, public_id).current
-    if current is None:
-        raise Http404
-    version = find_rows(request, public_id, str(current.number))
-    return _answer_document(request, write_dcat(version), "application/ld+json")
 
 
 def _answer_document(request: Request, document: Document, media_type: str) -> HttpResponseBase:
