@@ -42,7 +42,8 @@ def _find_duckdb() -> tuple[list[str], str]:
         if not (micromamba := shutil.which("micromamba")):
             command = [sys.executable, "-c", _WITH_WHEEL, f"{_HOME}-extensions"]
             return command, _try_program(*command, _BEGIN)
-        command = [str(_HOME / "bin" / "duckdb"), "-no-init", "-bail", "-json", "-c"]
+        # conda-forge cannot sign the extensions that it builds, and tests them so. This DuckDB fetches no other.
+        command = [str(_HOME / "bin" / "duckdb"), "-unsigned", "-no-init", "-bail", "-json", "-c"]
         if not (whole := _HOME / "is-whole").exists():
             shutil.rmtree(_HOME, ignore_errors=True)
             creating = (micromamba, "create", "-y", "-q", "-p", str(_HOME), "--override-channels", "-c", "conda-forge")
