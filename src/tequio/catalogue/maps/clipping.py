@@ -15,6 +15,7 @@ FARTHEST = 85.0511287798066  # degrees of latitude at which the square world end
 BUFFER = 64  # units that a tile holds of its neighbours, so that no stroke shows a seam
 Run = list[Spot]
 Part = list[Run]  # points; a line; an area and its holes
+_STREET = 15  # a zoom
 _LOW, _HIGH = -BUFFER, EXTENT + BUFFER
 # Each side of a tile: its axis, where it stands, and whether the tile lies below that.
 _SIDES = ((0, _LOW, False), (0, _HIGH, True), (1, _LOW, False), (1, _HIGH, True))
@@ -27,6 +28,11 @@ class Tile:
     zoom: int
     x: int
     y: int
+
+    @property
+    def is_in_world(self) -> bool:
+        """Whether there is such a tile."""
+        return 0 <= self.zoom <= DEEPEST and 0 <= min(self.x, self.y) <= max(self.x, self.y) < 1 << self.zoom
 
     @property
     def shift(self) -> int:
@@ -50,6 +56,17 @@ def project(longitude: float, latitude: float) -> Spot:
     """Return where a position is in the world. What lies nearer to a pole than its edge stands on the edge."""
     up = math.asinh(math.tan(math.radians(latitude))) / math.tau
     return min(int((longitude / 360 + 0.5) * WORLD), WORLD - 1), min(max(int((0.5 - up) * WORLD), 0), WORLD - 1)
+
+
+def unproject(x: int, y: int) -> tuple[float, float]:
+    """Return the longitude and the latitude of a spot of the world."""
+    return (x / WORLD - 0.5) * 360, math.degrees(math.atan(math.sinh((0.5 - y / WORLD) * math.tau)))
+
+
+def choose_zoom(box: Sequence[float]) -> int:
+    """Return the deepest zoom at which a box in degrees is smaller than a tile, but none nearer than a street."""
+    (left, top), (right, bottom) = project(box[0], box[3]), project(box[2], box[1])
+    return min((WORLD - 1).bit_length() - max(right - left, bottom - top).bit_length(), _STREET)
 
 
 def cut_parts(kind: int, parts: Sequence[Part]) -> list[Run]:
@@ -114,10 +131,16 @@ def _cut_area(rings: Part) -> Iterator[Run]:
         outers, holes = _sort_rings(outers, side, pieces), _sort_rings(holes, side, pieces)
         outers += _join_pieces(pieces)
     holes = [wound for hole in holes if (wound := _wind_ring(hole, -1))]
+    outers = sorted(filter(None, (_wind_ring(outer, 1) for outer in outers)), key=len)
     for outer in outers:
-        if wound := _wind_ring(outer, 1):
-            yield wound
-            yield from (hole for hole in holes if len(outers) == 1 or _is_around(wound, hole))
+        yield outer
+        left: list[Run] = []
+        for hole in holes:  # the longest ring takes those that no other has
+            if outer is outers[-1] or _is_around(outer, hole):
+                yield hole
+            else:
+                left.append(hole)
+        holes = left
 
 
 def _sort_rings(rings: list[Run], side: tuple[int, int, bool], pieces: list[_Piece]) -> list[Run]:

@@ -5,14 +5,17 @@ from __future__ import annotations
 import math
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 from typing import Any
 
 from tequio.catalogue.maps.checks import Position, Stroke
+from tequio.catalogue.maps.clipping import choose_zoom
+from tequio.catalogue.maps.pyramid import bound_places, sample_places
 from tequio.catalogue.maps.queries import Layer, read_places
-from tequio.catalogue.maps.vocab import TONES
+from tequio.catalogue.maps.vocab import MOST_PLACES, MOST_SHAPE_BYTES, TONES
+from tequio.catalogue.vocab import Role
 
 SIDE, _MARGIN = 1000, 24
 _APART = 300  # so many places are each drawn by themselves, and say their name
@@ -20,6 +23,7 @@ _GRID = 8  # where there are more, points that stand nearer than this are one
 _KM = 111.2  # of a degree of latitude
 _LEAST_DEGREES = 0.01
 _KINDS = ("area", "line", "point")  # from below
+_Read = Callable[[list[str]], Iterable[tuple[list[Stroke], dict[str, Any]]]]  # each place, and the cells that are named
 
 
 @dataclass(frozen=True)
@@ -54,28 +58,41 @@ def draw_map(layer: Layer, amount: str) -> dict[str, Any]:
     """Return what a template draws, as plain JSON; `amount` names the column of the tones, if any.
 
     Tone 0 is that of places without the amount. Where no row has a place, there is only `unplaced`.
+    A layer past the limits is drawn as a tile is made, and `left_out` counts the places that did not fit.
     """
-    frame, amounts, placed = _survey_places(layer, amount)
-    unplaced = layer.version.rows - placed
+    label = layer.label.name if layer.label else ""
+    if layer.version.rows <= MOST_PLACES and (Role.GEOMETRY not in layer.where or layer.size <= MOST_SHAPE_BYTES):
+        drawing = _draw_places(
+            lambda names: ((place.strokes, cells) for place, cells in read_places(layer, names) if place), label, amount
+        )
+        return drawing | {"unplaced": layer.version.rows - drawing.get("placed", 0)}
+    box, placed = bound_places(layer)
+    if box is None:
+        return {"unplaced": layer.version.rows}
+    sample = sample_places(layer, choose_zoom(box) + 1, [label, amount])
+    told = {"unplaced": layer.version.rows - placed, "left_out": placed - len(sample)}
+    return _draw_places(lambda _names: sample, label, amount) | told
+
+
+def _draw_places(read: _Read, label: str, amount: str) -> dict[str, Any]:
+    frame, amounts, placed = _survey_places(read, amount)
     if frame is None:
-        return {"unplaced": unplaced}
+        return {}
     tops = _choose_tops(amounts)
     drawn: dict[tuple[str, int, int, str], dict[str, None]] = defaultdict(dict)
-    label = layer.label.name if layer.label and placed <= _APART else ""
-    for number, (place, cells) in enumerate(read_places(layer, [one for one in (label, amount) if one])):
+    label = label if placed <= _APART else ""
+    for number, (strokes, cells) in enumerate(read([one for one in (label, amount) if one])):
         tone = _choose_tone(cells.get(amount), tops) if amount else TONES - 1
-        for stroke in place.strokes if place else ():
+        for stroke in strokes:
             apart = (number, str(cells.get(label) or "")) if placed <= _APART else (0, "")
             moves = _trace_stroke(stroke, frame, 1 if placed <= _APART else _GRID)
             drawn[stroke.kind, tone, *apart].update(dict.fromkeys(moves))
     paths = [{"kind": key[0], "tone": key[1], "name": key[3], "d": "".join(moves)} for key, moves in drawn.items()]
     paths.sort(key=lambda one: (_KINDS.index(str(one["kind"])), one["tone"]))
     return {
-        "unplaced": unplaced,
         "placed": placed,
         "lacking": placed - len(amounts) if amount else 0,
         "is_crowded": placed > _APART,
-        "bounds": [frame.west, frame.south, frame.east, frame.north],
         "height": frame.height,
         "paths": paths,
         "legend": _write_legend(amounts, tops),
@@ -83,23 +100,21 @@ def draw_map(layer: Layer, amount: str) -> dict[str, Any]:
     }
 
 
-def _survey_places(layer: Layer, amount: str) -> tuple[_Frame | None, list[float], int]:
+def _survey_places(read: _Read, amount: str) -> tuple[_Frame | None, list[float], int]:
     west, south, east, north = math.inf, math.inf, -math.inf, -math.inf
     amounts, placed = [], 0
-    for place, cells in read_places(layer, [amount] if amount else []):
-        if place is None:
-            continue
+    for strokes, cells in read([amount] if amount else []):
         placed += 1
         if _is_amount(cells.get(amount)):
             amounts.append(float(cells[amount]))
-        for stroke in place.strokes:
+        for stroke in strokes:
             across, up = zip(*stroke.positions, strict=True)
             west, south, east, north = min(west, *across), min(south, *up), max(east, *across), max(north, *up)
     return _Frame(west, south, east, north) if placed else None, sorted(amounts), placed
 
 
 def _is_amount(cell: Any) -> bool:
-    return cell is not None and math.isfinite(cell)
+    return cell is not None and math.isfinite(float(cell))
 
 
 def _choose_tops(amounts: Sequence[float]) -> list[float]:

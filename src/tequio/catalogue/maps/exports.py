@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import json
-import math
 from collections.abc import Iterator
-from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
 from tequio.catalogue.maps.drawing import draw_map
-from tequio.catalogue.maps.queries import Layer, read_places
+from tequio.catalogue.maps.queries import Layer, read_places, write_value
 from tequio.catalogue.maps.vocab import AT_ONCE
 from tequio.catalogue.queries.copies import provide_copy
 from tequio.kit.canonical import hash_text
@@ -47,16 +45,8 @@ def _write_features(layer: Layer) -> Iterator[bytes]:
     """Yield the file, a feature at a time. A row without a place stays, with no geometry."""
     yield b'{"type":"FeatureCollection","features":['
     for number, (place, cells) in enumerate(read_places(layer, [one.name for one in layer.told])):
-        properties = ",".join(f"{_write_value(name)}:{_write_value(cell)}" for name, cell in cells.items())
-        geometry = _write_value(place and place.geometry)
+        properties = ",".join(f"{write_value(name)}:{write_value(cell)}" for name, cell in cells.items())
+        geometry = write_value(place and place.geometry)
         feature = f'{{"type":"Feature","id":{number + 1},"geometry":{geometry},"properties":{{{properties}}}}}'
         yield f"{',' if number else ''}\n{feature}".encode()
     yield b"\n]}\n"
-
-
-def _write_value(value: Any) -> str:
-    if isinstance(value, Decimal):
-        return format(value, "f")  # with every digit
-    if isinstance(value, float) and not math.isfinite(value):
-        return "null"
-    return json.dumps(value, ensure_ascii=False, separators=(",", ":"), default=lambda when: when.isoformat())

@@ -9,7 +9,6 @@ import math
 import struct
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from decimal import Decimal
 from functools import cache
 from itertools import chain, repeat
 from operator import add
@@ -31,7 +30,7 @@ _TEXT, _DOUBLE, _SIGNED, _TRUTH = b"\x0a", b"\x19", b"\x30", b"\x38"
 def write_tile(name: str, ids: Sequence[int], shapes: Iterable[bytes], cells: Mapping[str, Sequence[Any]]) -> bytes:
     """Return a tile. Each feature has an id, what `write_points` or `write_shape` gave, and a cell in each column.
 
-    The cells of a column are of one type, or None: that is left out, like a number that is not finite.
+    The cells of a column are all texts, truths, floats or integers of 64 bits. None is left out, and what is not finite.
     """
     tags, values = _write_tags(list(cells.values()), len(ids))
     heads = map(_list_heads(_TAGS).__getitem__, map(len, tags))
@@ -49,10 +48,8 @@ def write_tile(name: str, ids: Sequence[int], shapes: Iterable[bytes], cells: Ma
 
 def write_points(across: Iterable[int], down: Iterable[int]) -> list[bytes]:
     """Return the shapes of features that are one point each, no farther from their tile than its side."""
-    steps = _list_steps()
-    moves = list(map(add, map(steps.__getitem__, across), map(steps.__getitem__, down)))
-    heads = [_TYPE + bytes([POINT]) + _GEOMETRY + bytes([size + 1, 1 << 3 | _MOVE]) for size in range(5)]
-    return [heads[len(move)] + move for move in moves]
+    steps, starts = _list_steps(), _list_starts()
+    return [starts[y][x] + steps[y] for x, y in zip(across, down, strict=True)]
 
 
 def write_shape(kind: int, runs: Iterable[Sequence[Spot]]) -> bytes:
@@ -100,14 +97,13 @@ def _write_values(kind: type, values: list[Any]) -> bytes:
     if kind is int:
         signed = _write_numbers([one << 1 ^ one >> 63 for one in values])
         return _write_fields(_VALUE, [_SIGNED + one for one in signed])
-    if kind in (float, Decimal):
+    if kind is float:
         doubles = struct.pack(f"<{len(values)}d", *values)
         fields = bytearray(_write_fields(_VALUE, [_DOUBLE + bytes(8)]) * len(values))
         for byte in range(8):
             fields[3 + byte :: 11] = doubles[byte::8]
         return bytes(fields)
-    texts = list(map(str.encode, values if kind is str else [one.isoformat() for one in values]))
-    return _write_fields(_VALUE, texts, _TEXT)
+    return _write_fields(_VALUE, list(map(str.encode, values)), _TEXT)
 
 
 def _write_fields(start: bytes, contents: list[bytes], within: bytes = b"") -> bytes:
@@ -169,3 +165,11 @@ def _list_steps() -> list[bytes]:
     """Return the zigzag varint of each step of less than two sides; those backwards are counted from the end."""
     whole, _begun = _list_short()
     return whole[::2] + whole[::-2]
+
+
+@cache
+def _list_starts() -> list[list[bytes]]:
+    """Return the shape of a point up to its second step, by that and by its first: it begins with their length."""
+    steps, begun = _list_steps(), _TYPE + bytes([POINT]) + _GEOMETRY
+    by_length = {n: [begun + bytes([1 + len(one) + n, 1 << 3 | _MOVE]) + one for one in steps] for n in (1, 2)}
+    return [by_length[len(one)] for one in steps]

@@ -1,26 +1,44 @@
-"""The map of a version, and its GeoJSON."""
+"""The map of a version, its picture, its GeoJSON and its tiles."""
 
 from __future__ import annotations
 
+import gzip
+import json
+import re
+from collections.abc import Callable
+from functools import wraps
+from io import BytesIO
 from typing import Any
 
-from django.http import Http404, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpResponse, HttpResponseBase, JsonResponse
+from django.http.request import HttpHeaders
+from django.urls import reverse
+from django.utils.cache import patch_vary_headers
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.catalogue.explorer.queries import Field, make_fields
 from tequio.catalogue.maps import exports
+from tequio.catalogue.maps.clipping import Tile
+from tequio.catalogue.maps.mvt import MEDIA_TYPE
+from tequio.catalogue.maps.picture import write_picture
+from tequio.catalogue.maps.pyramid import bound_places, make_tile, name_tiles
 from tequio.catalogue.maps.queries import Layer, ask_layer, find_layer
-from tequio.catalogue.maps.vocab import LISTED, MOST_MOVING_BYTES, MOST_PLACES, MOST_SHAPE_BYTES, NO_AMOUNT
+from tequio.catalogue.maps.tiles import describe_tiles, frame_tiles
+from tequio.catalogue.maps.vocab import DEEPEST, LISTED, NO_AMOUNT
+from tequio.catalogue.models import Version
 from tequio.catalogue.views.asked import find_rows
-from tequio.catalogue.views.sending import open_to_programs, send_copy
-from tequio.catalogue.vocab import Role
+from tequio.catalogue.views.sending import check_conditions, mark_open, open_to_programs, send_copy, send_file
+from tequio.kit.canonical import hash_text
+from tequio.kit.part import leads_on
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.tables.query.question import Question, Sort
 from tequio.web.page import page
+from tequio.web.problems import answer_problem
 
 _BESIDE = 3  # columns of the table, beside the name of a place and its amount
+_GZIP = re.compile(r"\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))")
 
 
 @require_safe
@@ -32,18 +50,33 @@ def show_map(request: Request, public_id: str, number: str) -> HttpResponse:
     if layer is None:
         return page(request, "catalogue/maps/map.html", **told)
     fields = make_fields(layer.told)
+    told |= _draw_asked(request, layer, fields)
+    told |= _list_places(layer, fields, told["amount"])
+    return page(request, "catalogue/maps/map.html", layer=layer, ways=_list_ways(request, version), **told)
+
+
+def _draw_asked(request: Request, layer: Layer, fields: list[Field]) -> dict[str, Any]:
     amounts = [one for one in fields if one.is_amount]
     asked = request.GET.get("color")
     amount = next((one for one in amounts if one.key == asked or asked is None), None)
-    if _is_drawn(layer):
-        told["drawing"] = exports.provide_drawing(layer, amount.name if amount else "")
-        told["legend"] = [_say_tone(one, amount) for one in told["drawing"].get("legend", ()) if amount]
-    told |= {"amounts": amounts, "amount": amount, "no_amount": NO_AMOUNT, "may_move": layer.size <= MOST_MOVING_BYTES}
-    return page(request, "catalogue/maps/map.html", layer=layer, **told, **_list_places(layer, fields, amount))
+    drawing = exports.provide_drawing(layer, amount.name if amount else "")
+    legend = [_say_tone(one, amount) for one in drawing.get("legend", ()) if amount]
+    return {"drawing": drawing, "legend": legend, "amounts": amounts, "amount": amount, "no_amount": NO_AMOUNT}
 
 
-def _is_drawn(layer: Layer) -> bool:
-    return layer.version.rows <= MOST_PLACES and (Role.GEOMETRY not in layer.where or layer.size <= MOST_SHAPE_BYTES)
+def _list_ways(request: Request, version: Version) -> list[tuple[str, str]]:
+    """Return the addresses by which a GIS opens a layer. The collection is always of the version in force."""
+    ways = [
+        ("TileJSON", reverse("catalogue:tilejson", args=version.address)),
+        ("GeoJSON", reverse("catalogue:geojson", args=version.address)),
+    ]
+    whole = [(name, request.build_absolute_uri(path)) for name, path in ways]
+    return [(_("Vector tiles (XYZ)"), _locate_tiles(request, version)), *whole]
+
+
+def _locate_tiles(request: Request, version: Version) -> str:
+    first = request.build_absolute_uri(reverse("catalogue:tile", args=[*version.address, 0, 0, 0]))
+    return first.removesuffix("0/0/0.mvt") + "{z}/{x}/{y}.mvt"
 
 
 def _say_tone(tone: dict[str, Any], amount: Field) -> dict[str, Any]:
@@ -73,3 +106,73 @@ def download_geojson(request: Request, public_id: str, number: str) -> HttpRespo
         raise Http404
     name = f"{version.dataset.slug}-v{number}.geojson"
     return send_copy(request, exports.provide_geojson(layer), name=name, media_type="application/geo+json")
+
+
+def _find_offered(request: Request, public_id: str, number: str) -> Layer:
+    layer = find_layer(find_rows(request, public_id, number)) if leads_on(request.path) else None
+    if layer is None:
+        raise Http404
+    return layer
+
+
+@open_to_programs
+def download_picture(request: Request, public_id: str, number: str) -> HttpResponseBase:
+    """Hand over the drawing of the map's page as a file that stands alone."""
+    layer = _find_offered(request, public_id, number)
+    told = _draw_asked(request, layer, make_fields(layer.told))
+    if not told["drawing"].get("placed"):
+        raise Http404
+    amount, address = told["amount"], request.build_absolute_uri(layer.version.get_absolute_url())
+    heading = f"{amount} ({amount.unit})" if amount and amount.unit else str(amount or "")
+    text = write_picture(layer.version, told["drawing"], heading=heading, legend=told["legend"], address=address)
+    name = f"{layer.version.dataset.slug}-v{number}.svg"
+    return _send_made(request, text.encode(), name=name, media_type="image/svg+xml", tag=hash_text(text))
+
+
+def _send_made(request: Request, made: bytes, **told: str) -> HttpResponseBase:
+    return send_file(request, lambda: BytesIO(made), size=len(made), **told)
+
+
+def _refuse_as_problem(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
+    """Answer no refusal with a page, whatever a client accepts: nobody opens a tile by hand."""
+
+    @wraps(view)
+    def answer(request: Request, **named: str) -> HttpResponseBase:
+        request.headers = HttpHeaders(request.META | {"HTTP_ACCEPT": "*/*"})
+        return view(request, **named)
+
+    return answer
+
+
+@_refuse_as_problem
+@open_to_programs
+def show_tilejson(request: Request, public_id: str, number: str) -> HttpResponseBase:
+    """Say where the tiles of a version are, and what they hold."""
+    layer = _find_offered(request, public_id, number)
+    told = describe_tiles(layer, _locate_tiles(request, layer.version))
+    tag = hash_text(json.dumps([told, layer.version.sha256, name_tiles(layer)]))[:32]
+    return check_conditions(request, tag) or mark_open(JsonResponse(told | frame_tiles(bound_places(layer)[0])), tag)
+
+
+@_refuse_as_problem
+@open_to_programs
+def send_tile(request: Request, public_id: str, number: str, z: str, x: str, y: str) -> HttpResponseBase:
+    """Answer with a tile, made for this request: none is kept."""
+    layer, tile = _find_offered(request, public_id, number), Tile(int(z), int(x), int(y))
+    if not tile.is_in_world:
+        return answer_problem(404, "No such tile", f"z goes from 0 to {DEEPEST}; x and y from 0 to 2^z - 1.")
+    is_packed = bool(_GZIP.search(request.headers.get("Accept-Encoding", "")))
+    tag = f"{layer.version.sha256[:16]}-{name_tiles(layer)}{'-gzip' * is_packed}"
+    answer = check_conditions(request, tag) or _answer_tile(request, make_tile(layer, tile), tag, is_packed)
+    patch_vary_headers(answer, ["Accept-Encoding"])
+    return answer
+
+
+def _answer_tile(request: Request, made: bytes, tag: str, is_packed: bool) -> HttpResponseBase:
+    if not made:
+        return mark_open(HttpResponse(status=204, content_type=MEDIA_TYPE), tag)
+    made = gzip.compress(made, compresslevel=1, mtime=0) if is_packed else made
+    answer = _send_made(request, made, name=request.path.rpartition("/")[2], media_type=MEDIA_TYPE, tag=tag)
+    if is_packed and answer.streaming:
+        answer["Content-Encoding"] = "gzip"
+    return answer

@@ -3,7 +3,7 @@
 
 (() => {
   const holder = document.querySelector(".map-holder");
-  const button = holder && holder.querySelector("[data-places]");
+  const button = holder && holder.querySelector("[data-tiles]");
   if (!button) return;
   const told = button.dataset;
   const status = holder.querySelector("[role=status]");
@@ -22,12 +22,13 @@
       ["<=", amount, Number(line.dataset.most)],
       colour(line.className),
     ]);
-    return ["case", ["!=", ["typeof", amount], "number"], colour("tone-0"), ...steps, colour("tone-0")];
+    return ["case", ["!=", ["typeof", amount], "number"], colour("tone-0"), ...steps, colour("tone-5")];
   }
 
-  function describeLayers() {
+  function describeLayers(name) {
     const tones = chooseTones();
-    const layer = (id, type, shape, paint) => ({ id, type, paint, source: "places", filter: ["==", "$type", shape] });
+    const from = { source: "places", "source-layer": name };
+    const layer = (id, type, shape, paint) => ({ id, type, paint, ...from, filter: ["==", "$type", shape] });
     return [
       layer("areas", "fill", "Polygon", { "fill-color": tones, "fill-outline-color": colour("ink-2") }),
       layer("lines", "line", "LineString", { "line-color": tones, "line-width": 3 }),
@@ -51,11 +52,12 @@
     return list;
   }
 
-  function openMap(container, data) {
+  function openMap(container, { tiles, bounds, maxzoom, vector_layers: [layer] }) {
+    const places = { type: "vector", tiles, bounds, maxzoom };
     const map = new maplibregl.Map({
       container,
-      style: { version: 8, sources: { places: { type: "geojson", data } }, layers: describeLayers() },
-      bounds: told.bounds.split(",", 4).map((one) => Number(one)),
+      style: { version: 8, sources: { places }, layers: describeLayers(layer.id) },
+      bounds,
       fitBoundsOptions: { padding: 24, maxZoom: 15 },
       attributionControl: false,
       dragRotate: false,
@@ -84,14 +86,14 @@
     button.disabled = true;
     status.textContent = told.waiting;
     try {
-      const [data] = await Promise.all([
-        fetch(told.places).then((answer) => answer.json()),
+      const [tileset] = await Promise.all([
+        fetch(told.tiles).then((answer) => answer.json()),
         load("script", { src: told.script }),
         load("link", { rel: "stylesheet", href: told.sheet }),
       ]);
       figure.before(container);
       figure.hidden = true;
-      await openMap(container, data);
+      await openMap(container, tileset);
       button.hidden = true;
       status.textContent = told.ready;
       setTimeout(() => container.querySelector("canvas").focus());
