@@ -30,7 +30,7 @@ _TEXT, _DOUBLE, _SIGNED, _TRUTH = b"\x0a", b"\x19", b"\x30", b"\x38"
 def write_tile(name: str, ids: Sequence[int], shapes: Iterable[bytes], cells: Mapping[str, Sequence[Any]]) -> bytes:
     """Return a tile. Each feature has an id, what `write_points` or `write_shape` gave, and a cell in each column.
 
-    The cells of a column are all texts, truths, floats or integers of 64 bits. None is left out, and what is not finite.
+    The cells of a column are all texts, truths, floats or integers of 64 bits. None, NaN and infinity are left out.
     """
     tags, values = _write_tags(list(cells.values()), len(ids))
     heads = map(_list_heads(_TAGS).__getitem__, map(len, tags))

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.models import Version
 from tequio.files.vocab import LICENCE_URL, Licence
 
-_TONES = ("#b9b2a6", "#f6dfa8", "#eab45a", "#d6783f", "#ad3a44", "#67182e")  # those of map.css by day
+_TONES = ("#e0d8ca", "#f6dfa8", "#eab45a", "#d6783f", "#ad3a44", "#67182e")  # those of map.css by day
 _TITLE, _TEXT, _NOTE = 28, 20, 15  # sizes of letters
 _WIDTH, _LETTER, _MARGIN = 952, 0.62, 24  # a letter is at most about so wide, as a part of its size
 _UNWRITABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")  # in XML
@@ -55,9 +55,9 @@ def write_picture(
 def _list_notes(version: Version, drawing: dict[str, Any], address: str, *, has_legend: bool) -> list[str]:
     dataset = version.dataset
     thinned = _(
-        "They are too many to draw them all: these are %(some)s places, picked evenly, and only they are counted."
+        "Too many to draw them all: these are %(some)s places, picked evenly, and only they are counted."
     )
-    source = {"institution": dataset.institution.name, "number": version.number}
+    source = {"institution": dataset.institution.current.name, "number": version.number}
     return [
         _("In brackets, how many places have each tone.") if has_legend else "",
         thinned % {"some": f"{drawing['placed']:,}"} if drawing.get("left_out") else "",

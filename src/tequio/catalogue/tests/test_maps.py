@@ -16,7 +16,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tequio.catalogue.actions.versions import describe_columns, publish_version, withdraw_version
-from tequio.catalogue.maps import exports, views
+from tequio.catalogue.maps import drawing, exports, vocab
 from tequio.catalogue.maps.checks import read_point, read_shape
 from tequio.catalogue.maps.drawing import draw_map
 from tequio.catalogue.maps.queries import find_layer
@@ -86,14 +86,26 @@ def test_many_points_are_all_counted_and_drawn_once_in_few_paths(client, world, 
     monkeypatch.setattr(exports, "AT_ONCE", 0)
     address = reverse("catalogue:map", args=version.address)
 
-    drawing = client.get(address).context["drawing"]
+    drawn = client.get(address).context["drawing"]
 
-    assert [one["count"] for one in drawing["legend"]] == [500] * 5
-    assert (len(drawing["paths"]), drawing) == (5, draw_map(find_layer(version), "arboles"))
+    assert [one["count"] for one in drawn["legend"]] == [500] * 5
+    assert (len(drawn["paths"]), drawn) == (5, draw_map(find_layer(version), "arboles"))
     monkeypatch.setattr(exports, "draw_map", None)
-    assert client.get(address).context["drawing"] == drawing
-    monkeypatch.setattr(views, "MOST_PLACES", 2_000)
-    assert "demasiados lugares" in client.get(address).text
+    assert client.get(address).context["drawing"] == drawn
+
+
+def test_past_its_limit_a_drawing_shows_some_places_and_says_so(client, world, at, monkeypatch) -> None:
+    rows = [(f"{20 + n % 50 / 10:.1f}", f"{-101 - n // 50 / 10:.1f}", n) for n in range(2_500)]
+    version = publish_layer(world, at, rows, ("y", "x", "arboles"), (("y", "latitude"), ("x", "longitude")))
+    monkeypatch.setattr(drawing, "MOST_PLACES", 2_000)
+    monkeypatch.setattr(vocab, "SAMPLE_PLACES", 1_000)
+
+    answer = client.get(reverse("catalogue:map", args=version.address))
+
+    drawn = answer.context["drawing"]
+    assert 500 <= drawn["placed"] == 2_500 - drawn["left_out"] <= 1_000
+    assert f"estos son {drawn['placed']} lugares" in answer.text
+    assert answer.context["rows"][0][0][1] == "2,499"
 
 
 def test_a_table_without_places_says_what_a_map_needs(client, world, at) -> None:

@@ -17,12 +17,12 @@
   // The same tones as in the legend.
   function chooseTones() {
     if (!told.amount) return colour("tone-4");
-    const amount = ["get", told.amount];
+    const amount = ["to-number", ["get", told.amount]];
     const steps = [...holder.querySelectorAll("[data-most]")].flatMap((line) => [
       ["<=", amount, Number(line.dataset.most)],
       colour(line.className),
     ]);
-    return ["case", ["!=", ["typeof", amount], "number"], colour("tone-0"), ...steps, colour("tone-5")];
+    return ["case", ["!", ["has", told.amount]], colour("tone-0"), ...steps, colour("tone-5")];
   }
 
   function describeLayers(name) {
