@@ -21,7 +21,14 @@ HELD = shapely.box(-BUFFER, -BUFFER, EXTENT + BUFFER, EXTENT + BUFFER)
 NEAR = st.integers(-BUFFER, EXTENT + BUFFER)
 FAR = st.integers(-9000, 9000) | st.sampled_from([-BUFFER - 1, -BUFFER, 0, EXTENT + BUFFER, EXTENT + BUFFER + 1])
 RUNS = st.lists(st.tuples(FAR, FAR), min_size=2, max_size=12)
-CELLS = [st.text(), st.text(min_size=130), st.integers(-(2**63), 2**63 - 1), st.integers(0, 2), st.floats(), st.booleans()]
+CELLS = [
+    st.text(),
+    st.text(min_size=130),
+    st.integers(-(2**63), 2**63 - 1),
+    st.integers(0, 2),
+    st.floats(),
+    st.booleans(),
+]
 
 
 def decode(tile):

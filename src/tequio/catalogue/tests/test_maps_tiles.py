@@ -123,7 +123,9 @@ def test_a_crowded_tile_is_thinned_evenly_and_deeper_ones_have_the_rest(client, 
 
 def test_detail_goes_with_the_zoom_in_tiles_and_in_a_drawing_past_its_limit(client, world, at, monkeypatch) -> None:
     turns = [(0.0004 + n % 2 * 0.00002, math.tau * n / 400) for n in range(400)]
-    rings = [[[-100.35 + n / 9 + far * math.cos(to), 25.65 + far * math.sin(to)] for far, to in turns] for n in range(9)]
+    rings = [
+        [[-100.35 + n / 9 + far * math.cos(to), 25.65 + far * math.sin(to)] for far, to in turns] for n in range(9)
+    ]
     areas = [json.dumps({"type": "Polygon", "coordinates": [[*ring, ring[0]]]}) for ring in rings]
     version = publish_layer(world, at, [(f"Lote {n}", n, area) for n, area in enumerate(areas)])
     monkeypatch.setattr(vocab, "TILE_CORNERS", 500)
