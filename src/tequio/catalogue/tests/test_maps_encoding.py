@@ -10,7 +10,7 @@ import pytest
 import shapely
 from hypothesis import given
 from hypothesis import strategies as st
-from mapbox_vector_tile.Mapbox.vector_tile_pb2 import tile as Message  # noqa: N812 (a class)
+from mapbox_vector_tile.Mapbox.vector_tile_pb2 import tile as Message
 from shapely.geometry import shape
 
 from tequio.catalogue.maps.clipping import BUFFER, WORLD, Tile, cut_parts, project, unproject
