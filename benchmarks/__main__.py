@@ -9,7 +9,7 @@
 3. The search over 1,000 and over 100,000 subjects (searching.py), the desk of few and of many milestones (desk.py), an
    import of few and of many documents (importing.py), the public record with a million entries (recording.py), the
    data engine with 100 MB (tables.py), its commands as people type them (typed.py), the catalogue (catalogue.py)
-   and its search (datasets.py).
+   with its search (datasets.py) and its tiles (tiles.py).
 
 Ends with 1 if a bound is broken.
 """
@@ -28,7 +28,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-from benchmarks import SETTINGS, catalogue, datasets, desk, importing, load, recording, searching, tables, typed
+from benchmarks import SETTINGS, catalogue, datasets, desk, importing, load, recording, searching, tables, tiles, typed
 from benchmarks.asked import PAGES
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -43,6 +43,7 @@ OTHERS = {
     "typed": typed,
     "catalogue": catalogue,
     "datasets": datasets,
+    "tiles": tiles,
 }
 SLOWER = 1.5
 LEAST = {"anew": 0.016, "remembered": 0.02, "held": 0.10}

@@ -11,7 +11,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPException
@@ -54,14 +54,14 @@ class Site(Server):
 
 
 @contextmanager
-def serve_catalogue(megabytes: int = 100) -> Iterator[Site]:
-    """Publish a table of so many megabytes in a new installation, and serve it."""
+def serve_catalogue(megabytes: int = 100, write: Callable[[Path], int] | None = None) -> Iterator[Site]:
+    """Publish a table of so many megabytes in a new installation, or the one that `write` makes, and serve it."""
     with tempfile.TemporaryDirectory(prefix="tequio-bench-") as place:
         folder, source = Path(place), Path(place, "solicitudes.csv")
         kept = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "DATABASE_URL"))}
         environment = {**kept, "TEQUIO_HOME": str(folder / "home"), "TEQUIO_LOG": "WARNING", **SETTINGS}
         (folder / "home").mkdir()
-        rows = LONG.write(source, megabytes=megabytes)
+        rows = write(source) if write else LONG.write(source, megabytes=megabytes)
         filling = [sys.executable, "-m", __spec__.name, str(source)]
         version = subprocess.check_output(filling, cwd=ROOT, env=environment, text=True).split()[-1]
         with run_server([sys.executable, "-m", "tequio.config.cli", "serve"], version, environment) as server:

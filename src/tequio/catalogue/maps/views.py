@@ -5,13 +5,10 @@ from __future__ import annotations
 import gzip
 import json
 import re
-from collections.abc import Callable
-from functools import wraps
 from io import BytesIO
 from typing import Any
 
 from django.http import Http404, HttpResponse, HttpResponseBase, JsonResponse
-from django.http.request import HttpHeaders
 from django.urls import reverse
 from django.utils.cache import patch_vary_headers
 from django.utils.translation import gettext as _
@@ -133,18 +130,6 @@ def _send_made(request: Request, made: bytes, **told: str) -> HttpResponseBase:
     return send_file(request, lambda: BytesIO(made), size=len(made), **told)
 
 
-def _refuse_as_problem(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    """Answer no refusal with a page, whatever a client accepts: nobody opens a tile by hand."""
-
-    @wraps(view)
-    def answer(request: Request, **named: str) -> HttpResponseBase:
-        request.headers = HttpHeaders(request.META | {"HTTP_ACCEPT": "*/*"})
-        return view(request, **named)
-
-    return answer
-
-
-@_refuse_as_problem
 @open_to_programs
 def show_tilejson(request: Request, public_id: str, number: str) -> HttpResponseBase:
     """Say where the tiles of a version are, and what they hold."""
@@ -154,7 +139,6 @@ def show_tilejson(request: Request, public_id: str, number: str) -> HttpResponse
     return check_conditions(request, tag) or mark_open(JsonResponse(told | frame_tiles(bound_places(layer)[0])), tag)
 
 
-@_refuse_as_problem
 @open_to_programs
 def send_tile(request: Request, public_id: str, number: str, z: str, x: str, y: str) -> HttpResponseBase:
     """Answer with a tile, made for this request: none is kept."""
