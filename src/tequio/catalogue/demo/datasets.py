@@ -13,7 +13,7 @@ from stdnum.mx import curp
 
 from tequio.catalogue.actions import describe_columns, draft_dataset, keep_version, publish_version
 from tequio.catalogue.demo.requests import write_requests
-from tequio.catalogue.demo.zones import write_zones
+from tequio.catalogue.demo.zones import write_lamps, write_lanes, write_zones
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.copies import provide_database
 from tequio.catalogue.route import actions as route
@@ -69,7 +69,13 @@ def _write_grants(to: Path) -> None:
     to.write_text("\n".join(["curp,disciplina,monto", *rows, ""]), encoding="utf-8")
 
 
-_INVENTED = {"requests": write_requests, "zones": write_zones, "grants": _write_grants}
+_INVENTED = {
+    "requests": write_requests,
+    "zones": write_zones,
+    "lamps": write_lamps,
+    "lanes": write_lanes,
+    "grants": _write_grants,
+}
 
 
 @contextmanager
