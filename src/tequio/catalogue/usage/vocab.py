@@ -28,6 +28,8 @@ COUNTED = {
     "catalogue:map_picture": Use.DOWNLOADS,
     "catalogue:tilejson": Use.CALLS,  # not each tile: one look at a map asks for dozens
     "catalogue:answer": Use.CALLS,
+    "catalogue:layer_items": Use.CALLS,
+    "catalogue:layer_item": Use.CALLS,
     "api:dataset": Use.CALLS,
 }
 

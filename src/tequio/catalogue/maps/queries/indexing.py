@@ -26,8 +26,8 @@ from tequio.kit.canonical import hash_text
 from tequio.tables.store.exporting import read_rows
 from tequio.web.problems import Unavailable
 
-_EDITION = 1  # raise it when an index holds something else
-_PER_ROW = 50  # bytes that a row takes beside its cells, a third of them
+_EDITION = 2  # raise it when an index holds something else
+_PER_ROW = 50  # bytes that a row takes beside its cells, divided by the three that every copy asks for
 _AGAIN = 5  # seconds
 _TABLES = """
     PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -16000;
@@ -40,38 +40,44 @@ _TABLES = """
 
 @dataclass(frozen=True)
 class Survey:
-    """What a layer holds. `box` is None where no row has a place; `types` are those of GeoJSON, sorted.
-
-    `first` and `last` are the ends of the column that says when, in ISO 8601.
-    """
+    """What a layer holds. `box` is None where no row has a place; `types` are those of GeoJSON, sorted."""
 
     box: Box | None
     placed: int
     types: list[str]
-    first: str | None
-    last: str | None
 
 
 def survey_layer(layer: Layer) -> Survey:
     """Return what a layer holds; the first time, this makes its index. Raises Unavailable."""
-    with open_index(layer) as index:
-        told = json.loads(index.execute("SELECT told FROM survey").fetchone()[0])
-    return Survey(**told | {"box": told["box"] and tuple(told["box"])})
+    return _read_survey(provide_places(layer))
 
 
 def recall_survey(layer: Layer) -> Survey | None:
     """Return what a layer holds, if this machine has its index already."""
-    return survey_layer(layer) if locate_index(layer.version, _name_index(layer)).exists() else None
+    try:
+        return _read_survey(locate_index(layer.version, _name_index(layer)))
+    except Unavailable:
+        return None
+
+
+def _read_survey(path: Path) -> Survey:
+    with open_index(path) as index:
+        told = json.loads(index.execute("SELECT told FROM survey").fetchone()[0])
+    return Survey(**told | {"box": told["box"] and tuple(told["box"])})
+
+
+def provide_places(layer: Layer) -> Path:
+    """Return the index of a layer; whoever asks while it is made waits for it. Raises Unavailable."""
+    size = layer.size + _PER_ROW * layer.version.rows
+    return provide_index(layer.version, _name_index(layer), partial(_write_index, layer), size=size)
 
 
 @contextmanager
-def open_index(layer: Layer) -> Iterator[sqlite3.Connection]:
-    """Lend the index of a layer; whoever asks while it is made waits for it. Raises Unavailable."""
-    size = layer.size + _PER_ROW * layer.version.rows
-    path = provide_index(layer.version, _name_index(layer), partial(_write_index, layer), size=size)
+def open_index(path: Path) -> Iterator[sqlite3.Connection]:
+    """Lend an index to read. Raises Unavailable."""
     try:
         index = sqlite3.connect(f"{path.absolute().as_uri()}?mode=ro&immutable=1", uri=True)
-    except sqlite3.OperationalError as error:  # it was removed just now
+    except sqlite3.OperationalError as error:  # it is not there, or no longer
         raise Unavailable(_("These data cannot be read now"), "", seconds=_AGAIN) from error
     with closing(index):
         yield index
@@ -113,8 +119,7 @@ def _fill_index(index: sqlite3.Connection, layer: Layer, parquet: Path) -> Surve
         box = min(box[0], west), min(box[1], south), max(box[2], east), max(box[3], north)
         placed += 1
         types.add(place.geometry["type"])
-    first, last = index.execute("SELECT min(moment), max(moment) FROM places").fetchone()
-    return Survey(box if placed else None, placed, sorted(types), first, last)
+    return Survey(box if placed else None, placed, sorted(types))
 
 
 def _write_place(place: Place | None) -> str:

@@ -1,0 +1,1 @@
+"""What a service of layers answers."""

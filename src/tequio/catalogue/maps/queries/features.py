@@ -1,0 +1,94 @@
+"""The rows of a layer that meet a box and a time, exactly, and those rows as features of GeoJSON."""
+
+from __future__ import annotations
+
+import json
+import sqlite3
+from array import array
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from decimal import Decimal
+from functools import lru_cache
+from pathlib import Path
+from time import monotonic
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from tequio.catalogue.maps.checks import Box, meets_box
+from tequio.catalogue.maps.queries.indexing import open_index, provide_places
+from tequio.catalogue.maps.queries.layer import Layer, write_value
+from tequio.web.problems import Unavailable
+
+Span = tuple[datetime, datetime]  # both ends count; without a zone, as cells are
+PATIENCE = 20.0  # seconds that one selection may take
+_STEPS = 1_000  # of SQLite between two looks at the clock
+# The tree rounds each box outwards, so one that lies within ours needs no closer look.
+_IN_BOX = """
+    SELECT id FROM boxes WHERE east >= ? AND north >= ? AND west <= ? AND south <= ? AND (
+        west >= ? AND south >= ? AND east <= ? AND north <= ?
+        OR meets((SELECT row FROM places WHERE places.id = boxes.id), ?, ?, ?, ?)
+    )
+"""
+_CELLS = json.JSONDecoder(parse_float=Decimal)
+
+
+def match_features(layer: Layer, box: Box | None, span: Span | None) -> Sequence[int]:
+    """Return the ids of the rows that meet both, ascending. Raises Unavailable.
+
+    As OGC API Features has it, a row without a place meets every box, and one without a date every time. A box whose
+    west lies east of its east crosses the antimeridian. A day meets every time within it.
+    """
+    ends: tuple[str, ...] = ()
+    if span and layer.dated:
+        ends = tuple((one.date() if layer.dated.kind == "date" else one).isoformat() for one in span)
+    if box is None and not ends:
+        return range(1, layer.version.rows + 1)
+    return _select_ids(provide_places(layer), box, ends)
+
+
+@lru_cache(maxsize=8)  # each page asks again; four bytes a row, and no cell
+def _select_ids(path: Path, box: Box | None, ends: tuple[str, ...]) -> Sequence[int]:
+    asked, values = "SELECT id FROM places", list[Any]()
+    if box:
+        west, south, east, north = box
+        halves = [box] if west <= east else [(west, south, 180, north), (-180, south, east, north)]
+        asked = " UNION ".join([*(_IN_BOX for _half in halves), "SELECT id FROM unplaced"])
+        values = [number for half in halves for number in half * 3]
+    if ends:
+        asked = f"SELECT id FROM places WHERE coalesce(moment BETWEEN ? AND ?, 1) AND id IN ({asked})"  # noqa: S608 (our own words)
+    last = monotonic() + PATIENCE
+    with open_index(path) as index:
+        index.create_function("meets", 5, _meets_row)
+        index.set_progress_handler(lambda: monotonic() > last, _STEPS)
+        try:
+            return array("I", (one for (one,) in index.execute(f"{asked} ORDER BY id", [*ends, *values])))
+        except sqlite3.OperationalError as error:
+            if error.sqlite_errorcode != sqlite3.SQLITE_INTERRUPT:
+                raise
+            says = _("Choosing these places takes too long. Ask for a smaller box, or download the whole layer.")
+            raise Unavailable(_("These data cannot be read now"), says) from error
+
+
+def _meets_row(row: Any, *box: Any) -> bool:
+    _id, longitude, latitude, geometry, _cells = json.loads(row)
+    return meets_box(geometry or {"type": "Point", "coordinates": [longitude, latitude]}, box)
+
+
+def write_features(layer: Layer, ids: Sequence[int]) -> Iterator[str]:
+    """Yield some rows as `datos.geojson` has them, with every digit. Raises Unavailable."""
+    names = [f"{write_value(one.name)}:" for one in layer.told]
+    with open_index(provide_places(layer)) as index:
+        for number in ids:
+            (row,) = index.execute("SELECT row FROM places WHERE id = ?", (number,)).fetchone()
+            geometry, cells = _split_row(row)
+            properties = ",".join([name + write_value(cell) for name, cell in zip(names, cells, strict=True)])
+            yield f'{{"type":"Feature","id":{number},"geometry":{geometry},"properties":{{{properties}}}}}'
+
+
+def _split_row(row: str) -> tuple[str, list[Any]]:
+    """Return the geometry of a row, unread, and its cells. Within a geometry no list follows an object."""
+    _id, longitude, latitude, rest = row.split(",", 3)
+    end = len("null") if rest.startswith("null") else rest.index("},[") + 1
+    point = f'{{"type":"Point","coordinates":[{longitude},{latitude}]}}'
+    return rest[:end] if longitude == "null" else point, _CELLS.decode(rest[end + 1 : -1])
