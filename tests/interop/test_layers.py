@@ -49,9 +49,8 @@ def no_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture(scope="module")
 def layers(demo: Demo) -> dict[str, Published]:
-    """A layer of each kind, all of one place."""
-    mapped = [one for one in demo.datasets if one.has_map and one.place != demo.place]
-    return {read_truth(one)[1][0].geom_type: one for one in mapped}
+    """A layer of each kind."""
+    return {read_truth(one)[1][0].geom_type: one for one in demo.tables if one.has_map}
 
 
 def read_truth(layer: Published) -> Rows:
@@ -92,7 +91,8 @@ def follow(address: str | None) -> Iterator[dict[str, Any]]:
 
 def read_features(layer: Published, features: list[dict[str, Any]]) -> Rows:
     return {
-        one["id"]: (one["geometry"] and shape(one["geometry"]), type_cells(layer, one["properties"])) for one in features
+        one["id"]: (one["geometry"] and shape(one["geometry"]), type_cells(layer, one["properties"]))
+        for one in features
     }
 
 
@@ -100,7 +100,7 @@ def read_features(layer: Published, features: list[dict[str, Any]]) -> Rows:
 def load_schema(name: str) -> Any:
     text = find_reference("schemas", "oapif", "core", "openapi", "schemas", name).read_text()
     # They write the type "null" without its quotation marks, which YAML takes for no value.
-    return DRAFT202012.create_resource(yaml.safe_load(re.sub(r"(?m)(type: |- )null$", r'\1"null"', text)))
+    return DRAFT202012.create_resource(yaml.safe_load(re.sub(r"(?m)(type: |- )null *$", r'\1"null"', text)))
 
 
 def find_faults(name: str, document: Any) -> list[str]:
@@ -299,7 +299,7 @@ print(json.dumps(told))
 
 
 def test_qgis_pages_through_each_layer_asks_for_a_box_and_draws_it(demo, layers, tmp_path: Path) -> None:
-    root, names = f"{demo.url}/{layers['Point'].place}/capas/", [layers[kind].public_id for kind in KINDS]
+    root, names = f"{demo.url}/datos/capas/", [layers[kind].public_id for kind in KINDS]
 
     printed = run_qgis(f"ROOT, NAMES, BOX = {root!r}, {names!r}, {BOX!r}\n{_IN_QGIS}", tmp_path)
 
