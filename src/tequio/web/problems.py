@@ -29,7 +29,8 @@ class Unavailable(Exception):
 
 def is_for_programs(request: HttpRequest) -> bool:
     """Tell whether an address is one that only programs ask for: no error of it is a page."""
-    return (request.path.startswith("/api/") and request.path != "/api/") or request.path.endswith(_HARVESTED)
+    is_api = request.path.startswith("/api/") and request.path != "/api/"
+    return is_api or request.path.endswith(_HARVESTED) or request.path.split("/")[2:3] == ["capas"]
 
 
 def answer_problem(status: int, title: str, detail: str = "", errors: Sequence[Any] = ()) -> HttpResponse:
