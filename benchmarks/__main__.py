@@ -28,7 +28,20 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-from benchmarks import SETTINGS, catalogue, datasets, desk, importing, load, recording, searching, tables, tiles, typed
+from benchmarks import (
+    SETTINGS,
+    catalogue,
+    datasets,
+    desk,
+    importing,
+    layers,
+    load,
+    recording,
+    searching,
+    tables,
+    tiles,
+    typed,
+)
 from benchmarks.asked import PAGES
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -43,6 +56,7 @@ OTHERS = {
     "typed": typed,
     "catalogue": catalogue,
     "datasets": datasets,
+    "layers": layers,
     "tiles": tiles,
 }
 SLOWER = 1.5

@@ -14,7 +14,14 @@ from tequio.web import excel
 from tequio.web.page import page
 from tequio.web.problems import Gone, Unavailable, answer_problem, is_for_programs
 
-_OF_TEXT = ("text/", "application/json", "application/ld+json", "application/atom+xml", "application/rdf+xml")
+_OF_TEXT = (
+    "text/",
+    "application/json",
+    "application/geo+json",
+    "application/ld+json",
+    "application/atom+xml",
+    "application/rdf+xml",
+)
 
 
 class RefusalMiddleware:

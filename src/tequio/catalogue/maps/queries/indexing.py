@@ -6,13 +6,11 @@ longitude and latitude, and a row without a place has none of the three. Ids cou
 
 from __future__ import annotations
 
-import errno
 import json
-import os
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -24,18 +22,12 @@ from tequio.catalogue.maps.queries.layer import Layer, choose_place, write_value
 from tequio.catalogue.queries.copies import locate_index, provide_index
 from tequio.kit.canonical import hash_text
 from tequio.tables.store.exporting import read_rows
+from tequio.tables.store.places import Indexed, write_places
 from tequio.web.problems import Unavailable
 
 _EDITION = 2  # raise it when an index holds something else
 _PER_ROW = 50  # bytes that a row takes beside its cells, divided by the three that every copy asks for
 _AGAIN = 5  # seconds
-_TABLES = """
-    PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -16000;
-    CREATE TABLE places (id INTEGER PRIMARY KEY, moment TEXT, row TEXT);
-    CREATE TABLE unplaced (id INTEGER PRIMARY KEY);
-    CREATE VIRTUAL TABLE boxes USING rtree (id, west, east, south, north);
-    CREATE TABLE survey (told TEXT);
-"""
 
 
 @dataclass(frozen=True)
@@ -89,37 +81,17 @@ def _name_index(layer: Layer) -> str:
 
 
 def _write_index(layer: Layer, parquet: Path, to: Path) -> None:
-    try:
-        with closing(sqlite3.connect(to)) as index:
-            index.executescript(_TABLES)
-            survey = _fill_index(index, layer, parquet)
-            index.execute("INSERT INTO survey VALUES (?)", [json.dumps(asdict(survey))])
-            index.commit()
-    except sqlite3.OperationalError as error:
-        if error.sqlite_errorcode != sqlite3.SQLITE_FULL:
-            raise
-        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(to)) from error
+    write_places(to, _list_indexed(layer, parquet))
 
 
-def _fill_index(index: sqlite3.Connection, layer: Layer, parquet: Path) -> Survey:
+def _list_indexed(layer: Layer, parquet: Path) -> Iterator[Indexed]:
     names = [*layer.where.values(), *(one.name for one in layer.told)]
     dated = names.index(layer.dated.name) if layer.dated else None
-    box: Box = (180, 90, -180, -90)
-    placed, types = 0, set()
     for number, row in enumerate(read_rows(parquet, names), start=1):
         place = choose_place(dict(zip(layer.where, row, strict=False)))
+        text = f"[{number},{_write_place(place)},[{','.join(map(write_value, row[len(layer.where) :]))}]]"
         moment = row[dated].isoformat() if dated and row[dated] else None
-        written = f"[{number},{_write_place(place)},[{','.join(map(write_value, row[len(layer.where) :]))}]]"
-        index.execute("INSERT INTO places VALUES (?, ?, ?)", (number, moment, written))
-        if place is None:
-            index.execute("INSERT INTO unplaced VALUES (?)", (number,))
-            continue
-        west, south, east, north = bound_place(place)
-        index.execute("INSERT INTO boxes VALUES (?, ?, ?, ?, ?)", (number, west, east, south, north))
-        box = min(box[0], west), min(box[1], south), max(box[2], east), max(box[3], north)
-        placed += 1
-        types.add(place.geometry["type"])
-    return Survey(box if placed else None, placed, sorted(types))
+        yield text, moment, (place.geometry["type"], bound_place(place)) if place else None
 
 
 def _write_place(place: Place | None) -> str:

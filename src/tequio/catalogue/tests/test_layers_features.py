@@ -244,12 +244,11 @@ def test_only_what_is_public_is_offered(client, world, at, wells, how, django_ca
 
 
 def test_what_is_wrong_is_a_problem_in_json(client, world, at, wells) -> None:
-    wrong = (
-        *("limit=unlimited", "limit=0", "limit=-1", "limit=1&limit=2", "limit=٣", "unknown=1", "f=xml", "%ff=%ff"),
-        *("bbox=1,2,3", "bbox=1,2,3,4,5", "bbox=0,9,1,1", "bbox=nan,0,1,1", "bbox=0,0,1e999,1", "bbox=0,0,9,1,1,0"),
-        *("datetime=ayer", "datetime=../..", "datetime=2023-02-30", "datetime=2024-01-01/2023-01-01", "datetime="),
-        *(f"version={'9' * 5000}", "after=x"),
-    )
+    wrong = f"""
+        limit=unlimited limit=0 limit=-1 limit=1&limit=2 limit=%D9%A3 unknown=1 f=xml %ff=%ff version={"9" * 5000}
+        bbox=1,2,3 bbox=1,2,3,4,5 bbox=0,9,1,1 bbox=nan,0,1,1 bbox=0,0,1e999,1 bbox=0,0,9,1,1,0 after=x
+        datetime=ayer datetime=../.. datetime=2023-02-30 datetime=2024-01-01/2023-01-01 datetime=
+    """.split()
     for query in wrong:
         assert_problem(client.get(locate(wells, f"/items?{query}")), 400)
     assert "limit=1000" in client.get(locate(wells, "/items?limit=x")).json()["detail"]
