@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable
 from dataclasses import dataclass
 from functools import reduce
 from operator import or_
@@ -11,7 +10,7 @@ from operator import or_
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from tequio.catalogue.layers.vocab import ALL_PLACES, MOST_LAYERS
-from tequio.catalogue.maps.queries import Box, Layer, Survey, make_layer
+from tequio.catalogue.maps.queries import Box, Layer, make_layer
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.datasets import public_versions
 from tequio.catalogue.vocab import MAP_ROLES, Role, State
@@ -36,12 +35,6 @@ class Offered:
 
     layer: Layer
     box: Box | None
-
-    def find_box(self, survey: Callable[[Layer], Survey | None]) -> Box | None:
-        """Return its box; where only the index knows it, as `survey` tells."""
-        if self.box is None and (told := survey(self.layer)):
-            return told.box
-        return self.box
 
 
 def find_service(slug: str) -> Service | None:

@@ -15,7 +15,7 @@ from tequio.catalogue.layers import queries, vocab
 from tequio.catalogue.layers.exports import documents, features, openapi
 from tequio.catalogue.layers.forms import Asked, Misasked, read_parameters
 from tequio.catalogue.layers.queries import Service
-from tequio.catalogue.maps.queries import Layer, find_layer, match_features, survey_layer, write_value
+from tequio.catalogue.maps.queries import Layer, bound_layer, find_layer, match_features, write_value
 from tequio.catalogue.queries.datasets import has_rows
 from tequio.kit.canonical import hash_text
 from tequio.kit.clock import now
@@ -110,7 +110,7 @@ def show_collection(request: HttpRequest, service: Service, asked: Asked, public
     if _is_person(request):
         return redirect("catalogue:map", *layer.version.address)
     offered = queries.offer_layer(layer, list(layer.version.columns.all()))
-    told = documents.describe_collection(service, layer, offered.find_box(survey_layer))
+    told = documents.describe_collection(service, layer, offered.box or bound_layer(layer))
     return _send_text(request, write_value(told))
 
 

@@ -14,14 +14,12 @@ from hypothesis import strategies as st
 from shapely.geometry import mapping
 
 from tequio.catalogue.maps.checks import meets_box
-from tequio.catalogue.maps.queries import count_places, find_layer, find_places, recall_survey, survey_layer
+from tequio.catalogue.maps.queries import bound_layer, find_layer, recall_bounds
 from tequio.catalogue.queries import copies
 from tequio.catalogue.tests import worlds
 from tequio.catalogue.tests.test_maps import SHAPES, publish_layer
 from tequio.people.tests import worlds as people
 from tests.chance import tries
-
-EARTH = (-180, -90, 180, 90)
 
 
 @pytest.fixture
@@ -30,29 +28,13 @@ def world(db, at, settings, tmp_path):
     return people.nuevo_leon(at)
 
 
-def test_it_knows_the_extent_and_the_places_near_a_box(world, at) -> None:
-    layer = find_layer(publish_layer(world, at, [(name, amount, json.dumps(shape)) for name, amount, shape in SHAPES]))
-    assert recall_survey(layer) is None
+def test_it_knows_the_box_of_the_rows_that_have_a_place(world, at) -> None:
+    rows = [(name, amount, json.dumps(shape)) for name, amount, shape in SHAPES]
+    layer, lost = (find_layer(publish_layer(world, at, some)) for some in (rows, rows[-1:] * 2))
+    assert recall_bounds(layer) is None
 
-    survey = survey_layer(layer)
-
-    assert (survey.box, survey.placed) == ((-100.4, 25.6, -100.1, 25.8), 3)
-    assert recall_survey(layer) == survey
-    assert count_places(layer, (-100.25, 25, -100, 26)) == 2
-    assert list(find_places(layer, (-100.25, 25, -100, 26))) == [
-        [2, None, None, SHAPES[1][2], ["Canal", 30.0]],
-        [3, -100.15, 25.62, None, ["Pozo", None]],
-    ]
-
-
-def test_a_share_of_the_places_is_among_those_of_a_greater_one(world, at) -> None:
-    text = "latitud,longitud\n" + "".join(f"25.{number:03}1,-100.5\n" for number in range(1000))
-    layer = find_layer(worlds.published(world, at, text).current)
-
-    few, more = ({one[0] for one in find_places(layer, EARTH, share=share)} for share in (0.1, 0.5))
-
-    assert few < more
-    assert (len(few), len(more)) == pytest.approx((100, 500), abs=5)
+    assert bound_layer(layer) == recall_bounds(layer) == (-100.4, 25.6, -100.1, 25.8)
+    assert bound_layer(lost) is None
 
 
 def test_those_who_ask_at_once_wait_for_one_index_while_another_copy_is_made(world, at) -> None:

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from tequio.catalogue.layers.queries import Offered, Service
 from tequio.catalogue.layers.vocab import CRS84, GEOJSON, HTML, JSON, OPENAPI, SCHEMA
-from tequio.catalogue.maps.queries import Box, Layer, recall_survey
+from tequio.catalogue.maps.queries import Box, Layer, recall_bounds
 from tequio.catalogue.models import Column
 from tequio.catalogue.vocab import MEDIA_TYPES, Shape
 from tequio.web.page import demo_notice
@@ -63,7 +63,7 @@ def describe_collections(service: Service, offered: Sequence[Offered], start: st
     links = [write_link("self", JSON, f"{here}?start={start}" if start else here)]
     links += [write_link("alternate", HTML, locate_maps(service))]
     links += [write_link("next", JSON, f"{here}?start={following}")] if following else []
-    collections = [describe_collection(service, one.layer, one.find_box(recall_survey)) for one in offered]
+    collections = [describe_collection(service, one.layer, one.box or recall_bounds(one.layer)) for one in offered]
     return {"links": links, "collections": collections}
 
 

@@ -10,7 +10,6 @@ import json
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
-from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -25,37 +24,28 @@ from tequio.tables.store.exporting import read_rows
 from tequio.tables.store.places import Indexed, write_places
 from tequio.web.problems import Unavailable
 
-_EDITION = 2  # raise it when an index holds something else
+_EDITION = 3  # raise it when an index holds something else
 _PER_ROW = 50  # bytes that a row takes beside its cells, divided by the three that every copy asks for
 _AGAIN = 5  # seconds
 
 
-@dataclass(frozen=True)
-class Survey:
-    """What a layer holds. `box` is None where no row has a place; `types` are those of GeoJSON, sorted."""
-
-    box: Box | None
-    placed: int
-    types: list[str]
+def bound_layer(layer: Layer) -> Box | None:
+    """Return the box of a layer, if any row has a place; the first time, this makes its index. Raises Unavailable."""
+    return _read_bounds(provide_places(layer))
 
 
-def survey_layer(layer: Layer) -> Survey:
-    """Return what a layer holds; the first time, this makes its index. Raises Unavailable."""
-    return _read_survey(provide_places(layer))
-
-
-def recall_survey(layer: Layer) -> Survey | None:
-    """Return what a layer holds, if this machine has its index already."""
+def recall_bounds(layer: Layer) -> Box | None:
+    """Return the box of a layer, if this machine has its index already."""
     try:
-        return _read_survey(locate_index(layer.version, _name_index(layer)))
+        return _read_bounds(locate_index(layer.version, _name_index(layer)))
     except Unavailable:
         return None
 
 
-def _read_survey(path: Path) -> Survey:
+def _read_bounds(path: Path) -> Box | None:
     with open_index(path) as index:
-        told = json.loads(index.execute("SELECT told FROM survey").fetchone()[0])
-    return Survey(**told | {"box": told["box"] and tuple(told["box"])})
+        box: Box | None = index.execute("SELECT west, south, east, north FROM bounds").fetchone()
+    return box
 
 
 def provide_places(layer: Layer) -> Path:
@@ -91,7 +81,7 @@ def _list_indexed(layer: Layer, parquet: Path) -> Iterator[Indexed]:
         place = choose_place(dict(zip(layer.where, row, strict=False)))
         text = f"[{number},{_write_place(place)},[{','.join(map(write_value, row[len(layer.where) :]))}]]"
         moment = row[dated].isoformat() if dated and row[dated] else None
-        yield text, moment, (place.geometry["type"], bound_place(place)) if place else None
+        yield text, moment, bound_place(place) if place else None
 
 
 def _write_place(place: Place | None) -> str:
