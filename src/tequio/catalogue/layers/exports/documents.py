@@ -104,6 +104,7 @@ def _link_collection(service: Service, layer: Layer) -> list[dict[str, str]]:
         write_link("alternate", HTML, locate_address("map", *address)),
         write_link("about", HTML, settings.BASE_URL + dataset.get_absolute_url(), dataset.title),
         *(licence if dataset.licence_url else ()),
+        write_link("related", JSON, locate_address("tilejson", *address), "TileJSON"),
         write_link("enclosure", GEOJSON, locate_address("geojson", *address), "GeoJSON"),
         *(
             write_link("enclosure", MEDIA_TYPES[one], locate_address("download", *address, one.value), str(one.label))
