@@ -20,4 +20,5 @@ urlpatterns: list[URLPattern] = [
     route_version(views.download_picture, "map_picture", r"mapa\.svg"),
     route_version(views.show_tilejson, "tilejson", r"teselas\.json"),
     route_version(views.send_tile, "tile", rf"teselas/(?P<z>{_WHOLE})/(?P<x>{_WHOLE})/(?P<y>{_WHOLE})\.mvt"),
+    route_version(views.download_shapefile, "shapefile", r"datos\.shp\.zip"),
 ]

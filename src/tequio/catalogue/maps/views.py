@@ -21,6 +21,7 @@ from tequio.catalogue.maps.mvt import MEDIA_TYPE
 from tequio.catalogue.maps.picture import write_picture
 from tequio.catalogue.maps.pyramid import bound_places, make_tile, name_tiles
 from tequio.catalogue.maps.queries import Layer, ask_layer, find_layer
+from tequio.catalogue.maps.shapefiles import explain_too_large, provide_shapefile
 from tequio.catalogue.maps.tiles import describe_tiles, frame_tiles
 from tequio.catalogue.maps.vocab import DEEPEST, LISTED, NO_AMOUNT
 from tequio.catalogue.models import Version
@@ -103,6 +104,17 @@ def download_geojson(request: Request, public_id: str, number: str) -> HttpRespo
         raise Http404
     name = f"{version.dataset.slug}-v{number}.geojson"
     return send_copy(request, exports.provide_geojson(layer), name=name, media_type="application/geo+json")
+
+
+@open_to_programs
+def download_shapefile(request: Request, public_id: str, number: str) -> HttpResponseBase:
+    """Hand over the same as Shapefiles in a ZIP."""
+    layer = _find_offered(request, public_id, number)
+    if not (path := provide_shapefile(layer)):
+        return answer_problem(422, "Unprocessable Content", explain_too_large())
+    return send_copy(
+        request, path, name=f"{layer.version.dataset.slug}-v{number}.shp.zip", media_type="application/zip"
+    )
 
 
 def _find_offered(request: Request, public_id: str, number: str) -> Layer:

@@ -131,8 +131,12 @@ def provide_index(version: Version, name: str, write: Callable[[Path, Path], Non
 
 
 def _require_disk(largest: int) -> None:
+    require_room(3 * largest)
+
+
+def require_room(size: int) -> None:
     """Refuse a file that may take the last room of a disk: anybody may ask for it, and the database may stand there."""
-    needed = 3 * largest + _SPARE
+    needed = size + _SPARE
     if shutil.disk_usage(settings.COPIES_ROOT).free < needed:
         logger.error(
             "A file of a dataset needs %d MB free in %s: make room.", needed // 1_000_000, settings.COPIES_ROOT

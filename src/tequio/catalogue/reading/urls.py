@@ -16,6 +16,8 @@ urlpatterns: list[URLPattern] = [
     route_dataset(datasets.lead_to_dataset, "shortened", ""),
     route_dataset(datasets.list_versions, "versions", "versiones/"),
     route_dataset(columns.change_columns, "change_columns", rf"columnas/(?P<version_id>{PUBLIC_ID})/"),
+    route_dataset(downloads.lead_to_current, "current_file", rf"datos\.(?P<ending>{_ROWS}|geojson|shp\.zip)"),
+    route_dataset(downloads.lead_to_current, "current_standard", rf"(?P<name>{_STANDARDS}|diccionario\.csv)"),
     route_version(datasets.show_version, "version"),
     route_version(columns.show_dictionary, "dictionary", "diccionario/"),
     route_version(downloads.download_dictionary, "dictionary_file", r"diccionario\.(?P<ending>csv|xlsx)"),

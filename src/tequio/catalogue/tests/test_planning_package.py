@@ -11,16 +11,19 @@ from datetime import UTC, date, datetime
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
+from urllib.parse import urlsplit
 
 import pytest
 from django.test import Client
 from django.urls import reverse
 
 from tequio.catalogue.actions.versions import withdraw_version
+from tequio.catalogue.maps import shapefiles
 from tequio.catalogue.tests import worlds
 from tequio.files import actions as files
 from tequio.files import disk
 from tequio.files.queries import incoming_folder
+from tequio.kit.table import MARK
 from tequio.people.tests import worlds as places
 
 AT = datetime(2024, 6, 24, 18, 0, tzinfo=UTC)
@@ -50,12 +53,29 @@ def test_it_holds_the_rows_the_dictionary_and_the_metadata_under_ascii_names(wor
         == Client().get(reverse("catalogue:dictionary_file", args=[*version.address, "csv"])).content
     )
     assert "Días hábiles" in held["_diccionario.csv"].decode()
-    sheet = dict(list(csv.reader(io.StringIO(held["_metadatos.csv"].decode()))))
+    sheet = dict(list(csv.reader(io.StringIO(held["_metadatos.csv"].decode("utf-8-sig")))))
     assert sheet["ds:title"] == "'" + str(said["title"])
     assert (sheet["ds:accrualPeriodicity"], sheet["ds:temporal"]) == ("R/P3M", "2022-01-01/..")
     assert sheet["ds:modified"] == "2024-06-24T12:00:00-06:00"
     assert sheet["spdx:checksum"] == f"sha256:{hashlib.sha256(held['.csv']).hexdigest()}"
     assert "4 columnas no tienen descripción" in Client().get(reverse("catalogue:package", args=version.address)).text
+
+
+def test_a_map_comes_with_its_shapefile_and_a_sheet_that_excel_opens(world: SimpleNamespace, monkeypatch: Any) -> None:
+    version, other = (worlds.published(world, AT, worlds.PARKS, title=one).current for one in ("Árboles", "Otro"))
+
+    package = zipfile.ZipFile(io.BytesIO(Client().get(f"{version.get_absolute_url()}paquete.zip").getvalue()))
+
+    shapes, text = package.read("arboles_v1.shp.zip"), package.read("arboles_v1_shp_metadatos.csv").decode()
+    sheet = dict(list(csv.reader(io.StringIO(text))))
+    assert (text[0], sheet["ds:title"], int(sheet["rs:byteSize"])) == (MARK, "Árboles", len(shapes))
+    assert Client().get(urlsplit(sheet["rs:downloadURL"]).path).getvalue() == shapes
+    assert sheet["rs:description"].endswith("/v1/diccionario.csv")
+    shown = Client().get(reverse("catalogue:package", args=version.address)).context["members"]
+    assert sorted(name for _words, name in shown) == sorted(package.namelist())
+    monkeypatch.setattr(shapefiles, "LARGEST", 100)
+    without = zipfile.ZipFile(io.BytesIO(Client().get(f"{other.get_absolute_url()}paquete.zip").getvalue()))
+    assert (len(without.namelist()), "2 GB" in without.read("LEEME.txt").decode()) == (4, True)
 
 
 def test_it_is_gone_with_its_version(world: SimpleNamespace) -> None:

@@ -27,7 +27,7 @@ from tequio.catalogue.views.ranges import read_range
 from tequio.kit import clock
 from tests.chance import tries
 
-FILES = ("csv", "parquet", "json", "xlsx", "excel.csv", "geojson")
+FILES = ("csv", "parquet", "json", "xlsx", "excel.csv", "geojson", "shp.zip")
 _PLACE = st.integers(0, 40)
 _SPECS = st.tuples(_PLACE, _PLACE | st.none()) | st.tuples(st.none(), _PLACE)
 
@@ -125,6 +125,8 @@ def test_conditions_come_before_the_range(version: Version) -> None:
     assert get(version, range="bytes=9999-", if_range='"x"').status_code == 200
     head = Client().head(f"{version.get_absolute_url()}datos.csv", headers={"Range": "bytes=0-1"})
     assert (head.status_code, head["Accept-Ranges"], head["Content-Length"]) == (200, "bytes", str(len(worlds.PARKS)))
+    probe = Client().head(f"{version.get_absolute_url()}datos.csv", headers={"Range": "bytes=0-"})  # duckdb-wasm's
+    assert (probe.status_code, probe["Content-Length"], probe.getvalue()) == (206, head["Content-Length"], b"")
 
 
 def test_another_machine_makes_the_same_bytes_on_another_day(version: Version, monkeypatch: Any) -> None:
@@ -179,3 +181,24 @@ def test_a_read_in_place_is_one_use(version: Version, at: datetime) -> None:
     counters.write_counts()
 
     assert UseDay.objects.get(dataset=version.dataset).downloads == 2
+
+
+def test_an_address_without_a_number_leads_to_the_version_in_force(
+    world: SimpleNamespace, version: Version, at: datetime
+) -> None:
+    here, draft = f"/nl/datos/{version.dataset.public_id}/", worlds.draft(world, at)
+    worlds.keep(world, draft, at)
+    second = worlds.publish(world, version.dataset, at, worlds.PARKS + "Obispado,80,25.67,-100.34\n")
+    worlds.keep(world, version.dataset, at)
+
+    for name in (*(f"datos.{one}" for one in FILES), "datapackage.json", "datos.csv?formato=xlsx"):
+        led = Client().get(here + name)
+        assert (led.status_code, led["Location"]) == (302, f"{here}v2/{name}")
+        assert (led["Cache-Control"], led["Access-Control-Allow-Origin"]) == ("public, no-cache", "*")
+    withdraw_version(version=second, reason="Era otro.", **world.by)
+    assert Client().get(f"{here}datos.csv", follow=True).getvalue() == worlds.PARKS.encode()
+    withdraw_version(version=version, reason="También.", **world.by)
+    assert Client().get(f"{here}datos.csv", follow=True).status_code == 410
+    assert [one.get(f"/nl/datos/{draft.public_id}/datos.csv").status_code for one in (Client(), world.browser)] == [
+        404
+    ] * 2

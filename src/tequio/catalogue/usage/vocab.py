@@ -23,6 +23,7 @@ COUNTED = {
     "catalogue:package_zip": Use.DOWNLOADS,
     "catalogue:take_answer": Use.DOWNLOADS,
     "catalogue:geojson": Use.DOWNLOADS,
+    "catalogue:shapefile": Use.DOWNLOADS,
     "catalogue:explore": Use.QUERIES,
     "catalogue:map": Use.QUERIES,
     "catalogue:map_picture": Use.DOWNLOADS,

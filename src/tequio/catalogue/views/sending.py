@@ -94,8 +94,7 @@ def send_file(
     """Answer with open data under a strong entity tag. Raises Unavailable while slow clients have all turns."""
     if unchanged := check_conditions(request, tag):
         return unchanged
-    is_the_same = request.headers.get("If-Range", f'"{tag}"') == f'"{tag}"'
-    part = read_range(request.headers.get("Range", ""), size) if request.method == "GET" and is_the_same else None
+    part = _choose_range(request, size, tag)
     answer: HttpResponseBase
     if part is not None and not part:
         answer = answer_problem(416, "Range Not Satisfiable", f"The file has {size} bytes.")
@@ -142,6 +141,13 @@ def mark_open(answer: HttpResponseBase, tag: str) -> HttpResponseBase:
 def _let_read(answer: HttpResponseBase) -> HttpResponseBase:
     answer["Access-Control-Allow-Origin"], answer["Access-Control-Expose-Headers"] = "*", _EXPOSED
     return answer
+
+
+def _choose_range(request: HttpRequest, size: int, tag: str) -> range | None:
+    """Return what `read_range` does. HEAD has no ranges, save the one by which duckdb-wasm learns that GET has."""
+    asked = request.headers.get("Range", "")
+    is_the_same = request.headers.get("If-Range", f'"{tag}"') == f'"{tag}"'
+    return read_range(asked, size) if is_the_same and (request.method == "GET" or asked == "bytes=0-") else None
 
 
 def _read_file(request: HttpRequest, file: BinaryIO, part: range | None, size: int) -> Iterable[bytes]:

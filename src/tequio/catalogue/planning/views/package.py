@@ -4,15 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from django.db.models import prefetch_related_objects
 from django.http import HttpResponse, StreamingHttpResponse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
 
+from tequio.catalogue.maps.queries import find_layer
+from tequio.catalogue.maps.shapefiles import name_files
 from tequio.catalogue.models import Version
-from tequio.catalogue.planning.exports import name_members, name_package, stream_package
+from tequio.catalogue.planning.exports import name_members, stream_package
 from tequio.catalogue.views.asked import find_rows
-from tequio.catalogue.views.sending import wait_for_turn
+from tequio.catalogue.views.sending import open_to_programs, wait_for_turn
 from tequio.people.queries import Request
 from tequio.web.page import page
 
@@ -21,23 +24,26 @@ from tequio.web.page import page
 def show_package(request: Request, public_id: str, number: str) -> HttpResponse:
     """Show what the package holds, and what is left to do by hand."""
     version = find_rows(request, public_id, number)
-    words = (_("The rows, as CSV in UTF-8"), _("The data dictionary"), _("The metadata sheet"))
+    prefetch_related_objects([version], "columns")
+    words = [_("The rows, as CSV in UTF-8"), _("The data dictionary"), _("The metadata sheet")]
+    if find_layer(version):
+        words += [_("The map, as a Shapefile: upload this ZIP as it is"), _("The metadata sheet of the Shapefile")]
     return page(
         request,
         "catalogue/planning/package.html",
         dataset=version.dataset,
         version=version,
-        members=list(zip(words, name_members(version), strict=True)),
+        members=list(zip(words, name_members(version), strict=False)),
         warnings=list(_list_warnings(version)),
     )
 
 
-@require_safe
+@open_to_programs
 def download_package(request: Request, public_id: str, number: str) -> StreamingHttpResponse:
     """Hand over the package while it is written. No cache keeps it: its version may be erased."""
     version = find_rows(request, public_id, number)
     answer = StreamingHttpResponse(stream_package(version, wait_for_turn), content_type="application/zip")
-    answer["Content-Disposition"] = f'attachment; filename="{name_package(version)}.zip"'
+    answer["Content-Disposition"] = f'attachment; filename="{name_files(version)}.zip"'
     answer["Cache-Control"], answer["X-Robots-Tag"] = "no-store", "noindex"
     return answer
 
@@ -46,7 +52,7 @@ def _list_warnings(version: Version) -> Iterator[str]:
     dataset = version.dataset
     if dataset.current_id != version.pk:
         yield _("There is a newer version than this one.")
-    if count := version.columns.filter(description="").count():
+    if count := sum(not one.description for one in version.columns.all()):
         yield ngettext("%(n)s column has no description.", "%(n)s columns have no description.", count) % {"n": count}
     if not dataset.unit:
         yield _("No unit answers for the dataset yet.")

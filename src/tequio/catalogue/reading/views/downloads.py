@@ -6,7 +6,8 @@ import hashlib
 import json
 from functools import partial
 
-from django.http import HttpResponse, HttpResponseBase
+from django.conf import settings
+from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 
 from tequio.catalogue.models import Version
@@ -16,9 +17,10 @@ from tequio.catalogue.reading.exports.standards import STANDARDS, Document
 from tequio.catalogue.reading.queries.dictionary import DICTIONARY, list_dictionary
 from tequio.catalogue.reading.queries.versions import fits_workbook, locate_file
 from tequio.catalogue.reading.vocab import MARKED_CSV, XLSX
-from tequio.catalogue.views.asked import choose_ending, find_rows
+from tequio.catalogue.views.asked import choose_ending, find_dataset, find_rows
 from tequio.catalogue.views.sending import check_conditions, mark_open, open_to_programs, send_copy, send_file
 from tequio.catalogue.vocab import MEDIA_TYPES, Shape
+from tequio.kit.part import leads_on
 from tequio.people.queries import Request
 from tequio.web.downloads import TYPES, hand_over
 
@@ -30,10 +32,27 @@ def download_version(request: Request, public_id: str, number: str, ending: str)
     ending = choose_ending(request, ending)
     if ending in Shape.values:
         stored = version.distributions.select_related("blob").get(shape=ending)
-        return send_file(
+        answer = send_file(
             request, partial(open_stored, stored), size=stored.size, tag=stored.sha256, **_name_file(version, ending)
         )
+        if ending == Shape.CSV:
+            described = f"{settings.BASE_URL}{locate_file(version, ending)}-metadata.json"
+            answer["Link"] = f'<{described}>; rel="describedby"; type="application/csvm+json"'
+        return answer
     return _send_made(request, version, ending)
+
+
+@open_to_programs
+def lead_to_current(request: Request, public_id: str, **_file: str) -> HttpResponse:
+    """Lead to a file of the version in force; if all were taken back, to that of the last, which says why."""
+    dataset = find_dataset(request, public_id)
+    version = dataset.current or dataset.versions.filter(number__isnull=False).first()
+    if version is None or not leads_on(request.path):
+        raise Http404
+    version.dataset = dataset
+    answer = redirect(version.get_absolute_url() + request.get_full_path().split("/", 4)[4])
+    answer["Cache-Control"] = "public, no-cache"
+    return answer
 
 
 def _send_made(request: Request, version: Version, ending: str) -> HttpResponseBase:
