@@ -39,11 +39,12 @@ def answer_verb(catalogue: Catalogue, sent: QueryDict, at: datetime) -> bytes:
 
 
 def _identify(catalogue: Catalogue, at: datetime) -> list[Element]:
+    mail = parseaddr(settings.CONTACT_EMAIL or settings.DEFAULT_FROM_EMAIL)[1]
     said = {
         "repositoryName": catalogue.title,
         "baseURL": catalogue.locate("oai"),
         "protocolVersion": "2.0",
-        "adminEmail": parseaddr(settings.CONTACT_EMAIL or settings.DEFAULT_FROM_EMAIL)[1],
+        "adminEmail": mail if "." in mail.rpartition("@")[2] else f"{mail}.invalid",  # the schema wants a domain
         "earliestDatestamp": oai.write_stamp(listing.find_first_issue(catalogue.place) or at),
         # What is withdrawn stays as deleted, but not in a place that gives up its catalogue.
         "deletedRecord": "transient",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import re
+from functools import partial
 from urllib.parse import urlencode
 
 from django.conf import settings
@@ -11,8 +12,6 @@ from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.utils import translation
 from django.utils.translation import gettext as _
-from django.views.decorators.csrf import csrf_exempt
-from django.views.decorators.http import require_http_methods
 
 from tequio.catalogue.harvest.answering import answer_verb
 from tequio.catalogue.harvest.exports.atom import write_feed
@@ -25,10 +24,11 @@ from tequio.catalogue.harvest.queries.listing import Catalogue, Page, list_new_v
 from tequio.catalogue.harvest.vocab import PER_PAGE, SYNTAXES
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.queries.datasets import datasets
-from tequio.catalogue.views.sending import check_conditions, mark_open, open_to_programs
+from tequio.catalogue.views.sending import check_conditions, mark_open
 from tequio.catalogue.vocab import State
 from tequio.kit.clock import now
 from tequio.people.queries import Request
+from tequio.web.cors import READING, open_to_programs
 from tequio.web.problems import Gone, answer_problem
 
 _ATOM = "application/atom+xml"
@@ -85,8 +85,7 @@ def follow_dataset(request: Request, public_id: str) -> HttpResponseBase:
     return _answer_openly(request, body, _ATOM)
 
 
-@csrf_exempt  # it changes nothing
-@require_http_methods(["GET", "HEAD", "POST"])
+@partial(open_to_programs, methods=(*READING, "POST"))
 def answer_harvester(request: Request) -> HttpResponseBase:
     """Answer in OAI-PMH."""
     catalogue = _find_catalogue(request)
