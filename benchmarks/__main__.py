@@ -33,6 +33,7 @@ from benchmarks import (
     catalogue,
     datasets,
     desk,
+    harvesting,
     importing,
     layers,
     load,
@@ -56,6 +57,7 @@ OTHERS = {
     "typed": typed,
     "catalogue": catalogue,
     "datasets": datasets,
+    "harvest": harvesting,
     "layers": layers,
     "tiles": tiles,
 }

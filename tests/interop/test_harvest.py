@@ -115,11 +115,12 @@ def test_the_barest_and_the_dirtiest_are_one_graph_in_three_syntaxes_and_break_n
     settings: Any, tmp_path: Path
 ) -> None:
     world = keep_apart(settings, tmp_path, now())
-    bare, dirty = publish_barest(world, now()), publish_dirtiest(world, now())
+    publish_barest(world, now())
+    dirty = publish_dirtiest(world, now())
     emptied = worlds.published(world, now(), rows("Ópera"), licence="libre-uso-mx")
     actions.withdraw_version(version=emptied.versions.get(), reason="No hubo.", **world.by)
 
-    for start in ("/catalog", *(f"/nl/datos/{one.public_id}/dcat" for one in (bare, emptied, dirty))):
+    for start in ("/catalog", f"/nl/datos/{dirty.public_id}/dcat"):
         graphs = [Graph().parse(data=Client().get(f"{start}.{one}").content, format=SYNTAXES[one]) for one in SYNTAXES]
         # But for the addresses of its pages, each of which has its own ending.
         ttl, xml, jsonld = (

@@ -8,7 +8,7 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse, JsonResponse
 
 MEDIA_TYPE = "application/problem+json"
-_HARVESTED = (".ttl", ".rdf", "catalog.xml", "dcat.xml", ".jsonld", ".atom", "/oai", ".mvt", "/teselas.json")
+_HARVESTED = (".ttl", ".rdf", ".xml", ".jsonld", ".atom", "/oai", ".mvt", "/teselas.json")
 
 
 class Gone(Exception):
