@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.erasure import slots as erasure
 from tequio.catalogue.explorer import slots as explorer
 from tequio.catalogue.finding.slots import fill_finding
+from tequio.catalogue.harvest.slots import fill_harvest
 from tequio.catalogue.inventory import slots as inventory
 from tequio.catalogue.lists import DATASETS, VERSIONS
 from tequio.catalogue.machines import slots as machines
@@ -42,6 +43,7 @@ def fill() -> None:
     explorer.fill_explorer()
     erasure.fill_erasure()
     fill_finding()
+    fill_harvest()
     fill_usage()
     machines.fill_machines()
     route.fill_route()

@@ -18,6 +18,8 @@ from tequio.record import queries as record
 
 # Why a version cannot be published yet: sentences that say what to do.
 obstacles: Slot[[Version], Sequence[str]] = Slot("catalogue.obstacles")
+# Markup for the head of the page of a catalogue, or of a dataset; the last tells its own page from its version's.
+heads: Slot[[Jurisdiction | None, Dataset | None, bool], str] = Slot("catalogue.heads")
 
 
 def rules_of(jurisdiction: Jurisdiction) -> Rules:

@@ -3,15 +3,24 @@
 from __future__ import annotations
 
 from django import template
+from django.utils.html import format_html_join
 
-from tequio.catalogue.models import Version
+from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.policies.datasets import can_change_dataset
-from tequio.catalogue.queries.datasets import has_rows
+from tequio.catalogue.queries.datasets import has_rows, heads
 from tequio.catalogue.vocab import MAP_ROLES
 
 register = template.Library()
 register.filter(has_rows)
 register.filter(can_change_dataset)
+
+
+@register.simple_tag(takes_context=True)
+def tell_programs(context: template.Context, dataset: Dataset | None = None) -> str:
+    """Say in the head of a page what programs read of its dataset, or of its catalogue."""
+    request = context["request"]
+    said = heads.ask(request.jurisdiction, dataset, request.resolver_match.url_name != "version")
+    return format_html_join("", "{}", zip(said))
 
 
 @register.filter

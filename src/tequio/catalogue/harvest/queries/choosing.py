@@ -10,11 +10,9 @@ from django.db.models import Case, DateTimeField, OuterRef, Q, QuerySet, Subquer
 from django.db.models.functions import Coalesce, Concat, Greatest
 
 from tequio.catalogue.events import datasets, versions
-from tequio.catalogue.finding.queries.searching import Search, provide_index
-from tequio.catalogue.finding.vocab import NEWEST
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.vocab import State
-from tequio.kit import urn, words
+from tequio.kit import urn
 from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
 from tequio.record import queries as record
@@ -57,14 +55,6 @@ def choose_datasets(place: Jurisdiction | None, *, with_withdrawn: bool = False)
     states = [State.PUBLISHED, *[State.WITHDRAWN] * with_withdrawn]
     found = Dataset.objects.filter(state__in=states, jurisdiction__in=choose_places(place))
     return found.alias(changed_at=_tell_last_change()).order_by("pk")
-
-
-def find_keys(text: str, place: Jurisdiction | None, at: datetime) -> list[int]:
-    """Return the keys of the datasets that the search of the catalogue finds by some words, the newest first."""
-    index = provide_index(at)
-    search = Search(index, [one.slug for one in choose_places(place)], words.parse_search(text), {})
-    (found,) = search.find_hits(NEWEST).sets
-    return index.list_keys(found, NEWEST, 0, found.bit_count())
 
 
 def _tell_last_change() -> Any:

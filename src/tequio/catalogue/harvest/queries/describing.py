@@ -100,11 +100,12 @@ def describe_datasets(found: QuerySet[Dataset], *, with_columns: bool = False) -
     return told
 
 
-def describe_shown(dataset: Dataset, version: Version) -> Described | None:
+def describe_shown(dataset: Dataset) -> Described | None:
     """Describe a dataset whose page has read the columns and files of its version in force; two more queries."""
     found: Any = choose_datasets(dataset.jurisdiction).filter(pk=dataset.pk)
     dates = found.annotate(issued=_tell_first_issue(), changed=F("changed_at")).values_list("issued", "changed").first()
-    if dates is None:
+    version = dataset.current
+    if dates is None or version is None:
         return None
     columns = list(version.columns.all())
     has_map = any(needed <= {one.role for one in columns} for needed in MAP_ROLES)
