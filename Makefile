@@ -26,6 +26,7 @@ $(STAMP): requirements/dev.txt pyproject.toml build_catalogue.py build_look.py $
 pins: ## Pin the dependencies again, with hashes and no registry's name
 	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11 requirements/base.in -o requirements/base.txt
 	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11 requirements/dev.in -o requirements/dev.txt
+	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11 requirements/ckan.in -o requirements/ckan.txt --no-emit-package psycopg2 --no-emit-package mypy
 	@echo uv | UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11 -c requirements/dev.txt - -o requirements/uv.txt
 
 demo: venv ## Set up the demo and serve it at http://127.0.0.1:8000 (ARGS=--no-serve stops before serving)

@@ -28,6 +28,7 @@ from django.http import HttpResponseBase
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver, reverse
 
+from tequio.catalogue.ckan.queries.roster import forget_roster
 from tequio.catalogue.finding.queries.searching import forget_index
 from tequio.catalogue.usage.vocab import COUNTED
 from tequio.config.api import root
@@ -117,6 +118,7 @@ def answer(row: Row, role: str, world: SimpleNamespace, language: str) -> tuple[
     statements: list[str] = []
     discard_download()  # or only whoever asks first would pay for it
     forget_index()
+    forget_roster()
     with transaction.atomic(), connection.execute_wrapper(partial(_heard, statements)):
         # A browser's form is never empty: it carries its token, whether or not a test client checks it.
         if row["method"] == "POST":

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.catalogue.ckan.slots import fill_ckan
 from tequio.catalogue.erasure import slots as erasure
 from tequio.catalogue.explorer import slots as explorer
 from tequio.catalogue.finding.slots import fill_finding
@@ -45,6 +46,7 @@ def fill() -> None:
     fill_finding()
     fill_harvest()
     fill_usage()
+    fill_ckan()
     machines.fill_machines()
     route.fill_route()
     inventory.fill_inventory()

@@ -30,7 +30,7 @@ class Unavailable(Exception):
 def is_for_programs(request: HttpRequest) -> bool:
     """Tell whether an address is one that only programs ask for: no error of it is a page."""
     is_api = request.path.startswith("/api/") and request.path != "/api/"
-    return is_api or request.path.endswith(_HARVESTED) or request.path.split("/")[2:3] == ["capas"]
+    return is_api or request.path.endswith(_HARVESTED) or request.path.split("/")[2:3] in (["capas"], ["api"])
 
 
 def answer_problem(status: int, title: str, detail: str = "", errors: Sequence[Any] = ()) -> HttpResponse:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
+from tequio.catalogue.ckan.names import make_id
 from tequio.catalogue.tests import worlds, worlds_shelf
 from tequio.catalogue.tests.worlds_checking import add_uploads
 from tequio.catalogue.tests.worlds_inventory import build_inventory
@@ -18,6 +19,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     """Add a dataset in draft, a public one, and what each subject has of them."""
     world.dataset_draft = worlds.draft(world, at, title="Talleres culturales")
     world.dataset = worlds.published(world, at)
+    world.ckan_resource = make_id("csv", world.dataset.public_id)
     world.layer = worlds.published(world, at, worlds.PARKS, title="Parques")
     worlds_shelf.build(world, at)
     world.route_step = add_step(world, at)

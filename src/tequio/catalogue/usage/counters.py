@@ -8,7 +8,7 @@ from __future__ import annotations
 import logging
 import re
 from collections import Counter, OrderedDict, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from datetime import UTC, date, datetime
 from threading import Event, Lock, Thread, main_thread
 from zoneinfo import ZoneInfo
@@ -42,9 +42,11 @@ _lock = Lock()
 _is_due = Event()
 
 
-def count_answer(request: HttpRequest, answer: HttpResponse, public_id: str, kind: str) -> None:
+def count_answer(
+    request: HttpRequest, answer: HttpResponse, public_id: str, kind: str, methods: Container[str] = ("GET",)
+) -> None:
     """Count an answer about a dataset that is for no crawler: a whole one, or one of the ranges of a read in place."""
-    if request.method != "GET" or _CRAWLER.search(request.META.get("HTTP_USER_AGENT", "")):
+    if request.method not in methods or _CRAWLER.search(request.META.get("HTTP_USER_AGENT", "")):
         return
     is_whole = answer.status_code == 200 or (answer.status_code == 304 and "HTTP_RANGE" not in request.META)
     if is_whole or (answer.status_code == 206 and _stands_for_read(request, answer)):

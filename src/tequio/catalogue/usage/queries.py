@@ -13,6 +13,7 @@ from django.utils.translation import ngettext
 
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.queries.datasets import of_own_institution, published_datasets
+from tequio.catalogue.usage.counters import count_answer as count_answer  # for addresses that name no dataset
 from tequio.catalogue.usage.models import Reuse, UseDay
 from tequio.catalogue.usage.vocab import Use
 from tequio.kit.duty import Duty

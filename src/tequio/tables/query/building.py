@@ -63,7 +63,10 @@ class Builder:
 
     def __init__(self, question: Question, columns: Mapping[str, str]) -> None:
         self.question = question
-        self.columns = columns
+        self.columns, self._table = columns, "data"
+        if name := question.numbered_as:
+            self.columns = {name: "BIGINT", **columns}
+            self._table = f"(SELECT rowid, rowid + 1 AS {engine.quote_name(name)}, * FROM data)"
         self._where, self._values = self._conditions()
 
     def rows(self, anchor: tuple[str | None, ...] | None = None) -> Built:
@@ -82,26 +85,28 @@ class Builder:
         if not (self.question.sort or is_backward):
             order = ""  # DuckDB keeps the order of a table's rows, and stops at the limit; to sort it reads them all
         shown = ", ".join(self._column_sql(self._require_column(name)) for name in names)
-        return Built(
-            f"SELECT rowid, {shown} FROM data{_where_sql(where)}{order}{self._limit_sql()}",
-            tuple(values),
-            names,
-        )
+        chosen = f"FROM {self._table}{_where_sql(where)}{order}{self._limit_sql()}"
+        if order and self.question.skip:  # every row that is passed over stays in memory: so without its other cells
+            chosen = f"FROM {self._table} WHERE rowid IN (SELECT rowid {chosen}){order}"
+        return Built(f"SELECT rowid, {shown} {chosen}", tuple(values), names)
 
     def anchor(self, number: int) -> Built:
         """Build the question for the text of the sorted columns in one row."""
         keys = ", ".join(f"{engine.quote_name(one.column)}::VARCHAR" for one in self.question.sort) or "NULL"
-        return Built(f"SELECT {keys} FROM data WHERE rowid = ?", (number,))
+        return Built(f"SELECT {keys} FROM {self._table} WHERE rowid = ?", (number,))
 
     def total(self) -> Built:
-        """Build the number of rows that the filters let through."""
-        return Built(f"SELECT count(*) FROM data{_where_sql(self._where)}", self._values)
+        """Build the number of rows that the filters let through, or of their groups."""
+        counted = f"{self._table}{_where_sql(self._where)}"
+        if self.question.counts_groups:
+            counted = f"(SELECT DISTINCT {', '.join(map(self._group, self.question.groups))} FROM {counted})"
+        return Built(f"SELECT count(*) FROM {counted}", self._values)
 
     def facet(self, facet: Facet) -> Built:
         """Build the most frequent values of a column and how often each is there; one more than asked."""
         shown = self._column_sql(self._require_column(facet.column))
         return Built(
-            f"SELECT {shown}, count(*) FROM data{_where_sql(self._where)} GROUP BY 1 "
+            f"SELECT {shown}, count(*) FROM {self._table}{_where_sql(self._where)} GROUP BY 1 "
             f"ORDER BY 2 DESC, 1 NULLS LAST LIMIT {facet.size + 1}",
             self._values,
         )
@@ -121,7 +126,7 @@ class Builder:
         order = ", ".join(f"{place} {'DESC' if down else 'ASC'} NULLS LAST" for place, down in keys)
         shown = ", ".join(sql for _name, sql in parts)
         return Built(
-            f"SELECT {shown} FROM data{_where_sql(self._where)}"
+            f"SELECT {shown} FROM {self._table}{_where_sql(self._where)}"
             + (f" GROUP BY {by}" if by else "")
             + (f" ORDER BY {order}" if order else "")
             + self._limit_sql(),
@@ -130,7 +135,8 @@ class Builder:
         )
 
     def _limit_sql(self) -> str:
-        return f" LIMIT {self.question.size + 1}" if self.question.size else ""  # no parsed question has size 0
+        limit = f" LIMIT {self.question.size + 1}" if self.question.size else ""  # no parsed question has size 0
+        return limit + (f" OFFSET {self.question.skip:d}" if self.question.skip else "")
 
     def _conditions(self) -> tuple[tuple[str, ...], tuple[Value, ...]]:
         where: list[str] = []
@@ -139,11 +145,11 @@ class Builder:
             condition, more = self._condition(one)
             where.append(condition)
             values += more
-        searched = self._searched_columns()
+        searched, numbers = self._searched_columns(), self.question.numbered_as
         for word in self.question.words:
             found: list[tuple[str, Value]] = [(_contains(engine.quote_name(n)), words.pattern(word)) for n in searched]
             if _FOLIO.fullmatch(word) and not self.question.searched:
-                whole = (name for name, kind in self.columns.items() if kind in _WHOLE)
+                whole = (name for name, kind in self.columns.items() if kind in _WHOLE and name != numbers)
                 found += [(f"{engine.quote_name(name)} = ?", int(word)) for name in whole]
             where.append("(" + " OR ".join(sql for sql, _value in found) + ")" if found else "false")
             values += [value for _sql, value in found]

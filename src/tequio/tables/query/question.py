@@ -13,7 +13,7 @@ Rows without a value are part of every answer that does not exclude them: `ne` k
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, TypeVar
 
 from tequio.tables.query.refused import Refused
@@ -103,6 +103,11 @@ class Question:
     facets: tuple[Facet, ...] = ()
     groups: tuple[Group, ...] = ()
     measures: tuple[Measure, ...] = ()
+    # How many rows or groups are passed over; a name for one more column, the number of each row from 1; and whether
+    # the total is that of the groups. Only where they are used is a question written with them: page marks last.
+    skip: int = field(default=0, repr=False)
+    numbered_as: str = field(default="", repr=False)
+    counts_groups: bool = field(default=False, repr=False)
 
     @property
     def is_grouped(self) -> bool:
@@ -112,11 +117,12 @@ class Question:
     def normal(self) -> str:
         """Return the one way to write this question: equal questions are written alike."""
         filters = tuple(sorted(set(self.filters), key=repr))
-        return repr(replace(self, filters=filters))
+        more = (self.skip, self.numbered_as, self.counts_groups)
+        return repr(replace(self, filters=filters)) + (repr(more) if any(more) else "")
 
     def without_page(self) -> Question:
         """Return the question that all its pages share."""
-        return replace(self, after="", before="", size=_ROWS, is_counted=False, facets=())
+        return replace(self, after="", before="", size=_ROWS, is_counted=False, facets=(), skip=0)
 
 
 def parse(document: Any) -> Question:

@@ -1,0 +1,1 @@
+"""Reads for the clients of CKAN."""

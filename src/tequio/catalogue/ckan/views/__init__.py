@@ -1,0 +1,1 @@
+"""The Action API, and the pages to which its clients link."""
