@@ -144,4 +144,7 @@ if __name__ == "__main__":
     parser.add_argument("--datasets", type=int, default=20_000)
     parser.add_argument("--fill", action="store_true", help="only fill the installation that the environment names")
     asked = parser.parse_args()
-    sys.exit(fill_site(asked.datasets) if asked.fill else main(asked.datasets))
+    if asked.fill:
+        fill_site(asked.datasets)
+    else:
+        sys.exit(main(asked.datasets))

@@ -51,5 +51,13 @@ FORMATS = {
     XLSX: Format(*FILES[XLSX], "XLSX", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
     MARKED_CSV: Format(*FILES[MARKED_CSV], "CSV", "text/csv"),
     "geojson": Format("GeoJSON", _("For maps: each row with its place."), "GEOJSON", "application/geo+json"),
+    "shp.zip": Format(
+        "Shapefile",
+        _("For QGIS and ArcGIS, in a ZIP. The format shortens names and long texts; the ZIP says which."),
+        "SHP",
+        "application/zip",
+    ),
+    "layer": Format("OGC API Features", _("The layer, to open it in QGIS or GDAL."), "JSON", "application/json", True),
+    "tiles": Format("TileJSON", _("Vector tiles, for maps in pages."), "JSON", "application/json", True),
     "dictionary": Format(_("Data dictionary"), _("What each column means."), "CSV", "text/csv"),
 }

@@ -80,7 +80,7 @@ def test_the_next_page_keeps_the_filters(three: list[Dataset]) -> None:
     assert walk("/catalog.jsonld") == walk("/nl/catalog.jsonld?q=*:*") == [first, second, third]
     assert walk(f"/catalog.jsonld?modified_since={since.isoformat()}") == [second, third]
     assert walk("/catalog.jsonld?q=teatros") == [second, third]
-    assert walk("/catalog.jsonld?fq=groups:educ") == [first, second]
+    assert walk("/catalog.jsonld?fq=-groups:salud") == [first, second]
     assert (walk("/catalog.jsonld?page=3"), walk("/catalog.jsonld?page=999999999")) == ([third], [])
     assert gather(f"{LISTED}&set=theme-educ") == gather(f"{LISTED}&until={since:%Y-%m-%dT%H:%M:%SZ}") == [first, second]
     assert gather(f"{LISTED}&from={since:%Y-%m-%d}&until=9999-12-31") == [second, third]

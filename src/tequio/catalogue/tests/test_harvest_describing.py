@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from django.conf import settings as site
 from django.db import connection
+from django.db.models import Q
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
@@ -44,6 +45,7 @@ def test_every_file_that_is_named_is_there_and_more_datasets_cost_no_query(world
     assert (parks.has_map, films.has_map) == (True, False)
     assert [one.name for one in films.columns] == ["taller", "asistentes"]
     assert [one.key for one in films.files] == ["csv", "parquet", "json", "xlsx", "dictionary"]
+    assert [one.key for one in parks.files[4:-1]] == ["geojson", "shp.zip", "layer", "tiles"]
     assert parks.url == site.BASE_URL + parks.dataset.get_absolute_url()
     for file in parks.files:
         answer = Client().get(file.url.removeprefix(site.BASE_URL))
@@ -71,9 +73,9 @@ def test_the_last_change_moves_with_all_that_a_harvester_would_miss(world: Simpl
     for change, said, numbers in changes:
         at += timedelta(minutes=1)
         found = choose_datasets(world.jurisdiction, with_withdrawn=True)
-        assert not found.filter(changed_at__gte=at).exists()
+        assert not found.filter(Q(changed_at__gte=at)).exists()
         change(**said, at=at)
-        (told,) = describe_datasets(choose_datasets(None, with_withdrawn=True).filter(changed_at__gte=at))
+        (told,) = describe_datasets(choose_datasets(None, with_withdrawn=True).filter(Q(changed_at__gte=at)))
         assert (told.issued_at, told.changed_at, told.versions) == (began, at, numbers)
         assert bool(told.files) == bool(numbers)
     assert told.publisher == body

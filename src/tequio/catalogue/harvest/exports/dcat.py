@@ -77,7 +77,10 @@ def write_catalogue(catalogue: Catalogue, page: Page, links: Mapping[str, str]) 
         "dct:spatial": _name_concept("country", "MEX", _("Mexico"), "dct:Location"),
         "foaf:homepage": _name_thing(catalogue.url, "foaf:Document"),
         "dcat:themeTaxonomy": _name_scheme("data-theme"),
-        "dcat:service": _tell_service(catalogue.locate("oai"), "OAI-PMH", "http://www.openarchives.org/OAI/2.0/"),
+        "dcat:service": [
+            _tell_service(catalogue.locate("oai"), "OAI-PMH", "http://www.openarchives.org/OAI/2.0/"),
+            _tell_service(catalogue.locate("ckan_place" if catalogue.place else "ckan", "3/", ""), "CKAN Action API"),
+        ],
         "hydra:totalItems": page.total,
         "hydra:view": view,
         "dcat:dataset": [_tell_dataset(one) for one in page.datasets],
@@ -153,10 +156,11 @@ def _tell_series(dataset: Dataset) -> Node | None:
 
 def _tell_rows(told: Described) -> Node:
     """Tell the version in force, the chain of those before it, and its files."""
-    version, chain = told.version, None
+    version = told.version
     if version is None:
         return {}
     url = settings.BASE_URL + version.get_absolute_url()
+    chain: Node = {}
     for number in sorted(told.versions):
         own = f"{url.rpartition('/v')[0]}/v{number}/"
         chain = {"@id": own, "@type": "dcat:Resource", "dcat:version": str(number), "dcat:previousVersion": chain}
@@ -201,7 +205,8 @@ def _tell_file(told: Described, file: File, below: str) -> Node:
     if file.key == "json":
         node["dcat:accessService"] = _tell_service(f"{below}tabla.json", _("Questions to the table")) | serves
     if kind.is_service:
-        node["dcat:accessService"] = _tell_service(file.url, kind.name, _STANDARDS[file.key]) | serves
+        root = settings.BASE_URL + address_of("catalogue:layers", told.address[0]) if file.key == "layer" else file.url
+        node["dcat:accessService"] = _tell_service(root, kind.name, _STANDARDS[file.key]) | serves
     return node
 
 

@@ -12,6 +12,7 @@ from tequio.catalogue.models import Distribution, Version
 from tequio.catalogue.reading.queries.versions import fits_workbook
 from tequio.catalogue.reading.vocab import JSON, MARKED_CSV, XLSX
 from tequio.catalogue.vocab import Shape
+from tequio.kit.route import address_of
 
 
 @dataclass(frozen=True)
@@ -33,6 +34,9 @@ def list_files(version: Version, stored: Iterable[Distribution], *, width: int, 
     known = {one.shape: (one.size, one.sha256) for one in stored}
     sheet = XLSX if fits_workbook(version, width=width, size=known[Shape.CSV][0]) else MARKED_CSV
     below = settings.BASE_URL + version.get_absolute_url()
-    urls = {key: f"{below}datos.{key}" for key in ("csv", "parquet", JSON, sheet, *["geojson"] * has_map)}
+    urls = {key: f"{below}datos.{key}" for key in ("csv", "parquet", JSON, sheet, *["geojson", "shp.zip"] * has_map)}
+    if has_map:
+        urls["layer"] = settings.BASE_URL + address_of("catalogue:layer", *version.address[:2])
+        urls["tiles"] = f"{below}teselas.json"
     urls["dictionary"] = f"{below}diccionario.csv"
     return [File(key, FORMATS[key], url, *known.get(key, (None, ""))) for key, url in urls.items()]

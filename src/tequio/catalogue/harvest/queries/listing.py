@@ -64,7 +64,7 @@ def read_page(
     Whoever goes on `after` the last one that it got misses none, whatever is withdrawn meanwhile.
     """
     found = choose_datasets(place)
-    recent = found.filter(changed_at__gte=modified_since) if modified_since else found
+    recent = found.filter(Q(changed_at__gte=modified_since)) if modified_since else found
     keys = list(recent.values_list("pk", flat=True))
     for matching in map(set, searches.ask(q, fq, place) if q or fq else ()):
         keys = [key for key in keys if key in matching]
