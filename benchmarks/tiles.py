@@ -105,8 +105,10 @@ def time_ways(ways: dict[str, Callable[[], bytes]]) -> dict[str, float]:
 def require_same(ours: bytes, theirs: bytes) -> None:
     """Hold two tiles against each other: the same cells, and the same points but for the way they are rounded."""
     mine, other = (mapbox_vector_tile.decode(tile)["datos"]["features"] for tile in (ours, theirs))
-    for one, two in zip(sorted(mine, key=lambda one: one["id"]), other, strict=True):
-        assert (one["id"], one["properties"]) == (two["id"], two["properties"]), (one, two)
+    named = {one["properties"]["plantel"]: one for one in mine}  # publishing sorts the rows
+    assert len(mine) == len(other) == POINTS
+    for one, two in ((named[two["properties"]["plantel"]], two) for two in other):
+        assert one["properties"] == two["properties"], (one, two)
         assert math.dist(one["geometry"]["coordinates"], two["geometry"]["coordinates"]) < 1.5, (one, two)
 
 
