@@ -43,7 +43,12 @@ def invent_rows(count: int) -> list[Row]:
     chance, side, rows = Random(18), WORLD >> TILE.zoom, []
     for n in range(count):
         longitude, latitude = unproject(*(one * side + chance.randrange(99, side - 99) for one in (TILE.x, TILE.y)))
-        cells = (f"Escuela {n}", f"{chance.randrange(51):03}", chance.randrange(900), chance.randrange(10**7) / 100)
+        cells = (
+            f"Escuela pública {n}",
+            f"{chance.randrange(51):03}",
+            chance.randrange(900),
+            chance.randrange(10**7) / 100,
+        )
         rows.append((*cells, round(latitude, 6), round(longitude, 6)))
     return rows
 
@@ -74,7 +79,7 @@ def list_encoders(rows: list[Row]) -> dict[str, Callable[[], bytes]]:
     points = list(shapely.points(units))
     projected = list(shapely.points([to_mercator(row[-1], row[-2]) for row in rows]))
     return {
-        ENCODER: lambda: mvt.write_tile("datos", ids, mvt.write_points(across, down), cells),
+        ENCODER: lambda: mvt.write_points("datos", ids, across, down, cells),
         DEFAULT: ask_peer(points),
         "peer, units, no winding check": ask_peer(points, check_winding_order=False),
         "peer, units, as WKB": ask_peer([one.wkb for one in points]),

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import mapbox_vector_tile
+import numpy
 import pytest
 import shapely
 from shapely.geometry import shape
@@ -81,7 +82,7 @@ def read_truth(table: Published) -> dict[int, tuple[Any, dict[str, Any]]]:
     for number, row in enumerate(table.read_csv(), start=1):
         if all(cells := [row[where[role]] for role in ("geometry", "longitude", "latitude") if role in where]):
             place = shapely.from_geojson(cells[0]) if "geometry" in where else shapely.Point(*map(float, cells))
-            metres = shapely.transform(place, lambda x, y: zip(*map(to_metres, x, y), strict=True), interleaved=False)
+            metres = shapely.transform(place, lambda positions: numpy.array([to_metres(*one) for one in positions]))
             truth[number] = metres, {name: read(row[name]) for name, read in told.items() if row[name]}
     return truth
 
@@ -170,5 +171,7 @@ def test_qgis_paints_each_place_where_it_is_and_chooses_it_by_its_cells(layers, 
 
 def write_rule(cells: dict[str, Any]) -> str:
     """Return the expression of QGIS that holds for these cells."""
-    values = {name: "'{}'".format(one.replace("'", "''")) if isinstance(one, str) else one for name, one in cells.items()}
+    values = {
+        name: "'{}'".format(one.replace("'", "''")) if isinstance(one, str) else one for name, one in cells.items()
+    }
     return " AND ".join(f'"{name}" = {value}' for name, value in values.items())

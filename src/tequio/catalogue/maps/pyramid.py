@@ -36,7 +36,7 @@ from tequio.kit.canonical import hash_text
 from tequio.tables.store.exporting import read_rows
 from tequio.web.problems import Unavailable
 
-_EDITION = 1  # raise it when the file or a tile holds something else
+_EDITION = 2  # raise it when the file or a tile holds something else
 _TIERS = 16
 _BLOCK_ROWS, _BLOCK_BYTES = 512, 100_000
 _DETAILS = (DEEPEST, 14, 12, 10, 8, 6, 4, 2)  # zooms; the deepest has every corner
@@ -116,26 +116,21 @@ def make_tile(layer: Layer, tile: Tile) -> bytes:
     """Return a tile; nothing if no place is in it. Raises Unavailable."""
     more = vocab.DEEPEST_ROOM if tile.zoom == DEEPEST else 1
     room = _Room(vocab.TILE_PLACES * more, vocab.TILE_CELL_BYTES * more, vocab.TILE_CORNERS * more)
-    columns: list[list[Any]] = [[] for _column in range(2 + len(layer.told))]
+    columns: list[list[Any]] = [[] for _column in range(_CELLS + len(layer.told))]
     with _open_pyramid(layer) as pyramid:
         for _tier, blocks in groupby(pyramid.execute(_BLOCKS, tile.box), itemgetter(0)):
-            before = len(columns[0])
+            before = len(columns[_ID])
             for _same, is_within, block in blocks:
-                _take_block(pyramid, tile, _choose_rows(_load(block), tile, is_within, room), room, columns)
+                rows = _load(block) if is_within else _choose_rows(_load(block), tile, room)
+                for column, taken in zip(columns, _take_block(pyramid, tile, rows, room), strict=True):
+                    column += taken
                 if room.is_passed:
-                    break
-            if room.is_passed:
-                columns = [column[:before] for column in columns] if before else columns
-                break
-    ids, shapes, *cells = columns
-    named = dict(zip((one.name for one in layer.told), cells, strict=True))
-    return mvt.write_tile(vocab.TILE_LAYER, ids, shapes, named) if ids else b""
+                    return _write_features(layer, tile, [column[: before or None] for column in columns])
+    return _write_features(layer, tile, columns)
 
 
-def _choose_rows(block: list[Any], tile: Tile, is_within: bool, room: _Room) -> list[Any]:
+def _choose_rows(block: list[Any], tile: Tile, room: _Room) -> list[Any]:
     """Return the columns of those rows of a block whose boxes meet a tile."""
-    if is_within:
-        return block
     room.corners -= len(block[_ID])  # looking costs too
     left, top, right, bottom = tile.box
     meets = [
@@ -145,27 +140,33 @@ def _choose_rows(block: list[Any], tile: Tile, is_within: bool, room: _Room) -> 
     return [list(compress(column, meets)) for column in block]
 
 
-def _take_block(
-    pyramid: sqlite3.Connection, tile: Tile, block: list[Any], room: _Room, columns: list[list[Any]]
-) -> None:
-    """Add the features of some rows to the columns of a tile: ids, shapes, cells."""
-    kept = [block[_ID], block[_BYTES], *block[_CELLS:]]
+def _take_block(pyramid: sqlite3.Connection, tile: Tile, block: list[Any], room: _Room) -> list[Any]:
+    """Return the columns of some rows' features. Where a row has a shape, what the tile has of it stands for east."""
     room.places -= len(block[_ID])
-    if block[_EAST].count(None) == len(block[_EAST]):
-        shapes = mvt.write_points(*tile.place(block[_WEST], block[_NORTH]))
-    else:
+    if block[_EAST].count(None) < len(block[_EAST]):
         cut = [_cut_row(pyramid, tile, row, room) for row in zip(*block[:_SOUTH], strict=True)]
-        shapes = [shape for some in cut for shape in some]
-        kept = [[cell for cell, some in zip(column, cut, strict=True) for _shape in some] for column in kept]
-    room.cell_bytes -= sum(kept[1])
-    for column, more in zip(columns, [kept[0], shapes, *kept[2:]], strict=True):
-        column += more
+        block = [[cell for cell, some in zip(column, cut, strict=True) for _shape in some] for column in block]
+        block[_EAST] = [shape for some in cut for shape in some]
+    room.cell_bytes -= sum(block[_BYTES])
+    return block
+
+
+def _write_features(layer: Layer, tile: Tile, columns: list[list[Any]]) -> bytes:
+    if not columns[_ID]:
+        return b""
+    cells = dict(zip((one.name for one in layer.told), columns[_CELLS:], strict=True))
+    across, down = tile.place(columns[_WEST], columns[_NORTH])
+    if not any(columns[_EAST]):
+        return mvt.write_points(vocab.TILE_LAYER, columns[_ID], across, down, cells)
+    rows = zip(columns[_EAST], across, down, strict=True)
+    shapes = [shape or mvt.write_shape(mvt.POINT, [[(x, y)]]) for shape, x, y in rows]
+    return mvt.write_shapes(vocab.TILE_LAYER, columns[_ID], shapes, cells)
 
 
 def _cut_row(pyramid: sqlite3.Connection, tile: Tile, row: Sequence[Any], room: _Room) -> list[bytes]:
     """Return what a tile has of a row: a feature has one kind, so a collection may be up to three."""
     if row[_EAST] is None:
-        return mvt.write_points(*tile.place([row[_WEST]], [row[_NORTH]]))
+        return [b""]
     if room.is_passed:
         return []
     corners, kept = pyramid.execute(_SHAPE, (row[_ID], tile.zoom)).fetchone()

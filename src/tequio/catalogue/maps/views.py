@@ -64,12 +64,15 @@ def _draw_asked(request: Request, layer: Layer, fields: list[Field]) -> dict[str
 
 def _list_ways(request: Request, version: Version) -> list[tuple[str, str]]:
     """Return the addresses by which a GIS opens a layer. The collection is always of the version in force."""
+    in_force = reverse("catalogue:layer", args=version.address[:2]) if version.dataset.current_id == version.pk else ""
     ways = [
+        ("OGC API - Features", in_force),
         ("TileJSON", reverse("catalogue:tilejson", args=version.address)),
         ("GeoJSON", reverse("catalogue:geojson", args=version.address)),
+        ("Shapefile", reverse("catalogue:shapefile", args=version.address)),
     ]
-    whole = [(name, request.build_absolute_uri(path)) for name, path in ways]
-    return [(_("Vector tiles (XYZ)"), _locate_tiles(request, version)), *whole]
+    whole = [(name, request.build_absolute_uri(path)) for name, path in ways if path]
+    return [*whole[:-3], (_("Vector tiles (XYZ)"), _locate_tiles(request, version)), *whole[-3:]]
 
 
 def _locate_tiles(request: Request, version: Version) -> str:

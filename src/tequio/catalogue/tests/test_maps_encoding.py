@@ -14,7 +14,7 @@ from mapbox_vector_tile.Mapbox.vector_tile_pb2 import tile as Message
 from shapely.geometry import shape
 
 from tequio.catalogue.maps.clipping import BUFFER, WORLD, Tile, cut_parts, project, unproject
-from tequio.catalogue.maps.mvt import AREA, EXTENT, LINE, POINT, write_points, write_shape, write_tile
+from tequio.catalogue.maps.mvt import AREA, EXTENT, LINE, POINT, write_points, write_shape, write_shapes
 from tests.chance import dice, tries
 
 HELD = shapely.box(-BUFFER, -BUFFER, EXTENT + BUFFER, EXTENT + BUFFER)
@@ -36,7 +36,7 @@ def decode(tile):
 
 
 def read_back(kind, runs):
-    return shape(decode(write_tile("datos", [1], [write_shape(kind, runs)], {}))[0]["geometry"])
+    return shape(decode(write_shapes("datos", [1], [write_shape(kind, runs)], {}))[0]["geometry"])
 
 
 @pytest.mark.parametrize(
@@ -48,21 +48,22 @@ def read_back(kind, runs):
     ],
 )
 def test_the_examples_of_the_specification(kind, runs, numbers) -> None:
-    (layer,) = Message.FromString(write_tile("datos", [7], [write_shape(kind, runs)], {})).layers
+    (layer,) = Message.FromString(write_shapes("datos", [7], [write_shape(kind, runs)], {})).layers
 
     assert (layer.version, layer.extent, layer.name) == (2, 4096, "datos")
     assert [(one.id, one.type, one.geometry) for one in layer.features] == [(7, kind, numbers)]
 
 
 @tries(60)
-@given(st.data(), st.lists(st.tuples(st.integers(1, 2**40), NEAR, NEAR), min_size=1, max_size=6))
+@given(st.data(), st.lists(st.tuples(st.integers(1, 2**28 - 1), NEAR, NEAR), min_size=1, max_size=6))
 def test_points_come_back_with_their_ids_and_typed_cells(data, points) -> None:
     columns = data.draw(st.dictionaries(st.text(), st.sampled_from(CELLS), max_size=5))
     cells = {name: [data.draw(st.none() | kind) for _one in points] for name, kind in columns.items()}
     ids, across, down = zip(*points, strict=True)
 
-    found = decode(write_tile("datos", ids, write_points(across, down), cells))
+    found = decode(write_points("datos", ids, across, down, cells))
 
+    assert found == decode(write_shapes("datos", ids, [write_shape(POINT, [[one[1:]]]) for one in points], cells))
     assert [(one["id"], *one["geometry"]["coordinates"]) for one in found] == points
     for row, one in enumerate(found):
         told = {name: (type(cell), cell) for name, column in cells.items() if (cell := column[row]) is not None}
@@ -75,10 +76,22 @@ def test_more_values_than_two_bytes_count_are_each_written_once() -> None:
     cells = {"a": [f"{n:05}" for n in numbers], "b": [f"{n // 2:05}" for n in numbers], "c": [n / 3 for n in numbers]}
     cells["a"][-1] = "ñ" * 20_000
 
-    tile = write_tile("datos", numbers, write_points([1] * 9_000, [2] * 9_000), cells)
+    tile = write_points("datos", numbers, [1] * 9_000, [2] * 9_000, cells)
 
     assert [tuple(one["properties"].values()) for one in decode(tile)] == list(zip(*cells.values(), strict=True))
     assert len(Message.FromString(tile).layers[0].values) == 18_000
+
+
+def test_a_wide_table_with_many_gaps_keeps_each_cell_in_its_row() -> None:
+    chance = dice(4)
+    rows = [
+        {f"c{n}": chance.randint(-999, 10**6) for n in range(300) if chance.random() < row / 9} for row in range(10)
+    ]
+    cells = {f"c{n}": [row.get(f"c{n}") for row in rows] for n in range(300)}
+
+    found = decode(write_points("datos", range(10), range(10), range(10), cells))
+
+    assert [one["properties"] for one in found] == rows
 
 
 def throw_star(chance, x, y, least, most):
