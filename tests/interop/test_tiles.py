@@ -56,7 +56,8 @@ for template, deepest, box, spots in json.load(open("asked.json")):
         return [image.pixelColor(int(one.x()), int(one.y())).name() != "#ffffff" for one in pixels]
 
     own = [paint(one[2], [one]) + paint(f"({one[2]}) IS NULL", [one]) for one in spots[:3]]
-    found.append({"all": paint("", spots), "own": own, "outside": paint("", [[box[0] - (box[2] - box[0]) / 12, box[1], ""]])})
+    outside = [box[0] - (box[2] - box[0]) / 12, box[1], ""]
+    found.append({"all": paint("", spots), "own": own, "outside": paint("", [outside])})
 print(json.dumps(found))
 """
 
@@ -144,7 +145,8 @@ def test_gdal_reads_a_zoom_of_the_tiles_as_one_layer(layers) -> None:
     need("gdal")
     for table, told in layers:
         zoom = list_tiles(told)[0][0]
-        box = [str(one) for one in (*to_metres(*told["bounds"][:2]), *to_metres(*told["bounds"][2:]))]
+        whole = shapely.box(*to_metres(*told["bounds"][:2]), *to_metres(*told["bounds"][2:]))
+        box = map(str, whole.buffer(HALF / 2**zoom / 100).bounds)
         options = ["-oo", "TILE_EXTENSION=mvt", "-oo", f"METADATA_FILE={table.url}teselas.json", "-spat", *box]
 
         written = run("ogr2ogr", "-f", "GeoJSON", "/vsistdout/", f"MVT:{table.url}teselas/{zoom}", "datos", *options)

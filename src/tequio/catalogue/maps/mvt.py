@@ -13,6 +13,7 @@ import struct
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
+from io import BytesIO
 from itertools import count
 from typing import Any
 
@@ -22,6 +23,7 @@ POINT, LINE, AREA = 1, 2, 3
 Spot = tuple[int, int]  # to the right, and down
 Cells = Mapping[str, Sequence[Any]]  # by column
 _MOVE, _LINE_TO, _CLOSE = 1, 2, 7
+_SAMPLE = 1_000  # cells
 _LEFT_OUT = -1  # the number of a cell without a value
 # What begins a field: its number, and how it is written. Of a tile, a layer, a feature and a value.
 _LAYER = b"\x1a"
@@ -43,8 +45,7 @@ def write_points(name: str, ids: Sequence[int], across: Sequence[int], down: Seq
         if 255 in (gap := packed[3::4]):
             gaps |= dict.fromkeys(range(len(tags), len(tags) + len(pair)), gap)
         tags += pair
-    zigzag = _list_zigzags().__getitem__
-    steps = [lane for axis in (across, down) for lane in _spread(_pack(list(map(zigzag, axis))), 2 * EXTENT)]
+    steps = [lane for axis in (across, down) for lane in _spread(_pack(axis), 2 * EXTENT, is_signed=True)]
     lacking = [one // 255 for one in map(sum, zip(*gaps.values(), strict=True))]
     body = [*_ID, *_spread(_pack(ids), max(ids)), *_ONE_POINT, *steps, *_TAGS, *_measure(tags, lacking), *tags]
     lanes = [*_FEATURE, *_measure(body, lacking), *body]
@@ -94,25 +95,44 @@ def _write_layer(name: str, features: bytes, keys: Iterable[str], values: list[b
     return b"".join([_LAYER, _write_number(sum(map(len, layer))), *layer])
 
 
-def _number_cells(cells: Cells) -> tuple[dict[int, list[int]], list[bytes], int]:
-    """Return the number of each cell's value, by that of its column; the values, each once; and how many they are."""
+def _number_cells(cells: Cells) -> tuple[dict[int, Sequence[int]], list[bytes], int]:
+    """Return the number of each cell's value, by that of its column; the values; and how many they are.
+
+    Equal values are written once, as the specification advises, but for a column in which hardly any repeats.
+    """
     by_type: dict[type, dict[int, Sequence[Any]]] = defaultdict(dict)
-    for key, column in enumerate(cells.values()):
-        if (first := next((cell for cell in column if cell is not None), None)) is not None:
-            is_odd = isinstance(first, float) and not math.isfinite(sum(filter(None, column)))
-            by_type[type(first)][key] = (
-                [one if math.isfinite(one or 0) else None for one in column] if is_odd else column
-            )
-    columns, values, counter = {}, [], count()
+    columns: dict[int, Sequence[int]] = {}
+    values, written = [], 0
+    for key, column in enumerate(map(_keep_finite, cells.values())):
+        if _is_varied(column):
+            columns[key] = range(written, written := written + len(column))
+            values.append(_write_values(type(column[0]), column))
+        elif (first := _find_value(column)) is not None:
+            by_type[type(first)][key] = column
+    counter = count(written)
     for kind, alike in by_type.items():
         numbered: dict[Any, int] = defaultdict(counter.__next__, {None: _LEFT_OUT})
         columns |= {key: list(map(numbered.__getitem__, column)) for key, column in alike.items()}
         del numbered[None]
         values.append(_write_values(kind, list(numbered)))
-    return columns, values, next(counter)
+    return dict(sorted(columns.items())), values, next(counter)
 
 
-def _write_values(kind: type, values: list[Any]) -> bytes:
+def _find_value(column: Sequence[Any]) -> Any:
+    return next((cell for cell in column if cell is not None), None)
+
+
+def _keep_finite(column: Sequence[Any]) -> Sequence[Any]:
+    is_odd = isinstance(_find_value(column), float) and not math.isfinite(sum(filter(None, column)))
+    return [cell if math.isfinite(cell or 0) else None for cell in column] if is_odd else column
+
+
+def _is_varied(column: Sequence[Any]) -> bool:
+    """Whether a long column lacks no value, and hardly repeats one in its beginning."""
+    return len(set(column[:_SAMPLE])) >= _SAMPLE * 0.995 and None not in column
+
+
+def _write_values(kind: type, values: Sequence[Any]) -> bytes:
     if kind is bool:
         return _write_fields(_VALUE, [_TRUTH + bytes([one]) for one in values])
     if kind is float:
@@ -135,7 +155,8 @@ def _write_fields(start: bytes, contents: list[bytes], within: bytes = b"") -> b
         heads[length] = start + _write_number(len(inner) + length) + inner
     pieces = contents * 2
     pieces[::2], pieces[1::2] = map(heads.__getitem__, lengths), contents
-    return b"".join(pieces)
+    (joined := BytesIO()).writelines(pieces)  # `join` would take 80 bytes of memory for each
+    return joined.getvalue()
 
 
 def _write_number(number: int) -> bytes:
@@ -147,12 +168,15 @@ def _pack(numbers: Sequence[int]) -> bytes:
     return struct.pack(f"<{len(numbers)}i", *numbers)
 
 
-def _spread(packed: bytes, most: int) -> list[bytes]:
+def _spread(packed: bytes, most: int, *, is_signed: bool = False) -> list[bytes]:
     """Return the lanes of varints that are all as long as that of `most`. As one long number, all move at once."""
     width, numbers = len(_write_number(most)), int.from_bytes(packed, "little")
     if width > 4:
         raise ValueError(f"{most} has more than 28 bits")
-    lowest = int.from_bytes(b"\x7f\0\0\0" * (len(packed) // 4), "little")
+    ones = int.from_bytes(b"\1\0\0\0" * (len(packed) // 4), "little")
+    if is_signed:  # zigzag: the sign goes to the lowest bit
+        numbers = (numbers << 1 & ones * 0xFFFFFFE) ^ (numbers >> 31 & ones) * 0xFFFFFFF
+    lowest = ones * 0x7F
     groups = sum((numbers & lowest << 7 * group) << group for group in range(width)).to_bytes(len(packed), "little")
     goes_on = bytes(range(0x80, 0x100)) * 2
     return [groups[group::4].translate(goes_on if group < width - 1 else None) for group in range(width)]
@@ -173,11 +197,6 @@ def _weave(lanes: Sequence[Lane], features: int) -> bytes:
 
 
 @cache
-def _list_zigzags() -> list[int]:
-    """Return the number that stands for each step of less than two sides; those backwards are counted from the end."""
-    return [*range(0, 4 * EXTENT, 2), *range(4 * EXTENT - 1, 0, -2)]
-
-
-@cache
 def _list_steps() -> list[bytes]:
-    return [_write_number(one) for one in _list_zigzags()]
+    """Return the zigzag varint of each step of less than two sides; those backwards are counted from the end."""
+    return [_write_number(one) for one in (*range(0, 4 * EXTENT, 2), *range(4 * EXTENT - 1, 0, -2))]

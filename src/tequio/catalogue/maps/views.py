@@ -64,15 +64,18 @@ def _draw_asked(request: Request, layer: Layer, fields: list[Field]) -> dict[str
 
 def _list_ways(request: Request, version: Version) -> list[tuple[str, str]]:
     """Return the addresses by which a GIS opens a layer. The collection is always of the version in force."""
-    in_force = reverse("catalogue:layer", args=version.address[:2]) if version.dataset.current_id == version.pk else ""
-    ways = [
-        ("OGC API - Features", in_force),
-        ("TileJSON", reverse("catalogue:tilejson", args=version.address)),
-        ("GeoJSON", reverse("catalogue:geojson", args=version.address)),
-        ("Shapefile", reverse("catalogue:shapefile", args=version.address)),
+
+    def locate(name: str, *address: Any) -> str:
+        return request.build_absolute_uri(reverse(f"catalogue:{name}", args=address))
+
+    is_in_force = version.dataset.current_id == version.pk
+    return [
+        *([("OGC API - Features", locate("layer", *version.address[:2]))] if is_in_force else []),
+        (_("Vector tiles (XYZ)"), _locate_tiles(request, version)),
+        ("TileJSON", locate("tilejson", *version.address)),
+        ("GeoJSON", locate("geojson", *version.address)),
+        ("Shapefile", locate("shapefile", *version.address)),
     ]
-    whole = [(name, request.build_absolute_uri(path)) for name, path in ways if path]
-    return [*whole[:-3], (_("Vector tiles (XYZ)"), _locate_tiles(request, version)), *whole[-3:]]
 
 
 def _locate_tiles(request: Request, version: Version) -> str:

@@ -71,15 +71,19 @@ def test_points_come_back_with_their_ids_and_typed_cells(data, points) -> None:
         assert {name: (type(cell), cell) for name, cell in one["properties"].items()} == finite
 
 
-def test_more_values_than_two_bytes_count_are_each_written_once() -> None:
+def test_more_values_than_two_bytes_count_are_written_once_where_they_repeat() -> None:
     numbers = range(9_000)
-    cells = {"a": [f"{n:05}" for n in numbers], "b": [f"{n // 2:05}" for n in numbers], "c": [n / 3 for n in numbers]}
+    cells = {
+        "a": [f"{n:05}" for n in numbers],
+        "b": [f"{n // 2:05}" for n in numbers],
+        "c": [n - 4_000 for n in numbers],
+    }
     cells["a"][-1] = "ñ" * 20_000
 
     tile = write_points("datos", numbers, [1] * 9_000, [2] * 9_000, cells)
 
     assert [tuple(one["properties"].values()) for one in decode(tile)] == list(zip(*cells.values(), strict=True))
-    assert len(Message.FromString(tile).layers[0].values) == 18_000
+    assert len(Message.FromString(tile).layers[0].values) == 9_000 + 4_500 + 9_000
 
 
 def test_a_wide_table_with_many_gaps_keeps_each_cell_in_its_row() -> None:
