@@ -17,6 +17,7 @@ from tests.debian import install
 
 # By which file each is known, and its packages.
 _DEBIAN = {
+    "calc": ("/usr/lib/libreoffice/program/scalc", ("libreoffice-calc-nogui",)),
     "gdal": ("/usr/bin/ogr2ogr", ("gdal-bin",)),
     "qgis": ("/usr/lib/python3/dist-packages/qgis/core", ("python3-qgis", "qgis-providers")),
     "r": ("/usr/bin/Rscript", ("r-base-core",)),
@@ -43,7 +44,7 @@ def miss(what: str) -> NoReturn:
 
 
 def need(program: str) -> None:
-    """Bring `gdal`, `qgis` or `r`."""
+    """Bring `calc`, `gdal`, `qgis` or `r`."""
     sign, packages = _DEBIAN[program]
     with alone("apt"):
         if not Path(sign).exists():

@@ -1,14 +1,16 @@
-"""The front page of the catalogue, of a place and of the whole site; the page of a series."""
+"""The front page of the catalogue, of a place and of the whole site; the pages of a series and for programs."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
+from django.conf import settings
 from django.core.paginator import Paginator
 from django.db.models import F
-from django.http import Http404, HttpResponse, QueryDict
+from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from tequio.catalogue.finding.queries.facets import describe_facets, name_values
@@ -28,6 +30,7 @@ from tequio.web.page import page
 
 LONGEST_SEARCH = 200
 NEWEST_DRAFTS = 5
+SYNTAXES = (("Turtle", "ttl"), ("RDF/XML", "xml"), ("JSON-LD", "jsonld"))
 LATEST_PERIOD = (F("covers_from").desc(nulls_last=True), "-title", "-pk")
 
 
@@ -55,6 +58,28 @@ def search_site(request: Request) -> HttpResponse:
     known = Jurisdiction.objects.filter(slug__in=list(provide_index(now()).facets.get(PLACE, ())))
     places = {one.slug: one.name for one in known if "catalogue" not in one.unused_parts}
     return page(request, "catalogue/finding/datasets.html", **_answer_search(request, places, {PLACE: places}))
+
+
+@require_safe
+def show_connections(request: HttpRequest) -> HttpResponse:
+    """Give the addresses at which programs read the catalogue of a place, or of the whole site."""
+    place = getattr(request, "jurisdiction", None)
+    here = [place.slug] if place else []
+
+    def locate(name: str, *more: str) -> str:
+        return settings.BASE_URL + reverse(f"catalogue:{name}", args=[*here, *more])
+
+    home = "/".join([settings.BASE_URL, *here])
+    return page(
+        request,
+        "catalogue/finding/connect.html",
+        home=home,
+        ckanapi=f"ckanapi action package_search rows=5 -r {home}",
+        layers=locate("layers") if place else locate("layers", "datos"),
+        dcat=[(name, locate("catalog", ending)) for name, ending in SYNTAXES],
+        oai=locate("oai"),
+        atom=locate("atom"),
+    )
 
 
 @require_safe
