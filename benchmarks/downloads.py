@@ -16,6 +16,7 @@ from benchmarks.served_catalogue import Site
 
 DOWNLOADS, CLIENTS, WARMING, QUITTERS, SLOW = 1_000, 3, 30, 200, 8
 MOST_GROWTH, MOST_MAKING = 15, 80  # megabytes: over all downloads; while a file is made
+RANGES, RANGE, MOST_WAITING = 60, 10_000_000, 256  # that nobody reads; bytes of each; megabytes for all
 PATIENCE = 30  # seconds
 
 
@@ -29,7 +30,8 @@ def measure(site: Site) -> list[str]:
     print(f"{DOWNLOADS} downloads of {size / 1e6:.0f} MB, {speed:.0f} MB/s: from {before:.0f} MB to at most {most:.0f}")
     broken = [f"downloads take {most - before:.0f} MB more"] * (most - before > MOST_GROWTH)
     broken += _hang_up(site, table, before, files) + _read_slowly(site, table, before)
-    return broken + [one for ending in ("json", "excel.csv") for one in _make_file(site, ending)]
+    broken += [one for ending in ("json", "excel.csv") for one in _make_file(site, ending)]
+    return broken + _leave_ranges(site, table, min(size, RANGE))
 
 
 def _download(site: Site, address: str) -> int:
@@ -54,10 +56,10 @@ def _download_often(site: Site, address: str, times: int) -> tuple[int, float]:
         return max(pool.map(lambda _number: (_download(site, address), site.megabytes_held()), range(times)))
 
 
-def _begin(site: Site, address: str) -> socket.socket:
+def _begin(site: Site, address: str, headers: str = "") -> socket.socket:
     """Ask for a file, and read no more than its first bytes."""
     client = socket.create_connection(("127.0.0.1", site.port), timeout=PATIENCE)
-    client.sendall(f"GET {address} HTTP/1.1\r\nHost: 127.0.0.1:{site.port}\r\n\r\n".encode())
+    client.sendall(f"GET {address} HTTP/1.1\r\nHost: 127.0.0.1:{site.port}\r\n{headers}\r\n".encode())
     client.recv(100)
     return client
 
@@ -80,6 +82,18 @@ def _read_slowly(site: Site, address: str, before: float) -> list[str]:
         seconds = time.perf_counter() - began
     print(f"{SLOW} clients who read nothing: {grown:+.0f} MB; the page of the dataset answers in {seconds:.2f} s")
     return [f"slow clients take {grown:.0f} MB"] * (grown > MOST_GROWTH)
+
+
+def _leave_ranges(site: Site, address: str, length: int) -> list[str]:
+    before = site.megabytes_held()
+    with ExitStack() as clients:
+        for _ in range(RANGES):
+            clients.enter_context(_begin(site, address, f"Range: bytes=-{length}\r\n"))
+        grown, began = site.megabytes_held() - before, time.perf_counter()
+        _download(site, site.version)
+        seconds = time.perf_counter() - began
+    print(f"{RANGES} ranges that nobody reads: {grown:+.0f} MB; the page of the dataset answers in {seconds:.2f} s")
+    return [f"ranges that wait take {grown:.0f} MB"] * (grown > MOST_WAITING)
 
 
 def _make_file(site: Site, ending: str) -> list[str]:

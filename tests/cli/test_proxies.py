@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import re
 import secrets
@@ -11,6 +12,7 @@ import struct
 import subprocess
 import zlib
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from http.client import HTTPSConnection
@@ -27,6 +29,7 @@ from tests.chance import IS_SOAK
 from tests.cli.installation import Installation, installation
 from tests.cli.test_deploy import PROXIES, make_certificate
 from tests.cli.test_serve import serving
+from tests.interop.hard import publish_tables
 from tests.ports import free_port
 from tests.waiting import HANG, until
 
@@ -241,6 +244,27 @@ def test_whoever_sends_slowly_keeps_nobody_busy(front: Behind) -> None:
 
         for _ in range(8):
             assert proxy.visitor().get(f"{proxy.address}/nl/", timeout=30).status_code == 200
+
+
+def test_a_dataset_is_read_in_many_ranges_at_once(front: Behind, tmp_path: Path) -> None:
+    site, proxy = front
+    address = f"{proxy.address}{publish_tables(site, tmp_path, 80_000)['large']}datos.csv"
+    whole, head = proxy.visitor().get(address), proxy.visitor().head(address)
+    size, tag = len(whole.content), f'"{hashlib.sha256(whole.content).hexdigest()}"'
+
+    def take(first: int) -> requests.Response:
+        return proxy.visitor(**{"Range": f"bytes={first}-{first + MEGABYTE - 1}", "If-Range": tag}).get(address)
+
+    with ThreadPoolExecutor(16) as pool:
+        parts = list(pool.map(take, range(0, size, MEGABYTE)))
+
+    assert [head.headers[one] for one in ("Content-Length", "ETag", "Accept-Ranges")] == [str(size), tag, "bytes"]
+    assert {(one.status_code, one.headers.get("Content-Encoding")) for one in parts} == {(206, None)}
+    assert b"".join(one.content for one in parts) == whole.content
+    assert take(size).headers["Content-Range"] == f"bytes */{size}"
+    assert proxy.visitor(**{"If-None-Match": tag}).get(address).status_code == 304
+    assert "Range" in proxy.visitor().options(address).headers["Access-Control-Allow-Headers"]
+    assert proxy.visitor(Range="bytes=0-5").get(address.replace("/v1/", "/")).content == b"numero"
 
 
 def test_a_site_that_is_away_has_a_page_that_says_so(front: Behind) -> None:

@@ -6,7 +6,6 @@ The table of a Shapefile is dBASE's, whose widths are fixed: the rows are read o
 from __future__ import annotations
 
 import json
-import math
 import re
 import shutil
 from collections import Counter
@@ -60,17 +59,17 @@ class _Field:
     cut: int = 0
 
     def measure(self, value: Any) -> None:
-        length = len(_write_text(value).encode())
+        length = len((text := _write_text(value)).encode())
         self.longest, self.cut = max(self.longest, length), self.cut + (length > LONGEST_TEXT)
         if isinstance(value, bool) or type(value) is date:
             self.kind = "L" if isinstance(value, bool) else "D"
         elif isinstance(value, int):
             self.kind, self.whole = "N", self.longest
-        elif isinstance(value, float | Decimal):
-            whole, _point, decimals = format(Decimal(str(value)), "f").partition(".")
+        elif isinstance(value, Decimal):
+            whole, _point, decimals = text.partition(".")
             self.kind, self.whole = "N", max(self.whole, len(whole))
             self.decimals = max(self.decimals, len(decimals), 1)
-            self.is_exact &= math.isfinite(value) and Decimal(repr(float(value))) == Decimal(str(value))
+            self.is_exact &= Decimal(repr(float(value))) == value
 
     def describe(self) -> tuple[Any, int, int]:
         """Return its type, its width and its decimals. Numbers that a reader would round are text."""

@@ -133,7 +133,7 @@ def test_the_standards_tell_the_csv_that_is_served(version: Version, settings: A
     assert header == NAMES == [one["name"] for one in schema["fields"]] == [one["titles"] for one in columns]
     assert header == [one["source"]["extract"]["column"] for one in croissant["recordSet"][0]["field"]]
     assert all(re.fullmatch(r"(?!_)(\w|%[0-9A-F]{2})+", one["name"], re.ASCII) for one in columns)
-    assert b"\n#" not in served  # CSVW would take that row for a comment
+    assert not any(row[0].startswith(csvw["dialect"]["commentPrefix"]) for row in rows)
     assert (resource["schema"], resource["bytes"]) == (schema, len(served))
     assert resource["hash"] == f"sha256:{file['sha256']}" == f"sha256:{hashlib.sha256(served).hexdigest()}"
     assert {resource["path"], csvw["url"], file["contentUrl"]} == {

@@ -24,8 +24,12 @@ from tequio.catalogue.usage import counters
 from tequio.catalogue.usage.models import UseDay
 from tequio.catalogue.views import sending
 from tequio.catalogue.views.ranges import read_range
+from tequio.files import bucket
 from tequio.kit import clock
+from tequio.people.models import Jurisdiction
 from tests.chance import tries
+from tests.ports import free_port
+from tests.s3 import BUCKET, serve_bucket
 
 FILES = ("csv", "parquet", "json", "xlsx", "excel.csv", "geojson", "shp.zip")
 _PLACE = st.integers(0, 40)
@@ -191,10 +195,14 @@ def test_an_address_without_a_number_leads_to_the_version_in_force(
     second = worlds.publish(world, version.dataset, at, worlds.PARKS + "Obispado,80,25.67,-100.34\n")
     worlds.keep(world, version.dataset, at)
 
-    for name in (*(f"datos.{one}" for one in FILES), "datapackage.json", "datos.csv?formato=xlsx"):
+    for name in (*(f"datos.{one}" for one in FILES), "diccionario.csv", "datos.csv?formato=xlsx"):
         led = Client().get(here + name)
         assert (led.status_code, led["Location"]) == (302, f"{here}v2/{name}")
         assert (led["Cache-Control"], led["Access-Control-Allow-Origin"]) == ("public, no-cache", "*")
+    assert Client().get(f"{here}datapackage.json").json()["resources"][0]["path"].endswith(f"{here}v2/datos.csv")
+    Jurisdiction.objects.update(unused_parts=["catalogue"])
+    assert [Client().get(here + name).status_code for name in ("datos.csv", "v2/datos.shp.zip")] == [404, 404]
+    Jurisdiction.objects.update(unused_parts=[])
     withdraw_version(version=second, reason="Era otro.", **world.by)
     assert Client().get(f"{here}datos.csv", follow=True).getvalue() == worlds.PARKS.encode()
     withdraw_version(version=version, reason="También.", **world.by)
@@ -202,3 +210,22 @@ def test_an_address_without_a_number_leads_to_the_version_in_force(
     assert [one.get(f"/nl/datos/{draft.public_id}/datos.csv").status_code for one in (Client(), world.browser)] == [
         404
     ] * 2
+
+
+def test_a_range_takes_only_its_own_bytes_from_a_bucket(
+    world: SimpleNamespace, at: datetime, settings: Any, monkeypatch: Any
+) -> None:
+    fetched, fetch = [], bucket._Stored.readinto
+    monkeypatch.setattr(bucket._Stored, "readinto", lambda *some: fetched.append(fetch(*some)) or fetched[-1])
+    with serve_bucket(free_port()) as environment:
+        for name, value in environment.items():
+            monkeypatch.setenv(name, value)
+        settings.FILES_BUCKET = {"bucket": BUCKET, "prefix": "ranges"}
+        bucket._open_store.cache_clear()
+        version = worlds.published(world, at, worlds.PARKS).current
+        fetched.clear()
+
+        assert get(version, range="bytes=7-13").getvalue() == b"arboles"
+        assert get(version, "parquet", range="bytes=-4").getvalue() == b"PAR1"
+    bucket._open_store.cache_clear()
+    assert fetched == [7, 4]

@@ -32,7 +32,7 @@ from tequio.web.problems import Gone, Unavailable, answer_problem
 from tequio.web.stalled import count_unfinished, hang_up_on_stalled
 
 SHORT = 500_000  # bytes that are always handed to the server at once
-LONGEST_RANGE, ROOM = 32_000_000, 128_000_000  # bytes of a range that is so too, and of all that wait there
+LONGEST_RANGE, ROOM = 32 << 20, 128 << 20  # bytes of a range that is so too, and of all that wait there
 QUICK = 2.0  # seconds in which a proxy or a neighbour has taken a long file: its turn is worth waiting for
 STALLED = 30.0  # seconds in which a client that still reads has taken something
 _PIECE, _FETCHED, _AGAIN = 256 * 1024, 4 * 1024 * 1024, 10

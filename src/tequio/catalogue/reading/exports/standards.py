@@ -20,6 +20,7 @@ from tequio.tables.packages.writing import PROFILE
 Document = dict[str, Any]
 
 _XSD = {"number": "decimal", "datetime": "dateTime"}
+_NO_COMMENT = "#no-row-is-a-comment#"  # CSVW must have a prefix, and its own would drop a row that begins with #
 _SCHEMA_ORG = {
     "string": "sc:Text",
     "integer": "sc:Integer",
@@ -108,7 +109,7 @@ def write_csvw(version: Version) -> Document:
         "dc:description": dataset.description,
         "dc:publisher": dataset.institution.name,
         "dc:license": dataset.licence_url and {"@id": dataset.licence_url},
-        "dialect": {"encoding": "utf-8", "header": True, "trim": False},
+        "dialect": {"encoding": "utf-8", "header": True, "trim": False, "commentPrefix": _NO_COMMENT},
         "tableSchema": {"columns": columns},
     }
     return drop_empty(told)

@@ -43,14 +43,20 @@ def download_version(request: Request, public_id: str, number: str, ending: str)
 
 
 @open_to_programs
-def lead_to_current(request: Request, public_id: str, **_file: str) -> HttpResponse:
-    """Lead to a file of the version in force; if all were taken back, to that of the last, which says why."""
+def lead_to_current(request: Request, public_id: str, name: str = "", ending: str = "") -> HttpResponseBase:
+    """Lead to a file of the version in force; if all were taken back, to that of the last, which says why.
+
+    What describes it is answered here, and names the version: csvw follows no redirect.
+    """
     dataset = find_dataset(request, public_id)
     version = dataset.current or dataset.versions.filter(number__isnull=False).first()
     if version is None or not leads_on(request.path):
         raise Http404
+    if name in STANDARDS:
+        return download_standard(request, public_id, str(version.number), name)
     version.dataset = dataset
-    answer = redirect(version.get_absolute_url() + request.get_full_path().split("/", 4)[4])
+    query = "".join(request.get_full_path().partition("?")[1:])
+    answer = redirect(version.get_absolute_url() + (name or f"datos.{ending}") + query)
     answer["Cache-Control"] = "public, no-cache"
     return answer
 
