@@ -66,6 +66,7 @@ def publish_points(size: int) -> None:
     building.build()
     call_command("migrate", interactive=False, verbosity=0)
     call_command("createcachetable", verbosity=0)
+    call_command("collectstatic", interactive=False, verbosity=0)
     chance, side = random.Random(3), math.sqrt(size / _DENSITY)
     rows = (
         f"{chance.choice(('Encino', 'Fresno', 'Mezquite'))},{chance.uniform(1, 20):.2f},"

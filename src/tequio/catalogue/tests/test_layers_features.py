@@ -40,7 +40,7 @@ WELLS = """id,clave,perforado,litros,costo,latitud,longitud
 FRAME = [[[0, 0], [9, 0], [9, 9], [0, 9], [0, 0]], [[2, 2], [2, 7], [7, 7], [7, 2], [2, 2]]]
 TWO = [{"type": "Point", "coordinates": [20, 20, 1500]}, {"type": "MultiPoint", "coordinates": [[30, 30]]}]
 SHAPES = [
-    ('a "},[ \x07<b>', "2023-05-01 10:00:00", {"type": "Polygon", "coordinates": FRAME}),
+    ('a "},[ \x07\n<b>', "2023-05-01 10:00:00", {"type": "Polygon", "coordinates": FRAME}),
     ("b", "2023-05-01 23:30:00", {"type": "LineString", "coordinates": [[0, 9], [9, 0]]}),
     ("c", "2023-05-02 00:00:01", {"type": "GeometryCollection", "geometries": TWO}),
     ("d", "2023-05-03 08:00:00", {"type": "Point", "coordinates": [20.00000001, 5]}),

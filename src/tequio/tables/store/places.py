@@ -7,10 +7,14 @@ import os
 import sqlite3
 from collections.abc import Iterable
 from contextlib import closing
+from itertools import chain, islice
 from pathlib import Path
+from typing import Any
 
 # A row as text, its moment, and the box of its place: west, south, east, north.
 Indexed = tuple[str, str | None, tuple[float, float, float, float] | None]
+# Rows of one statement. Each lets go of the interpreter, and beside a busy thread waits milliseconds to have it back.
+_PIECE = 128
 _TABLES = """
     PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -16000;
     CREATE TABLE places (id INTEGER PRIMARY KEY, moment TEXT, row TEXT);
@@ -34,14 +38,19 @@ def write_places(to: Path, rows: Iterable[Indexed]) -> None:
 
 
 def _fill_index(index: sqlite3.Connection, rows: Iterable[Indexed]) -> None:
-    box = (180.0, 90.0, -180.0, -90.0)
-    for number, (text, moment, place) in enumerate(rows, start=1):
-        index.execute("INSERT INTO places VALUES (?, ?, ?)", (number, moment, text))
-        if place is None:
-            index.execute("INSERT INTO unplaced VALUES (?)", (number,))
-            continue
-        west, south, east, north = place
-        index.execute("INSERT INTO boxes VALUES (?, ?, ?, ?, ?)", (number, west, east, south, north))
-        box = min(box[0], west), min(box[1], south), max(box[2], east), max(box[3], north)
-    if box[0] <= box[2]:
-        index.execute("INSERT INTO bounds VALUES (?, ?, ?, ?)", box)
+    whole, numbered = (180.0, 90.0, -180.0, -90.0), enumerate(rows, start=1)
+    while piece := list(islice(numbered, _PIECE)):
+        boxes = [(number, box[0], box[2], box[1], box[3]) for number, (_text, _moment, box) in piece if box]
+        _insert_rows(index, "places", [(number, moment, text) for number, (text, moment, _box) in piece])
+        _insert_rows(index, "unplaced", [(number,) for number, (_text, _moment, box) in piece if not box])
+        _insert_rows(index, "boxes", boxes)
+        if boxes:
+            _ids, west, east, south, north = zip(*boxes, strict=True)
+            whole = min(whole[0], *west), min(whole[1], *south), max(whole[2], *east), max(whole[3], *north)
+    _insert_rows(index, "bounds", [whole] if whole[0] <= whole[2] else [])
+
+
+def _insert_rows(index: sqlite3.Connection, table: str, rows: list[Any]) -> None:
+    if rows:
+        marks = ",".join([f"({','.join('?' * len(rows[0]))})"] * len(rows))
+        index.execute(f"INSERT INTO {table} VALUES {marks}", list(chain.from_iterable(rows)))

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from decimal import Decimal
 from functools import lru_cache
+from itertools import chain
 from pathlib import Path
 from time import monotonic
 from typing import Any
@@ -22,7 +23,7 @@ from tequio.web.problems import Unavailable
 
 Span = tuple[datetime, datetime]  # both ends count; without a zone, as cells are
 PATIENCE = 20.0  # seconds that one selection may take
-_STEPS = 1_000  # of SQLite between two looks at the clock
+_STEPS = 20_000  # of SQLite between two looks at the clock
 # The tree rounds each box outwards, so one that lies within ours needs no closer look.
 _IN_BOX = """
     SELECT id FROM boxes WHERE east >= ? AND north >= ? AND west <= ? AND south <= ? AND (
@@ -30,6 +31,10 @@ _IN_BOX = """
         OR meets((SELECT row FROM places WHERE places.id = boxes.id), ?, ?, ?, ?)
     )
 """
+# Many rows come as one cell: at each, Python's sqlite3 lets go of the interpreter, and waits to have it back.
+_IN_PIECES = "SELECT group_concat(id) FROM ({}) GROUP BY id / 10000 ORDER BY id / 10000"
+_ROWS = "SELECT group_concat(row, char(10)) FROM places WHERE id IN ({})"
+_MOST_AT_ONCE, _BYTES_AT_ONCE = 250, 500_000
 _CELLS = json.JSONDecoder(parse_float=Decimal)
 
 
@@ -62,7 +67,8 @@ def _select_ids(path: Path, box: Box | None, ends: tuple[str, ...]) -> Sequence[
         index.create_function("meets", 5, _meets_row)
         index.set_progress_handler(lambda: monotonic() > last, _STEPS)
         try:
-            return array("I", (one for (one,) in index.execute(f"{asked} ORDER BY id", [*ends, *values])))
+            pieces = index.execute(_IN_PIECES.format(asked), [*ends, *values])
+            return array("I", chain.from_iterable(sorted(map(int, piece.split(","))) for (piece,) in pieces))
         except sqlite3.OperationalError as error:
             if error.sqlite_errorcode != sqlite3.SQLITE_INTERRUPT:
                 raise
@@ -76,19 +82,20 @@ def _meets_row(row: Any, *box: Any) -> bool:
 
 
 def write_features(layer: Layer, ids: Sequence[int]) -> Iterator[str]:
-    """Yield some rows as `datos.geojson` has them, with every digit. Raises Unavailable."""
+    """Yield some rows, by ascending ids, as `datos.geojson` has them, with every digit. Raises Unavailable."""
     names = [f"{write_value(one.name)}:" for one in layer.told]
+    at_once = min(_MOST_AT_ONCE, 1 + _BYTES_AT_ONCE * layer.version.rows // max(layer.size, 1))
     with open_index(provide_places(layer)) as index:
-        for number in ids:
-            (row,) = index.execute("SELECT row FROM places WHERE id = ?", (number,)).fetchone()
-            geometry, cells = _split_row(row)
-            properties = ",".join([name + write_value(cell) for name, cell in zip(names, cells, strict=True)])
-            yield f'{{"type":"Feature","id":{number},"geometry":{geometry},"properties":{{{properties}}}}}'
+        for first in range(0, len(ids), at_once):
+            (rows,) = index.execute(_ROWS.format(",".join(map(str, ids[first : first + at_once])))).fetchone()
+            for number, geometry, cells in sorted(map(_split_row, rows.split("\n"))):
+                properties = ",".join([name + write_value(cell) for name, cell in zip(names, cells, strict=True)])
+                yield f'{{"type":"Feature","id":{number},"geometry":{geometry},"properties":{{{properties}}}}}'
 
 
-def _split_row(row: str) -> tuple[str, list[Any]]:
-    """Return the geometry of a row, unread, and its cells. Within a geometry no list follows an object."""
-    _id, longitude, latitude, rest = row.split(",", 3)
+def _split_row(row: str) -> tuple[int, str, list[Any]]:
+    """Return the id of a row, its geometry, unread, and its cells. Within a geometry no list follows an object."""
+    number, longitude, latitude, rest = row[1:].split(",", 3)
     end = len("null") if rest.startswith("null") else rest.index("},[") + 1
     point = f'{{"type":"Point","coordinates":[{longitude},{latitude}]}}'
-    return rest[:end] if longitude == "null" else point, _CELLS.decode(rest[end + 1 : -1])
+    return int(number), rest[:end] if longitude == "null" else point, _CELLS.decode(rest[end + 1 : -1])
