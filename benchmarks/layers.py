@@ -1,7 +1,7 @@
 """Layers of 100,000 and 1,000,000 points by OGC API Features: the same memory, and a page at most 2 × as slow.
 
 Each is read in a process of its own, through the whole site. The points are equally dense, so a box holds some 10,000
-in both. Also told: how long the first request waits for the index, and how large that is.
+in both. Times are of the CPU. Also told: the first request, which makes the index, and how large that is.
 
 python -m benchmarks.layers fill 1000   publishes so many points in the installation that the environment names
 python -m benchmarks.layers ask 1000    reads them
@@ -85,9 +85,9 @@ def read_points(size: int) -> dict[str, float]:
     items = f"/nl/capas/collections/{client.get('/nl/capas/collections').json()['collections'][0]['id']}/items"
 
     def time_page(query: str) -> float:
-        began = time.perf_counter()
+        began = time.process_time()
         answer = client.get(f"{items}?limit=1000&{query}")
-        took = time.perf_counter() - began
+        took = time.process_time() - began
         assert answer.json()["numberReturned"] == 1000
         return took * 1000
 
@@ -98,7 +98,7 @@ def read_points(size: int) -> dict[str, float]:
         "index, MB": sum(one.stat().st_size for one in Path(settings.COPIES_ROOT).glob("*/indexes/*")) / 1e6,
         "last page of 1,000, ms": statistics.median(time_page(f"after={size - 1000}") for _ in range(ROUNDS)),
         "1,000 of a new box, ms": statistics.median(time_page(f"bbox={','.join(map(str, one))}") for one in boxes),
-        "1,000 of a box with all, ms": time_page("bbox=-180,-90,180,90"),
+        "1,000 of nearly all, ms": time_page("bbox=-101.99,-90,180,90"),
         "most memory, MB": resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1000,
     }
 

@@ -173,6 +173,7 @@ def test_a_box_and_a_time_select_what_truly_meets_them(client, wells, shapes) ->
         (wells, "bbox=-100.32,25.68,-100.32,25.68"): [1, 4],
         (wells, "bbox=-101,25,0,-100,26,9000"): [1, 2, 4],
         (wells, "bbox=177,65,-177,70"): [3, 4, 5],
+        (wells, "bbox=-178,25.67,178,66"): [1, 2, 3, 4, 5],
         (wells, "bbox=-180,85,180,90"): [4],
         (wells, "datetime=2023-02-01T18:00:00Z"): [2, 5],
         (wells, "datetime=2023-01-31T20:00:00-06:00"): [2, 5],

@@ -11,18 +11,18 @@ from decimal import Decimal
 from functools import lru_cache
 from itertools import chain
 from pathlib import Path
-from time import monotonic
+from time import thread_time
 from typing import Any
 
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.maps.checks import Box, meets_box
-from tequio.catalogue.maps.queries.indexing import open_index, provide_places
+from tequio.catalogue.maps.queries.indexing import bound_layer, open_index, provide_places
 from tequio.catalogue.maps.queries.layer import Layer, write_value
 from tequio.web.problems import Unavailable
 
 Span = tuple[datetime, datetime]  # both ends count; without a zone, as cells are
-PATIENCE = 20.0  # seconds that one selection may take
+PATIENCE = 10.0  # seconds of a core that one selection may take
 _STEPS = 20_000  # of SQLite between two looks at the clock
 # The tree rounds each box outwards, so one that lies within ours needs no closer look.
 _IN_BOX = """
@@ -47,9 +47,17 @@ def match_features(layer: Layer, box: Box | None, span: Span | None) -> Sequence
     ends: tuple[str, ...] = ()
     if span and layer.dated:
         ends = tuple((one.date() if layer.dated.kind == "date" else one).isoformat() for one in span)
+    if box and _holds_all(box, bound_layer(layer)):  # as the first view of a map does
+        box = None
     if box is None and not ends:
         return range(1, layer.version.rows + 1)
     return _select_ids(provide_places(layer), box, ends)
+
+
+def _holds_all(box: Box, bounds: Box | None) -> bool:
+    return bounds is None or (
+        box[0] <= bounds[0] and box[1] <= bounds[1] and bounds[2] <= box[2] and bounds[3] <= box[3]
+    )
 
 
 @lru_cache(maxsize=8)  # each page asks again; four bytes a row, and no cell
@@ -62,10 +70,10 @@ def _select_ids(path: Path, box: Box | None, ends: tuple[str, ...]) -> Sequence[
         values = [number for half in halves for number in half * 3]
     if ends:
         asked = f"SELECT id FROM places WHERE coalesce(moment BETWEEN ? AND ?, 1) AND id IN ({asked})"  # noqa: S608 (our own words)
-    last = monotonic() + PATIENCE
+    last = thread_time() + PATIENCE
     with open_index(path) as index:
         index.create_function("meets", 5, _meets_row)
-        index.set_progress_handler(lambda: monotonic() > last, _STEPS)
+        index.set_progress_handler(lambda: thread_time() > last, _STEPS)
         try:
             pieces = index.execute(_IN_PIECES.format(asked), [*ends, *values])
             return array("I", chain.from_iterable(sorted(map(int, piece.split(","))) for (piece,) in pieces))
