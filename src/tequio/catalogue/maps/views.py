@@ -68,9 +68,12 @@ def _list_ways(request: Request, version: Version) -> list[tuple[str, str]]:
     def locate(name: str, *address: Any) -> str:
         return request.build_absolute_uri(reverse(f"catalogue:{name}", args=address))
 
-    is_in_force = version.dataset.current_id == version.pk
+    in_force = [
+        ("OGC API - Features (QGIS)", locate("layers", version.address[0])),
+        (_("Its collection in OGC API - Features"), locate("layer", *version.address[:2])),
+    ]
     return [
-        *([("OGC API - Features", locate("layer", *version.address[:2]))] if is_in_force else []),
+        *(in_force if version.dataset.current_id == version.pk else []),
         (_("Vector tiles (XYZ)"), _locate_tiles(request, version)),
         ("TileJSON", locate("tilejson", *version.address)),
         ("GeoJSON", locate("geojson", *version.address)),

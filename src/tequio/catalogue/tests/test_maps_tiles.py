@@ -9,7 +9,7 @@ import math
 import mapbox_vector_tile
 import pytest
 from django.urls import reverse
-from lxml import etree
+from lxml import etree, html
 from shapely.geometry import shape
 
 from tequio.catalogue.actions.versions import withdraw_version
@@ -156,6 +156,19 @@ def test_what_people_wrote_stays_text_in_tilejson_and_in_the_picture(client, lay
     assert layer.dataset.institution.name in " ".join(lines)
     assert "creativecommons.org" in lines[-1]
     assert {etree.QName(one).localname for one in root.iter()} == {"svg", "title", "rect", "g", "path", "text"}
+
+
+def test_the_page_names_addresses_that_answer_and_the_collection_only_of_the_version_in_force(
+    client, world, at
+) -> None:
+    first = worlds.published(world, at, worlds.PARKS).current
+    second = worlds.publish(world, first.dataset, at, worlds.PARKS + "Rufino Tamayo,80,25.64,-100.33\n")
+
+    pages = [html.fromstring(client.get(reverse("catalogue:map", args=one.address)).text) for one in (first, second)]
+
+    old, new = (page.xpath("//section[@aria-labelledby='capa']//@data-copy") for page in pages)
+    assert [client.get(one.format(z=0, x=0, y=0)).status_code for one in new] == [200] * 6
+    assert old == [one.replace("/v2/", "/v1/") for one in new[2:]]
 
 
 def test_a_layer_without_places_has_empty_tiles_and_a_table_has_none(client, world, at) -> None:
