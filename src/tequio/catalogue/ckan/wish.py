@@ -149,23 +149,25 @@ class SearchReader:
         if named[1] in self.fields:
             return self._read_clause(named[1], depth + 1)
         if named[2] and field == TEXT and not re.search("[_.]", named[1]):  # Censo 2020: resultados
-            return self._count(Term(field, named[1]))
+            return self._count_term(Term(field, named[1]))
         raise NotSearched(say_unknown(named[1], self.fields))
 
     def _read_value(self, field: str) -> Wish:
         if self._take("everything"):
-            return self._count(Every())
+            return self._count_term(Every())
         if found := self._take("range"):
             low, high = (None if one == "*" else _unescape(one) for one in found.group(2, 3))
-            return self._count(Between(field, low, high, found[1] == "[", found[4] == "]"))
+            return self._count_term(Between(field, low, high, found[1] == "[", found[4] == "]"))
         if found := self._take("quoted"):
-            return self._count(Term(field, _unescape(found[0]), is_quoted=True))
+            return self._count_term(Term(field, _unescape(found[0]), is_quoted=True))
         if found := self._take("word"):
             is_beginning = re.sub(r"(?s)\\.", "", found[0]).endswith("*")
-            return self._count(Term(field, _unescape(found[0][: -1 if is_beginning else None]), False, is_beginning))
+            return self._count_term(
+                Term(field, _unescape(found[0][: -1 if is_beginning else None]), False, is_beginning)
+            )
         raise self._stumble()
 
-    def _count(self, wish: Wish) -> Wish:
+    def _count_term(self, wish: Wish) -> Wish:
         self.terms += 1
         if self.terms > MOST_TERMS:
             raise NotSearched(_("A search has at most %(most)s terms.") % {"most": MOST_TERMS})

@@ -101,6 +101,7 @@ def test_every_way_of_calling_gets_the_same_answer_and_every_wrong_one_an_error(
         '{"callback": "f"}',
     ):
         assert client.post(url, body, JSON).json().startswith("Bad request - JSON Error"), body
+    assert client.generic("POST", url, headers={"Transfer-Encoding": "chunked"}).status_code == 400
     assert "json" in client.get(f"{url}?name=%00")["Content-Type"]
     assert post("package_show", {}).json()["error"]["id"] == ["Missing value"]
     assert refuse("status_show", "/otro") == refuse("help_show", name="x") == (404, "Not Found Error")
@@ -140,15 +141,22 @@ def test_names_and_ids_outlast_a_correction_and_a_version(world: SimpleNamespace
         assert "ckan" not in resolve(address).view_name
 
 
-def test_a_search_narrows_sorts_and_counts(world: SimpleNamespace) -> None:
+def publish_three(world: SimpleNamespace) -> Institution:
+    """Publish datasets of three ages, and return the institution that has only the oldest."""
     days = [now() - timedelta(days=one) for one in (20, 10, 1)]
     water = worlds.published(world, days[0], rows("A"), title="Agua potable", theme="envi", keywords=["red de agua"])
-    with CaptureQueriesContext(connection) as few:
-        find()
     worlds.published(world, days[1], worlds.PARKS, title="Parques", description="Riego con agua.", theme="envi")
     worlds.published(world, days[2], rows("C"), title="Clínicas", theme="heal", licence="cc0-1.0")
     other = Institution.objects.create(jurisdiction=water.jurisdiction, name="Aguas", sector="government")
     Dataset.objects.filter(pk=water.pk).update(institution=other)
+    return other
+
+
+def test_a_search_narrows_and_sorts_in_as_many_queries_whatever_it_shows(world: SimpleNamespace) -> None:
+    publish_three(world)
+    find()
+    with CaptureQueriesContext(connection) as few:
+        find(rows=1)
     with CaptureQueriesContext(connection) as more:
         assert find() == ["Clínicas", "Parques", "Agua"]
     own, culture = (f"organization:{one}" for one in call("organization_list", sort="name"))
@@ -164,6 +172,12 @@ def test_a_search_narrows_sorts_and_counts(world: SimpleNamespace) -> None:
     assert call("package_search", q="riego", fl="title,groups")["results"] == [
         {"title": "Parques", "groups": ["medio-ambiente"]}
     ]
+    assert Client().get("/catalog.ttl?fq=groups:salud").text.count("dcat:Dataset") == 1
+
+
+def test_datasets_are_counted_by_groups_and_a_wrong_search_is_refused(world: SimpleNamespace) -> None:
+    other = publish_three(world)
+    own = f"organization:aguas-{other.public_id}"
     counted = call("package_search", rows=0, q="agua", **{"facet.field": '["groups", "organization"]'})
     assert counted["facets"]["groups"] == {"medio-ambiente": 2}
     assert {"name": own.partition(":")[2], "display_name": "Aguas", "count": 1} in counted["search_facets"][
@@ -188,7 +202,6 @@ def test_a_search_narrows_sorts_and_counts(world: SimpleNamespace) -> None:
         " ".join(map(str, range(13))),
     ):
         assert refuse("package_search", q=text) == (409, "Search Error")
-    assert Client().get("/catalog.ttl?fq=groups:salud").text.count("dcat:Dataset") == 1
     assert Client().get("/catalog.ttl?fq=notes:a").status_code == 400
 
     Institution.objects.with_unlisted().filter(pk=other.pk).update(merged_into=world.institutions.culture)
@@ -198,7 +211,7 @@ def test_a_search_narrows_sorts_and_counts(world: SimpleNamespace) -> None:
     assert len(find(fq=own)) == call("organization_show", id=other.public_id)["package_count"] == 3
 
 
-def test_records_are_the_rows_with_their_types(world: SimpleNamespace, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_records_are_the_rows_with_their_types(world: SimpleNamespace) -> None:
     dataset = worlds.published(world, now(), WORKS)
     words = {"monto": {"title": "Monto", "unit": "pesos"}}
     actions.describe_columns(version=dataset.current, words=words, reason="Faltaba.", **world.by)
@@ -227,16 +240,21 @@ def test_records_are_the_rows_with_their_types(world: SimpleNamespace, monkeypat
     assert number(limit=0) == number(offset=10**17) == number(q="4") == []
     keys = call("datastore_search", **table, distinct=True, fields="cve_mun", sort="cve_mun desc", offset=1, limit=1)
     assert (keys["records"], keys["total"]) == ([{"cve_mun": "019"}], 3)
-    for wrong in (
-        *({"filters": one} for one in ({"x": 1}, {"monto": "mucho"}, {"obra": []}, "{", [1])),
-        *({"sort": one} for one in ("x", "monto desc nulls first", 'monto"; DROP TABLE data')),
-        *({"limit": -1}, {"fields": "x"}, {"sql": "x"}, {"plain": False}, {"records_format": "xml"}),
-    ):
+
+
+def test_records_are_refused_rather_than_guessed_or_cut(
+    world: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    dataset = worlds.published(world, now(), WORKS)
+    table = {"resource_id": table_of(dataset)}
+    wrongs: list[Any] = [{"filters": one} for one in ({"x": 1}, {"monto": "mucho"}, {"obra": []}, "{", [1])]
+    wrongs += [{"sort": one} for one in ("x", "monto desc nulls first", 'monto"; DROP TABLE data')]
+    for wrong in (*wrongs, {"limit": -1}, {"fields": "x"}, {"sql": "x"}, {"plain": False}, {"records_format": "xml"}):
         assert refuse("datastore_search", **table, **wrong) == (409, "Validation Error"), wrong
     assert refuse("datastore_search", resource_id=names.make_id("json", dataset.public_id))[0] == 404
 
     monkeypatch.setattr(copies._SERVING, "most_bytes", 1)  # the engine gives one row at a time
-    assert number(sort="obra") == [2, 3, 4, 1]
+    assert [one["_id"] for one in call("datastore_search", **table, sort="obra")["records"]] == [2, 3, 4, 1]
     monkeypatch.setattr("tequio.catalogue.ckan.answering.records.MOST_PIECES", 3)
     assert "limit" in post("datastore_search", table | {"sort": "obra"}).json()["error"]
 

@@ -45,16 +45,14 @@ def test_a_search_means_what_its_client_does(text: str, wish: Wish) -> None:
     assert read(text) == wish
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        *("a~2", "a^3", '"a b"~3', "a?b", "*a", "a*b", "tags:/a.b/", "{!lucene}a", "tags:[a b]", "tags:", "tags:()"),
-        *("(a", "a)", '"a', "a OR", "OR a", "a AND OR b", "NOT", "a\\", "notes:a", "res_name: a", "_query_:a"),
-        pytest.param("(" * 5000 + "a", id="deep"),
-        pytest.param("-" * 5000 + "a", id="denied"),
-        pytest.param("a " * 201, id="long"),
-    ],
-)
+OUTSIDE = (
+    "a~2", "a^3", '"a b"~3', "a?b", "*a", "a*b", "tags:/a.b/", "{!lucene}a", "tags:[a b]", "tags:", "tags:()", "(a",
+    "a)", '"a', "a OR", "OR a", "a AND OR b", "NOT", "a\\", "notes:a", "res_name: a", "_query_:a",
+    "(" * 5000 + "a", "-" * 5000 + "a", "a " * 201,
+)  # fmt: skip
+
+
+@pytest.mark.parametrize("text", OUTSIDE, ids=lambda text: text[:20])
 def test_what_is_outside_the_subset_is_refused(text: str) -> None:
     with pytest.raises(NotSearched):
         read(text)

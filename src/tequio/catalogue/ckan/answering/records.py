@@ -9,13 +9,12 @@ from dataclasses import replace
 from typing import Any
 from urllib.parse import urlencode
 
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.ckan import names
 from tequio.catalogue.ckan.exports import Told
 from tequio.catalogue.ckan.fields import Sent
-from tequio.catalogue.ckan.problems import Busy, Invalid, NotFound
+from tequio.catalogue.ckan.problems import Invalid, NotFound
 from tequio.catalogue.ckan.queries import things
 from tequio.catalogue.ckan.vocab import FIELD_TYPES, MOST_PIECES, MOST_RECORDS, RECORDS, TABLE
 from tequio.catalogue.ckan.wish import say_unknown
@@ -24,7 +23,6 @@ from tequio.catalogue.queries.copies import ask_version
 from tequio.kit.route import address_of
 from tequio.people.models import Jurisdiction
 from tequio.tables.query.question import Group, Question, Sort, parse
-from tequio.tables.query.refused import Refused
 
 SEARCH = (
     "resource_id", "limit", "offset", "filters", "q", "full_text", "sort", "fields", "distinct", "include_total",
@@ -34,12 +32,10 @@ _IDLE = ("id", "language", "plain", "total_estimation_threshold")
 _NUMBER = "_id"
 _FORMATS = ("objects", "lists")
 _ORDER = re.compile(r"(.+?)(?: (asc|desc))?(?: nulls last)?", re.IGNORECASE | re.DOTALL)
-# The parameter that the engine's refusals are about, by how their codes begin.
-_ABOUT = {"question-not-text": "q", "question-": "filters", "": "query"}
 
 
 def search_records(sent: Sent, place: Jurisdiction | None) -> Told:
-    """Answer datastore_search."""
+    """Answer datastore_search. Raises the engine's Refused too."""
     for name in sent.list_unknown([*SEARCH, *_IDLE]):
         raise Invalid("__extras", say_unknown(name, SEARCH))
     resource = sent.read_text("id") or sent.require_text("resource_id")
@@ -54,15 +50,9 @@ def search_records(sent: Sent, place: Jurisdiction | None) -> Told:
     numbered_as = "" if _NUMBER in map(str.lower, known) else _NUMBER
     fields = {_NUMBER: {"id": _NUMBER, "type": "int"}, **known} if numbered_as else known
     shown = [_read_field("fields", one, fields) for one in dict.fromkeys(sent.read_names("fields"))] or list(fields)
-    try:
-        question = _make_question(sent, fields, shown, numbered_as)
-        rows = _fetch_records(version, question, limit, offset)
-        total = {"total": _count_records(version, question), "total_was_estimated": False} if is_counted else {}
-    except Refused as refused:
-        if refused.code in ("busy", "no-version"):
-            raise Busy(refused.say(translation)) from None
-        about = next(name for code, name in _ABOUT.items() if refused.code.startswith(code))
-        raise Invalid(about, refused.say(translation)) from None
+    question = _make_question(sent, fields, shown, numbered_as)
+    rows = _fetch_records(version, question, limit, offset)
+    total = {"total": _count_records(version, question), "total_was_estimated": False} if is_counted else {}
     return {
         **{name: sent.values[name] for name in ("q", "sort") if name in sent.values},
         **({"filters": sent.read_object("filters")} if "filters" in sent.values else {}),

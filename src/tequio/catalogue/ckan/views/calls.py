@@ -17,7 +17,7 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.ckan import names
 from tequio.catalogue.ckan.answering.offer import ACTIONS, RECORDS
 from tequio.catalogue.ckan.fields import Sent, read_json, require_plain
-from tequio.catalogue.ckan.problems import Busy, Failure, NotFound
+from tequio.catalogue.ckan.problems import Busy, Failure, Invalid, NotFound
 from tequio.catalogue.ckan.vocab import MOST_BYTES, TABLE
 from tequio.catalogue.harvest.queries.choosing import keeps_catalogue
 from tequio.catalogue.usage.queries import count_answer
@@ -25,6 +25,7 @@ from tequio.catalogue.usage.vocab import Use
 from tequio.kit.route import address_of
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import jurisdiction_by_slug
+from tequio.tables.query.refused import Refused
 from tequio.tables.query.writing import encode_json
 from tequio.web.cors import open_to_programs
 from tequio.web.problems import Unavailable
@@ -32,6 +33,8 @@ from tequio.web.problems import Unavailable
 _METHODS = ("GET", "HEAD", "POST")
 _FORMS = ("application/x-www-form-urlencoded", "multipart/form-data")
 _UNREADABLE = (ValueError, BadRequest, SuspiciousOperation, MultiPartParserError, UnreadablePostError)
+# The parameter that the engine's refusals are about, by how their codes begin.
+_ABOUT = {"question-not-text": "q", "question-": "filters", "": "query"}
 _AGAIN = "5"  # seconds
 
 
@@ -52,15 +55,25 @@ def _answer_call(request: HttpRequest, action: str, slug: str, sent: Sent) -> Ht
     envelope = {"help": f"{settings.BASE_URL}{address_of('catalogue:ckan', '3/', 'help_show')}?name={action}"}
     try:
         result = ACTIONS[action].answer(sent, _find_place(slug))
-    except (Failure, Unavailable) as error:
-        failure = error if isinstance(error, Failure) else Busy(error.detail)
+        answer = _send_json(200, {**envelope, "success": True, "result": result})
+    except (Failure, Unavailable, Refused) as error:
+        failure = _tell_failure(error)
         return _send_json(failure.status, {**envelope, "success": False, "error": failure.describe()})
-    answer = _send_json(200, {**envelope, "success": True, "result": result})
     if action == RECORDS:
         count_answer(
             request, answer, names.read_id(result["resource_id"], [TABLE])[1], Use.CALLS, methods=("GET", "POST")
         )
     return answer if request.method == "POST" else _tag_answer(request, answer)
+
+
+def _tell_failure(error: Failure | Unavailable | Refused) -> Failure:
+    if isinstance(error, Failure):
+        return error
+    if isinstance(error, Unavailable):
+        return Busy(error.detail)
+    if error.code in ("busy", "no-version"):
+        return Busy(error.say(translation))
+    return Invalid(next(name for code, name in _ABOUT.items() if error.code.startswith(code)), error.say(translation))
 
 
 def _tag_answer(request: HttpRequest, answer: HttpResponse) -> HttpResponse:
@@ -75,11 +88,18 @@ def _find_place(slug: str) -> Jurisdiction | None:
     return place
 
 
+def _read_body(request: HttpRequest) -> bytes:
+    length = request.META.get("CONTENT_LENGTH")
+    if int(length or 0) + len(request.META.get("QUERY_STRING", "")) > MOST_BYTES:
+        raise ValueError(_("A request has at most %(most)s bytes.") % {"most": f"{MOST_BYTES:,}"})
+    if "Transfer-Encoding" in request.headers and not length:  # Django would read it as empty
+        raise ValueError(_("Send the body whole, with its Content-Length."))
+    return request.body.strip() if request.method == "POST" else b""
+
+
 def _read_request(request: HttpRequest) -> Sent:
     """Read the query and, of a POST, the body: ckanr posts its query, and curl calls JSON a form."""
-    if int(request.META.get("CONTENT_LENGTH") or 0) + len(request.META.get("QUERY_STRING", "")) > MOST_BYTES:
-        raise ValueError(_("A request has at most %(most)s bytes.") % {"most": f"{MOST_BYTES:,}"})
-    body = request.body.strip() if request.method == "POST" else b""
+    body = _read_body(request)
     is_form = request.content_type in _FORMS and not body.startswith((b"{", b"["))
     pairs = [*request.GET.lists(), *(request.POST.lists() if is_form else ())]
     values: dict[str, Any] = {name: said if said[1:] else said[0] for name, said in pairs}
