@@ -21,7 +21,7 @@ from tequio.catalogue.maps.mvt import MEDIA_TYPE
 from tequio.catalogue.maps.picture import write_picture
 from tequio.catalogue.maps.pyramid import bound_places, make_tile, name_tiles
 from tequio.catalogue.maps.queries import Layer, ask_layer, find_layer
-from tequio.catalogue.maps.shapefiles import explain_too_large, provide_shapefile
+from tequio.catalogue.maps.queries.shapefiles import explain_too_large, provide_shapefile
 from tequio.catalogue.maps.tiles import describe_tiles, frame_tiles
 from tequio.catalogue.maps.vocab import DEEPEST, LISTED, NO_AMOUNT
 from tequio.catalogue.models import Version

@@ -15,7 +15,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.maps.queries import find_layer
-from tequio.catalogue.maps.shapefiles import explain_too_large, name_files, provide_shapefile
+from tequio.catalogue.maps.queries.shapefiles import explain_too_large, name_files, provide_shapefile
 from tequio.catalogue.models import Distribution, Version
 from tequio.catalogue.planning.vocab import PERIODICITY
 from tequio.catalogue.queries.copies import open_stored

@@ -33,7 +33,10 @@ FILES = {
     XLSX: ("Excel", _("To open it in a spreadsheet, with its accents and the zeros of its keys.")),
     MARKED_CSV: (
         _("CSV for Excel"),
-        _("It is too large for a workbook. This file opens with its accents; Excel shows up to 1,048,576 rows."),
+        _(
+            "It is too large for a workbook. This file opens with its accents; Excel shows up to 1,048,576 rows. "
+            "Import keys as text, or they lose their leading zeros."
+        ),
     ),
     "csv": ("CSV", _("For any program: UTF-8, commas, dates as 2023-05-31.")),
     JSON: ("JSON", _("For pages and applications: a list with an object for each row.")),

@@ -23,11 +23,12 @@ from hypothesis import strategies as st
 from pyogrio import raw
 
 from tequio.catalogue.erasure.actions import erase_version
-from tequio.catalogue.maps import shapefiles
+from tequio.catalogue.maps.queries import shapefiles
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import copies_folder
 from tequio.catalogue.tests import worlds
 from tequio.catalogue.tests.worlds_shelf import keep_apart
+from tequio.people.models import Jurisdiction
 from tests.chance import tries
 
 SHELL, HOLE = [[0, 0], [9, 0], [9, 9], [0, 9], [0, 0]], [[2, 2], [2, 4], [4, 4], [4, 2], [2, 2]]
@@ -128,6 +129,9 @@ def test_only_a_map_that_stands_offers_one(world: SimpleNamespace, at: datetime)
         for one in (parks, plain)
     ]
     assert (offered, get(parks).status_code, get(plain).status_code) == ([[True] * 2, [False] * 2], 200, 404)
+    Jurisdiction.objects.update(unused_parts=["catalogue"])
+    assert get(parks).status_code == 404
+    Jurisdiction.objects.update(unused_parts=[])
 
     erase_version(version=parks, reason="Tenía datos personales.", **world.by)
 

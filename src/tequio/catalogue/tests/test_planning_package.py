@@ -18,7 +18,7 @@ from django.test import Client
 from django.urls import reverse
 
 from tequio.catalogue.actions.versions import withdraw_version
-from tequio.catalogue.maps import shapefiles
+from tequio.catalogue.maps.queries import shapefiles
 from tequio.catalogue.tests import worlds
 from tequio.files import actions as files
 from tequio.files import disk

@@ -26,7 +26,6 @@ from tequio.catalogue.views import sending
 from tequio.catalogue.views.ranges import read_range
 from tequio.files import bucket
 from tequio.kit import clock
-from tequio.people.models import Jurisdiction
 from tests.chance import tries
 from tests.ports import free_port
 from tests.s3 import BUCKET, serve_bucket
@@ -200,9 +199,6 @@ def test_an_address_without_a_number_leads_to_the_version_in_force(
         assert (led.status_code, led["Location"]) == (302, f"{here}v2/{name}")
         assert (led["Cache-Control"], led["Access-Control-Allow-Origin"]) == ("public, no-cache", "*")
     assert Client().get(f"{here}datapackage.json").json()["resources"][0]["path"].endswith(f"{here}v2/datos.csv")
-    Jurisdiction.objects.update(unused_parts=["catalogue"])
-    assert [Client().get(here + name).status_code for name in ("datos.csv", "v2/datos.shp.zip")] == [404, 404]
-    Jurisdiction.objects.update(unused_parts=[])
     withdraw_version(version=second, reason="Era otro.", **world.by)
     assert Client().get(f"{here}datos.csv", follow=True).getvalue() == worlds.PARKS.encode()
     withdraw_version(version=version, reason="También.", **world.by)

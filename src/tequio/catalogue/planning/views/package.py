@@ -11,7 +11,7 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
 
 from tequio.catalogue.maps.queries import find_layer
-from tequio.catalogue.maps.shapefiles import name_files
+from tequio.catalogue.maps.queries.shapefiles import name_files
 from tequio.catalogue.models import Version
 from tequio.catalogue.planning.exports import name_members, stream_package
 from tequio.catalogue.views.asked import find_rows

@@ -20,7 +20,6 @@ from tequio.catalogue.reading.vocab import MARKED_CSV, XLSX
 from tequio.catalogue.views.asked import choose_ending, find_dataset, find_rows
 from tequio.catalogue.views.sending import check_conditions, mark_open, open_to_programs, send_copy, send_file
 from tequio.catalogue.vocab import MEDIA_TYPES, Shape
-from tequio.kit.part import leads_on
 from tequio.people.queries import Request
 from tequio.web.downloads import TYPES, hand_over
 
@@ -50,7 +49,7 @@ def lead_to_current(request: Request, public_id: str, name: str = "", ending: st
     """
     dataset = find_dataset(request, public_id)
     version = dataset.current or dataset.versions.filter(number__isnull=False).first()
-    if version is None or not leads_on(request.path):
+    if version is None:
         raise Http404
     if name in STANDARDS:
         return download_standard(request, public_id, str(version.number), name)
