@@ -10,6 +10,8 @@ from ckanapi import RemoteCKAN
 from tests.interop.ckan_code import harvest
 from tests.interop.served import Demo
 
+MAPS = "res_format:GEOJSON"  # these have every kind of file
+
 
 def list_tables(harvested: dict[str, Any]) -> dict[str, str]:
     """Return the title that CKAN has for each table that it can download."""
@@ -64,29 +66,31 @@ def test_ckan_harvests_everything_then_what_changed_or_what_some_publish(demo: D
 
 def test_ckan_harvests_the_dcat_page_by_page_in_each_syntax(demo: Demo) -> None:
     with RemoteCKAN(demo.url) as site:
-        theme = site.action.group_list(sort="package_count")[-1]
-        themed = site.action.package_search(fq=f"groups:{theme}", rows=1000)["results"]
+        maps = site.action.package_search(fq=MAPS, rows=1000)["results"]
     # The short check pages through one syntax, and reads a few datasets in the others.
-    narrowed = "" if demo.is_whole else f"?fq=groups:{theme}"
-    addresses = ["catalog.ttl", f"catalog.xml{narrowed}", f"catalog.jsonld{narrowed}", f"catalog.ttl?fq=groups:{theme}"]
+    narrowed = "" if demo.is_whole else f"?fq={MAPS}"
+    addresses = ["catalog.ttl", f"catalog.xml{narrowed}", f"catalog.jsonld{narrowed}", f"catalog.ttl?fq={MAPS}"]
 
     turtle, *others, few = harvest(*({"url": f"{demo.url}/{one}", "is_dcat": True} for one in addresses))
 
     assert list_tables(turtle) == tell_tables(demo)
-    assert [method for method, *_more in turtle["requests"][:4]] == ["HEAD", "GET", "HEAD", "GET"]
     assert [list_tables(one) for one in others] == [list_tables(turtle if demo.is_whole else few)] * 2
     by_uri = {_read_extras(one)["uri"]: one for one in few["packages"]}
-    assert len(by_uri) == len(themed)
-    for told in themed:  # both ways in give CKAN the same dataset
+    assert len(by_uri) == len(maps) > 0
+    for told in maps:  # both ways in give CKAN the same dataset
         read = by_uri[_read_extras(told)["uri"]]
         assert (read["title"], read["notes"], read["license_id"]) == (told["title"], told["notes"], told["license_id"])
         assert {one["name"] for one in read.get("tags", ())} == {one["name"] for one in told["tags"]}
         assert _read_extras(read)["publisher_name"] == told["organization"]["title"]
         assert _read_extras(read)["frequency"] == _read_extras(told)["frequency"]
-        files = [
-            {one["url"]: (one["format"], one.get("size")) for one in package["resources"]} for package in (read, told)
-        ]
-        assert files[0] == files[1]
+        assert _read_files(read) == _read_files(told)
+    assert [method for method, *_more in turtle["requests"][:4]] == ["HEAD", "GET", "HEAD", "GET"]
+
+
+def _read_files(package: dict[str, Any]) -> dict[str, tuple[str, int | None]]:
+    """CKAN names a format by its media type, so a Shapefile is a ZIP; where it knows none, by DCAT-AP's address."""
+    formats = {one["url"]: one["format"].rpartition("/")[2].replace("SHP", "ZIP") for one in package["resources"]}
+    return {one["url"]: (formats[one["url"]].upper(), one.get("size")) for one in package["resources"]}
 
 
 def _read_extras(package: dict[str, Any]) -> dict[str, str]:
