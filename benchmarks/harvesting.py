@@ -20,6 +20,7 @@ import time
 from collections.abc import Callable
 from contextlib import closing
 from http.client import HTTPConnection
+from itertools import pairwise
 from typing import NamedTuple
 
 from benchmarks import SETTINGS, datasets
@@ -73,7 +74,7 @@ def main(size: int = 20_000) -> int:
         filling = [sys.executable, "-m", __spec__.name, "--fill", "--datasets", str(size)]
         subprocess.run(filling, cwd=ROOT, env=environment, check=True, stdout=subprocess.DEVNULL)
         with run_server([sys.executable, "-m", "tequio.config.cli", "serve"], "/robots.txt", environment) as server:
-            print(f"{size:,} datasets{'':<8}seconds  of CPU  ms a page: first   last   MB: early    end")
+            print(f"{size:,} datasets{'':<8}seconds  of CPU  its ms a page: first   last   MB: early    end")
             for name, way in WAYS.items():
                 broken += _harvest(Server(server.port, _find_web(server.pid)), name, way, size)
     print("\n".join(f"BROKEN: {one}" for one in broken) or "The bounds hold.")
@@ -81,8 +82,8 @@ def main(size: int = 20_000) -> int:
 
 
 def _harvest(server: Server, name: str, way: Way, size: int) -> list[str]:
-    """Follow one way to its end; its first fifth of pages is held against its last."""
-    address, found, times, held, began = way.start, [], [], [], server.cpu_seconds()
+    """Follow one way to its end; its first fifth of pages is held against its last, in time of the processor."""
+    address, found, times, held, worked = way.start, [], [], [], [server.cpu_seconds()]
     while address:
         with closing(HTTPConnection("127.0.0.1", server.port)) as web:
             start = time.perf_counter()
@@ -92,12 +93,14 @@ def _harvest(server: Server, name: str, way: Way, size: int) -> list[str]:
         times.append(time.perf_counter() - start)
         assert answer.status == 200, (address, answer.status)
         held.append(server.megabytes_held())
+        worked.append(server.cpu_seconds())
         found += set(re.findall(way.identifier, page))
         address = way.follow(page, len(times))
     fifth = max(1, len(times) // 5)
-    first, last = (statistics.median(some) * 1000 for some in (times[:fifth], times[-fifth:]))
-    early, end, cpu = max(held[:fifth]), held[-1], server.cpu_seconds() - began
-    print(f"{name:<22}{sum(times):>8.1f}{cpu:>8.1f}{first:>18.0f}{last:>7.0f}{early:>12.0f}{end:>7.0f}", flush=True)
+    costs = [(after - before) * 1000 for before, after in pairwise(worked)]
+    first, last = statistics.median(costs[:fifth]), statistics.median(costs[-fifth:])
+    early, end, cpu = max(held[:fifth]), held[-1], worked[-1] - worked[0]
+    print(f"{name:<22}{sum(times):>8.1f}{cpu:>8.1f}{first:>22.0f}{last:>7.0f}{early:>12.0f}{end:>7.0f}", flush=True)
     bounds = {
         f"{len(found)} datasets, {len(set(found))} different": len(found) == len(set(found)) == size,
         f"more than {MINUTES} minutes": sum(times) <= MINUTES * 60,
