@@ -126,7 +126,8 @@ def test_nothing_leads_to_what_a_place_does_without(
 
 def test_a_room_that_a_place_may_do_without_closes_whole(standing: SimpleNamespace, db: None) -> None:
     """No address of a room stands outside the routes of its part."""
-    of_places = [row for row in ROWS if row["name"] != "catalogue:all_datasets"]  # it leaves out those that do without
+    of_site = {"/datos/catalogo/", "/catalog.ttl", "/catalog.atom", "/oai"}  # they leave out those that do without
+    of_places = [row for row in ROWS if asked(row, standing)[0] not in of_site]
     of_rooms = [(row["name"].partition(":")[0], asked(row, standing)[0]) for row in of_places]
 
     nobody(f"{url} is not of the part {room}" for room, url in of_rooms if room in PARTS and not _is_of(url, room))

@@ -31,7 +31,7 @@ PART = Part(
     "catalogue",
     _("Open data"),
     _("Publish datasets with their quality, and learn which data people ask for."),
-    ("datos", "capas", "versiones-de-datos", "planes-de-publicacion", *inventory.ROUTES),
+    ("datos", "capas", "catalog", "oai", "versiones-de-datos", "planes-de-publicacion", *inventory.ROUTES),
     lambda place: place.datasets.exists() or place.publication_plans.exists() or inventory.holds_inventory(place),
 )
 
