@@ -16,7 +16,7 @@ def read_range(header: str, size: int) -> range | None:
     unit, _sign, listed = header.strip(" \t").partition("=")
     if unit.lower() != "bytes" or len(header) > _LONGEST or not size:
         return None
-    asked = [_read_one(one, size) for each in listed.split(",") if (one := each.strip(" \t"))]
+    asked = [_read_one(text, size) for each in listed.split(",") if (text := each.strip(" \t"))]
     if not asked or None in asked:
         return None
     first, *others = sorted(filter(None, asked), key=lambda one: one.start) or [range(0)]

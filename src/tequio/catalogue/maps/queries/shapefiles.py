@@ -213,7 +213,7 @@ def _write_shapefiles(version: Version, survey: _Survey, rows: Rows, folder: Pat
 
 def _choose_shape(survey: _Survey, kind: str) -> int:
     points = shapefile.MULTIPOINT if survey.has_multipoints else shapefile.POINT
-    return {_POINTS: points, _LINES: shapefile.POLYLINE, _AREAS: shapefile.POLYGON}[kind]
+    return int({_POINTS: points, _LINES: shapefile.POLYLINE, _AREAS: shapefile.POLYGON}[kind])
 
 
 def _open_writer(path: Path, version: Version, shape: int) -> shapefile.Writer:
