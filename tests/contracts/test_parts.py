@@ -127,6 +127,7 @@ def test_nothing_leads_to_what_a_place_does_without(
 def test_a_room_that_a_place_may_do_without_closes_whole(standing: SimpleNamespace, db: None) -> None:
     """No address of a room stands outside the routes of its part."""
     of_site = {"/datos/catalogo/", "/catalog.ttl", "/catalog.atom", "/oai"}  # they leave out those that do without
+    of_site.add("/api/3/action/package_search")
     of_places = [row for row in ROWS if asked(row, standing)[0] not in of_site]
     of_rooms = [(row["name"].partition(":")[0], asked(row, standing)[0]) for row in of_places]
 

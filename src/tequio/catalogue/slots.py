@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.catalogue.ckan.slots import fill_ckan
+from tequio.catalogue.ckan import slots as ckan
 from tequio.catalogue.erasure import slots as erasure
 from tequio.catalogue.explorer import slots as explorer
 from tequio.catalogue.finding.slots import fill_finding
@@ -31,7 +31,16 @@ PART = Part(
     "catalogue",
     _("Open data"),
     _("Publish datasets with their quality, and learn which data people ask for."),
-    ("datos", "capas", "catalog", "oai", "versiones-de-datos", "planes-de-publicacion", *inventory.ROUTES),
+    (
+        "datos",
+        "capas",
+        "catalog",
+        "oai",
+        "versiones-de-datos",
+        "planes-de-publicacion",
+        *inventory.ROUTES,
+        *ckan.ROUTES,
+    ),
     lambda place: place.datasets.exists() or place.publication_plans.exists() or inventory.holds_inventory(place),
 )
 
@@ -46,7 +55,7 @@ def fill() -> None:
     fill_finding()
     fill_harvest()
     fill_usage()
-    fill_ckan()
+    ckan.fill_ckan()
     machines.fill_machines()
     route.fill_route()
     inventory.fill_inventory()

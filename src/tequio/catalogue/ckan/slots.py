@@ -8,6 +8,8 @@ from tequio.catalogue.harvest.queries.choosing import searches
 from tequio.kit import clock
 from tequio.people.models import Jurisdiction
 
+ROUTES = ("api", "dataset", "organization", "group")
+
 
 def fill_ckan() -> None:
     """Speak in the slots of the subjects below."""
