@@ -67,13 +67,15 @@ def only_loopback(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture(autouse=True)
 def forgetful() -> Iterator[None]:
-    """Let no test inherit the site's name, what its places do without, its datasets, or the last page's language."""
+    """Let no test inherit the site's name, what its places do without, its datasets, their readers, or a language."""
     from tequio.catalogue.ckan.queries.roster import forget_roster
     from tequio.catalogue.finding.queries.searching import forget_index
+    from tequio.catalogue.usage import counters
     from tequio.kit import part
     from tequio.record import queries
 
     part._UNUSED.clear()
+    counters._readers.clear()
     forget_index()
     forget_roster()
     queries.forget_site()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from html.parser import HTMLParser
@@ -16,7 +17,9 @@ from django.urls import resolve, reverse
 
 from tequio.kit import part
 from tequio.kit.heard import Heard
+from tequio.kit.ids import PUBLIC_ID
 from tequio.people import actions
+from tequio.people.models import Jurisdiction
 from tequio.portal import index, reactions
 from tequio.record import queries as record
 from tests.contracts.test_pages import ROWS, asked, session
@@ -30,6 +33,9 @@ ROLES = ("anonymous", "liaison", "coordination")
 DESK = "portal:desk"
 PARTS = {one.code: one for one in part.every_part()}
 Page = tuple[str, str]  # who asks, and for which address
+# What tells of the datasets of all places; the page of addresses for programs, `connect_all`, tells of none.
+OF_SITE = {f"catalogue:{name}" for name in ("all_datasets", "catalog", "atom", "oai", "ckan", "layers_list")}
+DCAT = "catalogue:dcat"  # a file, though it may end in .xml
 LEADING = {"href", "action", "src", "hx-get", "hx-post"}
 
 
@@ -74,7 +80,8 @@ def crawled(standing: SimpleNamespace) -> dict[Page, set[str]]:
     for row in ROWS:
         opens = [role for role in ROLES if row["method"] == "GET" and row[role] == "200"]
         url = _address(row, standing)
-        if opens and urlsplit(url).path.endswith(("/", ".xml", ".atom")) and (opens[-1], url) not in found:
+        is_page = urlsplit(url).path.endswith(("/", ".xml", ".atom")) and row["name"] != DCAT
+        if opens and is_page and (opens[-1], url) not in found:
             told = [read_page(standing, (role, url))[1] for role in (opens if row["name"] == DESK else opens[-1:])]
             found |= {(role, url): set().union(*told) for role in opens}
     return found
@@ -126,12 +133,34 @@ def test_nothing_leads_to_what_a_place_does_without(
 
 def test_a_room_that_a_place_may_do_without_closes_whole(standing: SimpleNamespace, db: None) -> None:
     """No address of a room stands outside the routes of its part."""
-    of_site = {"/datos/catalogo/", "/catalog.ttl", "/catalog.atom", "/oai"}  # they leave out those that do without
-    of_site.add("/api/3/action/package_search")
-    of_places = [row for row in ROWS if asked(row, standing)[0] not in of_site]
-    of_rooms = [(row["name"].partition(":")[0], asked(row, standing)[0]) for row in of_places]
+    of_rooms = [(row["name"].partition(":")[0], asked(row, standing)[0]) for row in ROWS if not _is_of_site(row)]
 
     nobody(f"{url} is not of the part {room}" for room, url in of_rooms if room in PARTS and not _is_of(url, room))
+
+
+def _is_of_site(row: dict[str, str]) -> bool:
+    return row["name"] in (*OF_SITE, "catalogue:connect_all") and "{jurisdiction" not in str(row)
+
+
+def test_what_tells_of_the_whole_site_leaves_out_a_place_that_does_without(standing: SimpleNamespace, db: None) -> None:
+    names = {_address(row, standing): row["name"] for row in ROWS if _is_of_site(row)}
+    telling = {name for url, name in names.items() if b"/nl/datos/" in _read_file(url)}
+    assert telling == OF_SITE
+
+    switch_off(standing, "catalogue")
+
+    nobody(f"{url} still leads there" for url in names if re.search(rb"/nl/(datos|capas)/", _read_file(url)))
+
+
+@pytest.mark.parametrize("slug", ["oai", "catalog", "dataset", "group", "organization", "capas"])
+def test_a_place_keeps_its_addresses_though_its_name_became_a_word_of_a_room(
+    standing: SimpleNamespace, db: None, slug: str
+) -> None:
+    paths = {url for row in ROWS if (url := urlsplit(asked(row, standing)[0]).path).startswith("/nl/")}
+    Jurisdiction.objects.filter(slug="nl").update(slug=slug)
+
+    nobody(one for one in paths if resolve(f"/{slug}{one[3:]}").view_name != resolve(one).view_name)
+    assert Client().get(f"/{slug}")["Location"] == f"/{slug}/"
 
 
 def test_programs_read_the_same_of_what_a_place_does_without(standing: SimpleNamespace, db: None) -> None:
@@ -143,6 +172,8 @@ def test_programs_read_the_same_of_what_a_place_does_without(standing: SimpleNam
         if row["method"] == "GET" and row["anonymous"] == "200" and not row["name"].endswith("xlsx")
     }
     files = [url for url in sorted(urls) if part.find_part(url) and urlsplit(url).path.endswith((".json", ".csv"))]
+    below = re.compile(rf"/nl/datos/{PUBLIC_ID}/.*\.(jsonld|xml|geojson|mvt|svg|parquet|shp\.zip)")
+    files += filter(below.fullmatch, sorted(urls))
     files += [reverse(name) for name in sorted(of_parts)]
     before = {url: _read_file(url) for url in files}
 

@@ -15,6 +15,7 @@ from tequio.catalogue.machines import slots as machines
 from tequio.catalogue.planning import slots as planning
 from tequio.catalogue.policies.datasets import can_draft_datasets
 from tequio.catalogue.queries import texts
+from tequio.catalogue.queries.places import PART_CODE
 from tequio.catalogue.route import slots as route
 from tequio.catalogue.uploads import slots as uploads
 from tequio.catalogue.usage.slots import fill_usage
@@ -28,7 +29,7 @@ from tequio.record import queries as record
 from tequio.web.lists import SHAPES
 
 PART = Part(
-    "catalogue",
+    PART_CODE,
     _("Open data"),
     _("Publish datasets with their quality, and learn which data people ask for."),
     (

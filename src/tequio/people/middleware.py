@@ -61,12 +61,12 @@ class WhoAndWhereMiddleware:
             timezone.activate(ZoneInfo(place.time_zone))
             request.jurisdiction = place  # type: ignore[attr-defined]
             place_at_hand.set(place)
-            if not (_is_for_programs(request.path) or "token" in kwargs or leads_on(request.path)):
+            if not (_is_file(request.path) or "token" in kwargs or leads_on(request.path)):
                 return _refuse_part(request, place)
         return None
 
 
-def _is_for_programs(path: str) -> bool:
+def _is_file(path: str) -> bool:
     """Tell whether an address is that of a file. These go on, as /api/v1 does: what was published can be verified."""
     return not path.endswith("/")
 

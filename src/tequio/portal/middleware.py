@@ -25,7 +25,6 @@ from tequio.kit.build import identify_build
 from tequio.people.queries import Visitor
 from tequio.portal.queries.told import Told, list_zones, told_by
 from tequio.record import queries as record
-from tequio.web.cors import share_answer
 
 # A page made while a fact commits may show it under the older tag; such a page is forgotten after this many seconds,
 # and its tag no longer matches anyhow.
@@ -65,7 +64,7 @@ class RecordCacheMiddleware:
         if _ANY not in request.headers.get("If-None-Match", ""):
             unchanged = get_conditional_response(request, etag=tag)
             if unchanged is not None:
-                return share_answer(unchanged) if hasattr(view, "is_open_to_programs") else unchanged
+                return unchanged
         found = caches["pages"].get(_cache_key(request, tag))
         if found is None:
             return None

@@ -7,12 +7,21 @@ from collections.abc import Callable
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.middleware.gzip import GZipMiddleware
-from django.utils.translation import gettext as _
 
 from tequio.kit.policy import Denied
 from tequio.web import excel
+from tequio.web.cors import share_answer
 from tequio.web.page import page
-from tequio.web.problems import Gone, Unavailable, answer_problem, is_for_programs
+from tequio.web.problems import (
+    Gone,
+    Unavailable,
+    accepts_page,
+    answer_problem,
+    find_readers,
+    is_for_programs,
+    wants_problem,
+)
+from tequio.web.views import not_found
 
 _OF_TEXT = (
     "text/",
@@ -25,7 +34,7 @@ _OF_TEXT = (
 
 
 class RefusalMiddleware:
-    """Answer a Denied, wherever it was raised, with the page that says why."""
+    """Answer a Denied, wherever it was raised, with the page that says why; share all answers of an open address."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
@@ -33,17 +42,16 @@ class RefusalMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         # No address holds a NUL, and PostgreSQL refuses to look for one.
         if "\0" in request.path or "%00" in request.META.get("QUERY_STRING", ""):
-            if is_for_programs(request):
-                return answer_problem(404, _("There is nothing public here"))
-            return page(request, "404.html", status=404)
-        return self.get_response(request)
+            return not_found(request)
+        response = self.get_response(request)
+        return share_answer(response) if request.resolver_match and find_readers(request) else response
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         """Turn a Denied into a 403, what is Gone into a 410, and what is Unavailable into a 503."""
         if isinstance(exception, Unavailable):
             return _answer_unavailable(request, exception)
         if isinstance(exception, Gone):
-            if is_for_programs(request) or request.path.endswith(".json"):
+            if wants_problem(request) or request.path.endswith(".json"):
                 return answer_problem(410, exception.title, exception.detail)
             return page(request, exception.template, status=410, title=exception.title, **exception.context)
         if isinstance(exception, Denied):
@@ -52,7 +60,7 @@ class RefusalMiddleware:
 
 
 def _answer_unavailable(request: HttpRequest, why: Unavailable) -> HttpResponse:
-    if is_for_programs(request) or "text/html" not in request.headers.get("Accept", "text/html"):
+    if is_for_programs(request) or not accepts_page(request):
         answer = answer_problem(503, why.title, why.detail)
     else:
         answer = page(request, "web/unavailable.html", status=503, why=why)

@@ -3,12 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from enum import Enum, auto
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.urls import Resolver404, resolve
 
 MEDIA_TYPE = "application/problem+json"
-_HARVESTED = (".ttl", ".rdf", ".xml", ".jsonld", ".atom", "/oai", ".mvt", "/teselas.json")
+
+
+class Readers(Enum):
+    """Whom an open address is for; `web/cors.py` writes it on the view."""
+
+    PROGRAMS = auto()
+    ALL = auto()
 
 
 class Gone(Exception):
@@ -27,10 +35,28 @@ class Unavailable(Exception):
         self.title, self.detail, self.seconds = title, detail, seconds
 
 
+def find_readers(request: HttpRequest) -> Readers | None:
+    """Return whom the address of a request is open to; None for a page, and for what is no address."""
+    try:
+        match = request.resolver_match or resolve(request.path_info)
+    except Resolver404:
+        return None
+    return getattr(match.func, "readers", None)
+
+
 def is_for_programs(request: HttpRequest) -> bool:
     """Tell whether an address is one that only programs ask for: no error of it is a page."""
-    is_api = request.path.startswith("/api/") and request.path != "/api/"
-    return is_api or request.path.endswith(_HARVESTED) or request.path.split("/")[2:3] in (["capas"], ["api"])
+    return (request.path.startswith("/api/") and request.path != "/api/") or find_readers(request) == Readers.PROGRAMS
+
+
+def accepts_page(request: HttpRequest) -> bool:
+    """Tell whether whoever asks names HTML among what it takes, as browsers do, or names nothing."""
+    return "text/html" in request.headers.get("Accept", "text/html")
+
+
+def wants_problem(request: HttpRequest) -> bool:
+    """Tell whether a refusal is to be a problem: at an address for programs, or for a program at an open one."""
+    return is_for_programs(request) or (find_readers(request) is not None and not accepts_page(request))
 
 
 def answer_problem(status: int, title: str, detail: str = "", errors: Sequence[Any] = ()) -> HttpResponse:

@@ -8,7 +8,6 @@ from typing import Any
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.utils import translation
-from django.utils.cache import get_conditional_response
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.explorer import exports, queries
@@ -23,16 +22,12 @@ from tequio.tables.query.question import Question
 from tequio.tables.query.refused import Refused
 from tequio.tables.query.serving import etag
 from tequio.tables.query.writing import encode_json
+from tequio.web.conditions import tag_answer
 from tequio.web.downloads import TYPES
 from tequio.web.problems import answer_problem
 
 # Whoever keeps an answer asks again each time: its version may have been withdrawn or erased.
-HEADERS = {
-    "Access-Control-Allow-Origin": "*",
-    "Access-Control-Expose-Headers": "ETag",
-    "Cache-Control": "no-cache",
-    "X-Robots-Tag": "noindex, nofollow",
-}
+HEADERS = {"Cache-Control": "no-cache", "X-Robots-Tag": "noindex, nofollow"}
 _STATUS = {"busy": 503, "no-version": 503}
 
 
@@ -71,10 +66,7 @@ def _write_address(request: HttpRequest) -> str:
 
 
 def _send_answer(request: HttpRequest, written: Written) -> HttpResponse:
-    answer = HttpResponse(written.content, content_type=TYPES["json"], headers={**HEADERS, "ETag": written.tag})
-    answer = get_conditional_response(request, written.tag, response=answer) or answer
-    answer["Access-Control-Allow-Origin"] = "*"
-    return answer
+    return tag_answer(request, HttpResponse(written.content, content_type=TYPES["json"], headers=HEADERS), written.tag)
 
 
 def _tell_answer(request: HttpRequest, version: Version, wish: Wish, question: Question) -> dict[str, Any]:

@@ -15,6 +15,7 @@ from django.utils import translation
 from tequio.catalogue.explorer.answering import answer_version, send_kept
 from tequio.catalogue.explorer.queries import find_readable
 from tequio.catalogue.views.asked import VERSION
+from tequio.web.cors import share_answer
 from tequio.web.problems import Unavailable
 
 _ADDRESS = re.compile(rf"{VERSION}/tabla\.json")
@@ -53,4 +54,4 @@ def _answer_early(request: HttpRequest, place: str, public_id: str, number: str)
             answer = answer_version(request, version)
     for name, value in {**_HEADERS, "Content-Length": str(len(answer.content))}.items():
         answer.setdefault(name, value)
-    return answer
+    return share_answer(answer)

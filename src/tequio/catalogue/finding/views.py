@@ -20,6 +20,7 @@ from tequio.catalogue.finding.vocab import BEST, INSTITUTION, NEWEST, NO, ORDERS
 from tequio.catalogue.models import Dataset, Series
 from tequio.catalogue.policies.datasets import can_draft_datasets, can_set_rules
 from tequio.catalogue.queries.datasets import datasets_for
+from tequio.catalogue.queries.places import keeps_catalogue
 from tequio.catalogue.vocab import State
 from tequio.kit import words
 from tequio.kit.clock import now
@@ -56,7 +57,7 @@ def search_place(request: Request) -> HttpResponse:
 def search_site(request: Request) -> HttpResponse:
     """Search the datasets of all places that keep a catalogue."""
     known = Jurisdiction.objects.filter(slug__in=list(provide_index(now()).facets.get(PLACE, ())))
-    places = {one.slug: one.name for one in known if "catalogue" not in one.unused_parts}
+    places = {one.slug: one.name for one in known if keeps_catalogue(one)}
     return page(request, "catalogue/finding/datasets.html", **_answer_search(request, places, {PLACE: places}))
 
 

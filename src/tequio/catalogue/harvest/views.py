@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 
 from django.conf import settings
 from django.http import Http404, HttpResponse, HttpResponseBase
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, redirect
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -18,16 +18,17 @@ from tequio.catalogue.harvest.exports.atom import write_feed
 from tequio.catalogue.harvest.exports.dcat import write_catalogue, write_dataset
 from tequio.catalogue.harvest.exports.linked import write_graph
 from tequio.catalogue.harvest.forms import FILTERS, read_paging
-from tequio.catalogue.harvest.queries.choosing import choose_datasets, keeps_catalogue
+from tequio.catalogue.harvest.queries.choosing import choose_dataset
 from tequio.catalogue.harvest.queries.describing import describe_datasets
 from tequio.catalogue.harvest.queries.listing import Catalogue, Page, list_new_versions, read_page
 from tequio.catalogue.harvest.vocab import PER_PAGE, SYNTAXES
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.queries.datasets import datasets
-from tequio.catalogue.views.sending import check_conditions, mark_open
+from tequio.catalogue.queries.places import keeps_catalogue
 from tequio.catalogue.vocab import State
 from tequio.kit.clock import now
-from tequio.people.queries import Request
+from tequio.people.queries import Request, jurisdiction_by_slug
+from tequio.web.conditions import tag_answer
 from tequio.web.cors import READING, open_to_programs
 from tequio.web.problems import Gone, answer_problem
 
@@ -53,7 +54,7 @@ def download_catalogue(request: Request, ending: str) -> HttpResponseBase:
 @open_to_programs
 def download_dcat(request: Request, public_id: str, ending: str = "jsonld") -> HttpResponseBase:
     """Describe a dataset in DCAT-AP."""
-    found = choose_datasets(request.jurisdiction, with_withdrawn=True).filter(public_id=public_id)
+    found = choose_dataset(request.jurisdiction, public_id)
     with translation.override(settings.LANGUAGE_CODE):
         for told in describe_datasets(found):
             _refuse_withdrawn(told.dataset)
@@ -87,7 +88,9 @@ def follow_dataset(request: Request, public_id: str) -> HttpResponseBase:
 
 @partial(open_to_programs, methods=(*READING, "POST"))
 def answer_harvester(request: Request) -> HttpResponseBase:
-    """Answer in OAI-PMH."""
+    """Answer in OAI-PMH. A place that was called `oai` before that word was taken is still found without its slash."""
+    if request.get_full_path() == "/oai" and request.method in READING and jurisdiction_by_slug("oai"):
+        return redirect("/oai/")
     catalogue = _find_catalogue(request)
     with translation.override(settings.LANGUAGE_CODE):
         body = answer_verb(catalogue, request.POST if request.method == "POST" else request.GET, now())
@@ -123,7 +126,5 @@ def _link_pages(request: Request, url: str, page: Page, number: int) -> dict[str
 def _answer_openly(request: Request, body: bytes, media_type: str) -> HttpResponseBase:
     """Answer under a weak tag: the hour at which OAI-PMH answered is no change."""
     tag = hashlib.sha256(_DATED.sub(b"", body, count=1)).hexdigest()[:32]
-    unchanged = None if request.method == "POST" else check_conditions(request, tag)
-    answer = mark_open(unchanged or HttpResponse(body, content_type=f"{media_type}; charset=utf-8"), tag)
-    answer["ETag"], answer["Content-Language"] = f'W/"{tag}"', settings.LANGUAGE_CODE
-    return answer
+    headers = {"Cache-Control": "public, no-cache", "Content-Language": settings.LANGUAGE_CODE}
+    return tag_answer(request, HttpResponse(body, f"{media_type}; charset=utf-8", headers=headers), f'W/"{tag}"')

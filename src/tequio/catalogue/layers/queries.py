@@ -13,11 +13,11 @@ from tequio.catalogue.layers.vocab import ALL_PLACES, MOST_LAYERS
 from tequio.catalogue.maps.queries import Box, Layer, make_layer
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.datasets import public_versions
+from tequio.catalogue.queries.places import choose_places, keeps_catalogue
 from tequio.catalogue.vocab import MAP_ROLES, Role, State
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import jurisdiction_by_slug
 
-_PART = "catalogue"
 _IN_FORCE = Q(dataset__current=F("pk"))
 
 
@@ -42,15 +42,14 @@ def find_service(slug: str) -> Service | None:
     if slug == ALL_PLACES:
         return Service(slug, None)
     place = jurisdiction_by_slug(slug)
-    return Service(slug, place) if place and _PART not in place.unused_parts else None
+    return Service(slug, place) if place and keeps_catalogue(place) else None
 
 
 def _served_versions(service: Service) -> QuerySet[Version]:
     found = public_versions().defer("quality", "changes")
     if service.place:
         return found.filter(dataset__jurisdiction=service.place)
-    places = Jurisdiction.objects.values_list("pk", "unused_parts")
-    return found.exclude(dataset__jurisdiction__in=[key for key, unused in places if _PART in unused])
+    return found.filter(dataset__jurisdiction__in=choose_places(None))
 
 
 def find_served(service: Service, public_id: str, number: int | None) -> Version | None:

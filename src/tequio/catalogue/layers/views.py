@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import wraps
 
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
-from django.utils.cache import get_conditional_response, patch_vary_headers
+from django.utils.cache import patch_vary_headers
 from django.utils.translation import gettext as _
-from django.views.decorators.csrf import csrf_exempt
 
 from tequio.catalogue.layers import queries, vocab
 from tequio.catalogue.layers.exports import documents, features, openapi
@@ -19,37 +18,26 @@ from tequio.catalogue.maps.queries import Layer, bound_layer, find_layer, match_
 from tequio.catalogue.queries.datasets import has_rows
 from tequio.kit.canonical import hash_text
 from tequio.kit.clock import now
-from tequio.web.problems import Unavailable, answer_problem
+from tequio.web.conditions import tag_answer
+from tequio.web.cors import open_to_programs
+from tequio.web.problems import answer_problem
 
 View = Callable[..., HttpResponse]
-_METHODS = "GET, HEAD, OPTIONS"
 # Whoever keeps an answer asks again each time: its version may have been withdrawn or erased.
-_HEADERS = {
-    "Access-Control-Allow-Origin": "*",
-    "Access-Control-Expose-Headers": "ETag, Retry-After",
-    "Allow": _METHODS,
-    "Cache-Control": "no-cache",
-    "X-Robots-Tag": "noindex, nofollow",
-}
-_PREFLIGHT = {"Access-Control-Allow-Methods": _METHODS, "Access-Control-Allow-Headers": "*"}
+_HEADERS = {"Cache-Control": "no-cache", "X-Robots-Tag": "noindex, nofollow"}
 
 
 class _TakenBack(Exception):
     """The version that is asked for was withdrawn or erased."""
 
 
-def serve_layers(view: View, known: Sequence[str]) -> View:
+def serve_layers(view: View, known: Sequence[str]) -> Callable[..., HttpResponseBase]:
     """Return a view that is given its service and what is asked, by the parameters that are `known` to it."""
 
-    @csrf_exempt
+    @open_to_programs
     @wraps(view)
     def answer(request: HttpRequest, place: str, **named: str) -> HttpResponse:
-        if request.method == "OPTIONS":
-            response = HttpResponse(status=204, headers=_PREFLIGHT)
-        elif request.method in ("GET", "HEAD"):
-            response = _answer_reading(view, known, request, place, named)
-        else:
-            response = answer_problem(405, _("Layers are only read"))
+        response = _answer_reading(view, known, request, place, named)
         for header, value in _HEADERS.items():
             response[header] = value
         patch_vary_headers(response, ["Accept"])
@@ -72,11 +60,6 @@ def _answer_reading(
     except _TakenBack:
         says = _("Begin again without “version” and “after”, to read the one in force.")
         return answer_problem(410, _("This version was withdrawn"), says)
-    except Unavailable as why:
-        response = answer_problem(503, why.title, why.detail)
-        if why.seconds:
-            response["Retry-After"] = str(why.seconds)
-        return response
 
 
 def show_service(request: HttpRequest, service: Service, asked: Asked) -> HttpResponse:
@@ -162,6 +145,5 @@ def _is_person(request: HttpRequest) -> bool:
 
 def _send_text(request: HttpRequest, text: str, media_type: str = vocab.JSON, stamp: str = "") -> HttpResponse:
     """Answer with an object of JSON; `stamp` is a first member that its tag leaves out."""
-    tag = f'W/"{hash_text(text)[:32]}"'
-    whole = HttpResponse(f"{{{stamp}{text[1:]}", content_type=media_type, headers={"ETag": tag})
-    return get_conditional_response(request, tag, response=whole) or whole
+    whole = HttpResponse(f"{{{stamp}{text[1:]}", content_type=media_type)
+    return tag_answer(request, whole, f'W/"{hash_text(text)[:32]}"')

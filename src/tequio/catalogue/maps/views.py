@@ -26,12 +26,12 @@ from tequio.catalogue.maps.tiles import describe_tiles, frame_tiles
 from tequio.catalogue.maps.vocab import DEEPEST, LISTED, NO_AMOUNT
 from tequio.catalogue.models import Version
 from tequio.catalogue.views.asked import find_rows
-from tequio.catalogue.views.sending import check_conditions, mark_open, open_to_programs, send_copy, send_file
+from tequio.catalogue.views.sending import check_conditions, mark_open, send_copy, send_file
 from tequio.kit.canonical import hash_text
-from tequio.kit.part import leads_on
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.tables.query.question import Question, Sort
+from tequio.web.cors import open_to_all, open_to_programs
 from tequio.web.page import page
 from tequio.web.problems import answer_problem
 
@@ -104,21 +104,18 @@ def _list_places(layer: Layer, fields: list[Field], amount: Field | None) -> dic
     return {"shown": shown, "rows": rows}
 
 
-@open_to_programs
+@open_to_all
 def download_geojson(request: Request, public_id: str, number: str) -> HttpResponseBase:
     """Hand over the rows of a version with their places."""
-    version = find_rows(request, public_id, number)
-    layer = find_layer(version)
-    if layer is None:
-        raise Http404
-    name = f"{version.dataset.slug}-v{number}.geojson"
+    layer = _require_layer(request, public_id, number)
+    name = f"{layer.version.dataset.slug}-v{number}.geojson"
     return send_copy(request, exports.provide_geojson(layer), name=name, media_type="application/geo+json")
 
 
-@open_to_programs
+@open_to_all
 def download_shapefile(request: Request, public_id: str, number: str) -> HttpResponseBase:
     """Hand over the same as Shapefiles in a ZIP."""
-    layer = _find_offered(request, public_id, number)
+    layer = _require_layer(request, public_id, number)
     if not (path := provide_shapefile(layer)):
         return answer_problem(422, "Unprocessable Content", explain_too_large())
     return send_copy(
@@ -126,17 +123,17 @@ def download_shapefile(request: Request, public_id: str, number: str) -> HttpRes
     )
 
 
-def _find_offered(request: Request, public_id: str, number: str) -> Layer:
-    layer = find_layer(find_rows(request, public_id, number)) if leads_on(request.path) else None
+def _require_layer(request: Request, public_id: str, number: str) -> Layer:
+    layer = find_layer(find_rows(request, public_id, number))
     if layer is None:
         raise Http404
     return layer
 
 
-@open_to_programs
+@open_to_all
 def download_picture(request: Request, public_id: str, number: str) -> HttpResponseBase:
     """Hand over the drawing of the map's page as a file that stands alone."""
-    layer = _find_offered(request, public_id, number)
+    layer = _require_layer(request, public_id, number)
     told = _draw_asked(request, layer, make_fields(layer.told))
     if not told["drawing"].get("placed"):
         raise Http404
@@ -154,7 +151,7 @@ def _send_made(request: Request, made: bytes, **told: str) -> HttpResponseBase:
 @open_to_programs
 def show_tilejson(request: Request, public_id: str, number: str) -> HttpResponseBase:
     """Say where the tiles of a version are, and what they hold."""
-    layer = _find_offered(request, public_id, number)
+    layer = _require_layer(request, public_id, number)
     told = describe_tiles(layer, _locate_tiles(request, layer.version))
     tag = hash_text(json.dumps([told, layer.version.sha256, name_tiles(layer)]))[:32]
     return check_conditions(request, tag) or mark_open(JsonResponse(told | frame_tiles(bound_places(layer)[0])), tag)
@@ -163,7 +160,7 @@ def show_tilejson(request: Request, public_id: str, number: str) -> HttpResponse
 @open_to_programs
 def send_tile(request: Request, public_id: str, number: str, z: str, x: str, y: str) -> HttpResponseBase:
     """Answer with a tile, made for this request: none is kept."""
-    layer, tile = _find_offered(request, public_id, number), Tile(int(z), int(x), int(y))
+    layer, tile = _require_layer(request, public_id, number), Tile(int(z), int(x), int(y))
     if not tile.is_in_world:
         return answer_problem(404, "No such tile", f"z goes from 0 to {DEEPEST}; x and y from 0 to 2^z - 1.")
     is_packed = bool(_GZIP.search(request.headers.get("Accept-Encoding", "")))

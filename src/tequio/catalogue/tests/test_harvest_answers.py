@@ -123,7 +123,7 @@ def test_only_what_is_public_leaves(world: SimpleNamespace) -> None:
     assert world.browser.get(f"/nl/datos/{draft.public_id}/versiones.atom").status_code == 404
     Jurisdiction.objects.update(unused_parts=["catalogue"])
     assert not any(leaky.public_id in Client().get(one).text for one in of_site)
-    assert {Client().get(one).status_code for one in addresses[len(of_site) :]} == {404}
+    assert [one for one in addresses[len(of_site) :] if Client().get(one).status_code != 404] == [f"{below}dcat.xml"]
     assert ask("verb=ListSets")[2].get("code") == "noSetHierarchy"
 
 
@@ -145,7 +145,9 @@ def test_what_cannot_be_read_is_refused_with_a_problem(world: SimpleNamespace) -
     wrong = ("page=0", "page=٣", f"page={'9' * 5000}", "after=x", "after=0000000000", "q=a&q=b", "fq=nada:(")
     times = ("ayer", "0001-01-01T00:00:00%2B05:00", "%ED%A0%80")
     expected = {f"/catalog.ttl?{one}": 400 for one in (*wrong, *(f"modified_since={one}" for one in times))}
-    expected |= dict.fromkeys(("/catalog.xml?q=%00", "/nadie/catalog.ttl", "/nadie/oai", "/nl/datos/x/dcat.ttl"), 404)
+    expected |= dict.fromkeys(
+        ("/catalog.xml?q=%00", "/nadie/catalog.ttl", "/nadie/oai", "/nl/datos/0000000000/dcat.ttl"), 404
+    )
     for address, status in expected.items():
         answer = Client().get(address)
         assert (answer.status_code, answer["Content-Type"]) == (status, "application/problem+json"), address

@@ -271,7 +271,7 @@ def test_any_page_may_read_it_and_ask_whether_it_changed(client, wells) -> None:
         assert answer["Access-Control-Allow-Origin"] == again["Access-Control-Allow-Origin"] == "*"
         assert (answer["Cache-Control"], bool(answer.cookies)) == ("no-cache", False)
         assert {"Accept", "Accept-Language"} <= set(answer["Vary"].split(", "))
-        assert client.options(address)["Access-Control-Allow-Headers"] == "*"
+        assert "*" in client.options(address)["Access-Control-Allow-Headers"].split(", ")
 
 
 def test_a_person_is_led_to_the_maps(client, wells) -> None:

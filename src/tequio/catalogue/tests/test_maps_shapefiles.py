@@ -130,7 +130,7 @@ def test_only_a_map_that_stands_offers_one(world: SimpleNamespace, at: datetime)
     ]
     assert (offered, get(parks).status_code, get(plain).status_code) == ([[True] * 2, [False] * 2], 200, 404)
     Jurisdiction.objects.update(unused_parts=["catalogue"])
-    assert get(parks).status_code == 404
+    assert get(parks).status_code == 200
     Jurisdiction.objects.update(unused_parts=[])
 
     erase_version(version=parks, reason="Tenía datos personales.", **world.by)

@@ -180,13 +180,13 @@ def test_a_layer_without_places_has_empty_tiles_and_a_table_has_none(client, wor
     assert [client.get(locate(one, 0)).status_code for one in (empty, table)] == [204, 404]
 
 
-def test_nothing_is_left_of_what_is_taken_back_or_where_a_place_has_no_catalogue(client, world, layer, at) -> None:
+def test_nothing_is_left_of_what_is_taken_back_but_all_where_a_place_has_no_catalogue(client, world, layer, at) -> None:
     named = [reverse(f"catalogue:{name}", args=layer.address) for name in ("tilejson", "map_picture")]
     tags = {one: client.get(one)["ETag"] for one in (locate(layer, 0), *named)}
     places = type(layer.dataset.jurisdiction).objects
 
     places.update(unused_parts=["catalogue"])
-    assert [client.get(one).status_code for one in tags] == [404] * 3
+    assert [client.get(one).status_code for one in tags] == [200] * 3
     places.update(unused_parts=[])
     withdraw_version(version=layer, reason="Los montos eran de otro año.", actor=world.liaison, at=at)
 

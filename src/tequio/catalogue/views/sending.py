@@ -14,21 +14,20 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
-from functools import lru_cache, wraps
+from functools import lru_cache
 from io import BufferedReader
 from pathlib import Path
-from typing import Any, BinaryIO, cast
+from typing import BinaryIO, cast
 from weakref import WeakSet
 
 from django.conf import settings
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
-from django.utils.cache import get_conditional_response
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from tequio.catalogue.views.ranges import read_range
 from tequio.tables.store.files import hash_file
-from tequio.web.problems import Gone, Unavailable, answer_problem
+from tequio.web.conditions import tag_answer
+from tequio.web.problems import Unavailable, answer_problem
 from tequio.web.stalled import count_unfinished, hang_up_on_stalled
 
 SHORT = 500_000  # bytes that are always handed to the server at once
@@ -38,13 +37,6 @@ STALLED = 30.0  # seconds in which a client that still reads has taken something
 _PIECE, _FETCHED, _AGAIN = 256 * 1024, 4 * 1024 * 1024, 10
 _TURN = threading.Condition()
 _HANDED: list[int] = []  # the lengths of the ranges that the server may still hold
-_EXPOSED = "ETag, Content-Range, Accept-Ranges, Content-Length, Content-Disposition, Link, Retry-After"
-_PREFLIGHT = {
-    "Allow": "GET, HEAD, OPTIONS",
-    "Access-Control-Allow-Methods": "GET, HEAD, OPTIONS",
-    "Access-Control-Allow-Headers": "Range, If-Range, If-Match, If-None-Match, *",
-    "Access-Control-Max-Age": "86400",
-}
 
 
 class _Sending:
@@ -66,26 +58,6 @@ class _Sending:
 
 
 _SENDING: WeakSet[_Sending] = WeakSet()
-
-
-def open_to_programs(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    """Let a view answer GET and HEAD to any site's scripts; whoever asks for no page is refused with a problem."""
-
-    @require_http_methods(["GET", "HEAD", "OPTIONS"])
-    @wraps(view)
-    def answer(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if request.method == "OPTIONS":
-            return _let_read(HttpResponse(status=204, headers=_PREFLIGHT))
-        try:
-            return _let_read(view(request, *args, **kwargs))
-        except (Gone, Http404) as refusal:
-            if "text/html" in request.headers.get("Accept", "text/html"):
-                raise
-            if isinstance(refusal, Gone):
-                return answer_problem(410, refusal.title, refusal.detail)
-            return answer_problem(404, _("There is nothing public here"))
-
-    return answer
 
 
 def send_file(
@@ -123,23 +95,13 @@ def _hash_copy(path: Path, *_made: int) -> str:
 
 def check_conditions(request: HttpRequest, tag: str) -> HttpResponseBase | None:
     """Return the 304 or the 412 that a request's conditions ask for, if any."""
-    asked = HttpRequest()  # with no date to compare, RFC 9110 ignores the conditions on dates; Django does not
-    asked.method, asked.path = request.method, request.path
-    asked.META = {name: request.META.get(name, "") for name in ("HTTP_IF_MATCH", "HTTP_IF_NONE_MATCH")}
-    answer = get_conditional_response(asked, etag=f'"{tag}"')
-    if answer and answer.status_code == 412:
-        answer = answer_problem(412, "Precondition Failed", "The file has another entity tag: read it from its start.")
-    return answer and mark_open(answer, tag)
+    answer = tag_answer(request, HttpResponse(), f'"{tag}"')
+    return None if answer.status_code == 200 else mark_open(answer, tag)
 
 
 def mark_open(answer: HttpResponseBase, tag: str) -> HttpResponseBase:
-    """Let any page read an answer, and any cache keep it that asks here each time: what was erased must not live on."""
+    """Let any cache keep an answer that asks here each time: what was erased must not live on."""
     answer["ETag"], answer["Cache-Control"] = f'"{tag}"', "public, no-cache"
-    return _let_read(answer)
-
-
-def _let_read(answer: HttpResponseBase) -> HttpResponseBase:
-    answer["Access-Control-Allow-Origin"], answer["Access-Control-Expose-Headers"] = "*", _EXPOSED
     return answer
 
 

@@ -24,7 +24,7 @@ from django.views.i18n import set_language
 from tequio.kit import clock
 from tequio.web.forms import list_typed
 from tequio.web.page import closed_to_crawlers, page
-from tequio.web.problems import answer_problem, is_for_programs
+from tequio.web.problems import answer_problem, wants_problem
 from tequio.web.views import samples
 
 WORKER = settings.PACKAGE / "web" / "css" / "worker.js"
@@ -42,13 +42,15 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
 
 def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpResponse:
     """Say that there is nothing here."""
-    if is_for_programs(request):
+    if wants_problem(request):
         return answer_problem(404, _("There is nothing public here"))
     return page(request, "404.html", status=404)
 
 
 def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
     """Say that what was sent is too much or damaged. Other bad requests are nobody's who reads pages."""
+    if wants_problem(request):
+        return answer_problem(400, "Bad Request", "What was sent is too much, or damaged.")
     if isinstance(exception, RequestDataTooBig | TooManyFieldsSent | TooManyFilesSent | MultiPartParserError):
         sent_from = request.headers.get("Referer", "")
         back = sent_from if url_has_allowed_host_and_scheme(sent_from, {request.get_host()}) else ""
@@ -75,7 +77,7 @@ def _is_program(request: HttpRequest) -> bool:
     """Tell whether a request is none that a person's browser would show the answer of."""
     is_data = request.path.startswith("/api/") or request.path.endswith(".json")
     is_sent = "Tus-Resumable" in request.headers or request.headers.get("Authorization", "").startswith("Bearer ")
-    return (is_data or is_sent) and "text/html" not in request.headers.get("Accept", "")
+    return wants_problem(request) or ((is_data or is_sent) and "text/html" not in request.headers.get("Accept", ""))
 
 
 def _list_sent(request: HttpRequest) -> list[tuple[str, str]]:

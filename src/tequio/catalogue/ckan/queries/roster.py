@@ -14,9 +14,10 @@ from django.db.models.functions import Coalesce
 
 from tequio.catalogue.ckan import names
 from tequio.catalogue.ckan.vocab import GROUP_NAMES, LICENCE_IDS
-from tequio.catalogue.harvest.queries.choosing import choose_datasets, choose_places
+from tequio.catalogue.harvest.queries.choosing import choose_datasets
 from tequio.catalogue.harvest.queries.describing import describe_datasets
 from tequio.catalogue.models import Version
+from tequio.catalogue.queries.places import choose_places
 from tequio.kit.text import fold
 from tequio.people.models import Institution, Jurisdiction
 from tequio.record import queries as record

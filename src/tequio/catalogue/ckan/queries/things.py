@@ -9,11 +9,12 @@ from django.utils.translation import gettext as _
 
 from tequio.catalogue.ckan import names
 from tequio.catalogue.ckan.problems import NotFound, Withdrawn
-from tequio.catalogue.harvest.queries.choosing import choose_datasets, choose_places
+from tequio.catalogue.harvest.queries.choosing import choose_datasets
 from tequio.catalogue.harvest.queries.describing import Described, describe_datasets
 from tequio.catalogue.harvest.queries.files import File
 from tequio.catalogue.harvest.vocab import FORMATS
 from tequio.catalogue.models import Dataset
+from tequio.catalogue.queries.places import choose_places
 from tequio.catalogue.vocab import State
 from tequio.people.models import Institution, Jurisdiction
 

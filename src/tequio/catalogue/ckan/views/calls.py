@@ -11,7 +11,6 @@ from django.core.exceptions import BadRequest, SuspiciousOperation
 from django.http import HttpRequest, HttpResponse, UnreadablePostError
 from django.http.multipartparser import MultiPartParserError
 from django.utils import translation
-from django.utils.cache import get_conditional_response
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.ckan import names
@@ -19,7 +18,7 @@ from tequio.catalogue.ckan.answering.offer import ACTIONS, RECORDS
 from tequio.catalogue.ckan.fields import Sent, read_json, require_plain
 from tequio.catalogue.ckan.problems import Busy, Failure, Invalid, NotFound
 from tequio.catalogue.ckan.vocab import MOST_BYTES, TABLE
-from tequio.catalogue.harvest.queries.choosing import keeps_catalogue
+from tequio.catalogue.queries.places import keeps_catalogue
 from tequio.catalogue.usage.queries import count_answer
 from tequio.catalogue.usage.vocab import Use
 from tequio.kit.route import address_of
@@ -27,6 +26,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.queries import jurisdiction_by_slug
 from tequio.tables.query.refused import Refused
 from tequio.tables.query.writing import encode_json
+from tequio.web.conditions import tag_answer
 from tequio.web.cors import open_to_programs
 from tequio.web.problems import Unavailable
 
@@ -63,7 +63,7 @@ def _answer_call(request: HttpRequest, action: str, slug: str, sent: Sent) -> Ht
         count_answer(
             request, answer, names.read_id(result["resource_id"], [TABLE])[1], Use.CALLS, methods=("GET", "POST")
         )
-    return answer if request.method == "POST" else _tag_answer(request, answer)
+    return tag_answer(request, answer, f'"{hashlib.sha256(answer.content).hexdigest()[:32]}"')
 
 
 def _tell_failure(error: Failure | Unavailable | Refused) -> Failure:
@@ -74,11 +74,6 @@ def _tell_failure(error: Failure | Unavailable | Refused) -> Failure:
     if error.code in ("busy", "no-version"):
         return Busy(error.say(translation))
     return Invalid(next(name for code, name in _ABOUT.items() if error.code.startswith(code)), error.say(translation))
-
-
-def _tag_answer(request: HttpRequest, answer: HttpResponse) -> HttpResponse:
-    tag = answer["ETag"] = f'"{hashlib.sha256(answer.content).hexdigest()[:32]}"'
-    return get_conditional_response(request, tag, response=answer) or answer
 
 
 def _find_place(slug: str) -> Jurisdiction | None:

@@ -7,7 +7,6 @@ from dataclasses import replace
 from django.http import FileResponse, HttpResponse, HttpResponseBase
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_safe
 
 from tequio.catalogue.explorer import exports, queries
 from tequio.catalogue.explorer.answering import HEADERS, answer_version, cite_version, explain_refusal
@@ -22,6 +21,7 @@ from tequio.catalogue.views.asked import choose_ending, find_rows
 from tequio.people.queries import Request
 from tequio.tables.query.question import Question
 from tequio.tables.query.refused import Refused
+from tequio.web.cors import open_to_all, open_to_programs
 from tequio.web.downloads import TYPES
 from tequio.web.page import page
 from tequio.web.problems import answer_problem
@@ -31,13 +31,13 @@ _COSTLY, _EACH_HOUR = 200_000, 60  # cells of a file that is counted, and how ma
 _PIECE = 256 * 1024
 
 
-@require_safe
+@open_to_programs
 def answer_question(request: Request, public_id: str, number: str) -> HttpResponse:
     """Answer the question of an address as JSON, or say why its version does not (see ../middleware.py)."""
     return answer_version(request, find_rows(request, public_id, number))
 
 
-@require_safe
+@open_to_all
 def take_answer(request: Request, public_id: str, number: str, ending: str) -> HttpResponseBase:
     """Hand over all the rows or groups that an address asks for."""
     version, ending = find_rows(request, public_id, number), choose_ending(request, ending)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import datetime
+from operator import itemgetter
 from typing import Any
 
 from django.db.models import Case, DateTimeField, OuterRef, Q, QuerySet, Subquery, Value, When
@@ -11,6 +12,7 @@ from django.db.models.functions import Coalesce, Concat, Greatest
 
 from tequio.catalogue.events import datasets, versions
 from tequio.catalogue.models import Dataset
+from tequio.catalogue.queries.places import PART_CODE, choose_places
 from tequio.catalogue.vocab import State
 from tequio.kit import urn
 from tequio.kit.slot import Slot
@@ -26,25 +28,17 @@ _CHANGES = (
     versions.VersionWithdrawn.name,
     versions.VersionErased.name,
 )
-# Those after which its publisher is, with the field that names the institution.
+_BODY, _MERGED_INTO = "institution__public_id", "institution__merged_into__public_id"
+# Those after which its publisher is: the field that names an institution, and where a dataset may have that one.
 _RENAMINGS = {
-    "people.institution-changed": "institution",
-    "people.institutions-merged": "merged",
-    "people.institutions-parted": "merged",
+    "people.institution-changed": ("institution", (_BODY, _MERGED_INTO)),
+    "people.institutions-merged": ("kept", (_MERGED_INTO,)),  # also those that had been merged into the merged one
+    "people.institutions-parted": ("merged", (_BODY, _MERGED_INTO)),
 }
+_PARTS_CHOSEN = "people.parts-chosen"
 
 # The keys of the datasets that `q` and `fq` find in a place or on the site, as CKAN reads them. Raises ValueError.
 searches: Slot[[str, str, Jurisdiction | None], Collection[int]] = Slot("catalogue.searches")
-
-
-def keeps_catalogue(place: Jurisdiction) -> bool:
-    """Tell whether a place offers a catalogue."""
-    return "catalogue" not in place.unused_parts
-
-
-def choose_places(place: Jurisdiction | None) -> list[Jurisdiction]:
-    """Return those that offer a catalogue: of one place, or of the whole site."""
-    return [one for one in ([place] if place else Jurisdiction.objects.all()) if keeps_catalogue(one)]
 
 
 def choose_datasets(place: Jurisdiction | None, *, with_withdrawn: bool = False) -> QuerySet[Dataset]:
@@ -57,22 +51,36 @@ def choose_datasets(place: Jurisdiction | None, *, with_withdrawn: bool = False)
     return found.alias(changed_at=_tell_last_change()).order_by("pk")
 
 
+def choose_dataset(place: Jurisdiction, public_id: str) -> QuerySet[Dataset]:
+    """Return likewise one dataset that is public or was, also where its place does without the catalogue."""
+    found = Dataset.objects.exclude(state=State.DRAFT).filter(jurisdiction=place, public_id=public_id)
+    return found.alias(changed_at=_tell_last_change())
+
+
 def _tell_last_change() -> Any:
     own = Concat(Value(record.urn("dataset", "")), OuterRef("public_id"))
     facts = record.feed().filter(subject=own).alias(kind=Concat("type", Value("")))  # or the index of types is read
     newest = Subquery(facts.filter(kind__in=_CHANGES).order_by("-at").values("at")[:1])
     changed = Coalesce(newest, "updated_at", "created_at", output_field=DateTimeField())
-    renamed = [
-        When(Q(institution__public_id=body) | Q(institution__merged_into__public_id=body), then=Value(at))
-        for body, at in _find_renamings().items()
-    ]
-    return Greatest(changed, Case(*renamed, default="created_at")) if renamed else changed
+    latest_first = sorted(_find_outer_changes().items(), key=itemgetter(1), reverse=True)
+    outer = [When(Q(condition), then=Value(at)) for condition, at in latest_first]
+    return Greatest(changed, Case(*outer, default="created_at")) if outer else changed
 
 
-def _find_renamings() -> dict[str, datetime]:
-    """Return when some institutions were last renamed, merged or parted, the latest first."""
-    found: dict[str, datetime] = {}
-    for one in record.feed().filter(type__in=_RENAMINGS).order_by("-at"):
-        if one.stated and (body := one.stated.data.get(_RENAMINGS[one.type])):
-            found.setdefault(urn.parse(body).id, one.at)
+def _find_outer_changes() -> dict[tuple[str, str], datetime]:
+    """Return when institutions were last renamed, merged or parted, and places took up their catalogue again.
+
+    Each stands under the lookup that finds its datasets.
+    """
+    found: dict[tuple[str, str], datetime] = {}
+    does_without: dict[str, bool] = {}
+    for one in record.feed().filter(type__in=(*_RENAMINGS, _PARTS_CHOSEN)).order_by("at", "pk"):
+        said = one.stated.data if one.stated else {}
+        if one.type == _PARTS_CHOSEN:
+            is_unused = PART_CODE in said.get("unused_parts", ())
+            if does_without.get(one.subject) and not is_unused:
+                found["jurisdiction__public_id", urn.parse(one.subject).id] = one.at
+            does_without[one.subject] = is_unused
+        elif body := said.get(_RENAMINGS[one.type][0]):
+            found |= {(lookup, urn.parse(body).id): one.at for lookup in _RENAMINGS[one.type][1]}
     return found

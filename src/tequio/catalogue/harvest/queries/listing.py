@@ -11,11 +11,12 @@ from django.db.models import Min, Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 
-from tequio.catalogue.harvest.queries.choosing import choose_datasets, choose_places, searches
+from tequio.catalogue.harvest.queries.choosing import choose_datasets, searches
 from tequio.catalogue.harvest.queries.describing import Described, describe_datasets
 from tequio.catalogue.harvest.vocab import FED, PER_PAGE
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.datasets import public_versions
+from tequio.catalogue.queries.places import choose_places
 from tequio.catalogue.vocab import Standing, State, Theme
 from tequio.kit.route import address_of
 from tequio.people.models import Jurisdiction

@@ -15,8 +15,9 @@ from tequio.catalogue.maps.queries.shapefiles import name_files
 from tequio.catalogue.models import Version
 from tequio.catalogue.planning.exports import name_members, stream_package
 from tequio.catalogue.views.asked import find_rows
-from tequio.catalogue.views.sending import open_to_programs, wait_for_turn
+from tequio.catalogue.views.sending import wait_for_turn
 from tequio.people.queries import Request
+from tequio.web.cors import open_to_all
 from tequio.web.page import page
 
 
@@ -38,7 +39,7 @@ def show_package(request: Request, public_id: str, number: str) -> HttpResponse:
     )
 
 
-@open_to_programs
+@open_to_all
 def download_package(request: Request, public_id: str, number: str) -> StreamingHttpResponse:
     """Hand over the package while it is written. No cache keeps it: its version may be erased."""
     version = find_rows(request, public_id, number)

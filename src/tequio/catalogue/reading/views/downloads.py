@@ -18,13 +18,14 @@ from tequio.catalogue.reading.queries.dictionary import DICTIONARY, list_diction
 from tequio.catalogue.reading.queries.versions import fits_workbook, locate_file
 from tequio.catalogue.reading.vocab import MARKED_CSV, XLSX
 from tequio.catalogue.views.asked import choose_ending, find_dataset, find_rows
-from tequio.catalogue.views.sending import check_conditions, mark_open, open_to_programs, send_copy, send_file
+from tequio.catalogue.views.sending import check_conditions, mark_open, send_copy, send_file
 from tequio.catalogue.vocab import MEDIA_TYPES, Shape
 from tequio.people.queries import Request
+from tequio.web.cors import open_to_all
 from tequio.web.downloads import TYPES, hand_over
 
 
-@open_to_programs
+@open_to_all
 def download_version(request: Request, public_id: str, number: str, ending: str) -> HttpResponseBase:
     """Hand over the rows of a version. What is too large for a workbook leads to the CSV that a spreadsheet opens."""
     version = find_rows(request, public_id, number)
@@ -41,7 +42,7 @@ def download_version(request: Request, public_id: str, number: str, ending: str)
     return _send_made(request, version, ending)
 
 
-@open_to_programs
+@open_to_all
 def lead_to_current(request: Request, public_id: str, name: str = "", ending: str = "") -> HttpResponseBase:
     """Lead to a file of the version in force; if all were taken back, to that of the last, which says why.
 
@@ -73,14 +74,14 @@ def _name_file(version: Version, ending: str) -> dict[str, str]:
     return {"name": f"{version.dataset.slug}-v{version.number}.{ending}", "media_type": media_type}
 
 
-@open_to_programs
+@open_to_all
 def download_dictionary(request: Request, public_id: str, number: str, ending: str) -> HttpResponse:
     """Hand over what each column of a version means."""
     version = find_rows(request, public_id, number)
     return hand_over(ending, f"{version.dataset.slug}-v{number}-diccionario", DICTIONARY, list_dictionary(version))
 
 
-@open_to_programs
+@open_to_all
 def download_standard(request: Request, public_id: str, number: str, name: str) -> HttpResponseBase:
     """Describe the CSV of a version as one of the standards does."""
     _title, media_type, write = STANDARDS[name]
