@@ -7,6 +7,7 @@ from collections.abc import Callable
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.middleware.gzip import GZipMiddleware
+from django.utils.translation import gettext as _
 
 from tequio.kit.policy import Denied
 from tequio.web import excel
@@ -21,7 +22,6 @@ from tequio.web.problems import (
     is_for_programs,
     wants_problem,
 )
-from tequio.web.views import not_found
 
 _OF_TEXT = (
     "text/",
@@ -42,7 +42,9 @@ class RefusalMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         # No address holds a NUL, and PostgreSQL refuses to look for one.
         if "\0" in request.path or "%00" in request.META.get("QUERY_STRING", ""):
-            return not_found(request)
+            if wants_problem(request):
+                return answer_problem(404, _("There is nothing public here"))
+            return page(request, "404.html", status=404)
         response = self.get_response(request)
         return share_answer(response) if request.resolver_match and find_readers(request) else response
 
