@@ -16,8 +16,10 @@ from django.db import connection
 from django.test import Client
 from django.urls import reverse
 
-from tequio.catalogue.actions.datasets import draft_dataset
+from tequio.catalogue.actions.datasets import draft_dataset, withdraw_dataset
 from tequio.catalogue.actions.versions import publish_version, withdraw_version
+from tequio.catalogue.ckan import names
+from tequio.catalogue.ckan.vocab import TABLE
 from tequio.catalogue.erasure import reactions, tasks
 from tequio.catalogue.erasure.actions import erase_version, repeat_erasure
 from tequio.catalogue.erasure.tasks import Sweeper
@@ -105,6 +107,55 @@ def test_nothing_of_a_leak_is_left_in_any_file_table_or_answer(
     assert (again.stage, again.version) == ("cancelled", None)
     with pytest.raises(Denied, match="que se borró"):
         worlds.publish(world, dataset, at, LEAK)
+
+
+def list_addresses(version: Version) -> tuple[list[str], list[str]]:
+    """Return the addresses at which programs get the rows of a map, and those that only describe."""
+    public_id, below = version.dataset.public_id, version.get_absolute_url()
+    current, layer = below.removesuffix("v1/"), f"/nl/capas/collections/{public_id}"
+    table, package = names.make_id(TABLE, public_id), names.make_id(names.DATASET, public_id)
+    files = ("datos.csv", "datos.geojson", "datos.shp.zip", "datapackage.json", "diccionario.csv")
+    return [
+        *(start + one for start in (below, current) for one in files),
+        *(below + one for one in ("teselas.json", "teselas/0/0/0.mvt", "mapa.svg", "paquete.zip")),
+        *(layer + one for one in ("", "/schema", "/items", "/items/1", "/items?bbox=-101,25,-100,26")),
+        f"/api/3/action/datastore_search?id={table}",
+        f"/dataset/{package}/resource/{table}/download",
+    ], [
+        *(current + one for one in ("", "dcat.ttl", "versiones.atom")),
+        *(f"/api/3/action/{one}" for one in (f"package_show?id={package}", "package_search")),
+        "/catalog.ttl",
+        "/catalog.atom",
+        "/oai?verb=ListRecords&metadataPrefix=oai_dc",
+        "/nl/capas/collections",
+    ]
+
+
+@pytest.mark.parametrize("way", ["erased", "version withdrawn", "dataset withdrawn"])
+def test_no_program_gets_the_rows_of_a_map_that_was_taken_back(
+    world: SimpleNamespace, at: datetime, tmp_path: Path, erase: Callable[..., str], way: str
+) -> None:
+    places = f"taller,{PLANTED},latitud,longitud\nCine,a,25.68,-100.32\nDanza con {PLANTED},b,25.67,-100.28\n"
+    leak = worlds.published(world, at, places).current
+    giving, describing = list_addresses(leak)
+    for url in (*giving, *describing):  # so that every copy is made, and everything remembered
+        answer = Client().get(url, follow=True)
+        assert (url, answer.status_code, bool(answer.getvalue())) == (url, 200, True)
+
+    if way == "erased":
+        erase(leak)
+    elif way == "version withdrawn":
+        withdraw_version(version=leak, reason="No.", **world.by)
+    else:
+        withdraw_dataset(dataset=leak.dataset, reason="No.", **world.by)
+
+    for url in (*giving, *describing):
+        answer = Client().get(url, follow=True)
+        assert answer.status_code in ((403, 404, 410) if url in giving else (200, 403, 404, 410)), url
+        assert PLANTED.encode() not in answer.getvalue().lower(), url
+    if way == "erased":
+        assert (find_planted(tmp_path), list(storage.stored_hashes())) == (set(), [])
+        assert not list((tmp_path / "copies").iterdir())
 
 
 def test_postgresql_writes_anew_every_table_that_held_a_leak(
