@@ -18,6 +18,7 @@ SHORTEST_TAG, LONGEST_NAME = 2, 100
 
 MOST_BYTES = 100_000  # of a request
 MOST_TERMS, MOST_DEPTH = 200, 20  # of a search
+MOST_SWEEPS = 20  # its ranges and beginnings: each goes through every dataset
 MOST_PIECES = 4  # answers of the engine that one page of records may take
 
 # The resource of a dataset whose rows can be asked for.

@@ -18,7 +18,7 @@ from datetime import UTC, datetime, timedelta
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.ckan.problems import NotSearched
-from tequio.catalogue.ckan.vocab import MOST_DEPTH, MOST_TERMS
+from tequio.catalogue.ckan.vocab import MOST_DEPTH, MOST_SWEEPS, MOST_TERMS
 
 TEXT = "text"  # the field of what names none
 _QUOTED = r'"(?:\\.|[^"\\])*"'
@@ -94,7 +94,7 @@ class SearchReader:
     """Reads the texts of one search, which share a limit. Raises NotSearched."""
 
     def __init__(self, fields: Collection[str]) -> None:
-        self.fields, self.terms = fields, 0
+        self.fields, self.terms, self.sweeps = fields, 0, 0
         self.text, self.at = "", 0
 
     def read_query(self, text: str) -> Wish:
@@ -104,7 +104,8 @@ class SearchReader:
         if ":" not in text:
             with suppress(NotSearched):
                 return self.read_filter(text)
-            self.terms, text = 0, _NO_WORDS.sub(" ", text.replace('"', " ") if text.count('"') % 2 else text)
+            self.terms = self.sweeps = 0
+            text = _NO_WORDS.sub(" ", text.replace('"', " ") if text.count('"') % 2 else text)
         return self.read_filter(text)
 
     def read_filter(self, text: str) -> Wish:
@@ -171,6 +172,9 @@ class SearchReader:
         self.terms += 1
         if self.terms > MOST_TERMS:
             raise NotSearched(_("A search has at most %(most)s terms.") % {"most": MOST_TERMS})
+        self.sweeps += isinstance(wish, Between) or (isinstance(wish, Term) and wish.is_beginning)
+        if self.sweeps > MOST_SWEEPS:
+            raise NotSearched(_("A search has at most %(most)s ranges and words with *.") % {"most": MOST_SWEEPS})
         return wish
 
     def _is_over(self) -> bool:
@@ -191,6 +195,11 @@ class SearchReader:
 def say_unknown(name: str, known: Collection[str]) -> str:
     """Say that a field or a parameter is none of some."""
     return _("“%(name)s” is not known here. There are: %(known)s.") % {"name": name[:80], "known": ", ".join(known)}
+
+
+def say_choices(known: Collection[str]) -> str:
+    """Say which values a parameter takes."""
+    return _("It must be one of these: %(known)s.") % {"known": ", ".join(known)}
 
 
 def _unescape(text: str) -> str:

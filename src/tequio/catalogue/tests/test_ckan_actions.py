@@ -166,7 +166,7 @@ def test_a_search_narrows_and_sorts_in_as_many_queries_whatever_it_shows(world: 
     assert find(q="agua -riego") == find(q="title:aguas") == find(fq='tags:"red de agua"') == find(fq=own) == ["Agua"]
     assert find(q="clinica OR riego", sort="title_string desc") == ["Parques", "Clínicas"]
     assert find(fq=f"{own} OR {culture} -groups:salud metadata_modified:[NOW-15DAYS TO NOW]") == ["Parques"]
-    assert find(fq=["res_format:GEOJSON", "tags:[* TO *] OR license_id:cc-by"]) == ["Parques"]
+    assert find(fq=["res_format:GeoJSON", "tags:[* TO *] OR license_id:cc-by"]) == ["Parques"]
     assert find(q="*:*", sort="name asc", start=1, rows=1) == find(fq="-tags:* -groups:medio*") == ["Clínicas"]
     assert find(q="漢字") == find(fq="organization:otra") == find(start=3) == []
     assert call("package_search", q="riego", fl="title,groups")["results"] == [
@@ -199,6 +199,7 @@ def test_datasets_are_counted_by_groups_and_a_wrong_search_is_refused(world: Sim
         "title:[a TO b]",
         "metadata_modified:2026",
         "title:agua~",
+        " OR ".join(["name:[a TO *]", "name:a*"] * 11),
         " ".join(map(str, range(13))),
     ):
         assert refuse("package_search", q=text) == (409, "Search Error")
@@ -234,6 +235,8 @@ def test_records_are_the_rows_with_their_types(world: SimpleNamespace) -> None:
     assert (whole["limit"], "total" in whole) == (32_000, False)
     assert number(q="puente nandu") == number(filters='{"monto": 1250.50}') == number(q={"inicio": "2023-01-16"}) == [1]
     assert number(filters={"cve_mun": ["007", "039"], "_id": [2, 3, 4]}) == number(offset=2) == [3, 4]
+    assert number(q="2023-01-16") == number(q="puente 1250.500") == [1]
+    assert number(q="1250.501") == number(q="2023-02-31") == number(q="9" * 38) == []
     assert number(filters={"monto": None}) == number(q='{"obra": "pluvial dren"}') == [3]
     assert number(sort='cve_mun, "inicio" DESC') == [3, 1, 2, 4]
     assert number(sort="_id desc", offset=1, q="puente") == [1]

@@ -35,6 +35,7 @@ _EXACT = _NUMBERS | {"VARCHAR", "BOOLEAN", "BLOB", "DATE", "TIME", "TIMESTAMP", 
 _SIGN = {"eq": "=", "ne": "IS DISTINCT FROM", "lt": "<", "le": "<=", "gt": ">", "ge": ">="}
 _DAY = re.compile(r"\d{4}-\d\d-\d\d")
 _FOLIO = re.compile(r"[1-9][0-9]{0,17}")  # a word that is also looked for among whole numbers
+_AMOUNT = re.compile(r"-?(?:0|[1-9][0-9]{0,37})(?:\.([0-9]{1,38}))?")  # and among decimals
 _MOST_DIGITS = 38
 _AGGREGATE = {
     "count": "count({0})",
@@ -151,6 +152,8 @@ class Builder:
             if _FOLIO.fullmatch(word) and not self.question.searched:
                 whole = (name for name, kind in self.columns.items() if kind in _WHOLE and name != numbers)
                 found += [(f"{engine.quote_name(name)} = ?", int(word)) for name in whole]
+            if not self.question.searched:
+                found += [(sql, word) for sql in _list_equals(self.columns, word)]
             where.append("(" + " OR ".join(sql for sql, _value in found) + ")" if found else "false")
             values += [value for _sql, value in found]
         return tuple(where), tuple(values)
@@ -306,6 +309,19 @@ def _key(name: str) -> str:
 
 def _where_sql(conditions: Any) -> str:
     return " WHERE " + " AND ".join(conditions) if conditions else ""
+
+
+def _list_equals(columns: Mapping[str, str], word: str) -> list[str]:
+    """Say that a word is a day or a decimal of a row, once for each type: a parameter for each column is slow."""
+    alike: dict[str, list[str]] = {}
+    amount = _AMOUNT.fullmatch(word)
+    for name, kind in columns.items():
+        column, base = engine.quote_name(name), _base_type(kind)
+        if base in _DATES and _DAY.fullmatch(word):
+            alike.setdefault("DATE", []).append(f"CAST({column} AS DATE)")
+        elif base == "DECIMAL" and amount and len((amount[1] or "").rstrip("0")) <= int(kind[:-1].split(",")[1]):
+            alike.setdefault(kind, []).append(column)  # with more decimals, the word would be rounded
+    return [f"TRY_CAST(? AS {kind}) IN ({', '.join(some)})" for kind, some in alike.items()]
 
 
 def _contains(column: str) -> str:

@@ -13,7 +13,7 @@ from tequio.catalogue.ckan.queries import things
 from tequio.catalogue.ckan.queries.roster import FORMAT, provide_roster
 from tequio.catalogue.ckan.queries.searching import FACETS, ORDERS, Finder, read_search
 from tequio.catalogue.ckan.vocab import FACET_VALUES, GROUP_NAMES, LICENCE_IDS, MOST_PACKAGES, PACKAGES
-from tequio.catalogue.ckan.wish import say_unknown
+from tequio.catalogue.ckan.wish import say_choices, say_unknown
 from tequio.catalogue.vocab import Theme
 from tequio.files.vocab import Licence
 from tequio.kit import clock
@@ -90,7 +90,7 @@ def _read_orders(text: str) -> list[tuple[str, bool]]:
         field, *rest = part.split()
         _require_known([field], list(ORDERS))
         if (way := " ".join(rest).lower()) not in ("asc", "desc"):
-            raise WrongSearch(say_unknown(part.strip(), [f"{field} asc", f"{field} desc"]))
+            raise WrongSearch(say_choices([f"{field} asc", f"{field} desc"]))
         orders.setdefault(field, way == "desc")
     return list(orders.items())
 

@@ -17,7 +17,7 @@ from tequio.catalogue.ckan.fields import Sent
 from tequio.catalogue.ckan.problems import Invalid, NotFound
 from tequio.catalogue.ckan.queries import things
 from tequio.catalogue.ckan.vocab import FIELD_TYPES, MOST_PIECES, MOST_RECORDS, RECORDS, TABLE
-from tequio.catalogue.ckan.wish import say_unknown
+from tequio.catalogue.ckan.wish import say_choices, say_unknown
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.copies import ask_version
 from tequio.kit.route import address_of
@@ -41,7 +41,7 @@ def search_records(sent: Sent, place: Jurisdiction | None) -> Told:
     resource = sent.read_text("id") or sent.require_text("resource_id")
     limit, offset = min(sent.read_number("limit", RECORDS), MOST_RECORDS), sent.read_number("offset")
     if (shape := sent.read_text("records_format", _FORMATS[0])) not in _FORMATS:
-        raise Invalid("records_format", say_unknown(shape, _FORMATS))
+        raise Invalid("records_format", say_choices(_FORMATS))
     is_counted = sent.read_truth("include_total", default=True)
     if not (version := things.find_standing(names.read_id(resource, [TABLE])[1], place).current):
         raise NotFound(_("There is nothing public here"))
@@ -86,7 +86,7 @@ def _read_field(parameter: str, said: str, known: Mapping[str, Any]) -> str:
 def _make_question(sent: Sent, fields: Mapping[str, Told], shown: list[str], numbered_as: str) -> Question:
     """Ask through the engine's own reader, which holds a question to its limits."""
     if not sent.read_truth("plain", default=True):
-        raise Invalid("plain", say_unknown("false", ["true"]))
+        raise Invalid("plain", say_choices(["true"]))
     is_distinct = sent.read_truth("distinct") and numbered_as not in shown
     filters = [_read_filter("filters", *one, fields) for one in sent.read_object("filters").items()]
     words = sent.read_text("full_text")

@@ -118,8 +118,8 @@ class Finder:
             field, values = "id", [names.make_id(names.DATASET, names.read_name(names.DATASET, wish.text))]
         elif field == "organization":
             values = [self._bodies.get(names.read_name(names.INSTITUTION, wish.text), "")]
-        else:
-            values = [wish.text]
+        else:  # other CKANs write GeoJSON, or csv
+            values = [wish.text.upper() if field == FORMAT else wish.text]
         holders = self.roster.find_holders(field)
         return self.keys.intersection(key for value in values for key in holders.get(value, ()))
 
