@@ -111,10 +111,15 @@ def test_duckdb(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
 
 def test_qgis(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
     for table in choose_tables(demo, is_newest):
+        address = copy_recipe(table, "QGIS", is_newest)
+        source = (f"/vsicurl/{address}", "datos", "ogr")
+        if "URI" not in find_recipe(table, "QGIS").text_content():  # it says to download the file
+            (file := tmp_path / "datos.csv").write_bytes(fetch(address))
+            source = (f"{file.as_uri()}?type=csv&detectTypes=no&geomType=none", "datos", "delimitedtext")
         script = f"""
 import json
 from qgis.PyQt.QtCore import QDate
-layer = QgsVectorLayer("/vsicurl/" + {copy_recipe(table, "QGIS", is_newest)!r}, "datos", "ogr")
+layer = QgsVectorLayer(*{source!r})
 assert layer.isValid()
 rows = [(one.hasGeometry(), dict(zip(layer.fields().names(), one.attributes()))) for one in layer.getFeatures()]
 print(json.dumps(rows, default=lambda cell: cell.toString("yyyy-MM-dd") if isinstance(cell, QDate) else None))

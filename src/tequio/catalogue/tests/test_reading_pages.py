@@ -99,14 +99,13 @@ def test_what_cannot_be_shown_is_said_in_words(world: SimpleNamespace) -> None:
 
 
 @pytest.mark.parametrize(("text", "name"), [(worlds.REQUESTS, "CSV"), (worlds.PARKS, "GeoJSON")], ids=["table", "map"])
-def test_qgis_is_given_a_file_because_it_cannot_read_an_address(world: SimpleNamespace, text: str, name: str) -> None:
+def test_qgis_is_given_the_address_of_the_table_or_the_map(world: SimpleNamespace, text: str, name: str) -> None:
     dataset = worlds.published(world, AT, text)
 
     page = lxml.html.fromstring(Client().get(dataset.get_absolute_url()).text)
 
-    (link,) = page.xpath("//details[summary='QGIS']//a")
-    assert link.text == f"el archivo «{name}»"
-    assert link.get("href").endswith(f"{dataset.current.get_absolute_url()}datos.{name.lower()}")
+    (address,) = page.xpath("//details[summary='QGIS']//@data-copy")
+    assert address.endswith(f"{dataset.current.get_absolute_url()}datos.{name.lower()}")
 
 
 def test_it_warns_of_a_late_update_a_closed_licence_and_data_without_sex(world: SimpleNamespace) -> None:
@@ -222,15 +221,41 @@ def test_on_a_telephone_the_answer_comes_first_and_the_python_recipe_runs(
 ) -> None:
     settings.BASE_URL = live_server.url
     page = visit(worlds.published(world, AT, ODD).get_absolute_url(), look=Look(320))
+    page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.get_by_text("Python", exact=True).click()
     ran: dict[str, Any] = {}
 
-    exec(page.locator("details[open] pre").inner_text(), ran)
+    page.get_by_role("button", name="Copiar: Python").click()
+    page.get_by_role("button", name="Copiado").wait_for()
+    exec(copied := page.evaluate("navigator.clipboard.readText()"), ran)
 
+    assert copied == page.locator("details[open] pre").inner_text()
+    assert copied.count("\n") == 3
+    page.get_by_role("button", name="Copiar: Python").wait_for()
+    page.evaluate("scrollTo(0, 0)")
     buttons = page.locator(".dataset-answer .buttons").bounding_box()
     assert buttons["y"] + buttons["height"] <= 480
     assert page.evaluate("document.documentElement.scrollWidth") <= 320
     assert sorted(ran["datos"]["clave_municipio"]) == ["01001", "01001", "11020", "19039"]
+
+
+def test_no_two_buttons_that_copy_have_one_name(world: SimpleNamespace) -> None:
+    version = worlds.published(world, AT, worlds.PARKS).current
+
+    for url in (version.get_absolute_url(), reverse("catalogue:map", args=version.address), "/nl/datos/conectar/"):
+        buttons = lxml.html.fromstring(Client().get(url).text).xpath("//*[@data-copy]")
+        names = [one.get("aria-label") or one.text.strip() for one in buttons]
+
+        assert len(set(names) - {"Copiar"}) == len(names) > 1
+
+
+def test_recipes_hold_for_many_columns_for_one_and_for_years_as_names(world: SimpleNamespace) -> None:
+    texts = (WIDE, "monto\n1\n2\n", "municipio,2020,2021\nApodaca,1,2\nGarcía,3,4\n")
+    wide, single, years = (read(worlds.published(world, AT, one).get_absolute_url()) for one in texts)
+
+    assert 'colClasses = c(rep("numeric", 35))' in wide
+    assert "blank.lines.skip = FALSE" in single
+    assert ["texto delimitado" in one for one in (wide, single, years)] == [False, True, True]
 
 
 def test_each_fault_is_told_once_and_by_the_title_of_its_column(world: SimpleNamespace) -> None:

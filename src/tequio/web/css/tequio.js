@@ -21,9 +21,11 @@ function offerCopies(root) {
   for (const button of root.querySelectorAll("[data-copy]")) {
     if (!navigator.clipboard) continue;
     button.hidden = false;
+    const { textContent, ariaLabel } = button;
     button.addEventListener("click", async () => {
       await navigator.clipboard.writeText(button.dataset.copy);
-      button.textContent = button.dataset.done;
+      Object.assign(button, { textContent: button.dataset.done, ariaLabel: null });
+      setTimeout(() => Object.assign(button, { textContent, ariaLabel }), 3000); // the clipboard holds only the last
     });
   }
 }

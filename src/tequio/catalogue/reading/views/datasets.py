@@ -15,7 +15,7 @@ from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.policies import datasets as policies
 from tequio.catalogue.queries.citing import find_citations, name_version
 from tequio.catalogue.queries.datasets import has_rows
-from tequio.catalogue.reading.exports.recipes import MOST_LISTED, write_recipes
+from tequio.catalogue.reading.exports.recipes import write_recipes
 from tequio.catalogue.reading.exports.standards import STANDARDS
 from tequio.catalogue.reading.queries import versions
 from tequio.catalogue.reading.queries.columns import read_first_rows, sketch_columns
@@ -27,7 +27,7 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.page import canonical, page
 
-_FIRST_COLUMNS, _PER_PAGE = 12, 20
+_FIRST_COLUMNS, _TITLED_COLUMNS, _PER_PAGE = 12, 31, 20
 
 
 @require_safe
@@ -92,15 +92,16 @@ def _answer_summary(request: Request, dataset: Dataset, version: Version | None,
 
 def _tell_rows(version: Version) -> dict[str, Any]:
     """Return what a page tells of a version that everybody may read."""
-    columns = list(version.columns.all()[: MOST_LISTED + 1])
-    first, width = columns[:_FIRST_COLUMNS], version.columns.count()
+    columns = list(version.columns.all()[:_TITLED_COLUMNS])
+    typed = list(version.columns.only("version", "name", "type", "kind"))
+    first, width = columns[:_FIRST_COLUMNS], len(typed)
     return {
         "width": width,
         "sketches": sketch_columns(version, first),
         "first_rows": read_first_rows(version, first),
         "quality": versions.tell_quality(version, columns),
         "appraisals": appraisals_of(version),
-        "recipes": write_recipes(version, columns),
+        "recipes": write_recipes(version, typed),
         "citation": (citation := versions.cite_version(version)),
         "citation_rest": citation.removeprefix(version.dataset.institution.name),
         "standards": STANDARDS,
