@@ -27,7 +27,7 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.page import canonical, page
 
-_FIRST_COLUMNS, _TITLED_COLUMNS, _PER_PAGE = 12, 31, 20
+_FIRST_COLUMNS, _PER_PAGE = 12, 20
 
 
 @require_safe
@@ -92,16 +92,15 @@ def _answer_summary(request: Request, dataset: Dataset, version: Version | None,
 
 def _tell_rows(version: Version) -> dict[str, Any]:
     """Return what a page tells of a version that everybody may read."""
-    columns = list(version.columns.all()[:_TITLED_COLUMNS])
-    typed = list(version.columns.only("version", "name", "type", "kind"))
-    first, width = columns[:_FIRST_COLUMNS], len(typed)
+    columns = list(version.columns.all())
+    first, width = columns[:_FIRST_COLUMNS], len(columns)
     return {
         "width": width,
         "sketches": sketch_columns(version, first),
         "first_rows": read_first_rows(version, first),
         "quality": versions.tell_quality(version, columns),
         "appraisals": appraisals_of(version),
-        "recipes": write_recipes(version, typed),
+        "recipes": write_recipes(version, columns),
         "citation": (citation := versions.cite_version(version)),
         "citation_rest": citation.removeprefix(version.dataset.institution.name),
         "standards": STANDARDS,
