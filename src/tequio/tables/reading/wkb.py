@@ -21,9 +21,10 @@ class Wkb:
         """Return the next geometry; ValueError if it is none that GeoJSON knows."""
         order = "<" if self._data[self._at] == 1 else ">"
         kind = self._read_numbers(order, "I", 1, skip=1)[0]
-        has_height = bool(kind & 0x80000000) or kind // 1000 % 10 in {1, 3}
-        has_measure = bool(kind & 0x40000000) or kind // 1000 % 10 in {2, 3}
-        size, plain = 2 + has_height + has_measure, (kind & 0x0FFFFFFF) % 1000
+        thousands, plain = divmod(kind & 0x0FFFFFFF, 1000)  # ISO tells heights by thousands, GDAL by the first bit
+        has_height = bool(kind & 0x80000000) or thousands in {1, 3}
+        has_measure = bool(kind & 0x40000000) or thousands in {2, 3}
+        size = 2 + has_height + has_measure
         if plain == _COLLECTION:
             return {"type": "GeometryCollection", "geometries": self._read_parts(order, depth)}
         if plain not in _KINDS:

@@ -258,6 +258,25 @@ def test_a_map_altered_anywhere_is_read_or_refused(
     assert rows == 2 or "records-missing" in said(sheet) or suffix in {".dbf", ".shx", ".shp"}
 
 
+@pytest.mark.parametrize(
+    ("kind", "more", "height"),
+    [(0x80000001, [540], [540]), (0x40000001, [7], []), (0xC0000001, [540, 7], [540]),
+     (1001, [540], [540]), (2001, [7], []), (3001, [540, 7], [540])],
+)  # fmt: skip
+def test_heights_and_measures_are_told_by_bits_or_by_thousands(kind: int, more: list[int], height: list[int]) -> None:
+    data = struct.pack(f"<BI{2 + len(more)}d", 1, kind, -100, 25, *more)
+
+    assert Wkb(data).geometry() == {"type": "Point", "coordinates": [-100, 25, *height]}
+
+
+def test_a_shapefile_with_heights_keeps_its_shapes(tmp_path: Path) -> None:
+    line = struct.pack("<BII6d", 1, 1002, 2, -101, 21, 1800, -100, 22, 1810)
+
+    ((_number, cells),) = geo.read(shapefile(tmp_path, [line], "LineString Z")).rows
+
+    assert cells[-1] == '{"type": "LineString", "coordinates": [[-101.0, 21.0, 1800.0], [-100.0, 22.0, 1810.0]]}'
+
+
 @tries(300)
 @given(st.binary(max_size=80))
 def test_any_bytes_are_a_geometry_or_none(data: bytes) -> None:
