@@ -8,6 +8,7 @@ from django.db import models
 from django.utils.translation import get_language, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
+ALL_PLACES = "datos"  # where an address names its place; none may be called so
 LONGEST_LINE = 250
 DEFAULT_MOST_MB = 500
 LARGEST_MOST_MB = 10_000

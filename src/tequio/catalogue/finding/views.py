@@ -21,7 +21,7 @@ from tequio.catalogue.models import Dataset, Series
 from tequio.catalogue.policies.datasets import can_draft_datasets, can_set_rules
 from tequio.catalogue.queries.datasets import datasets_for
 from tequio.catalogue.queries.places import keeps_catalogue
-from tequio.catalogue.vocab import State
+from tequio.catalogue.vocab import ALL_PLACES, State
 from tequio.kit import words
 from tequio.kit.clock import now
 from tequio.kit.text import tidy
@@ -76,7 +76,7 @@ def show_connections(request: HttpRequest) -> HttpResponse:
         "catalogue/finding/connect.html",
         home=home,
         ckanapi=f"ckanapi action package_search rows=5 -r {home}",
-        layers=locate("layers") if place else locate("layers", "datos"),
+        layers=locate("layers") if place else locate("layers", ALL_PLACES),
         dcat=[(name, locate("catalog", ending)) for name, ending in SYNTAXES],
         oai=locate("oai"),
         atom=locate("atom"),

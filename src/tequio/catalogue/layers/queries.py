@@ -9,12 +9,12 @@ from operator import or_
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
-from tequio.catalogue.layers.vocab import ALL_PLACES, MOST_LAYERS
+from tequio.catalogue.layers.vocab import MOST_LAYERS
 from tequio.catalogue.maps.queries import Box, Layer, make_layer
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.datasets import public_versions
 from tequio.catalogue.queries.places import choose_places, keeps_catalogue
-from tequio.catalogue.vocab import MAP_ROLES, Role, State
+from tequio.catalogue.vocab import ALL_PLACES, MAP_ROLES, Role, State
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import jurisdiction_by_slug
 
@@ -31,7 +31,7 @@ class Service:
 
 @dataclass(frozen=True)
 class Offered:
-    """A layer, and the box of its points if the summaries of its columns tell it."""
+    """A layer, and the box of its places if the summaries of its columns tell it."""
 
     layer: Layer
     box: Box | None
@@ -83,11 +83,15 @@ def offer_layer(layer: Layer, columns: list[Column]) -> Offered:
 
 def _read_ends(layer: Layer, columns: list[Column]) -> Box | None:
     """The ends of two columns of numbers hold every point; one beyond the Earth says nothing of the others."""
-    if Role.GEOMETRY in layer.where:
+    if layer.where.keys() == {Role.GEOMETRY}:
+        ends = next(one.summary.get("box") for one in columns if one.name == layer.where[Role.GEOMETRY])
+    elif Role.GEOMETRY in layer.where:  # each row has a shape, or else a point
         return None
-    summaries = {one.name: one.summary for one in columns if one.kind in ("integer", "number")}
-    across, up = (summaries.get(layer.where[role], {}) for role in (Role.LONGITUDE, Role.LATITUDE))
-    if "least" not in across or "least" not in up:
+    else:
+        summaries = {one.name: one.summary for one in columns if one.kind in ("integer", "number")}
+        across, up = (summaries.get(layer.where[role], {}) for role in (Role.LONGITUDE, Role.LATITUDE))
+        ends = [one.get(end) for end in ("least", "most") for one in (across, up)]
+    if not ends or None in ends:
         return None
-    west, south, east, north = (float(one[end]) for end in ("least", "most") for one in (across, up))
+    west, south, east, north = map(float, ends)
     return (west, south, east, north) if max(-west, east) <= 180 and max(-south, north) <= 90 else None

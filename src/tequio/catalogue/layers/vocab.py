@@ -5,7 +5,6 @@ CRS84 = "http://www.opengis.net/def/crs/OGC/1.3/CRS84"
 JSON, GEOJSON, HTML = "application/json", "application/geo+json", "text/html"
 OPENAPI, SCHEMA = "application/vnd.oai.openapi+json;version=3.0", "application/schema+json"
 
-ALL_PLACES = "datos"  # where an address names its place; none may be called so
 FORMATS = ("json", "geojson")  # of `f`, which the standard lacks and many clients send
 FEATURES, MOST_FEATURES = 100, 10_000  # of a page
 MOST_LETTERS = 8_000_000  # a page of features ends with the one that passes them

@@ -119,9 +119,10 @@ def test_a_collection_is_what_the_list_says_and_the_list_makes_no_copy(client, w
     assert (told["title"], told["attribution"].endswith("Nuevo León")) == ("Pozos <b>", True)
     assert "Padrón de pozos" in told["description"]
     assert find_links(told)["license"]["href"] == wells.licence_url
-    opened = client.get(locate(shapes)).json()
-    assert opened["extent"]["spatial"]["bbox"] == [[0, 0, 30, 30]]
-    assert list_collections()[shapes.public_id] == opened
+    assert listed[shapes.public_id]["extent"]["spatial"]["bbox"] == [[0, 0, 30, 30]]
+    shapes.current.columns.filter(name="forma").update(summary={})  # as an earlier release left it
+    assert "spatial" not in list_collections()[shapes.public_id]["extent"]
+    assert client.get(locate(shapes)).json() == listed[shapes.public_id] == list_collections()[shapes.public_id]
 
 
 def test_the_list_has_pages_which_cost_the_same_however_long(client, world, at, wells, monkeypatch) -> None:

@@ -5,10 +5,12 @@ distinct     different values; with `is_estimate` those of the first rows only, 
 least, most  of numbers and days
 bins         of these: [{from, to, count}], both ends included, cut at round numbers, months or years
 common       of a column whose values repeat: [{value, count}], the most frequent first
+box          of a column that begins with shapes of GeoJSON: [west, south, east, north] of those on the Earth
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -28,6 +30,9 @@ _TOGETHER = 50  # columns of one statement
 _FIRST_CELLS, _FEWEST_ROWS = 100_000, 200  # that tell whether values repeat
 _REPEATING = 0.7  # different values among those cells, at most
 _DAYS = ("DATE", "TIMESTAMP")
+_NUMBER = r"\s*(-?[0-9]+(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?)\s*"
+_POSITION = re.compile(rf"\[{_NUMBER},{_NUMBER}[],]")
+_SHAPES_AT_ONCE = 16
 
 Span = tuple[Any, Any]
 
@@ -66,7 +71,24 @@ def _summarise_some(
     for name, (looked_at, distinct) in seen.items():
         if name not in ordered and filled[name] and (looked_at < _FEWEST_ROWS or distinct <= _REPEATING * looked_at):
             found[name] |= _count_common(connection, cells[name])
+    texts = {name: one for name, one in cells.items() if types[name] == "VARCHAR"}
+    shaped = {name: f"""bool_or(contains({one}, '"coordinates"'))""" for name, one in texts.items()}
+    for name, has_shapes in _ask_each(connection, shaped, head).items():
+        found[name] |= _bound_shapes(connection, cells[name]) if has_shapes else {}
     return found
+
+
+def _bound_shapes(connection: duckdb.DuckDBPyConnection, cell: str) -> dict[str, Any]:
+    """Only pairs of numbers are looked at: the box holds every shape that a map draws, and may hold a broken one."""
+    west, south, east, north = 180.0, 90.0, -180.0, -90.0
+    connection.execute(f"""SELECT {cell} FROM data WHERE contains({cell}, '"coordinates"')""")
+    while shapes := connection.fetchmany(_SHAPES_AT_ONCE):
+        for positions in filter(None, (_POSITION.findall(shape) for (shape,) in shapes)):
+            across, up = (list(map(float, axis)) for axis in zip(*positions, strict=True))
+            left, low, right, high = min(across), min(up), max(across), max(up)
+            if max(-left, right) <= 180 and max(-low, high) <= 90:
+                west, south, east, north = min(west, left), min(south, low), max(east, right), max(north, high)
+    return {"box": [repr(one) for one in (west, south, east, north)]} if west <= east else {}
 
 
 def _ask_each(connection: duckdb.DuckDBPyConnection, asked: Mapping[str, str], rows: str = "data") -> dict[str, Any]:

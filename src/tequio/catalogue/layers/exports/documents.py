@@ -58,7 +58,7 @@ def describe_service(service: Service) -> dict[str, Any]:
 
 
 def describe_collections(service: Service, offered: Sequence[Offered], start: str, following: str) -> dict[str, Any]:
-    """Return a page of collections. It makes no index, so a layer of shapes that nobody has opened has no box."""
+    """Return a page of collections. It makes no index: a box that no summary tells is there once a layer was opened."""
     here = locate_address("layers_list", service.slug)
     links = [write_link("self", JSON, f"{here}?start={start}" if start else here)]
     links += [write_link("alternate", HTML, locate_maps(service))]

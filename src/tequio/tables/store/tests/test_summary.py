@@ -23,6 +23,23 @@ def make(folder: Path, query: str, *values: Any) -> Path:
     return folder / "x.duckdb"
 
 
+def test_shapes_have_the_box_of_those_on_the_earth(tmp_path: Path) -> None:
+    shapes = [
+        '{"type":"LineString","coordinates":[[-100.5,25,540],[-1e2,26.25,541]]}',
+        '{"coordinates": [\n -99, 2.55E+1 ], "type": "Point"}',
+        '{"type":"LineString","coordinates":[[-110,20],[25.7,-100.3]]}',
+        '{"type":"Point","coordinates":[1e999,0]}',
+        '{"type":"Polygon","coordinates":[]}',
+        "[1, 2]",
+        None,
+    ]
+
+    found = summarise_columns(make(tmp_path, """SELECT unnest(?) AS forma, '"coordinates"' AS nota""", shapes))
+
+    assert found["forma"]["box"] == ["-100.5", "25.0", "-99.0", "26.25"]
+    assert "box" not in found["nota"]
+
+
 def test_categories_are_counted_in_all_rows_also_where_the_first_have_none(tmp_path: Path) -> None:
     late = "CASE WHEN range >= 60000 THEN ['Salud', 'Salud', 'Agua'][range % 3 + 1] END"
     table = f"""SELECT 'A-' || range AS folio, {late} AS "te""ma", NULL::BIGINT AS nada FROM range(60300)"""
