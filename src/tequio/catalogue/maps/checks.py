@@ -40,9 +40,12 @@ class Place:
 def read_point(longitude: Any, latitude: Any) -> Place | None:
     """Return the place of two cells; None where they are none."""
     try:
-        return _read_geometry({"type": "Point", "coordinates": [float(longitude), float(latitude)]})
+        across, up = float(longitude), float(latitude)
     except (TypeError, ValueError):
         return None
+    if abs(across) <= 180 and abs(up) <= 90:
+        return Place({"type": "Point", "coordinates": [across, up]}, [Stroke("point", [(across, up)])])
+    return None
 
 
 def read_shape(cell: Any) -> Place | None:
@@ -55,6 +58,8 @@ def read_shape(cell: Any) -> Place | None:
 
 def bound_place(place: Place) -> Box:
     """Return the least box that holds a place."""
+    if place.geometry["type"] == "Point":
+        return place.strokes[0].positions[0] * 2
     across, up = zip(*(one for stroke in place.strokes for one in stroke.positions), strict=True)
     return min(across), min(up), max(across), max(up)
 

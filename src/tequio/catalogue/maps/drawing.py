@@ -11,9 +11,9 @@ from itertools import groupby
 from typing import Any
 
 from tequio.catalogue.maps.checks import Position, Stroke
-from tequio.catalogue.maps.clipping import choose_zoom
-from tequio.catalogue.maps.pyramid import bound_places, sample_places
 from tequio.catalogue.maps.queries import Layer, read_places
+from tequio.catalogue.maps.tiles.clipping import choose_zoom
+from tequio.catalogue.maps.tiles.pyramid import bound_places, sample_places
 from tequio.catalogue.maps.vocab import MOST_PLACES, MOST_SHAPE_BYTES, TONES
 from tequio.catalogue.vocab import Role
 

@@ -16,14 +16,14 @@ from django.views.decorators.http import require_safe
 
 from tequio.catalogue.explorer.queries import Field, make_fields
 from tequio.catalogue.maps import exports
-from tequio.catalogue.maps.clipping import Tile
-from tequio.catalogue.maps.mvt import MEDIA_TYPE
 from tequio.catalogue.maps.picture import write_picture
-from tequio.catalogue.maps.pyramid import bound_places, make_tile, name_tiles
 from tequio.catalogue.maps.queries import Layer, ask_layer, find_layer
 from tequio.catalogue.maps.queries.shapefiles import explain_too_large, provide_shapefile
-from tequio.catalogue.maps.tiles import describe_tiles, frame_tiles
-from tequio.catalogue.maps.vocab import DEEPEST, LISTED, NO_AMOUNT
+from tequio.catalogue.maps.tiles.clipping import Tile
+from tequio.catalogue.maps.tiles.mvt import MEDIA_TYPE
+from tequio.catalogue.maps.tiles.pyramid import bound_places, make_tile, name_tiles
+from tequio.catalogue.maps.tiles.tilejson import describe_tiles, frame_tiles
+from tequio.catalogue.maps.vocab import DEEPEST, LISTED, NO_AMOUNT, ROW_NUMBERS
 from tequio.catalogue.models import Version
 from tequio.catalogue.views.asked import find_rows
 from tequio.catalogue.views.sending import check_conditions, mark_open, send_copy, send_file
@@ -56,7 +56,8 @@ def show_map(request: Request, public_id: str, number: str) -> HttpResponse:
 def _draw_asked(request: Request, layer: Layer, fields: list[Field]) -> dict[str, Any]:
     amounts = [one for one in fields if one.is_amount]
     asked = request.GET.get("color")
-    amount = next((one for one in amounts if one.key == asked or asked is None), None)
+    telling = (one for one in amounts if one.name.lower() not in ROW_NUMBERS)
+    amount = next(telling if asked is None else (one for one in amounts if one.key == asked), None)
     drawing = exports.provide_drawing(layer, amount.name if amount else "")
     legend = [_say_tone(one, amount) for one in drawing.get("legend", ()) if amount]
     return {"drawing": drawing, "legend": legend, "amounts": amounts, "amount": amount, "no_amount": NO_AMOUNT}

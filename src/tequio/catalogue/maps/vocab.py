@@ -6,6 +6,7 @@ SAMPLE_PLACES, SAMPLE_CORNERS = 50_000, 300_000  # of the drawing of a larger on
 TONES = 5
 LISTED = 25  # rows of the table beside a map
 AT_ONCE = 300_000  # bytes of the CSV of a version that is drawn for each request; a larger one is drawn once
+ROW_NUMBERS = {"fid", "ogc_fid", "gid", "objectid"}  # columns that a GIS adds: they give the tones only when asked
 NO_AMOUNT = "-"  # in an address: all places in one tone
 
 TILE_LAYER = "datos"  # the name of the one layer of a tile: a style goes on working with the next version

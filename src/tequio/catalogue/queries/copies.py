@@ -10,7 +10,7 @@ import shutil
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import AbstractContextManager, contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import BinaryIO
@@ -33,6 +33,9 @@ _AGAIN = 5  # seconds
 _SERVING = Serving()
 _WATCH = 5  # seconds
 _SPARE = 50 * 1024 * 1024  # bytes that a copy leaves free
+_SOON = 10_000_000  # bytes of rows whose index is made in some two seconds: 100,000 points
+_SEATS = threading.Lock()
+_SEATED: set[int] = set()  # the threads of this process that make a larger index, or wait for one
 
 
 def forget_removed() -> None:
@@ -94,7 +97,7 @@ def provide_copy(version: Version, name: str, write: Callable[[Path, Path], None
         return path
     path.parent.mkdir(parents=True, exist_ok=True)
     try:
-        with _hold_folder(path.parent.parent, fcntl.LOCK_EX | fcntl.LOCK_NB):
+        with _mind_removal(path.parent), _hold_folder(path.parent.parent, fcntl.LOCK_EX | fcntl.LOCK_NB):
             if not path.exists():
                 stored = {one.shape: one for one in version.distributions.select_related("blob")}
                 _require_disk(max(one.size for one in stored.values()))
@@ -115,12 +118,14 @@ def locate_index(version: Version, name: str) -> Path:
 def provide_index(version: Version, name: str, write: Callable[[Path, Path], None], *, size: int) -> Path:
     """Return an index that `write` makes of a version's Parquet; `size` is that of its rows as text.
 
-    It is for programs that never ask twice: whoever comes meanwhile waits, and other copies are no obstacle.
+    It is for programs that never ask twice: whoever comes meanwhile waits, and other copies are no obstacle. But large
+    indexes keep at most half of the threads between them: past that, raises Unavailable.
     """
     path = locate_index(version, name)
     if not path.exists():
         path.parent.mkdir(parents=True, exist_ok=True)
-        with _hold_folder(path.parent, fcntl.LOCK_EX):
+        seat = _take_seat() if size > _SOON else nullcontext()
+        with seat, _mind_removal(path.parent), _hold_folder(path.parent, fcntl.LOCK_EX):
             if not path.exists():
                 _require_disk(size)
                 stored = version.distributions.filter(shape=Shape.PARQUET).select_related("blob")
@@ -128,6 +133,30 @@ def provide_index(version: Version, name: str, write: Callable[[Path, Path], Non
                     write(parquet, parquet.with_name(name))
                     store.place_file(parquet.with_name(name), path)
     return path
+
+
+@contextmanager
+def _mind_removal(folder: Path) -> Iterator[None]:
+    """Whatever breaks because a folder of copies was removed meanwhile, the next request learns what became of it."""
+    try:
+        yield
+    except Exception as error:
+        if folder.exists():
+            raise
+        raise Unavailable(_("These data cannot be read now"), "", seconds=_AGAIN) from error
+
+
+@contextmanager
+def _take_seat() -> Iterator[None]:
+    with _SEATS:
+        if len(_SEATED) >= max(1, settings.WEB_THREADS // 2):
+            says = _("A large map takes a while to prepare the first time that somebody opens it. Ask again shortly.")
+            raise Unavailable(_("A map is being prepared"), says, seconds=_AGAIN)
+        _SEATED.add(threading.get_ident())
+    try:
+        yield
+    finally:
+        _SEATED.remove(threading.get_ident())
 
 
 def _require_disk(largest: int) -> None:

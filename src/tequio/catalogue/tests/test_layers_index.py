@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import json
+import shutil
 import threading
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from functools import partial
 from unittest.mock import Mock
 
 import pytest
@@ -19,6 +21,7 @@ from tequio.catalogue.queries import copies
 from tequio.catalogue.tests import worlds
 from tequio.catalogue.tests.test_maps import SHAPES, publish_layer
 from tequio.people.tests import worlds as people
+from tequio.web.problems import Unavailable
 from tests.chance import tries
 
 
@@ -37,10 +40,20 @@ def test_it_knows_the_box_of_the_rows_that_have_a_place(world, at) -> None:
     assert bound_layer(lost) is None
 
 
-def test_those_who_ask_at_once_wait_for_one_index_while_another_copy_is_made(world, at) -> None:
-    version = worlds.published(world, at, worlds.PARKS).current
-    stored = Mock(sha256=version.sha256)  # other threads do not see this test's database
+@pytest.fixture
+def version(world, at):
+    return worlds.published(world, at, worlds.PARKS).current
+
+
+@pytest.fixture
+def stored(version):
+    """Other threads do not see this test's database."""
+    stored = Mock(sha256=version.sha256)
     stored.distributions.filter().select_related.return_value = list(version.distributions.select_related("blob"))
+    return stored
+
+
+def test_those_who_ask_at_once_wait_for_one_index_while_another_copy_is_made(version, stored) -> None:
     together, written = threading.Barrier(4), []
 
     def write(parquet, to) -> None:
@@ -56,6 +69,40 @@ def test_those_who_ask_at_once_wait_for_one_index_while_another_copy_is_made(wor
 
     assert copies.provide_copy(version, "another", write_another).read_bytes() == b"PAR1" * 4
     assert written == [4]
+
+
+def test_large_indexes_leave_half_of_the_threads_to_others(stored, settings) -> None:
+    settings.WEB_THREADS, may_end = 4, threading.Event()
+
+    def write(_parquet, to) -> None:
+        assert may_end.wait(30)
+        to.write_text("made")
+
+    def ask(name: str) -> str:
+        return copies.provide_index(stored, name, write, size=copies._SOON + 1).read_text()
+
+    with ThreadPoolExecutor(6) as pool:
+        answers = as_completed([pool.submit(ask, name) for name in ("tiles", "features") * 3], timeout=30)
+        refused = [next(answers).exception() for _one in range(4)]
+        may_end.set()
+
+        assert [(type(one), one.seconds) for one in refused] == [(Unavailable, 5)] * 4
+        assert [one.result() for one in answers] == ["made"] * 2
+    assert ask("another") == "made"
+
+
+@pytest.mark.parametrize("provide", [copies.provide_copy, partial(copies.provide_index, size=0)])
+def test_whoever_makes_a_copy_of_what_is_erased_meanwhile_is_told_to_ask_again(version, provide) -> None:
+    def write(_parquet, to) -> None:
+        to.write_text("made")
+        shutil.rmtree(copies.copies_folder(version))
+
+    with pytest.raises(ZeroDivisionError):
+        provide(version, "one", lambda *_paths: 1 / 0)
+    with pytest.raises(Unavailable):
+        provide(version, "one", write)
+
+    assert not copies.copies_folder(version).exists()
 
 
 _STEP = st.integers(0, 8)  # on so small a grid, edges and corners often touch

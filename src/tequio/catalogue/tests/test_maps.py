@@ -108,6 +108,13 @@ def test_past_its_limit_a_drawing_shows_some_places_and_says_so(client, world, a
     assert answer.context["rows"][0][0][1] == "2,499"
 
 
+def test_the_numbers_that_a_gis_gives_its_rows_colour_a_map_only_when_asked(client, world, at) -> None:
+    rows = [(n, 10 * n, json.dumps(shape)) for n, (_name, _amount, shape) in enumerate(SHAPES, 1)]
+    address = reverse("catalogue:map", args=publish_layer(world, at, rows, ("fid", "monto", "forma")).address)
+
+    assert [client.get(address + asked).context["amount"].name for asked in ("", "?color=fid")] == ["monto", "fid"]
+
+
 def test_a_table_without_places_says_what_a_map_needs(client, world, at) -> None:
     version = worlds.published(world, at).current
 
@@ -152,6 +159,13 @@ def test_shapes_of_several_parts_are_read(kind, coordinates, strokes) -> None:
     assert len(read_shape(json.dumps(shape)).strokes) == strokes
 
 
+BUSY_AT_FIRST = """() => {
+    const [ask, asked] = [fetch, new Set()];
+    const refuse = (address) => asked.add(address) && new Response("", { status: 503, headers: { "Retry-After": 1 } });
+    window.fetch = async (address, more) => (asked.has(address) ? ask(address, more) : refuse(address));
+}"""
+
+
 @pytest.mark.browser
 @pytest.mark.django_db(transaction=True)
 def test_maplibre_comes_only_when_its_reader_asks(visit, shapes) -> None:
@@ -159,12 +173,18 @@ def test_maplibre_comes_only_when_its_reader_asks(visit, shapes) -> None:
     assert (axe(page), overflow(page)) == ([], 0)
     assert page.evaluate("typeof maplibregl") == "undefined"
 
+    page.evaluate(BUSY_AT_FIRST)
+
     page.get_by_role("button", name="Abrir el mapa interactivo").click()
+    page.locator("canvas").wait_for()
+    page.get_by_text("Se está preparando el mapa").wait_for()
     page.get_by_text("Toca un lugar").wait_for()
     box = page.locator("canvas").bounding_box()
     page.locator("canvas").click(position={"x": box["width"] * 0.25, "y": box["height"] * 0.7})
 
     assert "Centro <b>" in page.locator(".maplibregl-popup-content").inner_text()
+    page.keyboard.press("Escape")
+    assert (page.locator(".maplibregl-popup").count(), page.evaluate("document.activeElement.tagName")) == (0, "CANVAS")
 
 
 def test_a_busy_site_asks_the_reader_of_a_map_to_wait(world, at, monkeypatch, client):

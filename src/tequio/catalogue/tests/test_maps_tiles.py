@@ -14,7 +14,7 @@ from shapely.geometry import shape
 
 from tequio.catalogue.actions.versions import withdraw_version
 from tequio.catalogue.maps import drawing, views, vocab
-from tequio.catalogue.maps.clipping import project
+from tequio.catalogue.maps.tiles.clipping import project
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.queries.copies import copies_folder
 from tequio.catalogue.tests import worlds

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-import errno
-import os
 import sqlite3
 from collections.abc import Iterable
-from contextlib import closing
 from itertools import chain, islice
 from pathlib import Path
 from typing import Any
+
+from tequio.tables.store.indexes import create_index
 
 # A row as text, its moment, and the box of its place: west, south, east, north.
 Indexed = tuple[str, str | None, tuple[float, float, float, float] | None]
 # Rows of one statement. Each lets go of the interpreter, and beside a busy thread waits milliseconds to have it back.
 _PIECE = 128
 _TABLES = """
-    PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -16000;
+    PRAGMA cache_size = -16000;
     CREATE TABLE places (id INTEGER PRIMARY KEY, moment TEXT, row TEXT);
     CREATE TABLE unplaced (id INTEGER PRIMARY KEY);
     CREATE VIRTUAL TABLE boxes USING rtree (id, west, east, south, north);
@@ -26,15 +25,9 @@ _TABLES = """
 
 def write_places(to: Path, rows: Iterable[Indexed]) -> None:
     """Write some rows, numbered from 1, and the box of all if any has a place."""
-    try:
-        with closing(sqlite3.connect(to)) as index:
-            index.executescript(_TABLES)
-            _fill_index(index, rows)
-            index.commit()
-    except sqlite3.OperationalError as error:
-        if error.sqlite_errorcode != sqlite3.SQLITE_FULL:
-            raise
-        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(to)) from error
+    with create_index(to) as index:
+        index.executescript(_TABLES)
+        _fill_index(index, rows)
 
 
 def _fill_index(index: sqlite3.Connection, rows: Iterable[Indexed]) -> None:

@@ -6,17 +6,16 @@ a tier, neighbours stand together in blocks, column by column. A shape stands ap
 
 from __future__ import annotations
 
-import errno
 import marshal
-import os
 import sqlite3
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import closing
 from dataclasses import dataclass
 from itertools import groupby
 from operator import itemgetter
 from pathlib import Path
 from typing import Any
+
+from tequio.tables.store.indexes import create_index
 
 EDITION = (1, marshal.version)
 # The columns of a block: ids, boxes in whole units, the bytes of each row's cells, and from there on the cells.
@@ -24,7 +23,7 @@ ID, WEST, NORTH, EAST, SOUTH, BYTES, CELLS = range(7)
 _TIERS = 16
 _BLOCK_ROWS, _BLOCK_BYTES, _PER_CELL = 512, 100_000, 8
 _TABLES = """
-    PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA work.journal_mode = OFF; PRAGMA work.synchronous = OFF;
+    PRAGMA work.journal_mode = OFF; PRAGMA work.synchronous = OFF;
     CREATE TABLE work.places (tier, nearness, place);
     CREATE TABLE blocks (id INTEGER PRIMARY KEY, tier, west, north, east, south);
     CREATE TABLE contents (id INTEGER PRIMARY KEY, columns);
@@ -57,7 +56,7 @@ def write_tiers(to: Path, places: Iterable[Placed]) -> None:
     """Write the file; another stands beside it meanwhile."""
     work = to.with_suffix(".work")
     try:
-        with closing(sqlite3.connect(to)) as file:
+        with create_index(to) as file:
             file.execute("ATTACH ? AS work", [str(work)])
             file.executescript(_TABLES)
             _keep_places(file, places)
@@ -66,11 +65,6 @@ def write_tiers(to: Path, places: Iterable[Placed]) -> None:
             for tier, same in groupby(ordered, itemgetter(0)):
                 for rows in _gather_blocks(_unmarshal(place) for _tier, place in same):
                     _keep_block(file, tier, rows)
-            file.commit()
-    except sqlite3.OperationalError as error:
-        if error.sqlite_errorcode != sqlite3.SQLITE_FULL:
-            raise
-        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(to)) from error
     finally:
         work.unlink(missing_ok=True)
 

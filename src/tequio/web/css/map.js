@@ -14,6 +14,41 @@
       document.head.prepend(Object.assign(document.createElement(tag), attributes, { onload, onerror }));
     });
 
+  // While the site says when to ask again, ask again, and tell the reader. MapLibre alone would leave a hole.
+  let [waiting, said] = [0, ""];
+  const say = (text = said) => {
+    said = text;
+    const shown = waiting ? told.preparing : said;
+    if (status.textContent !== shown) status.textContent = shown;
+  };
+  const pause = (seconds) => new Promise((resume) => setTimeout(resume, seconds * 1000));
+  const readDelay = (answer) => answer.status === 503 && Number(answer.headers.get("Retry-After"));
+
+  async function fetchPatiently(address, signal) {
+    let answer = await fetch(address, { signal });
+    if (readDelay(answer)) {
+      waiting += 1;
+      say();
+      try {
+        while (readDelay(answer)) answer = await pause(readDelay(answer)).then(() => fetch(address, { signal }));
+      } finally {
+        waiting -= 1;
+        say();
+      }
+    }
+    if (!answer.ok) throw new Error(`${answer.status} ${address}`);
+    return answer;
+  }
+
+  async function fetchTile({ url }, { signal }) {
+    try {
+      return { data: await (await fetchPatiently(url.replace("patiently://", ""), signal)).arrayBuffer() };
+    } catch (error) {
+      if (!signal.aborted) say(told.lacking);
+      throw error;
+    }
+  }
+
   // The same tones as in the legend.
   function chooseTones() {
     if (!told.amount) return colour("tone-4");
@@ -53,7 +88,8 @@
   }
 
   function openMap(container, { tiles, bounds, maxzoom, vector_layers: [layer] }) {
-    const places = { type: "vector", tiles, bounds, maxzoom };
+    maplibregl.addProtocol("patiently", fetchTile);
+    const places = { type: "vector", tiles: tiles.map((one) => `patiently://${one}`), bounds, maxzoom };
     const map = new maplibregl.Map({
       container,
       style: { version: 8, sources: { places }, layers: describeLayers(layer.id) },
@@ -70,12 +106,25 @@
     });
     map.addControl(new maplibregl.NavigationControl({ showCompass: false }));
     map.addControl(new maplibregl.ScaleControl());
+    const [canvas, popup] = [map.getCanvas(), new maplibregl.Popup({ closeOnClick: false })];
     const tell = (place) => {
-      const [found] = map.queryRenderedFeatures(map.project(place));
-      if (found) new maplibregl.Popup().setLngLat(place).setDOMContent(listCells(found.properties)).addTo(map);
+      const { x, y } = map.project(place);
+      const near = [[x - 12, y - 12], [x + 12, y + 12]]; // neither a finger nor an arrow hits a line
+      const [found] = [
+        ...map.queryRenderedFeatures([x, y]),
+        ...map.queryRenderedFeatures(near, { layers: ["lines", "points"] }),
+      ];
+      if (found) popup.setLngLat(place).setDOMContent(listCells(found.properties)).addTo(map);
+      else popup.remove();
     };
+    popup.on("close", () => canvas.focus({ preventScroll: true }));
     map.on("click", (event) => tell(event.lngLat));
-    map.getCanvas().addEventListener("keyup", (event) => event.key === "Enter" && tell(map.getCenter()));
+    container.addEventListener("keydown", (event) => {
+      if (event.key === "Escape") popup.remove();
+      if (event.key !== "Enter" || event.target !== canvas) return;
+      event.preventDefault(); // or it would press the button that closes the details
+      tell(map.getCenter());
+    });
     return map.once("load");
   }
 
@@ -84,10 +133,10 @@
     const container = Object.assign(document.createElement("div"), { className: "map-moving" });
     const figure = holder.querySelector("figure");
     button.disabled = true;
-    status.textContent = told.waiting;
+    say(told.waiting);
     try {
       const [tileset] = await Promise.all([
-        fetch(told.tiles).then((answer) => answer.json()),
+        fetchPatiently(told.tiles).then((answer) => answer.json()),
         load("script", { src: told.script }),
         load("link", { rel: "stylesheet", href: told.sheet }),
       ]);
@@ -95,12 +144,12 @@
       figure.hidden = true;
       await openMap(container, tileset);
       button.hidden = true;
-      status.textContent = told.ready;
+      if (said === told.waiting) say(told.ready);
       setTimeout(() => container.querySelector("canvas").focus());
     } catch {
       container.remove();
       figure.hidden = button.disabled = false;
-      status.textContent = told.failed;
+      say(told.failed);
     }
   });
 })();

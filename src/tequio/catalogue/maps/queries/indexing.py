@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import sqlite3
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from functools import partial
 from pathlib import Path
@@ -17,10 +17,9 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.maps.checks import Box, Place, bound_place
-from tequio.catalogue.maps.queries.layer import Layer, choose_place, write_value
+from tequio.catalogue.maps.queries.layer import Layer, read_stored_places, write_value
 from tequio.catalogue.queries.copies import locate_index, provide_index
 from tequio.kit.canonical import hash_text
-from tequio.tables.store.exporting import read_rows
 from tequio.tables.store.places import Indexed, write_places
 from tequio.web.problems import Unavailable
 
@@ -49,9 +48,13 @@ def _read_bounds(path: Path) -> Box | None:
 
 
 def provide_places(layer: Layer) -> Path:
-    """Return the index of a layer; whoever asks while it is made waits for it. Raises Unavailable."""
-    size = layer.size + _PER_ROW * layer.version.rows
-    return provide_index(layer.version, _name_index(layer), partial(_write_index, layer), size=size)
+    """Return the index of a layer. Raises Unavailable."""
+    return provide_layer_index(layer, _name_index(layer), partial(_write_index, layer))
+
+
+def provide_layer_index(layer: Layer, name: str, write: Callable[[Path, Path], None]) -> Path:
+    """Return this or another index that holds every row of a layer. Raises Unavailable."""
+    return provide_index(layer.version, name, write, size=layer.size + _PER_ROW * layer.version.rows)
 
 
 @contextmanager
@@ -75,12 +78,10 @@ def _write_index(layer: Layer, parquet: Path, to: Path) -> None:
 
 
 def _list_indexed(layer: Layer, parquet: Path) -> Iterator[Indexed]:
-    names = [*layer.where.values(), *(one.name for one in layer.told)]
-    dated = names.index(layer.dated.name) if layer.dated else None
-    for number, row in enumerate(read_rows(parquet, names), start=1):
-        place = choose_place(dict(zip(layer.where, row, strict=False)))
-        text = f"[{number},{_write_place(place)},[{','.join(map(write_value, row[len(layer.where) :]))}]]"
-        moment = row[dated].isoformat() if dated and row[dated] else None
+    dated = layer.told.index(layer.dated) if layer.dated else None
+    for number, place, cells in read_stored_places(layer, parquet):
+        text = f"[{number},{_write_place(place)},[{','.join(map(write_value, cells))}]]"
+        moment = cells[dated].isoformat() if dated is not None and cells[dated] else None
         yield text, moment, bound_place(place) if place else None
 
 

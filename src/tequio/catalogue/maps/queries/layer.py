@@ -7,6 +7,7 @@ import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from pathlib import Path
 from typing import Any
 
 from django.utils import translation
@@ -19,6 +20,7 @@ from tequio.catalogue.vocab import MAP_ROLES, Role, Shape
 from tequio.tables.query.question import MOST_ROWS, Question
 from tequio.tables.query.refused import Refused
 from tequio.tables.query.serving import Result
+from tequio.tables.store.exporting import read_rows
 from tequio.web.problems import Unavailable
 
 _WHERE = set().union(*MAP_ROLES)
@@ -77,19 +79,29 @@ def read_places(layer: Layer, names: Sequence[str]) -> Iterator[tuple[Place | No
         page = ask_layer(layer, question)
         for row in page.rows:
             where = dict(zip(layer.where, row, strict=False))
-            yield choose_place(where), dict(zip(names, row[len(where) :], strict=True))
+            yield _choose_place(where), dict(zip(names, row[len(where) :], strict=True))
         if not page.after:
             return
         question = replace(question, after=page.after)
 
 
-def choose_place(where: dict[str, Any]) -> Place | None:
+def read_stored_places(layer: Layer, parquet: Path) -> Iterator[tuple[int, Place | None, Sequence[Any]]]:
+    """Yield the id of each row of a layer's Parquet, its place if it has one, and the cells of the other columns."""
+    rows = read_rows(parquet, [*layer.where.values(), *(one.name for one in layer.told)])
+    for number, row in enumerate(rows, start=1):
+        yield number, _choose_place(dict(zip(layer.where, row, strict=False))), row[len(layer.where) :]
+
+
+def _choose_place(where: dict[str, Any]) -> Place | None:
     """Return the place that some cells say, given by their roles: a shape, else a point."""
-    return read_shape(where.get(Role.GEOMETRY)) or read_point(where.get(Role.LONGITUDE), where.get(Role.LATITUDE))
+    shape = read_shape(where[Role.GEOMETRY]) if Role.GEOMETRY in where else None
+    return shape or read_point(where.get(Role.LONGITUDE), where.get(Role.LATITUDE))
 
 
 def write_value(value: Any) -> str:
     """Return a cell or a geometry as JSON."""
+    if type(value) is int:  # the encoder takes ten times as long
+        return str(value)
     if isinstance(value, Decimal):
         return format(value, "f")  # with every digit
     if isinstance(value, float) and not math.isfinite(value):

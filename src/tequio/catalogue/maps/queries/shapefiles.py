@@ -1,6 +1,7 @@
 """A layer as Shapefiles in a ZIP: one for each kind of geometry, and in Spanish what the format could not hold.
 
 The table of a Shapefile is dBASE's, whose widths are fixed: the rows are read once to measure them, and once to write.
+It stands among the queries, and not beside the GeoJSON in `exports`, because the package of `planning` holds it too.
 """
 
 from __future__ import annotations
@@ -24,14 +25,13 @@ import shapefile
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from tequio.catalogue.maps.queries.layer import Layer, choose_place
+from tequio.catalogue.maps.queries.layer import Layer, read_stored_places
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import write_source
 from tequio.catalogue.queries.copies import provide_copy, require_room
 from tequio.kit.canonical import hash_text
 from tequio.kit.table import MARK, rows_as_csv
 from tequio.kit.text import fold
-from tequio.tables.store.exporting import read_rows
 
 MOST_FIELDS, LONGEST_TEXT, LARGEST = 255, 254, 2**31 - 1  # of a table; bytes of a cell, and of a file
 _LONGEST_NAME, _WIDEST_WHOLE, _WIDEST_REAL = 10, 18, 32
@@ -133,7 +133,7 @@ def _write_zip(layer: Layer, source: list[str], parquet: Path, to: Path) -> None
     """Write the ZIP, the same bytes on every machine; an empty file, if the layer is too large."""
     names = [one.name for one in layer.told[: MOST_FIELDS - 1]]
     *short, number = shorten_names([*names, _ROW])
-    survey = _survey_rows(_read_shapes(layer, parquet, names), [number, *short])
+    survey = _survey_rows(_read_shapes(layer, parquet), [number, *short])
     width = 1 + sum(one.describe()[1] for one in survey.fields)
     sizes = [*survey.sizes.values(), *((survey.shapes[one] + survey.unplaced) * width for one in survey.kinds)]
     to.touch()
@@ -141,7 +141,7 @@ def _write_zip(layer: Layer, source: list[str], parquet: Path, to: Path) -> None
         return
     require_room(2 * sum(sizes))
     (folder := to.with_name("shapefile")).mkdir()
-    _write_shapefiles(layer.version, survey, _read_shapes(layer, parquet, names), folder)
+    _write_shapefiles(layer.version, survey, _read_shapes(layer, parquet), folder)
     (folder / "columnas.csv").write_bytes((MARK + _list_fields(layer, survey.fields)).encode())
     (folder / "LEEME.txt").write_bytes("\r\n".join([*source, "", *_explain_limits(layer, survey), ""]).encode())
     with ZipFile(to, "w", ZIP_DEFLATED) as archive:
@@ -150,13 +150,13 @@ def _write_zip(layer: Layer, source: list[str], parquet: Path, to: Path) -> None
                 shutil.copyfileobj(file, member)
 
 
-def _read_shapes(layer: Layer, parquet: Path, names: Sequence[str]) -> Rows:
-    for number, row in enumerate(read_rows(parquet, [*layer.where.values(), *names]), start=1):
+def _read_shapes(layer: Layer, parquet: Path) -> Rows:
+    for number, place, cells in read_stored_places(layer, parquet):
         parts: Parts = {}
-        if place := choose_place(dict(zip(layer.where, row, strict=False))):
+        if place:
             for kind, part in _split_geometry(place.geometry):
                 parts.setdefault(kind, []).append(part)
-        yield parts, (number, *row[len(layer.where) :])
+        yield parts, (number, *cells[: MOST_FIELDS - 1])
 
 
 def _split_geometry(geometry: dict[str, Any]) -> Iterator[tuple[str, Any]]:

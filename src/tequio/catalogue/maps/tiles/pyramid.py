@@ -17,17 +17,16 @@ from itertools import compress, groupby
 from pathlib import Path
 from typing import Any
 
-from tequio.catalogue.maps import mvt, vocab
+from tequio.catalogue.maps import vocab
 from tequio.catalogue.maps.checks import Box, Stroke, bound_place
-from tequio.catalogue.maps.clipping import Part, Run, Tile, cut_parts, project, unproject
-from tequio.catalogue.maps.queries.indexing import open_index
-from tequio.catalogue.maps.queries.layer import Layer, choose_place
+from tequio.catalogue.maps.queries.indexing import open_index, provide_layer_index
+from tequio.catalogue.maps.queries.layer import Layer, read_stored_places
+from tequio.catalogue.maps.tiles import mvt
+from tequio.catalogue.maps.tiles.clipping import Part, Run, Tile, cut_parts, project, unproject
 from tequio.catalogue.maps.vocab import DEEPEST
 from tequio.catalogue.models import Column
-from tequio.catalogue.queries.copies import provide_index
 from tequio.kit.canonical import hash_text
 from tequio.tables.store import tiers
-from tequio.tables.store.exporting import read_rows
 from tequio.tables.store.tiers import BYTES, CELLS, EAST, ID, NORTH, SOUTH, WEST
 
 _EDITION = 1  # raise it when a tile holds something else
@@ -35,7 +34,6 @@ _DETAILS = (DEEPEST, 14, 12, 10, 8, 6, 4, 2)  # zooms; the deepest has every cor
 _PIXEL = 3  # bits of the units of a tile that are one of its 512 pixels
 _KINDS = {"Point": mvt.POINT, "LineString": mvt.LINE, "Polygon": mvt.AREA}
 _STROKES = {mvt.POINT: "point", mvt.LINE: "line", mvt.AREA: "area"}
-_PER_ROW = 50  # bytes beside its cells
 Shape = dict[int, list[Part]]  # by kind
 
 
@@ -158,16 +156,14 @@ def _open_pyramid(layer: Layer) -> AbstractContextManager[sqlite3.Connection]:
     def write(parquet: Path, to: Path) -> None:
         tiers.write_tiers(to, _list_placed(layer, parquet))
 
-    size = layer.size + _PER_ROW * layer.version.rows
-    return open_index(provide_index(layer.version, f"{name_tiles(layer)}.tiles", write, size=size))
+    return open_index(provide_layer_index(layer, f"{name_tiles(layer)}.tiles", write))
 
 
 def _list_placed(layer: Layer, parquet: Path) -> Iterator[tiers.Placed]:
-    names = [*layer.where.values(), *(one.name for one in layer.told)]
-    for number, row in enumerate(read_rows(parquet, names), start=1):
-        if place := choose_place(dict(zip(layer.where, row, strict=False))):
+    for number, place, row in read_stored_places(layer, parquet):
+        if place:
             west, south, east, north = box = bound_place(place)
-            cells = list(map(_plain_cell, row[len(layer.where) :], layer.told))
+            cells = list(map(_plain_cell, row, layer.told))
             is_point = place.geometry["type"] == "Point"
             end, details = (None, ()) if is_point else (project(east, south), _list_details(place.geometry))
             yield tiers.Placed(number, box, project(west, north), end, cells, details)
