@@ -63,6 +63,7 @@ def find_reference(*parts: str) -> Path:
 def run(*command: str | Path, folder: Path | None = None, **settings: str) -> str:
     """Run a program to a good end, in a folder, and return what it prints."""
     environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTHON")}
+    environment["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"  # as where the venv is activated
     environment |= {"no_proxy": "*", "LC_ALL": "C.UTF-8", **settings}
     done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=PATIENCE)
     assert done.returncode == 0, done.stdout + done.stderr
