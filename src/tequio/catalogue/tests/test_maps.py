@@ -168,7 +168,12 @@ BUSY_AT_FIRST = """() => {
 
 @pytest.mark.browser
 @pytest.mark.django_db(transaction=True)
-def test_maplibre_comes_only_when_its_reader_asks(visit, shapes) -> None:
+def test_maplibre_comes_only_when_its_reader_asks(visit, world, at) -> None:
+    hole = [[-100.39, 25.61], [-100.39, 25.69], [-100.31, 25.69], [-100.31, 25.61], [-100.39, 25.61]]
+    around = ("Alrededor", "9.00", {"type": "Polygon", "coordinates": [SQUARE, hole]})
+    centre = ("Centro <b>", "8.00", {"type": "Polygon", "coordinates": [hole]})
+    rows = [(name, amount, json.dumps(shape)) for name, amount, shape in (around, centre, *SHAPES[1:])]
+    shapes = publish_layer(world, at, rows)
     page = visit(reverse("catalogue:map", args=shapes.address))
     assert (axe(page), overflow(page)) == ([], 0)
     assert page.evaluate("typeof maplibregl") == "undefined"

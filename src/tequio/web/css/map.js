@@ -87,6 +87,14 @@
     return list;
   }
 
+  // MapLibre finds an area in its holes too, where another may lie. From there a ray crosses an even number of edges.
+  function isInHole({ type, coordinates }, { lng, lat }) {
+    if (!type.endsWith("Polygon")) return false;
+    const crosses = ([x, y], [toX, toY]) => y > lat !== toY > lat && lng < x + ((lat - y) * (toX - x)) / (toY - y);
+    const rings = type === "Polygon" ? coordinates : coordinates.flat();
+    return rings.flatMap((ring) => ring.filter((corner, n) => crosses(ring.at(n - 1), corner))).length % 2 === 0;
+  }
+
   function openMap(container, { tiles, bounds, maxzoom, vector_layers: [layer] }) {
     maplibregl.addProtocol("patiently", fetchTile);
     const places = { type: "vector", tiles: tiles.map((one) => `patiently://${one}`), bounds, maxzoom };
@@ -111,7 +119,7 @@
       const { x, y } = map.project(place);
       const near = [[x - 12, y - 12], [x + 12, y + 12]]; // neither a finger nor an arrow hits a line
       const [found] = [
-        ...map.queryRenderedFeatures([x, y]),
+        ...map.queryRenderedFeatures([x, y]).filter((one) => !isInHole(one.geometry, place)),
         ...map.queryRenderedFeatures(near, { layers: ["lines", "points"] }),
       ];
       if (found) popup.setLngLat(place).setDOMContent(listCells(found.properties)).addTo(map);
