@@ -9,7 +9,7 @@
 3. The search over 1,000 and over 100,000 subjects (searching.py), the desk of few and of many milestones (desk.py), an
    import of few and of many documents (importing.py), the public record with a million entries (recording.py), the
    data engine with 100 MB (tables.py), its commands as people type them (typed.py), the catalogue (catalogue.py)
-   with its search (datasets.py) and its tiles (tiles.py).
+   with its search (datasets.py), its harvests (harvesting.py), its layers (layers.py) and its tiles (tiles.py).
 
 Ends with 1 if a bound is broken.
 """
