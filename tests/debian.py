@@ -21,7 +21,7 @@ def install(*packages: str) -> None:
         return
     print(f"Installing {' '.join(packages)}…", flush=True)  # noqa: T201 — it takes a while
     quiet = {"env": {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}, "stdout": subprocess.DEVNULL}
-    get = ["apt-get", "-qq", "-y"]
+    get = ["apt-get", "-qq", "-y", "-o", "DPkg::Lock::Timeout=600"]  # another test may be installing
     wanted = [*get, "install", "--no-install-recommends", *packages]
     if subprocess.run(wanted, **quiet, stderr=subprocess.DEVNULL).returncode:  # perhaps the lists are old
         subprocess.run([*get, "update"], **quiet)
