@@ -103,7 +103,10 @@ def _read_geometry(geometry: Any) -> Place:
         collection = {"type": geometry["type"], "geometries": [one.geometry for one in parts]}
         return Place(collection, [stroke for one in parts for stroke in one.strokes])
     kind, depth, least = _TYPES[geometry["type"]]
-    runs = _open_lists([geometry["coordinates"]], depth + 1)
+    runs = list(_open_lists([geometry["coordinates"]], depth + 1))
+    for ring in runs if kind == "area" else ():
+        if _require_list(ring, least - 1)[0] != ring[-1]:
+            ring.append(ring[0])  # no program for maps takes an open one
     strokes = [Stroke(kind, [_read_position(one) for one in _require_list(run, least)]) for run in runs]
     return Place({"type": geometry["type"], "coordinates": geometry["coordinates"]}, strokes)
 

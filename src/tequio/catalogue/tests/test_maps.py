@@ -104,7 +104,7 @@ def test_past_its_limit_a_drawing_shows_some_places_and_says_so(client, world, a
 
     drawn = answer.context["drawing"]
     assert 500 <= drawn["placed"] == 2_500 - drawn["left_out"] <= 1_000
-    assert f"estos son {drawn['placed']} lugares" in answer.text
+    assert f"una muestra de {drawn['placed']}," in answer.text
     assert answer.context["rows"][0][0][1] == "2,499"
 
 
@@ -199,3 +199,10 @@ def test_a_busy_site_asks_the_reader_of_a_map_to_wait(world, at, monkeypatch, cl
     answers = [client.get(reverse(f"catalogue:{name}", args=version.address)) for name in ("map", "geojson")]
 
     assert [(one.status_code, "Retry-After" in one) for one in answers] == [(503, True)] * 2
+
+
+@pytest.mark.parametrize("corners", [SQUARE[:-1], SQUARE[:3]])
+def test_a_ring_that_was_left_open_is_closed(corners: list[list[float]]) -> None:
+    place = read_shape(json.dumps({"type": "Polygon", "coordinates": [corners]}))
+
+    assert place.geometry["coordinates"] == [[*corners, corners[0]]]
