@@ -3,6 +3,7 @@
 MOST_PLACES = 200_000  # rows of a version that are all drawn
 MOST_SHAPE_BYTES = 50_000_000  # of the CSV of a version whose lines or areas are drawn from all their corners
 SAMPLE_PLACES, SAMPLE_CORNERS = 50_000, 300_000  # of the drawing of a larger one
+MOST_MOVING_BYTES = 15_000_000  # of a CSV whose GeoJSON a browser bears whole; our own map reads tiles
 TONES = 5
 LISTED = 25  # rows of the table beside a map
 AT_ONCE = 300_000  # bytes of the CSV of a version that is drawn for each request; a larger one is drawn once
