@@ -192,6 +192,9 @@ def test_each_line_stands_in_the_table_of_its_room() -> None:
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: f"{row['name']}-{row['method']}-{row['arguments']}")
 def test_each_role_gets_its_answer(row: Row, world: SimpleNamespace) -> None:
     record.site()  # remembered by a process that serves
+    # Whoever is first on a machine pays for the copies of a version. Not so for `answer`, which would be kept whole.
+    if row["name"].startswith("catalogue:") and row["method"] == "GET" and row["name"] != "catalogue:answer":
+        answer(row, "coordination", world, "es")
     asked = {role: answer(row, role, world, language_of(role)) for role in asking(row)}
     answers = {role: said for role, (said, _, _) in asked.items()}
     most = max(count for _, count, _ in asked.values())
