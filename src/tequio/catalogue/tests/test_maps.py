@@ -38,7 +38,8 @@ SHAPES = [
 
 
 @pytest.fixture
-def world(at):
+def world(at, settings, tmp_path):
+    settings.COPIES_ROOT = tmp_path / "copies"  # or what another test made of the same rows would answer
     return people.nuevo_leon(at)
 
 
