@@ -18,7 +18,7 @@ _SHORTEST, _LONGEST = 50, 5000  # of a description
 def mark_catalogue(catalogue: Catalogue) -> Node:
     """Describe a catalogue for search engines."""
     told = {"description": catalogue.description, "inLanguage": settings.LANGUAGE_CODE}
-    return _CONTEXT | finish_node(_name_catalogue(catalogue) | told)  # type: ignore[no-any-return]
+    return {**_CONTEXT, **finish_node(_name_catalogue(catalogue) | told)}
 
 
 def mark_dataset(told: Described) -> Node:
@@ -50,7 +50,7 @@ def mark_dataset(told: Described) -> Node:
         "variableMeasured": [_mark_column(one) for one in told.columns[:MOST_VARIABLES]],
         "distribution": [_mark_file(one) for one in told.files if not one.format.is_service],
     }
-    return _CONTEXT | finish_node(node)  # type: ignore[no-any-return]
+    return {**_CONTEXT, **finish_node(node)}
 
 
 def _name_catalogue(catalogue: Catalogue) -> Node:
