@@ -17,7 +17,7 @@ from tests.debian import install
 
 # By which file each is known, and its packages.
 _DEBIAN = {
-    "calc": ("/usr/lib/libreoffice/program/scalc", ("libreoffice-calc-nogui",)),
+    "calc": ("/usr/lib/libreoffice/program/libsclo.so", ("libreoffice-calc-nogui",)),
     "gdal": ("/usr/bin/ogr2ogr", ("gdal-bin",)),
     "qgis": ("/usr/lib/python3/dist-packages/qgis/core", ("python3-qgis", "qgis-providers")),
     "r": ("/usr/bin/Rscript", ("r-base-core",)),
