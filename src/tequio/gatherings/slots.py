@@ -12,6 +12,8 @@ from django.utils.translation import gettext_lazy
 from tequio.gatherings import queries
 from tequio.gatherings.lists import GATHERINGS, LESSONS
 from tequio.gatherings.queries.findable import findable_gatherings
+from tequio.gatherings.registration import slots as registration
+from tequio.gatherings.tables import slots as tables
 from tequio.kit import finding
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
@@ -47,6 +49,8 @@ def fill() -> None:
     finding.sources.add(findable_gatherings)
     dictionaries.add(lambda: [*GATHERINGS.fields, *LESSONS.fields])
     open_tables.add(lambda: [one.open_table(part=PART.code) for one in (GATHERINGS, LESSONS)])
+    registration.fill()
+    tables.fill()
 
 
 def duties(officer: Officer, at: datetime) -> Sequence[Duty]:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from django.urls import path, re_path
 
 from tequio.gatherings.lists import GATHERINGS, LESSONS
+from tequio.gatherings.registration import urls as registration
+from tequio.gatherings.tables import urls as tables
 from tequio.gatherings.views import gatherings, lessons
 from tequio.kit.ids import PUBLIC_ID
 from tequio.web.views.lists import addresses_of, download_list
@@ -32,4 +34,6 @@ urlpatterns = [
     path("<slug:jurisdiction>/aprendizajes/nuevo/", lessons.add_lesson, name="add_lesson"),
     re_path(rf"{_LESSON}/encargar/$", lessons.assign, name="assign"),
     re_path(rf"{_LESSON}/atender/$", lessons.settle, name="settle"),
+    *registration.urlpatterns,
+    *tables.urlpatterns,
 ]

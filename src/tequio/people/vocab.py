@@ -71,6 +71,18 @@ class PriorityGroup(models.TextChoices):
     CHILDREN = "children-and-adolescents", _("Children and adolescents")
 
 
+class Trait(models.TextChoices):
+    """C15: by what those who were heard are counted. Each is a column of `Profile`."""
+
+    SECTOR = "sector", _("Sector")
+    SEX = "sex", _("Sex")
+    MUNICIPALITY = "municipality", _("Municipality")
+    GROUPS = "groups", _("Vulnerable groups")
+
+
+ELSEWHERE = "elsewhere"  # a municipality that no population lists
+
+
 class Scope(models.TextChoices):
     """R091: how far an organisation works."""
 

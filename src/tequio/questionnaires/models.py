@@ -13,8 +13,18 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files.models import File
 from tequio.kit import ids
-from tequio.people.models import Institution, Jurisdiction, Office
-from tequio.questionnaires.vocab import CHOICES, LONG_LENGTH, SHORT_LENGTH, Audience, Kind, ResponseState, State
+from tequio.people.models import Institution, Jurisdiction, Office, Population, Profile
+from tequio.questionnaires.vocab import (
+    CHOICES,
+    LONG_LENGTH,
+    SHORT_LENGTH,
+    Audience,
+    Channel,
+    Kind,
+    Naming,
+    ResponseState,
+    State,
+)
 from tequio.record import queries as record
 
 PLACEHOLDER = re.compile(r"\{([a-z_]+)\}")
@@ -31,6 +41,14 @@ class Questionnaire(models.Model):
     # Whether everybody reads what institutions answer. What a visitor writes is read by coordination only.
     is_public = models.BooleanField(_("its answers are public"), default=False)
     state = models.CharField(max_length=6, choices=State.choices, default=State.DRAFT)
+    naming = models.CharField(max_length=10, choices=Naming.choices, default=Naming.ANONYMOUS)
+    # Whether people are asked what they choose to say of themselves, and against whom that is held.
+    asks_profile = models.BooleanField(default=False)
+    population = models.ForeignKey(Population, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # Whether everybody reads the sums of what people answered.
+    shows_results = models.BooleanField(default=False)
+    # How long people's answers are kept. Empty: until somebody says.
+    retention_days = models.PositiveIntegerField(null=True, blank=True)
 
     class Meta:
         ordering = ["title", "pk"]
@@ -56,6 +74,8 @@ class Version(models.Model):
 
     questionnaire = models.ForeignKey(Questionnaire, on_delete=models.PROTECT, related_name="versions")
     number = models.PositiveSmallIntegerField()
+    # [{code, name}]; the first is the one that its questions are written in. Empty: the site's alone.
+    languages = models.JSONField(default=list, blank=True)
     # The canonical JSON and its SHA-256, once published.
     document = models.TextField(blank=True)
     sha256 = models.CharField(max_length=64, blank=True)
@@ -84,6 +104,8 @@ class Section(models.Model):
     heading = models.CharField(_("heading above it"), max_length=160, blank=True)
     title = models.CharField(_("title"), max_length=200)
     help = models.TextField(_("explanation"), blank=True)
+    shown_if = models.JSONField(default=dict, blank=True)
+    translations = models.JSONField(default=dict, blank=True)
 
     class Meta:
         ordering = ["order", "pk"]
@@ -114,8 +136,12 @@ class Question(models.Model):
     # Of choices: [{code, label}].
     options = models.JSONField(default=list, blank=True)
     has_other = models.BooleanField(_("another answer can be written"), default=False)
-    # Room for {code, is}: shown only if another question was answered so. Nothing reads it yet.
+    # Of a matrix: [{code, label}].
+    rows = models.JSONField(default=list, blank=True)
+    # The condition under which it is asked; empty: always.
     shown_if = models.JSONField(default=dict, blank=True)
+    # {language: {text, help, options: {code: label}, rows: {code: label}}}.
+    translations = models.JSONField(default=dict, blank=True)
 
     class Meta:
         ordering = ["section__order", "order", "pk"]
@@ -139,15 +165,15 @@ class ResponseQuerySet(models.QuerySet["Response"]):
     """Words about responses."""
 
     def only_submitted(self) -> ResponseQuerySet:
-        """Keep what was sent."""
-        return self.filter(state=ResponseState.SUBMITTED)
+        """Keep what was sent, and not merged into another."""
+        return self.filter(state=ResponseState.SUBMITTED, merged_into__isnull=True)
 
     def open_to_all(self) -> ResponseQuerySet:
         """Keep what everybody may read: what institutions sent where answers are public."""
         return self.only_submitted().filter(version__questionnaire__is_public=True, institution__isnull=False)
 
 
-class Response(models.Model):
+class Response(Profile):
     """What one institution, or one visitor, answers. It is kept as it goes, and frozen when it is sent."""
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
@@ -164,6 +190,14 @@ class Response(models.Model):
     saved_at = models.DateTimeField(null=True, blank=True)
     submitted_at = models.DateTimeField(null=True, blank=True)
     sha256 = models.CharField(max_length=64, blank=True)
+    language = models.CharField(max_length=20, blank=True)
+    channel = models.CharField(max_length=8, choices=Channel.choices, default=Channel.WEB)
+    # The office that typed it in for somebody.
+    entered_by = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    name = models.CharField(max_length=120, blank=True)
+    # The same for responses that look like one sent twice; it names nobody.
+    fingerprint = models.CharField(max_length=64, blank=True, db_index=True)
+    merged_into = models.ForeignKey("self", on_delete=models.PROTECT, null=True, blank=True, related_name="duplicates")
 
     objects = ResponseQuerySet.as_manager()
 

@@ -15,9 +15,12 @@ from tequio.kit.finding import Document, Source
 from tequio.kit.part import Part, parts
 from tequio.kit.urn import parse
 from tequio.questionnaires import queries
+from tequio.questionnaires.exchange import slots as exchange
 from tequio.questionnaires.exports import ANSWER_FIELDS, read_answers
+from tequio.questionnaires.keeping import slots as keeping
 from tequio.questionnaires.lists import QUESTIONNAIRES
 from tequio.questionnaires.models import Questionnaire, Version
+from tequio.questionnaires.results import slots as results
 from tequio.questionnaires.vocab import State
 from tequio.record import queries as record
 from tequio.web import page
@@ -43,6 +46,9 @@ def fill() -> None:
     dictionaries.add(lambda: QUESTIONNAIRES.fields)
     answers = OpenTable("respuestas", _("What institutions answered in public"), ANSWER_FIELDS, read_answers, PART.code)
     open_tables.add(lambda: [QUESTIONNAIRES.open_table(part=PART.code), answers])
+    keeping.fill()
+    results.fill()
+    exchange.fill()
 
 
 def findable_questionnaires() -> Source:

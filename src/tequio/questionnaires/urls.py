@@ -5,7 +5,10 @@ from __future__ import annotations
 from django.urls import path, re_path
 
 from tequio.kit.ids import PUBLIC_ID
+from tequio.questionnaires.exchange import urls as exchange
+from tequio.questionnaires.keeping import urls as keeping
 from tequio.questionnaires.lists import QUESTIONNAIRES
+from tequio.questionnaires.results import urls as results
 from tequio.questionnaires.views import answering, editing
 from tequio.web.views.lists import addresses_of
 
@@ -34,4 +37,7 @@ urlpatterns = [
     re_path(rf"{_ONE}preguntas/(?P<question_id>\d{{1,18}})/$", editing.question, name="edit_question"),
     re_path(rf"{_ONE}{_PART}quitar/$", editing.remove, name="remove"),
     re_path(rf"{_ONE}{_PART}mover/$", editing.move, name="move"),
+    *keeping.urlpatterns,
+    *results.urlpatterns,
+    *exchange.urlpatterns,
 ]

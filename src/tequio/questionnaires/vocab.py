@@ -19,6 +19,10 @@ class Kind(models.TextChoices):
     DATE = "date", _("Day")
     MONTH = "month", _("Month")
     EVIDENCE = "evidence", _("File or address")
+    RANKING = "ranking", _("Options put in order")
+    MATRIX = "matrix", _("The same options for several rows")
+    SCALE = "scale", _("A point on a scale")
+    LOCATION = "location", _("A location")
 
 
 class Audience(models.TextChoices):
@@ -27,6 +31,21 @@ class Audience(models.TextChoices):
     ANYBODY = "anybody", _("Anybody, without an account")
     OFFICES = "offices", _("Any office, once for its institution")
     ASKED = "asked", _("Only the institutions that are asked to")
+
+
+class Naming(models.TextChoices):
+    """Whether people give their name."""
+
+    ANONYMOUS = "anonymous", _("Anonymous: no name is asked")
+    OPTIONAL = "optional", _("With a name, if they wish")
+    NAMED = "named", _("With their name")
+
+
+class Channel(models.TextChoices):
+    """How an answer came."""
+
+    WEB = "web", _("On the site")
+    PAPER = "paper", _("On paper, typed in by staff")
 
 
 class State(models.TextChoices):

@@ -1,6 +1,7 @@
 """Accounts, places, institutions, posts, offices, and the directories of who takes part."""
 
 from tequio.people.models.directory import AgentNetwork, Ally, Approach, Leader, Merge, Organisation, Relay
+from tequio.people.models.heard import Population, Profile
 from tequio.people.models.invitations import Invitation, InvitationQuerySet
 from tequio.people.models.people import (
     Contact,

@@ -19,6 +19,16 @@ from tequio.people.queries.directory import (
     results_of,
     suggestions_of,
 )
+from tequio.people.queries.heard import (
+    Balance,
+    Heard,
+    add_heard,
+    balance_of,
+    count_heard,
+    label_codes,
+    profile_fields,
+    read_profile,
+)
 from tequio.people.queries.identities import account_of_identity, identities_of, second_steps_by_seal
 from tequio.people.queries.institutions import (
     InstitutionNames,

@@ -1,0 +1,7 @@
+"""What this room says in the pages of others."""
+
+from __future__ import annotations
+
+
+def fill() -> None:
+    """Speak in the slots of the rooms below."""

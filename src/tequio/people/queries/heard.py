@@ -1,0 +1,160 @@
+"""Who was heard: what people may say of themselves, its counts, and their balance against a population."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass
+from fractions import Fraction
+from typing import Any, TypedDict
+
+from django import forms
+from django.db.models import Count, QuerySet
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.share import whole_percent
+from tequio.kit.suppression import LEAST, hide_small
+from tequio.kit.text import fold, tidy
+from tequio.people.models import Jurisdiction, Population
+from tequio.people.vocab import ELSEWHERE, PriorityGroup, Sector, Sex, Trait
+
+
+class Heard(TypedDict):
+    """How many people there were, and how many said each thing: {trait: {code: people}}. Not for the public."""
+
+    total: int
+    counts: dict[str, dict[str, int]]
+
+
+@dataclass(frozen=True)
+class Share:
+    """One line of a balance. `count` and `percent` are None where they are not told; `expected` where unknown."""
+
+    code: str
+    label: str
+    count: int | None
+    percent: int | None
+    expected: int | None
+
+
+@dataclass(frozen=True)
+class Side:
+    """The balance by one trait. `unsaid` is None where it is not told."""
+
+    trait: str
+    title: str
+    shares: list[Share]
+    unsaid: int | None
+
+
+@dataclass(frozen=True)
+class Balance:
+    """Who was heard, as everybody may read it. Of too few people it has no sides."""
+
+    total: int
+    sides: list[Side]
+    population: Population | None
+    least: int
+
+
+def profile_fields(place: Jurisdiction) -> dict[str, forms.Field]:
+    """Return the optional fields in which a person tells of themselves."""
+    unsaid = [("", _("I prefer not to say"))]
+    towns = sorted(
+        {name for one in place.populations.all() for name in one.counts.get(Trait.MUNICIPALITY, ())}, key=fold
+    )
+    sexes = [one for one in Sex.choices if one[0] != Sex.UNSAID]
+    fields: dict[str, forms.Field] = {
+        "sector": forms.ChoiceField(label=Trait.SECTOR.label, choices=unsaid + Sector.choices, required=False),
+        "sex": forms.ChoiceField(label=Trait.SEX.label, choices=unsaid + sexes, required=False),
+    }
+    if towns:
+        choices = [*unsaid, *((name, name) for name in towns), (ELSEWHERE, _("Another municipality"))]
+        fields["municipality"] = forms.ChoiceField(label=Trait.MUNICIPALITY.label, choices=choices, required=False)
+    fields["groups"] = forms.MultipleChoiceField(
+        label=_("Are you part of any of these groups?"),
+        choices=PriorityGroup.choices,
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+    )
+    return fields
+
+
+def read_profile(said: Mapping[str, Any]) -> dict[str, str]:
+    """Return the columns of a `Profile` from what its fields hold; what is no known word counts as not said."""
+    groups = said.get("groups") or ()
+    return {
+        "sector": said["sector"] if said.get("sector") in Sector.values else "",
+        "sex": said["sex"] if said.get("sex") in (Sex.WOMEN, Sex.MEN, Sex.OTHER) else "",
+        "municipality": tidy(said.get("municipality") or "")[:120],
+        "groups": " ".join(
+            sorted(set(groups.split() if isinstance(groups, str) else groups) & set(PriorityGroup.values))
+        ),
+    }
+
+
+def count_heard(rows: QuerySet[Any]) -> Heard:
+    """Count rows that inherit `Profile`, in one query."""
+    total, counts = 0, {trait: Counter[str]() for trait in Trait.values}
+    for row in rows.order_by().values(*Trait.values).annotate(people=Count("pk")).iterator():
+        total += row["people"]
+        for trait, counted in counts.items():
+            for code in row[trait].split() if trait == Trait.GROUPS else filter(None, [row[trait]]):
+                counted[code] += row["people"]
+    return {"total": total, "counts": {trait: dict(counted) for trait, counted in counts.items()}}
+
+
+def add_heard(*parts: Heard) -> Heard:
+    """Return the counts of several crowds together."""
+    counts = {trait: Counter[str]() for trait in Trait.values}
+    for part in parts:
+        for trait, counted in part["counts"].items():
+            counts[trait].update(counted)
+    return {"total": sum(one["total"] for one in parts), "counts": {key: dict(one) for key, one in counts.items()}}
+
+
+def balance_of(
+    heard: Heard, place: Jurisdiction, population: Population | None = None, *, least: int = LEAST
+) -> Balance:
+    """Hold who was heard against a population (the place's first, unless one is given), without small counts."""
+    population = population or place.populations.first()
+    traits = Trait if heard["total"] >= least else ()
+    sides = [_weigh_side(trait, heard, population, least) for trait in traits if heard["counts"].get(trait)]
+    return Balance(heard["total"], sides, population, least)
+
+
+def _weigh_side(trait: Trait, heard: Heard, population: Population | None, least: int) -> Side:
+    counts, total = heard["counts"][trait], heard["total"]
+    census = population.counts.get(trait, {}) if population else {}
+    labels = label_codes(trait, census)
+    if trait == Trait.GROUPS:  # one person may be in several: each is a whole of its own, with whoever is not in it
+        told = {code: hide_small({True: (n := counts.get(code, 0)), False: total - n}, least)[True] for code in labels}
+        unsaid, whole = None, total
+    else:
+        known = Counter(dict.fromkeys(labels, 0))
+        for code, count in counts.items():
+            known[code if code in labels else ELSEWHERE if trait == Trait.MUNICIPALITY else ""] += count
+        known[""] += total - known.total()
+        told = hide_small(known, least)
+        unsaid = told.pop("")
+        whole = total - (unsaid or 0)
+    shares = [
+        Share(
+            code,
+            label,
+            told[code],
+            None if (count := told[code]) is None or not whole else whole_percent(Fraction(count, whole)),
+            whole_percent(Fraction(census[code], population.total)) if population and code in census else None,
+        )
+        for code, label in labels.items()
+    ]
+    return Side(trait.value, str(trait.label), shares, unsaid)
+
+
+def label_codes(trait: str, census: Mapping[str, int]) -> dict[str, str]:
+    """Return all that may be said of a trait, whether somebody did or not: a list of what was said would betray it."""
+    if trait == Trait.MUNICIPALITY:
+        largest_first = sorted(census, key=lambda name: (-census[name], name))
+        return {name: name for name in largest_first} | {ELSEWHERE: str(_("Another municipality"))}
+    words: Any = {Trait.SECTOR.value: Sector, Trait.SEX.value: Sex, Trait.GROUPS.value: PriorityGroup}[trait]
+    return {code: str(label) for code, label in words.choices if code != Sex.UNSAID}

@@ -1,0 +1,7 @@
+"""Addresses of XLSForm, in and out."""
+
+from __future__ import annotations
+
+from django.urls import URLPattern
+
+urlpatterns: list[URLPattern] = []
