@@ -11,6 +11,7 @@ from django import forms
 from django.core.paginator import Paginator
 from django.templatetags.static import static
 
+from tequio.web.bars import make_bars
 from tequio.web.loom import Row, Thread
 
 STATES = {
@@ -130,6 +131,7 @@ def gallery() -> dict[str, Any]:
     bad.is_valid()
     return {
         "looms": {"whole": DATA_LAB, "card": BEINGS, "long": [weave_row("Una fila muy larga", "kkcpn" * 8)]},
+        "bars": make_bars([("Agua", 1240), ("Transporte público de noche", 615), ("Parques", None)], 2000),
         "hard_text": HARD_TEXT,
         "good_form": SampleForm(),
         "shown_bad": {"form": bad},  # not the page's own form: the page itself is a success
