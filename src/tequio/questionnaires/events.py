@@ -82,6 +82,24 @@ class QuestionnaireClosed(Fact):
 
 
 @dataclass(frozen=True, kw_only=True)
+class SurveyClosed(Fact):
+    """A questionnaire that people answer takes no more answers. How many they were is not said: they may be few."""
+
+    name = "questionnaires.survey-closed"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s closed the questionnaire.")
+    shown = (Shown("questionnaires", says={"state": just("closed")}),)
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnsweringRulesSet(Trace):
+    """Coordination said how many responses one address may begin."""
+
+    name = "questionnaires.rules-set"
+    sentence = _("%(actor)s changed the limit of answers from one connection.")
+
+
+@dataclass(frozen=True, kw_only=True)
 class QuestionnaireReopened(Fact):
     """The questionnaire takes answers again."""
 

@@ -16,6 +16,7 @@ from tequio.kit import ids
 from tequio.people.models import Institution, Jurisdiction, Office, Population, Profile
 from tequio.questionnaires.vocab import (
     CHOICES,
+    DEFAULT_MOST_PER_HOUR,
     LONG_LENGTH,
     SHORT_LENGTH,
     Audience,
@@ -28,6 +29,19 @@ from tequio.questionnaires.vocab import (
 from tequio.record import queries as record
 
 PLACEHOLDER = re.compile(r"\{([a-z_]+)\}")
+
+
+class Rules(models.Model):
+    """How a place takes answers; where there is no row, the default holds."""
+
+    jurisdiction = models.OneToOneField(Jurisdiction, on_delete=models.CASCADE, related_name="+")
+    most_per_hour = models.PositiveIntegerField(default=DEFAULT_MOST_PER_HOUR)
+
+    class Meta:
+        verbose_name_plural = "rules"
+
+    def __str__(self) -> str:
+        return f"{self.most_per_hour} responses an hour from one address"
 
 
 class Questionnaire(models.Model):
@@ -214,6 +228,19 @@ class Response(Profile):
     @property
     def is_submitted(self) -> bool:
         return self.state == ResponseState.SUBMITTED
+
+    @property
+    def is_personal(self) -> bool:
+        return self.institution_id is None
+
+    @property
+    def is_on_paper(self) -> bool:
+        return self.channel == Channel.PAPER
+
+    @property
+    def needs_name(self) -> bool:
+        """Whether it cannot be sent without a name; needs its questionnaire at hand."""
+        return self.is_personal and not self.is_on_paper and self.version.questionnaire.naming == Naming.NAMED
 
     def question_text(self, question: Question) -> str:
         """Return a question's words with its placeholders filled; what nobody bound stays as it is written."""

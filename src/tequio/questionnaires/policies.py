@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret
@@ -11,6 +15,7 @@ from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
 from tequio.questionnaires.models import Questionnaire, Response, Version
+from tequio.questionnaires.queries import Owner
 from tequio.questionnaires.vocab import Audience, State
 
 
@@ -55,6 +60,33 @@ def can_start_response(actor: Actor, questionnaire: Questionnaire, institution: 
         return no(_("Sign in with your office to answer."))
     if actor.jurisdiction_id != questionnaire.jurisdiction_id:
         return no(_("Only the offices of this place answer this."))
+    return YES
+
+
+def can_answer_now(questionnaire: Questionnaire, owner: Owner | None, at: datetime) -> Decision:
+    """Answer at an instant: within the days of what asks with it, both included, in the time of its place."""
+    if owner is None:
+        return YES
+    day = at.astimezone(ZoneInfo(questionnaire.jurisdiction.time_zone)).date()
+    if owner.refusal:
+        return no(owner.refusal)
+    if owner.opens_on and day < owner.opens_on:
+        return no(_("It takes answers from %(day)s on.") % {"day": date_format(owner.opens_on)})
+    if owner.closes_on and day > owner.closes_on:
+        return no(_("It took answers until %(day)s.") % {"day": date_format(owner.closes_on)})
+    return YES
+
+
+def can_type_in(actor: Actor, questionnaire: Questionnaire, owner: Owner | None) -> Decision:
+    """Type in what others answered: coordination and whom the owner names, until the questionnaire is closed.
+
+    The owner's days do not bind: paper is typed in after the last one.
+    """
+    is_named = owner is not None and owner.may_type is not None and owner.may_type(actor)
+    if not (is_named or can_manage_questionnaires(actor, questionnaire.jurisdiction_id)):
+        return no(_("Only the coordination of this place can do that with its questionnaires."))
+    if questionnaire.state != State.OPEN:
+        return no(_("This questionnaire takes no answers now."))
     return YES
 
 

@@ -3,21 +3,51 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
 from itertools import groupby
 from typing import Any
 
 from django.db.models import Count, Prefetch, Q, QuerySet
+from django.utils.translation import gettext as _
 
 from tequio.kit import secret, urn
 from tequio.kit.actor import Actor
+from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.people.vocab import COORDINATION
 from tequio.questionnaires import document
-from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Section, Version
+from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Rules, Section, Version
 from tequio.questionnaires.vocab import ResponseState, State
 from tequio.record.queries import Resolved
+
+
+@dataclass(frozen=True)
+class Owner:
+    """What asks with a questionnaire, as a consultation or a diagnosis does: its days bind, and its page is linked."""
+
+    title: str
+    url: str  # empty while it is not public
+    opens_on: date | None = None
+    closes_on: date | None = None
+    refusal: Any = ""  # why it takes no answer now, whatever the day
+    may_type: Callable[[Actor], Any] | None = None  # who types answers in, besides coordination
+
+
+# Filled by the rooms that ask with questionnaires: each answers the owner of one if it is theirs, in one query.
+owners: Slot[[Questionnaire], Owner | None] = Slot("questionnaires.owners")
+
+
+def owner_of(questionnaire: Questionnaire) -> Owner | None:
+    """Return what asks with a questionnaire, if anything does."""
+    return next((one for one in owners.ask(questionnaire) if one), None)
+
+
+def rules_of(jurisdiction: Jurisdiction) -> Rules:
+    """Return how a place takes answers."""
+    return Rules.objects.filter(jurisdiction=jurisdiction).first() or Rules(jurisdiction=jurisdiction)
 
 
 def questionnaires_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Questionnaire]:
@@ -70,6 +100,22 @@ def questions_of(version: Version) -> list[Question]:
 def answers_of(response: Response) -> list[Answer]:
     """Return what was answered, in the order of the questions."""
     return list(_answers_in_order().filter(response=response))
+
+
+def codes_asked(sections: Sequence[Section], answers: Iterable[Answer]) -> set[str]:
+    """Return the codes of the questions that apply to whoever gave some answers."""
+    return {one.code for section in sections for one in section.questions.all()}
+
+
+def find_lacking(
+    response: Response, sections: Sequence[Section], answers: Sequence[Answer]
+) -> list[tuple[Question, Any]]:
+    """Return the questions that keep a response from being sent, each with why. Paper is taken as it was filled in."""
+    if response.is_on_paper:
+        return []
+    shown, given = codes_asked(sections, answers), {one.question_id: one for one in answers}
+    asked = [one for section in sections for one in section.questions.all() if one.code in shown]
+    return [(one, _("This needs an answer.")) for one in asked if one.is_required and one.pk not in given]
 
 
 def answers_by_response(responses: Iterable[int]) -> dict[tuple[int, str], Answer]:

@@ -41,6 +41,23 @@ class Naming(models.TextChoices):
     NAMED = "named", _("With their name")
 
 
+NAME_LENGTH = 120
+# No code of a question has a dot, so none takes the name of these fields.
+ABOUT = "about.you"
+NAME_FIELD = f"{ABOUT}-name"
+TRAP = "your.website"
+
+PAGE_QUESTIONS, PAGE_FIELDS = 20, 400  # on one page of a long form
+WHOLE_FIELDS = 4000  # in a form on one page: Django takes 5,000 in a request
+
+DEFAULT_MOST_PER_HOUR = 300  # responses that one address begins to one questionnaire: a full town hall
+MOST_OF_BROWSER = 10  # of those, from one browser that is not handed to somebody else
+MOST_SAVES = 1500  # of one response in an hour
+LEAST_SECONDS = 3  # nobody reads a form and answers it in less
+OWN_WORDS = 8  # two people do not write the same sentence of so many words
+MOST_RETENTION_DAYS = 3650
+
+
 class Channel(models.TextChoices):
     """How an answer came."""
 

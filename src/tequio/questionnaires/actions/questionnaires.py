@@ -20,12 +20,23 @@ from tequio.questionnaires.events import (
     QuestionnaireDeleted,
     QuestionnaireDrafted,
     QuestionnaireReopened,
+    SurveyClosed,
 )
 from tequio.questionnaires.models import Questionnaire, Response, Version
-from tequio.questionnaires.vocab import Audience, State
+from tequio.questionnaires.vocab import MOST_RETENTION_DAYS, Audience, Naming, State
 from tequio.record.actions import audit, record
 
-FIELDS = ("title", "purpose", "audience", "is_public")
+FIELDS = (
+    "title",
+    "purpose",
+    "audience",
+    "is_public",
+    "naming",
+    "asks_profile",
+    "population",
+    "shows_results",
+    "retention_days",
+)
 
 
 @transaction.atomic
@@ -56,14 +67,12 @@ def open_questionnaire(
 def change_questionnaire(
     *, questionnaire: Questionnaire, values: Mapping[str, Any], actor: Actor, at: datetime
 ) -> Questionnaire:
-    """Change the title, the purpose or who answers; once somebody was asked, who reads the answers stays."""
+    """Change any of FIELDS; what was promised to whoever began to answer stays."""
     questionnaire = _lock_questionnaire(questionnaire)
     require(policies.can_manage_questionnaires(actor, questionnaire.jurisdiction))
     before = _questionnaire_values(questionnaire)
     _fill_questionnaire(questionnaire, values)
-    is_asked = Response.objects.filter(version__questionnaire=questionnaire).exists()
-    if is_asked and questionnaire.is_public != before["is_public"]:
-        raise Refused("is_public", _("Somebody already began to answer: who reads the answers cannot change now."))
+    _keep_promises(questionnaire, before)
     questionnaire.save()
     place = questionnaire.jurisdiction.urn
     trace = QuestionnaireDrafted(
@@ -101,9 +110,12 @@ def close_questionnaire(*, questionnaire: Questionnaire, actor: Actor, at: datet
         raise Refused(None, _("This questionnaire is not open."))
     questionnaire.state = State.CLOSED
     questionnaire.save()
-    sent = Response.objects.filter(version__questionnaire=questionnaire).only_submitted().count()
+    sent = Response.objects.filter(version__questionnaire=questionnaire).only_submitted()
     place = questionnaire.jurisdiction.urn
-    record(QuestionnaireClosed(tenant=place, subject=questionnaire.urn, responses=sent), actor=actor, at=at)
+    if questionnaire.audience == Audience.ANYBODY or sent.filter(institution__isnull=True).exists():
+        record(SurveyClosed(tenant=place, subject=questionnaire.urn), actor=actor, at=at)
+    else:
+        record(QuestionnaireClosed(tenant=place, subject=questionnaire.urn, responses=sent.count()), actor=actor, at=at)
     return questionnaire
 
 
@@ -138,7 +150,28 @@ def _fill_questionnaire(questionnaire: Questionnaire, values: Mapping[str, Any])
         raise Refused("title", _("Give it a title."))
     if questionnaire.audience not in Audience.values:
         raise Refused("audience", _("Choose who answers it."))
+    if questionnaire.naming not in Naming.values:
+        raise Refused("naming", _("Choose one of the options."))
+    if questionnaire.population and questionnaire.population.jurisdiction_id != questionnaire.jurisdiction_id:
+        raise Refused("population", _("Choose one of the options."))
+    if questionnaire.retention_days is not None and not 1 <= questionnaire.retention_days <= MOST_RETENTION_DAYS:
+        raise Refused("retention_days", _("Write from 1 to %(most)s days.") % {"most": MOST_RETENTION_DAYS})
+
+
+def _keep_promises(questionnaire: Questionnaire, before: Mapping[str, Any]) -> None:
+    """Refuse to change what whoever began to answer was told."""
+    begun = Response.objects.filter(version__questionnaire=questionnaire)
+    if questionnaire.is_public != before["is_public"] and begun.exists():
+        raise Refused("is_public", _("Somebody already began to answer: who reads the answers cannot change now."))
+    of_people = begun.filter(institution__isnull=True)
+    if questionnaire.naming != before["naming"] and of_people.exists():
+        raise Refused("naming", _("Somebody already began to answer: whether names are asked cannot change now."))
+    promised, days = before["retention_days"], questionnaire.retention_days
+    if promised and (days is None or days > promised) and of_people.exists():
+        said = _("Whoever answered was promised %(days)s days: it can be shorter now, not longer.")
+        raise Refused("retention_days", said % {"days": promised})
 
 
 def _questionnaire_values(questionnaire: Questionnaire) -> dict[str, Any]:
-    return {name: getattr(questionnaire, name) for name in FIELDS}
+    values = {name: getattr(questionnaire, name) for name in FIELDS}
+    return values | {"population": questionnaire.population.urn if questionnaire.population else None}

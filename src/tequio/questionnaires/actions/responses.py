@@ -1,8 +1,8 @@
-"""Answering: as it goes, and sent once."""
+"""Answering: as it goes and sent once, or whole in one call."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -12,16 +12,20 @@ from django.utils.translation import gettext_lazy as _
 from tequio.files import actions as files
 from tequio.files.vocab import Licence
 from tequio.kit import secret
+from tequio.kit import text as words
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Institution
-from tequio.people.queries import Officer
+from tequio.people.queries import Officer, Visitor, read_profile
 from tequio.questionnaires import checks, document, policies, queries
+from tequio.questionnaires.actions._likeness import take_fingerprint
 from tequio.questionnaires.events import ResponseReceived, ResponseSaved, ResponseSubmitted
-from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Version
-from tequio.questionnaires.vocab import Audience, ResponseState
+from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Section, Version
+from tequio.questionnaires.vocab import NAME_FIELD, NAME_LENGTH, Audience, Channel, Naming, ResponseState
 from tequio.record.actions import audit, record
+
+_COLUMNS = ("text", "number", "flag", "on", "choices", "url", "file_id")
 
 
 @transaction.atomic
@@ -31,82 +35,248 @@ def start_response(
     institution: Institution | None = None,
     bindings: Mapping[str, str] | None = None,
     wording: Mapping[str, str] | None = None,
+    as_person: bool = False,
+    channel: str = Channel.WEB,
+    language: str = "",
     actor: Actor,
     at: datetime,
 ) -> tuple[Response, str]:
-    """Begin to answer a published version; return it with the secret of a visitor's link, empty for an office.
+    """Begin to answer a published version; return it with the secret of its private link, empty for an office.
 
     `institution` is for coordination, which asks another one; `bindings` fill the placeholders and `wording` says
-    questions in other words. An office answers once for its institution, unless it is asked.
+    questions in other words. An office answers once for its institution, unless it is asked; `as_person`, it answers
+    what is open to anybody as a visitor does.
     """
     # Two clicks of one office take turns, so that it answers once.
-    questionnaire = Questionnaire.objects.select_for_update().get(pk=version.questionnaire_id)
-    require(policies.can_start_response(actor, questionnaire, institution))
-    if not version.is_published:
-        raise Refused(None, _("This version is not published yet."))
-    office = None
-    if institution is None and isinstance(actor, Officer):
-        institution, office = actor.office.institution, actor.office
-        if questionnaire.audience == Audience.OFFICES and queries.response_of(questionnaire, actor):
-            raise Refused(None, _("Your institution is answering this already."))
-    if institution is not None:
-        bindings = {"institution": institution.name} | dict(bindings or {})
-    token = "" if institution else secret.make()
-    made = Response.objects.create(
-        version=version,
-        institution=institution,
-        office=office,
-        token_hash=secret.hash_of(token) if token else None,
-        bindings=dict(bindings or {}),
-        wording=dict(wording or {}),
-        started_at=at,
-    )
-    audit(ResponseSaved(**_event_fields(made), answers=0), actor=actor, at=at)
+    questionnaire = _lock_questionnaire_of(version)
+    owner = queries.owner_of(questionnaire)
+    if channel == Channel.PAPER:
+        require(policies.can_type_in(actor, questionnaire, owner))
+    else:
+        require(policies.can_start_response(actor, questionnaire, institution))
+        if institution is None and questionnaire.audience != Audience.ASKED:
+            require(policies.can_answer_now(questionnaire, owner, at))
+    is_personal = as_person and questionnaire.audience == Audience.ANYBODY
+    made = _new_response(version, institution, channel, language, is_personal=is_personal, actor=actor, at=at)
+    made.bindings |= dict(bindings or {})
+    made.wording = dict(wording or {})
+    token = secret.make() if made.institution is None or channel == Channel.PAPER else ""
+    made.token_hash = secret.hash_of(token) if token else None
+    made.save()
+    audit(ResponseSaved(**_event_fields(made), answers=0), actor=_stand_in(made, actor), at=at)
     return made, token
 
 
 @transaction.atomic
 def save_answers(
-    *, response: Response, given: Mapping[str, checks.Given], token: str = "", actor: Actor, at: datetime
+    *,
+    response: Response,
+    given: Mapping[str, checks.Given],
+    token: str = "",
+    name: str | None = None,
+    profile: Mapping[str, Any] | None = None,
+    language: str | None = None,
+    actor: Actor,
+    at: datetime,
 ) -> Response:
     """Keep what was typed for some questions, by their codes; what is left empty is forgotten.
 
-    Raises Refused beside the first answer that cannot be taken, and then keeps none.
+    An answer that a condition hides is kept, so that it comes back. `name`, `profile` and `language` stay as they are
+    unless given. Raises Refused beside the first answer that cannot be taken, and then keeps none.
     """
     response = _lock_response(response)
     require(policies.can_fill(actor, response, token))
-    asked = {one.code: one for one in response.version.questions.all()}
-    for code, typed in given.items():
-        if code not in asked:
-            raise Refused(None, _("This question is not asked here."))
-        _save_answer(response, asked[code], checks.read(asked[code], typed), actor=actor, at=at)
+    _require_dates(response, at)
+    asked = {one.code: one for one in response.version.questions.filter(code__in=list(given))}
+    _replace_answers(response, _read_values(asked, given), actor=actor, at=at)
+    _tell_of_person(response, name, profile)
+    if language is not None:
+        response.language = _known_language(response.version, language)
     response.saved_at = at
-    if isinstance(actor, Officer):
+    if isinstance(actor, Officer) and not response.token_hash:
         response.office = actor.office
     response.save()
-    audit(ResponseSaved(**_event_fields(response), answers=response.answers.count()), actor=actor, at=at)
+    trace = ResponseSaved(**_event_fields(response), answers=response.answers.count())
+    audit(trace, actor=_stand_in(response, actor), at=at)
     return response
 
 
 @transaction.atomic
-def submit_response(*, response: Response, token: str = "", actor: Actor, at: datetime) -> Response:
-    """Send what was saved; nothing in it changes after.
+def submit_response(*, response: Response, token: str = "", origin: str = "", actor: Actor, at: datetime) -> Response:
+    """Send what was saved, without what conditions hide; nothing in it changes after.
 
-    Raises Refused beside the first question that needs an answer and has none.
+    `origin` is alike for what one sender sends, and only enters the fingerprint. Raises Refused beside the first
+    question that needs an answer and has none.
     """
     response = _lock_response(response)
     require(policies.can_fill(actor, response, token))
-    answers = queries.answers_of(response)
-    have = {one.question_id for one in answers}
-    for question in queries.questions_of(response.version):
-        if question.is_required and question.pk not in have:
-            raise Refused(question.code, _("This needs an answer."))
-    if not answers:
-        raise Refused(None, _("Nothing was answered yet."))
+    _require_dates(response, at)
+    _send_response(response, queries.sections_of(response.version), origin, actor=actor, at=at)
+    return response
+
+
+@transaction.atomic
+def enter_response(
+    *,
+    version: Version,
+    given: Mapping[str, checks.Given],
+    channel: str = Channel.WEB,
+    name: str = "",
+    profile: Mapping[str, Any] | None = None,
+    institution: Institution | None = None,
+    language: str = "",
+    origin: str = "",
+    actor: Actor,
+    at: datetime,
+) -> Response:
+    """Take one whole response: what staff type in from paper, or what a short form sends at once.
+
+    What is open to anybody is answered as a person, unless an `institution` is named. On paper nothing is required:
+    whoever types invents no answer. Raises Refused beside the first answer that cannot be taken, and then keeps none.
+    """
+    questionnaire = _lock_questionnaire_of(version)
+    owner = queries.owner_of(questionnaire)
+    if channel == Channel.PAPER or institution is not None:
+        require(policies.can_type_in(actor, questionnaire, owner))
+    else:
+        require(policies.can_start_response(actor, questionnaire))
+        require(policies.can_answer_now(questionnaire, owner, at))
+    is_personal = questionnaire.audience == Audience.ANYBODY
+    made = _new_response(version, institution, channel, language, is_personal=is_personal, actor=actor, at=at)
+    sections = queries.sections_of(version)
+    values = _read_values({one.code: one for section in sections for one in section.questions.all()}, given)
+    _tell_of_person(made, name, profile)
+    made.saved_at = at
+    made.save()
+    _replace_answers(made, values, actor=actor, at=at)
+    _send_response(made, sections, origin, actor=actor, at=at)
+    return made
+
+
+def _lock_questionnaire_of(version: Version) -> Questionnaire:
+    related = Questionnaire.objects.select_related("jurisdiction").select_for_update(of=("self",))
+    version.questionnaire = related.get(pk=version.questionnaire_id)
+    return version.questionnaire
+
+
+def _lock_response(response: Response) -> Response:
+    related = Response.objects.select_related("version__questionnaire__jurisdiction", "institution")
+    return related.select_for_update(of=("self",)).get(pk=response.pk)
+
+
+def _require_dates(response: Response, at: datetime) -> None:
+    questionnaire = response.version.questionnaire
+    if response.channel != Channel.PAPER:
+        require(policies.can_answer_now(questionnaire, queries.owner_of(questionnaire), at))
+
+
+def _new_response(
+    version: Version,
+    institution: Institution | None,
+    channel: str,
+    language: str,
+    *,
+    is_personal: bool,
+    actor: Actor,
+    at: datetime,
+) -> Response:
+    """Return a response that is not saved yet, with whose it is."""
+    questionnaire = version.questionnaire
+    if not version.is_published:
+        raise Refused(None, _("This version is not published yet."))
+    made = Response(version=version, institution=institution, channel=Channel(channel), started_at=at)
+    made.language = _known_language(version, language)
+    if channel == Channel.PAPER:
+        made.entered_by = actor.office if isinstance(actor, Officer) else None
+        if institution is None and questionnaire.audience == Audience.OFFICES:
+            raise Refused("institution", _("Choose the institution that answered."))
+    elif institution is None and isinstance(actor, Officer) and not is_personal:
+        made.institution, made.office = actor.office.institution, actor.office
+        if questionnaire.audience == Audience.OFFICES and queries.response_of(questionnaire, actor):
+            raise Refused(None, _("Your institution is answering this already."))
+    if made.institution is not None:
+        made.bindings = {"institution": made.institution.name}
+    return made
+
+
+def _known_language(version: Version, wanted: str) -> str:
+    codes = [one["code"] for one in version.languages]
+    return wanted if wanted in codes else next(iter(codes), "")
+
+
+def _stand_in(response: Response, actor: Actor) -> Actor:
+    """Return whom the trail names: of a person's own answer nobody, whoever is signed in."""
+    return Visitor() if response.is_personal and response.channel == Channel.WEB else actor
+
+
+def _tell_of_person(response: Response, name: str | None, profile: Mapping[str, Any] | None) -> None:
+    """Keep of a person only what the questionnaire asks; of an institution that no directory holds, its name."""
+    questionnaire = response.version.questionnaire
+    if not response.is_personal:
+        return
+    if name is not None and (questionnaire.naming != Naming.ANONYMOUS or questionnaire.audience == Audience.ASKED):
+        response.name = " ".join(words.tidy(name).split())
+        if len(response.name) > NAME_LENGTH:
+            raise Refused(NAME_FIELD, _("Write the name in at most %(most)s characters.") % {"most": NAME_LENGTH})
+    if profile is not None and questionnaire.asks_profile:
+        for column, value in read_profile(profile).items():
+            setattr(response, column, value)
+
+
+def _read_values(
+    asked: Mapping[str, Question], given: Mapping[str, checks.Given]
+) -> dict[Question, checks.Value | None]:
+    if not set(given) <= set(asked):
+        raise Refused(None, _("This question is not asked here."))
+    return {asked[code]: checks.read(asked[code], typed) for code, typed in given.items()}
+
+
+def _replace_answers(
+    response: Response, values: Mapping[Question, checks.Value | None], *, actor: Actor, at: datetime
+) -> None:
+    """Write the answers that differ from those that are kept."""
+    kept = {one.question_id: one for one in response.answers.filter(question__in=list(values))}
+    gone, new = [], []
+    for question, value in values.items():
+        before = kept.get(question.pk)
+        answer = _build_answer(response, question, value, actor=actor, at=at) if value else None
+        if before and answer and all(getattr(before, one) == getattr(answer, one) for one in _COLUMNS):
+            continue
+        # A file field is empty each time that its form is shown: the file that was sent before stays.
+        if before and (answer or before.file_id is None):
+            gone.append(before.pk)
+        if answer:
+            new.append(answer)
+    Answer.objects.filter(pk__in=gone).delete()
+    Answer.objects.bulk_create(new)
+
+
+def _build_answer(response: Response, question: Question, value: checks.Value, *, actor: Actor, at: datetime) -> Answer:
+    answer = Answer(response=response, question=question, choices=list(value.choices), url=value.url)
+    answer.text, answer.number, answer.flag, answer.on = value.text, value.number, value.flag, value.on
+    if value.upload is not None:
+        answer.file = files.keep_file(
+            upload=value.upload,
+            title=question.text[:200],
+            credit=str(response.institution or ""),
+            licence=Licence.CC_BY,
+            dated_on=None,
+            tenant=response.version.questionnaire.jurisdiction.urn,
+            actor=_stand_in(response, actor),
+            at=at,
+        )
+    return answer
+
+
+def _send_response(response: Response, sections: Sequence[Section], origin: str, *, actor: Actor, at: datetime) -> None:
+    """Freeze a response, and state it."""
+    questionnaire = response.version.questionnaire
+    answers = _settle_answers(response, sections)
     _text, response.sha256 = encode_document(document.response_document(response, answers))
+    response.fingerprint = take_fingerprint(response, answers, origin)
     response.state, response.submitted_at = ResponseState.SUBMITTED, at
     response.save()
-    if response.version.questionnaire.is_public and response.institution is not None:
+    if questionnaire.is_public and response.institution is not None:
         fact = ResponseSubmitted(
             **_event_fields(response),
             institution=response.institution.urn,
@@ -116,39 +286,23 @@ def submit_response(*, response: Response, token: str = "", actor: Actor, at: da
         )
         record(fact, actor=actor, at=at)
     else:
-        audit(ResponseReceived(**_event_fields(response), answers=len(answers)), actor=actor, at=at)
-    return response
+        trace = ResponseReceived(**_event_fields(response), answers=len(answers))
+        audit(trace, actor=_stand_in(response, actor), at=at)
 
 
-def _lock_response(response: Response) -> Response:
-    related = Response.objects.select_related("version__questionnaire__jurisdiction", "institution")
-    return related.select_for_update(of=("self",)).get(pk=response.pk)
-
-
-def _save_answer(
-    response: Response, question: Question, value: checks.Value | None, *, actor: Actor, at: datetime
-) -> None:
-    kept = Answer.objects.filter(response=response, question=question).first()
-    if value is None:
-        # A file field is empty each time that its form is shown: the file that was sent before stays.
-        if kept is not None and kept.file_id is None:
-            kept.delete()
-        return
-    answer = kept or Answer(response=response, question=question)
-    answer.text, answer.number, answer.flag, answer.on = value.text, value.number, value.flag, value.on
-    answer.choices, answer.url, answer.file = list(value.choices), value.url, None
-    if value.upload is not None:
-        answer.file = files.keep_file(
-            upload=value.upload,
-            title=question.text[:200],
-            credit=str(response.institution or ""),
-            licence=Licence.CC_BY,
-            dated_on=None,
-            tenant=response.version.questionnaire.jurisdiction.urn,
-            actor=actor,
-            at=at,
-        )
-    answer.save()
+def _settle_answers(response: Response, sections: Sequence[Section]) -> list[Answer]:
+    """Return the answers that are sent, and forget those that a condition hides; refuse if something lacks."""
+    saved = queries.answers_of(response)
+    shown = queries.codes_asked(sections, saved)
+    answers = [one for one in saved if one.question.code in shown]
+    for question, reason in queries.find_lacking(response, sections, saved):
+        raise Refused(question.code, reason)
+    if not answers:
+        raise Refused(None, _("Nothing was answered yet."))
+    if response.needs_name and not response.name:
+        raise Refused(NAME_FIELD, _("Write your name: this questionnaire is not anonymous."))
+    Answer.objects.filter(pk__in=[one.pk for one in saved if one.question.code not in shown]).delete()
+    return answers
 
 
 def _event_fields(response: Response) -> dict[str, Any]:

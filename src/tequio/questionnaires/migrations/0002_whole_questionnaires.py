@@ -157,4 +157,20 @@ class Migration(migrations.Migration):
                 verbose_name="what it takes",
             ),
         ),
+        migrations.CreateModel(
+            name="Rules",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("most_per_hour", models.PositiveIntegerField(default=300)),
+                (
+                    "jurisdiction",
+                    models.OneToOneField(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="+", to="people.jurisdiction"
+                    ),
+                ),
+            ],
+            options={
+                "verbose_name_plural": "rules",
+            },
+        ),
     ]

@@ -1,0 +1,30 @@
+"""What a place decides for all its questionnaires."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from django.db import transaction
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.actor import Actor
+from tequio.kit.policy import Refused, require
+from tequio.people.models import Jurisdiction
+from tequio.questionnaires import policies, queries
+from tequio.questionnaires.events import AnsweringRulesSet
+from tequio.questionnaires.models import Rules
+from tequio.record.actions import audit
+
+
+@transaction.atomic
+def set_rules(*, jurisdiction: Jurisdiction, most_per_hour: int, actor: Actor, at: datetime) -> Rules:
+    """Say how many responses one address may begin to one questionnaire in an hour."""
+    require(policies.can_manage_questionnaires(actor, jurisdiction))
+    if most_per_hour < 1:
+        raise Refused("most_per_hour", _("Write %(least)s or more.") % {"least": 1})
+    before = {"most_per_hour": queries.rules_of(jurisdiction).most_per_hour}
+    after = {"most_per_hour": most_per_hour}
+    rules, _is_new = Rules.objects.update_or_create(jurisdiction=jurisdiction, defaults=after)
+    place = jurisdiction.urn
+    audit(AnsweringRulesSet(tenant=place, subject=place, before=before, after=after), actor=actor, at=at)
+    return rules
