@@ -2,19 +2,66 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from datetime import datetime
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.consultations import policies, queries
 from tequio.consultations.clarity import slots as clarity
 from tequio.consultations.cocreation import slots as cocreation
 from tequio.consultations.deliveries import slots as deliveries
+from tequio.consultations.lists import CONSULTATIONS
 from tequio.consultations.priorities import slots as priorities
 from tequio.consultations.proposals import slots as proposals
 from tequio.consultations.selection import slots as selection
+from tequio.kit import finding
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.kit.duty import Duty
+from tequio.kit.part import Part, parts
+from tequio.people import queries as people
+from tequio.people.queries import Ability, Officer
+from tequio.record import queries as record
+from tequio.web import page
+
+PART = Part(
+    "consultations",
+    CONSULTATIONS.title,
+    _("Ask everybody, publish what came of it, and rank what to do first."),
+    (CONSULTATIONS.route, "prioridades"),
+    lambda place: place.consultations.exists(),
+    needs="questionnaires",
+)
+ABILITY = Ability(_("Call consultations, and publish their results"), policies.can_keep_consultations, PART.code)
 
 
 def fill() -> None:
     """Speak in the slots of the rooms below."""
+    parts.add(lambda: [PART])
+    record.resolvers.add(queries.resolve_urns)
+    finding.sources.add(queries.findable_consultations)
+    dictionaries.add(lambda: CONSULTATIONS.fields)
+    open_tables.add(lambda: [CONSULTATIONS.open_table(part=PART.code)])
+    page.place_aspects.add(CONSULTATIONS.aspect)
+    people.abilities.add(lambda: [ABILITY])
+    people.duties.add(list_results_owed)
+    people.place_pages.add(lambda: {f"consultations:consultations_{shape}" for shape in ("csv", "json", "xlsx")})
     cocreation.fill()
     priorities.fill()
     selection.fill()
     proposals.fill()
     clarity.fill()
     deliveries.fill()
+
+
+def list_results_owed(officer: Officer, at: datetime) -> Sequence[Duty]:
+    """Lead the coordination to the calls that closed and have not said what came of them."""
+    place = officer.office.institution.jurisdiction
+    if not policies.can_keep_consultations(officer, place):
+        return []
+    what, step = _("It closed, and people wait for its results"), _("Work on it")
+    return [
+        Duty(f"{one.urn}:conclude", str(PART.name), what, one.get_absolute_url(), None, one.title, step, True)
+        for one in place.consultations.without_results(on=place.day_of(at))
+    ]

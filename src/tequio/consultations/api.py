@@ -1,0 +1,13 @@
+"""Calls, and what the subjects of this room publish, for programs."""
+
+from __future__ import annotations
+
+from ninja import Router
+
+from tequio.consultations.lists import CONSULTATIONS
+from tequio.web.api.lists import add_list
+
+router = Router(tags=["consultations"])
+ROUTERS = (router,)
+
+add_list(router, CONSULTATIONS)

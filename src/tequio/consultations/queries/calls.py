@@ -1,0 +1,120 @@
+"""Reads of calls, and the slots by which subjects speak of them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any, Literal
+
+from django.db.models import Q, QuerySet
+from django.utils.translation import gettext_lazy as _
+
+from tequio.consultations.events import TOLD
+from tequio.consultations.models import Consultation, ConsultationQuerySet
+from tequio.consultations.vocab import State
+from tequio.kit.actor import Actor
+from tequio.kit.canonical import encode_document
+from tequio.kit.event import json_value
+from tequio.kit.finding import Document, Source
+from tequio.kit.slot import Slot
+from tequio.kit.urn import parse
+from tequio.people.models import Jurisdiction
+from tequio.people.policies import coordinates
+from tequio.questionnaires import vocab as asking
+from tequio.questionnaires.models import Questionnaire
+from tequio.record import queries as record
+from tequio.record.queries import Resolved
+
+
+@dataclass(frozen=True)
+class PagePart:
+    """What a subject says on the page of a call: a template, which finds its `context` as `part.context`.
+
+    A "way" to take part is a button or a line in the box at the top; an "outcome" is a section that follows the
+    results; "body" is a section after these.
+    """
+
+    template: str
+    context: Mapping[str, Any] = field(default_factory=dict)
+    where: Literal["way", "outcome", "body"] = "body"
+
+
+# Filled by the subjects: what each has to show this reader of a call, at this instant.
+page_parts: Slot[[Consultation, Actor, datetime], Sequence[PagePart]] = Slot("consultations.page_parts")
+
+
+def consultations() -> ConsultationQuerySet:
+    """Return every call, with what its page and its lists show."""
+    return Consultation.objects.select_related("jurisdiction", "questionnaire__jurisdiction", "population")
+
+
+def public_consultations() -> ConsultationQuerySet:
+    """Return the calls that everybody may see."""
+    return consultations().only_public()
+
+
+def consultations_for(actor: Actor, jurisdiction: Jurisdiction) -> ConsultationQuerySet:
+    """Return the calls of a place whose page an actor may see."""
+    found = consultations().filter(jurisdiction=jurisdiction)
+    return found if coordinates(actor, jurisdiction) else found.only_public()
+
+
+def offer_questionnaires(jurisdiction: Jurisdiction, consultation: Consultation | None) -> QuerySet[Questionnaire]:
+    """Return what a call may ask with: what anybody answers, is not closed, and belongs to no other call."""
+    free = Q(consultation=None, audience=asking.Audience.ANYBODY) & ~Q(state=asking.State.CLOSED)
+    own = Q(pk=consultation.questionnaire_id if consultation else None)
+    return Questionnaire.objects.filter(free | own, jurisdiction=jurisdiction)
+
+
+def find_open_surveys(jurisdiction: Jurisdiction) -> QuerySet[Questionnaire]:
+    """Return what anybody may answer now without a call."""
+    found = Questionnaire.objects.filter(Q(consultation=None) | Q(consultation__state=State.DRAFT))
+    found = found.filter(jurisdiction=jurisdiction, audience=asking.Audience.ANYBODY, state=asking.State.OPEN)
+    return found.select_related("jurisdiction")
+
+
+def write_text(consultation: Consultation) -> tuple[str, str]:
+    """Return the public text of a call as canonical JSON, and its SHA-256 in hex: what its facts cite."""
+    told = {name: json_value(getattr(consultation, name)) for name in TOLD} | {
+        "type": "consultation",
+        "id": consultation.urn,
+        "jurisdiction": consultation.jurisdiction.urn,
+        "questionnaire": consultation.questionnaire.urn if consultation.questionnaire else None,
+        "population": consultation.population.urn if consultation.population else None,
+    }
+    return encode_document(told)
+
+
+def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
+    """Say what public calls some urns name; anybody may comment on one."""
+    return {
+        one.urn: Resolved(one.title, one.get_absolute_url(), one.jurisdiction.urn, one.urn, is_open=True)
+        for one in _calls_by_urn(urns)
+    }
+
+
+def findable_consultations() -> Source:
+    """Return how calls are found by the site search."""
+    return Source({"consultation": (_("Consultations"), 6)}, read=_read_documents, under=_urns_under, every=_all_urns)
+
+
+def _calls_by_urn(urns: Iterable[str]) -> ConsultationQuerySet:
+    prefix = record.urn("consultation", "")
+    ids = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
+    return Consultation.objects.only_public().filter(public_id__in=ids).select_related("jurisdiction")
+
+
+def _read_documents(urns: Iterable[str]) -> Iterator[Document]:
+    for one in _calls_by_urn(urns):
+        said = [one.purpose, one.audience, one.results.get("conclusions", ""), one.results.get("decision", "")]
+        text, place = "\n".join(said + [need["title"] for need in one.results.get("needs", ())]), one.jurisdiction
+        yield Document(one.urn, "consultation", one.urn, one.title, text, one.get_absolute_url(), place.pk, place.name)
+
+
+def _urns_under(subject: str) -> Iterator[str]:
+    return iter([subject] if parse(subject).kind == "consultation" else [])
+
+
+def _all_urns() -> Iterator[str]:
+    return (one.urn for one in Consultation.objects.only_public().order_by("pk").iterator())

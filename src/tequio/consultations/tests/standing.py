@@ -1,0 +1,14 @@
+"""What this room adds to the standing world (`tests/contracts/world.py`)."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from types import SimpleNamespace
+
+from tequio.consultations.tests import worlds
+
+
+def build(world: SimpleNamespace, at: datetime) -> None:
+    """Add a call in draft and an open one that takes proposals; then what each subject adds."""
+    world.call_draft = worlds.draft(world, at, title="Consulta en borrador")
+    world.call = worlds.published(world, at, takes_proposals=True)

@@ -1,0 +1,118 @@
+"""Writing a call, and moving its last day."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+
+from tequio.consultations import actions, forms, policies, queries
+from tequio.consultations.lists import CONSULTATIONS
+from tequio.consultations.models import Consultation
+from tequio.kit.clock import now
+from tequio.kit.part import keep_used
+from tequio.kit.policy import require
+from tequio.people.queries import Request
+from tequio.web.forms import posted, showing_refusals
+from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.ways import Link
+
+
+def find_call(request: Request, public_id: str) -> Consultation:
+    """Return a call that this reader may see; 404 without any."""
+    return get_object_or_404(queries.consultations_for(request.actor, request.jurisdiction), public_id=public_id)
+
+
+@login_required
+def draft_call(request: Request) -> HttpResponse:
+    """Write a call."""
+    place = request.jurisdiction
+    require(policies.can_keep_consultations(request.actor, place))
+    return answer_form(
+        request,
+        forms.CallForm(posted(request), jurisdiction=place),
+        partial(actions.draft_consultation, jurisdiction=place),
+        title=_("Call a consultation"),
+        lede=_("It stays private until you publish it."),
+        links=keep_used([Link(_("Write a questionnaire"), reverse("questionnaires:create", args=[place.slug]))]),
+        back=CONSULTATIONS.link(request),
+        done=_("The draft was saved."),
+        then=redirect,
+    )
+
+
+@login_required
+def change_call(request: Request, public_id: str) -> HttpResponse:
+    """Change or correct a call."""
+    call = find_call(request, public_id)
+    require(policies.can_keep_consultations(request.actor, request.jurisdiction))
+    form = forms.CallForm(posted(request), jurisdiction=request.jurisdiction, call=call)
+    save, title = partial(actions.change_consultation, consultation=call), _("Correct the consultation")
+    return answer_form(request, form, save, title=title, back=_lead_back(call), done=_("It was saved."), then=redirect)
+
+
+@login_required
+def delete_call(request: Request, public_id: str) -> HttpResponse:
+    """Delete a call that was never public, after asking."""
+    call = find_call(request, public_id)
+    require(policies.can_delete_consultation(request.actor, call))
+    delete = partial(actions.delete_consultation, consultation=call)
+    return ask_to_delete(request, delete, name=call, back=_lead_back(call), then=CONSULTATIONS.link(request).url)
+
+
+@login_required
+@require_POST
+def publish_call(request: Request, public_id: str) -> HttpResponse:
+    """Make a call public."""
+    call = find_call(request, public_id)
+    with showing_refusals(request):
+        actions.publish_consultation(consultation=call, actor=request.actor, at=now())
+        messages.success(request, _("The consultation is public now."))
+    return redirect(call)
+
+
+@login_required
+def extend_call(request: Request, public_id: str) -> HttpResponse:
+    """Give a call a later last day."""
+    call = find_call(request, public_id)
+    require(policies.can_extend_consultation(request.actor, call))
+    title, day = _("Extend the consultation"), f"{call.closes_on:%d/%m/%Y}"
+    return answer_form(
+        request,
+        forms.ExtensionForm(posted(request)),
+        partial(actions.extend_consultation, consultation=call),
+        title=title,
+        lede=_("Its last day is %(day)s. Everybody will see both days, and your reason.") % {"day": day},
+        button=title,
+        back=_lead_back(call),
+        done=_("The consultation was extended."),
+    )
+
+
+@login_required
+def close_call(request: Request, public_id: str) -> HttpResponse:
+    """End a call before its time."""
+    call = find_call(request, public_id)
+    require(policies.can_close_consultation(request.actor, call, now()))
+    title = _("Close it early")
+    return answer_form(
+        request,
+        forms.ReasonForm(posted(request)),
+        partial(actions.close_consultation, consultation=call),
+        title=title,
+        lede=_("From now on nobody can take part. After its last day it closes by itself."),
+        button=title,
+        is_danger=True,
+        back=_lead_back(call),
+        done=_("The consultation was closed."),
+    )
+
+
+def _lead_back(call: Consultation) -> Link:
+    return Link(call, call.get_absolute_url())
