@@ -183,8 +183,9 @@ class ResponseQuerySet(models.QuerySet["Response"]):
         return self.filter(state=ResponseState.SUBMITTED, merged_into__isnull=True)
 
     def open_to_all(self) -> ResponseQuerySet:
-        """Keep what everybody may read: what institutions sent where answers are public."""
-        return self.only_submitted().filter(version__questionnaire__is_public=True, institution__isnull=False)
+        """Keep what everybody may read: what institutions sent where answers are public, merged or not."""
+        sent = self.filter(state=ResponseState.SUBMITTED)
+        return sent.filter(version__questionnaire__is_public=True, institution__isnull=False)
 
 
 class Response(Profile):
@@ -212,6 +213,13 @@ class Response(Profile):
     # The same for responses that look like one sent twice; it names nobody.
     fingerprint = models.CharField(max_length=64, blank=True, db_index=True)
     merged_into = models.ForeignKey("self", on_delete=models.PROTECT, null=True, blank=True, related_name="duplicates")
+    # What was merged in one act shares its number, and is undone together.
+    merge_number = models.PositiveIntegerField(null=True, blank=True)
+    merged_at = models.DateTimeField(null=True, blank=True)
+    # Somebody looked, and it is nobody's duplicate.
+    is_distinct = models.BooleanField(default=False)
+    # Past its retention only the row is left, to be counted.
+    erased_at = models.DateTimeField(null=True, blank=True)
 
     objects = ResponseQuerySet.as_manager()
 

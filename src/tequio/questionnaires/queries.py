@@ -59,9 +59,11 @@ def questionnaires_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Ques
 
 
 def with_counts(found: QuerySet[Questionnaire]) -> QuerySet[Questionnaire]:
-    """Add how many answers each received."""
-    sent = Count("versions__responses", filter=Q(versions__responses__state=ResponseState.SUBMITTED))
-    return found.annotate(received=sent)
+    """Add how many answers each received, and how many more were merged as duplicates."""
+    counted = Q(versions__responses__state=ResponseState.SUBMITTED, versions__responses__merged_into=None)
+    return found.annotate(
+        received=Count("versions__responses", filter=counted), merged=Count("versions__responses__merged_into")
+    )
 
 
 def versions_of(questionnaire: Questionnaire) -> list[Version]:

@@ -92,3 +92,6 @@ MOST_OPTIONS = 60
 MOST_DIGITS = 14  # before the decimal point
 MOST_DECIMALS = 4
 MONEY_DECIMALS = 2
+
+# Days for which a person's answers are kept: what a new questionnaire begins with, and what may be chosen.
+RETENTION_DAYS, LEAST_RETENTION, MOST_RETENTION = 730, 30, 3650

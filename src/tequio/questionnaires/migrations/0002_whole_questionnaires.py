@@ -74,6 +74,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddField(
             model_name="response",
+            name="erased_at",
+            field=models.DateTimeField(blank=True, null=True),
+        ),
+        migrations.AddField(
+            model_name="response",
             name="fingerprint",
             field=models.CharField(blank=True, db_index=True, max_length=64),
         ),
@@ -84,8 +89,23 @@ class Migration(migrations.Migration):
         ),
         migrations.AddField(
             model_name="response",
+            name="is_distinct",
+            field=models.BooleanField(default=False),
+        ),
+        migrations.AddField(
+            model_name="response",
             name="language",
             field=models.CharField(blank=True, max_length=20),
+        ),
+        migrations.AddField(
+            model_name="response",
+            name="merge_number",
+            field=models.PositiveIntegerField(blank=True, null=True),
+        ),
+        migrations.AddField(
+            model_name="response",
+            name="merged_at",
+            field=models.DateTimeField(blank=True, null=True),
         ),
         migrations.AddField(
             model_name="response",
@@ -156,6 +176,20 @@ class Migration(migrations.Migration):
                 max_length=10,
                 verbose_name="what it takes",
             ),
+        ),
+        migrations.CreateModel(
+            name="PurgeNotice",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("days", models.PositiveIntegerField()),
+                ("starts_on", models.DateField()),
+                (
+                    "questionnaire",
+                    models.OneToOneField(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="+", to="questionnaires.questionnaire"
+                    ),
+                ),
+            ],
         ),
         migrations.CreateModel(
             name="Rules",

@@ -1,0 +1,69 @@
+"""What was merged and what was erased. How many answers stopped counting is public; whose they were is not."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Shown
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResponsesMerged(Fact):
+    """Duplicates stopped counting: `count` now, `total` in all."""
+
+    name = "questionnaires.responses-merged"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s merged duplicate answers: %(count)s now, %(total)s in all.")
+    shown = (Shown("questionnaires", says={"merged": "total"}),)
+
+    count: int
+    total: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResponsesParted(Fact):
+    """Merged responses count again; `total` stay merged."""
+
+    name = "questionnaires.responses-parted"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s undid a merge. Answers that count again: %(count)s. Still merged: %(total)s.")
+    shown = (Shown("questionnaires", says={"merged": "total"}),)
+
+    count: int
+    total: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResponsesToldApart(Trace):
+    """Somebody said that responses are no duplicates, or took that back."""
+
+    name = "questionnaires.responses-told-apart"
+    sentence = _("%(actor)s reviewed answers that looked like duplicates.")
+
+    count: int
+    is_distinct: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class PurgeAnnounced(Trace):
+    """The warning of a purge was put on the desk, or taken from it (no `starts_on`)."""
+
+    name = "questionnaires.purge-announced"
+    sentence = _("%(actor)s changed the warning that answers will be erased.")
+
+    starts_on: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ResponsesErased(Trace):
+    """People's answers and abandoned drafts were erased, past their retention."""
+
+    name = "questionnaires.responses-erased"
+    sentence = _("%(actor)s erased answers whose time was over.")
+
+    sent: int
+    drafts: int

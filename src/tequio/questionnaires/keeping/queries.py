@@ -1,0 +1,150 @@
+"""What was received, what looks sent twice, and what is past its time."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from django.db.models import Count, Exists, Max, OuterRef, Q, QuerySet
+
+from tequio.kit.text import fold
+from tequio.kit.words import split_words
+from tequio.questionnaires import queries
+from tequio.questionnaires.keeping.models import PurgeNotice
+from tequio.questionnaires.keeping.vocab import SIDE_BY_SIDE, Sign, Sort
+from tequio.questionnaires.models import Answer, Questionnaire, Response, ResponseQuerySet
+from tequio.questionnaires.vocab import Audience, Channel, ResponseState
+
+_ACCENTED = str.maketrans(
+    {"a": "[aáÁ]", "e": "[eéÉ]", "i": "[iíÍ]", "o": "[oóÓ]", "u": "[uúüÚÜ]", "n": "[nñÑ]", "ñ": "[nñÑ]"}
+)
+_MOST_WORDS = 6
+_SORTS = {
+    Sort.PAPER.value: Q(merged_into=None, channel=Channel.PAPER),
+    Sort.WEB.value: Q(merged_into=None, channel=Channel.WEB),
+    Sort.DISTINCT.value: Q(merged_into=None, is_distinct=True),
+    Sort.MERGED.value: Q(merged_into__isnull=False),
+}
+
+
+@dataclass(frozen=True)
+class Group:
+    """Responses that look like one, by their keys, the oldest first."""
+
+    sign: Sign
+    keys: Sequence[int]
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """The first responses of a group, and for each question its words, what each said, and whether they differ."""
+
+    group: Group
+    responses: list[Response]
+    lines: list[tuple[str, list[str], bool]]
+
+
+def sent_to(questionnaire: Questionnaire) -> ResponseQuerySet:
+    """Return all that was sent to a questionnaire, also what was merged or erased."""
+    return Response.objects.filter(version__questionnaire=questionnaire, state=ResponseState.SUBMITTED)
+
+
+def count_received(questionnaire: Questionnaire) -> dict[str, int]:
+    """Count what counts, of it what came on paper and what was erased, and what was merged."""
+    stands = Q(merged_into=None)
+    return sent_to(questionnaire).aggregate(
+        counted=Count("pk", filter=stands),
+        paper=Count("pk", filter=stands & Q(channel=Channel.PAPER)),
+        erased=Count("erased_at", filter=stands),
+        merged=Count("merged_into"),
+    )
+
+
+def search_received(questionnaire: Questionnaire, words: str = "", sort: str = "") -> QuerySet[Response]:
+    """Return the responses that can still be read, the newest first, with every word in a name, an id or an answer."""
+    found = sent_to(questionnaire).filter(_SORTS.get(sort, Q(merged_into=None)), erased_at=None)
+    for word in split_words(words)[:_MOST_WORDS]:
+        like = "".join(filter(str.isalnum, fold(word))).translate(_ACCENTED)
+        written = Exists(Answer.objects.filter(response=OuterRef("pk"), text__iregex=like))
+        found = found.filter(Q(name__iregex=like) | Q(institution__name__iregex=like) | Q(public_id=word) | written)
+    return found.select_related("institution__jurisdiction", "merged_into").order_by("-submitted_at", "-pk")
+
+
+def find_groups(questionnaire: Questionnaire, signs: Iterable[Sign] = tuple(Sign)) -> list[Group]:
+    """Return the suspected duplicates, the largest groups first. A response stands in one group, by its surest sign."""
+    if questionnaire.audience == Audience.ASKED:
+        return []
+    doubted = sent_to(questionnaire).filter(merged_into=None, erased_at=None).order_by("submitted_at", "pk")
+    doubted = doubted.exclude(institution=None, fingerprint="", name="")
+    rows = list(doubted.values_list("pk", "is_distinct", "institution", "fingerprint", "name"))
+    groups: list[Group] = []
+    for sign in signs:
+        alike: defaultdict[Any, list[Any]] = defaultdict(list)
+        for row in rows:
+            alike[_mark_row(sign, *row[2:])].append(row)
+        rows = alike.pop(None, [])
+        for same in alike.values():
+            # Of those that were told apart one stays, for whatever came later may repeat it.
+            open_ = [row[0] for row in same if not row[1]]
+            keys = [row[0] for row in same if row[1]][:1] + open_
+            if len(keys) > 1:
+                groups.append(Group(sign, keys))
+            else:
+                rows += same
+        rows.sort()
+    return sorted(groups, key=lambda one: (-len(one.keys), one.keys[0]))
+
+
+def _mark_row(sign: Sign, institution: int | None, fingerprint: str, name: str) -> Any:
+    """Return what alike responses share under a sign; None where it does not apply."""
+    if institution:
+        return institution if sign == Sign.INSTITUTION else None
+    return (fingerprint if sign == Sign.FINGERPRINT else fold(name) if sign == Sign.NAME else "") or None
+
+
+def compare_groups(groups: Sequence[Group]) -> list[Comparison]:
+    """Put the first responses of each group side by side, in a fixed number of queries."""
+    keys = [key for one in groups for key in one.keys[:SIDE_BY_SIDE]]
+    found = {one.pk: one for one in queries.with_answers(Response.objects.filter(pk__in=keys))}
+    compared = []
+    for group in groups:
+        responses = [found[key] for key in group.keys[:SIDE_BY_SIDE] if key in found]
+        said: dict[str, tuple[str, list[str]]] = {}
+        for at, response in enumerate(responses):
+            for answer in response.answers.all():
+                blank = (response.question_text(answer.question), [""] * len(responses))
+                said.setdefault(answer.question.code, blank)[1][at] = answer.answer_text
+        lines = [(asked, cells, len(set(cells)) > 1) for asked, cells in said.values()]
+        compared.append(Comparison(group, responses, lines))
+    return compared
+
+
+def list_merges(questionnaire: Questionnaire) -> QuerySet[Response, dict[str, Any]]:
+    """Return the merges that can be undone, the newest first: `merge_number`, `at`, `count`."""
+    merged = sent_to(questionnaire).filter(merged_into__isnull=False, erased_at=None)
+    return merged.values("merge_number").annotate(at=Max("merged_at"), count=Count("pk")).order_by("-merge_number")
+
+
+def personal_responses(questionnaire: Questionnaire) -> ResponseQuerySet:
+    """Return what people sent or began, and is not erased. What institutions answer in office is not personal."""
+    found = Response.objects.filter(version__questionnaire=questionnaire, institution=None, erased_at=None)
+    return found.filter(token_hash__isnull=False) if questionnaire.audience == Audience.ASKED else found
+
+
+def responses_due(questionnaire: Questionnaire, on: date) -> ResponseQuerySet:
+    """Return what is past its retention on a day: counted from the day it was sent, or a draft was last touched."""
+    if not questionnaire.retention_days:
+        return Response.objects.none()
+    first_kept = on - timedelta(days=questionnaire.retention_days - 1)
+    edge = datetime.combine(first_kept, time(), ZoneInfo(questionnaire.jurisdiction.time_zone))
+    left = Q(submitted_at=None) & (Q(saved_at__lt=edge) | Q(saved_at=None, started_at__lt=edge))
+    return personal_responses(questionnaire).filter(Q(submitted_at__lt=edge) | left)
+
+
+def notice_of(questionnaire: Questionnaire) -> PurgeNotice | None:
+    """Return the warning that was given of the present retention."""
+    return PurgeNotice.objects.filter(questionnaire=questionnaire, days=questionnaire.retention_days or 0).first()
