@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from typing import Any
+from urllib.parse import unquote
 
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import UploadedFile
@@ -18,20 +20,42 @@ from tequio.kit import text as words
 from tequio.kit.month import Precision
 from tequio.kit.policy import Refused
 from tequio.planreader.single_date import read_when
-from tequio.questionnaires.models import Question
+from tequio.questionnaires.models import Answer, Question
 from tequio.questionnaires.vocab import (
     CHOICES,
     DATES,
+    DEGREE_DECIMALS,
     MONEY_DECIMALS,
     MOST_DIGITS,
     NUMBERS,
     OTHER,
     OTHER_LENGTH,
+    SHORT_LENGTH,
     TEXTS,
+    WITH_OPTIONS,
     Kind,
 )
 
 LONGEST_ADDRESS = 500
+_DEGREES = r"([-+]?[0-9]{1,3}(?:\.[0-9]+)?)"
+# Latitude and longitude: typed, with the height and accuracy that XLSForm adds; with decimal commas; as RFC 5870 has
+# them; in the address of a map, its pin before its centre.
+_PAIRS = tuple(
+    re.compile(shape, re.IGNORECASE)
+    for shape in (
+        rf"\(?{_DEGREES}°? ?[,; ] ?{_DEGREES}°?\)?(?: -?[0-9.]+){{0,2}}",
+        r"([-+]?[0-9]{1,3},[0-9]+) ?[,; ] ?([-+]?[0-9]{1,3},[0-9]+)",
+        rf"geo:{_DEGREES},{_DEGREES}(?:[,;?].*)?",
+        rf"https?://\S*!3d{_DEGREES}!4d{_DEGREES}\S*",
+        rf"https?://\S*[?&]mlat={_DEGREES}&mlon={_DEGREES}\S*",
+        rf"https?://\S*(?:/@|[?&](?:q|query|ll)=|#map=[0-9]+/){_DEGREES}[,/] ?{_DEGREES}\S*",
+    )
+)
+_PART = r"([0-9]{1,3}(?:\.[0-9]+)?) ?"
+_BEARING = rf"""{_PART}(?:[°º] ?(?:{_PART}['′’] ?)?(?:{_PART}["″”] ?)?)?"""
+# 25°41'12"N 100°18'58"O, or 25.6866 N, 100.3161 W.
+_COMPASS = re.compile(rf"{_BEARING}([NS])[,; ]*{_BEARING}([EWO])", re.IGNORECASE)
+_LONGEST_LOCATION = 2000  # the address of a map is long
 
 
 @dataclass(frozen=True)
@@ -56,19 +80,46 @@ class Value:
     url: str = ""
     upload: UploadedFile[bytes] | None = None
 
+    def as_answer(self, question: Question) -> Answer:
+        """Return the answer that it would be, unsaved; a file stands there by its name."""
+        text = (self.upload.name or "?") if self.upload is not None else self.text
+        said = {"number": self.number, "flag": self.flag, "on": self.on, "url": self.url}
+        return Answer(question=question, text=text, choices=list(self.choices), **said)
+
 
 def read(question: Question, given: Given) -> Value | None:
     """Return the answer, None where there is none; raise Refused beside the question's code."""
     kind = question.kind
     if kind in CHOICES:
         return _read_choices(question, given)
+    if kind in WITH_OPTIONS:
+        return {Kind.RANKING: _read_ranking, Kind.MATRIX: _read_matrix}.get(Kind(kind), _read_scale)(question, given)
     if kind == Kind.EVIDENCE and given.upload is not None:
         if given.text.strip():
             raise _refusal(question, _("Choose a file or write an address, not both."))
         return Value(upload=given.upload)
     typed = words.tidy(given.text)
-    if not typed:
-        return None
+    return _read_typed(question, typed) if typed else None
+
+
+def find_lack(question: Question, answer: Answer | None) -> str:
+    """Say what a question that needs an answer still lacks to be sent; empty if nothing."""
+    if not question.is_required:
+        return ""
+    if answer is None:
+        return _("This needs an answer.")
+    if question.kind == Kind.RANKING and len(answer.choices) < question.places:
+        return _("Give every place, from 1 to %(most)s.") % {"most": question.places}
+    cells = answer.cells
+    if rows := [label for code, label in question.row_labels.items() if code not in cells]:
+        return _("These rows still need an answer: %(rows)s.") % {"rows": "; ".join(rows)}
+    return ""
+
+
+def _read_typed(question: Question, typed: str) -> Value:
+    kind = question.kind
+    if kind == Kind.LOCATION:
+        return Value(text=_read_location(question, typed))
     if kind in TEXTS:
         return Value(text=_read_text(question, typed))
     if kind in NUMBERS:
@@ -143,6 +194,76 @@ def _read_choices(question: Question, given: Given) -> Value | None:
             question, _("Write the other one in fewer words: at most %(most)s characters.") % {"most": OTHER_LENGTH}
         )
     return Value(choices=chosen, text=other if OTHER in chosen else "")
+
+
+def _read_scale(question: Question, given: Given) -> Value | None:
+    marked = {one for one in map(words.tidy, (given.text, *given.choices)) if one}
+    if not marked:
+        return None
+    if len(marked) > 1 or not marked.issubset(question.offered):
+        ends = {"least": question.points[0], "most": question.points[-1]}
+        raise _refusal(question, _("Choose a number from %(least)s to %(most)s.") % ends)
+    return Value(number=Decimal(marked.pop()))
+
+
+def _read_ranking(question: Question, given: Given) -> Value | None:
+    """Read options that come in their order, or each with its place: `option:2`."""
+    labels, most = question.labels, question.places
+    places = [str(one) for one in range(1, most + 1)]
+    ranked: dict[str, str] = {}
+    for count, one in enumerate(filter(None, given.choices), start=1):
+        code, _colon, place = one.partition(":")
+        place = place or str(count)
+        if code not in labels or code in ranked.values():
+            raise _refusal(question, _("Choose one of the options."))
+        if place not in places:
+            raise _refusal(question, _("The places go from 1 to %(most)s.") % {"most": most})
+        if place in ranked:
+            said = _("“%(one)s” and “%(other)s” both have place %(n)s: give each place once.")
+            raise _refusal(question, said % {"one": labels[ranked[place]], "other": labels[code], "n": place})
+        ranked[place] = code
+    taken = places[: len(ranked)]
+    if empty := [one for one in taken if one not in ranked]:
+        raise _refusal(question, _("Nothing has place %(n)s: begin with 1 and skip none.") % {"n": empty[0]})
+    return Value(choices=tuple(ranked[one] for one in taken)) if ranked else None
+
+
+def _read_matrix(question: Question, given: Given) -> Value | None:
+    rows, labels = question.row_labels, question.labels
+    cells: dict[str, str] = {}
+    for one in filter(None, given.choices):
+        row, _colon, option = one.partition(":")
+        if row not in rows or option not in labels or cells.setdefault(row, option) != option:
+            raise _refusal(question, _("Choose one option in each row."))
+    return Value(choices=tuple(f"{row}:{cells[row]}" for row in rows if row in cells)) if cells else None
+
+
+def _read_location(question: Question, typed: str) -> str:
+    """Return `latitude longitude` where those can be read, else the words."""
+    said = " ".join(typed.split())
+    point = _find_point(said) if len(said) <= _LONGEST_LOCATION else None
+    if point is None:
+        if words.length(said) > SHORT_LENGTH:
+            raise _refusal(question, _("Say where in at most %(most)s characters.") % {"most": SHORT_LENGTH})
+        return said
+    if abs(point[0]) > 90 or abs(point[1]) > 180:
+        raise _refusal(question, _("No place has those coordinates. The latitude goes first: 25.6866, -100.3161."))
+    return " ".join(f"{round(one, DEGREE_DECIMALS) + 0:f}" for one in point)
+
+
+def _find_point(said: str) -> tuple[Decimal, Decimal] | None:
+    said = unquote(said).replace("−", "-").replace("–", "-")
+    for shape in _PAIRS:
+        if found := shape.fullmatch(said):
+            return Decimal(found[1].replace(",", ".")), Decimal(found[2].replace(",", "."))
+    if found := _COMPASS.fullmatch(said):
+        return _sum_degrees(*found.groups("0")[:4]), _sum_degrees(*found.groups("0")[4:])
+    return None
+
+
+def _sum_degrees(degrees: str, minutes: str, seconds: str, side: str) -> Decimal:
+    whole = Decimal(degrees) + Decimal(minutes) / 60 + Decimal(seconds) / 3600
+    return whole if side.upper() in "NE" else -whole
 
 
 def _read_address(question: Question, typed: str) -> str:

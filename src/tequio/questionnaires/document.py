@@ -25,6 +25,9 @@ QUESTION_FIELDS = (
     "has_other",
     "shown_if",
 )
+# Left out where they are empty, so that what the first release published keeps its bytes.
+LATER_SECTION_FIELDS = ("shown_if", "translations")
+LATER_QUESTION_FIELDS = ("rows", "translations")
 
 
 def version_document(version: Version, sections: Iterable[Section]) -> dict[str, Any]:
@@ -35,7 +38,7 @@ def version_document(version: Version, sections: Iterable[Section]) -> dict[str,
         "title": version.questionnaire.title,
         "version": version.number,
         "sections": [_section_document(one) for one in sections],
-    }
+    } | _later_fields(version, ("languages",))
 
 
 def response_document(response: Response, answers: Iterable[Answer]) -> dict[str, Any]:
@@ -60,9 +63,14 @@ def response_document(response: Response, answers: Iterable[Answer]) -> dict[str
 
 
 def _section_document(section: Section) -> dict[str, Any]:
-    said = {name: getattr(section, name) for name in SECTION_FIELDS}
+    said = {name: getattr(section, name) for name in SECTION_FIELDS} | _later_fields(section, LATER_SECTION_FIELDS)
     return said | {"questions": [_question_document(one) for one in section.questions.all()]}
 
 
 def _question_document(question: Question) -> dict[str, Any]:
-    return {name: json_value(getattr(question, name)) for name in QUESTION_FIELDS}
+    said = {name: json_value(getattr(question, name)) for name in QUESTION_FIELDS}
+    return said | _later_fields(question, LATER_QUESTION_FIELDS)
+
+
+def _later_fields(row: Version | Section | Question, names: Iterable[str]) -> dict[str, Any]:
+    return {name: getattr(row, name) for name in names if getattr(row, name)}

@@ -18,7 +18,10 @@ from tequio.questionnaires.vocab import (
     CHOICES,
     DEFAULT_MOST_PER_HOUR,
     LONG_LENGTH,
+    OTHER,
     SHORT_LENGTH,
+    USUAL_SCALE,
+    WITH_OPTIONS,
     Audience,
     Channel,
     Kind,
@@ -29,6 +32,7 @@ from tequio.questionnaires.vocab import (
 from tequio.record import queries as record
 
 PLACEHOLDER = re.compile(r"\{([a-z_]+)\}")
+POINT = re.compile(r"(-?[0-9]{1,2}\.[0-9]+) (-?[0-9]{1,3}\.[0-9]+)")
 
 
 class Rules(models.Model):
@@ -142,12 +146,12 @@ class Question(models.Model):
     is_required = models.BooleanField(_("an answer is needed"), default=False)
     # Of texts: NFC code points, a line break as one. Empty: the usual one of its kind.
     max_length = models.PositiveIntegerField(_("most characters"), null=True, blank=True)
-    # Of numbers and amounts.
+    # Of numbers and amounts. A scale goes from `minimum` to `maximum`; a ranking has `maximum` places.
     unit = models.CharField(_("unit"), max_length=60, blank=True)
     minimum = models.DecimalField(_("least"), max_digits=18, decimal_places=4, null=True, blank=True)
     maximum = models.DecimalField(_("most"), max_digits=18, decimal_places=4, null=True, blank=True)
     decimals = models.PositiveSmallIntegerField(_("decimals"), default=0)
-    # Of choices: [{code, label}].
+    # [{code, label}]: of choices and rankings, the columns of a matrix, the words of some points of a scale.
     options = models.JSONField(default=list, blank=True)
     has_other = models.BooleanField(_("another answer can be written"), default=False)
     # Of a matrix: [{code, label}].
@@ -172,7 +176,35 @@ class Question(models.Model):
     @property
     def labels(self) -> dict[str, str]:
         """Its options by their code."""
-        return {one["code"]: one["label"] for one in self.options} if self.kind in CHOICES else {}
+        return {one["code"]: one["label"] for one in self.options} if self.kind in WITH_OPTIONS else {}
+
+    @property
+    def row_labels(self) -> dict[str, str]:
+        """The rows of a matrix by their code."""
+        return {one["code"]: one["label"] for one in self.rows}
+
+    @property
+    def points(self) -> range:
+        """The numbers of a scale."""
+        least, most = USUAL_SCALE
+        return range(
+            least if self.minimum is None else int(self.minimum),
+            (most if self.maximum is None else int(self.maximum)) + 1,
+        )
+
+    @property
+    def places(self) -> int:
+        """How many options a ranking puts in order."""
+        return int(self.maximum or len(self.options))
+
+    @property
+    def offered(self) -> list[str]:
+        """The codes of all that can be chosen, in order."""
+        if self.kind == Kind.YES_NO:
+            return ["yes", "no"]
+        if self.kind == Kind.SCALE:
+            return [str(one) for one in self.points]
+        return [*self.labels, OTHER] if self.has_other else list(self.labels)
 
 
 class ResponseQuerySet(models.QuerySet["Response"]):
@@ -280,19 +312,33 @@ class Answer(models.Model):
 
     @property
     def answer_value(self) -> str | Decimal | bool | list[str] | None:
-        """The value as data: dates in ISO, a month as 2020-01, choices as their codes, a file as its address."""
+        """The value as data: dates in ISO, a month as 2020-01, choices as their codes, a file as its address.
+
+        A ranking is its codes, the best first; a matrix is a list of `row:option`.
+        """
         kind = self.question.kind
-        if kind in (Kind.NUMBER, Kind.MONEY):
+        if kind in (Kind.NUMBER, Kind.MONEY, Kind.SCALE):
             return self.number
         if kind == Kind.YES_NO:
             return self.flag
         if kind in (Kind.DATE, Kind.MONTH) and self.on:
             return self.on.isoformat()[: 10 if kind == Kind.DATE else 7]
-        if kind == Kind.MULTIPLE:
+        if kind in (Kind.MULTIPLE, Kind.RANKING, Kind.MATRIX):
             return list(self.choices)
         if kind == Kind.SINGLE:
             return self.choices[0] if self.choices else None
         return self.text or self.url or (f"sha256:{self.file.original.sha256}" if self.file else None)
+
+    @property
+    def cells(self) -> dict[str, str]:
+        """Of a matrix: the option of each row that was answered."""
+        return dict(one.split(":", 1) for one in self.choices) if self.question.kind == Kind.MATRIX else {}
+
+    @property
+    def point(self) -> tuple[Decimal, Decimal] | None:
+        """Of a location: its latitude and longitude, unless it was said in words."""
+        found = POINT.fullmatch(self.text) if self.question.kind == Kind.LOCATION else None
+        return (Decimal(found[1]), Decimal(found[2])) if found else None
 
     @property
     def answer_text(self) -> str:
@@ -301,6 +347,10 @@ class Answer(models.Model):
         if question.kind in CHOICES:
             said = [question.labels.get(one, one) for one in self.choices if one != "other"]
             return "; ".join(said + ([self.text] if "other" in self.choices else []))
+        if question.kind in WITH_OPTIONS:
+            return self._name_options()
+        if self.point:
+            return self.text.replace(" ", ", ")
         if self.number is not None:
             written = f"{self.number:,.{question.decimals}f}"
             return (
@@ -313,6 +363,17 @@ class Answer(models.Model):
         if self.on:
             return self.on.strftime("%m/%Y" if question.kind == Kind.MONTH else "%d/%m/%Y")
         return self.text or self.url or (self.file.title if self.file else "")
+
+    def _name_options(self) -> str:
+        question, labels = self.question, self.question.labels
+        if question.kind == Kind.RANKING:
+            return "; ".join(f"{place}. {labels[one]}" for place, one in enumerate(self.choices, start=1))
+        if question.kind == Kind.MATRIX:
+            rows = question.row_labels
+            return "; ".join(f"{rows[row]}: {labels[one]}" for row, one in self.cells.items())
+        point, scale = str(int(self.number or 0)), question.points
+        said = _("%(point)s, from %(least)s to %(most)s") % {"point": point, "least": scale[0], "most": scale[-1]}
+        return f"{labels[point]} ({said})" if point in labels else str(said)
 
 
 def fill_placeholders(text: str, bindings: Mapping[str, str]) -> str:

@@ -80,15 +80,39 @@ class ResponseState(models.TextChoices):
     SUBMITTED = "submitted", _("Sent")
 
 
+class Op(models.TextChoices):
+    """What a condition asks of an earlier answer."""
+
+    IS = "is", _("is")
+    IS_NOT = "is-not", _("is not")
+    HAS = "has", _("includes")
+    LT = "lt", _("is less than")
+    LE = "le", _("is at most")
+    GT = "gt", _("is more than")
+    GE = "ge", _("is at least")
+    ANSWERED = "answered", _("has an answer")
+
+
 TEXTS = frozenset({Kind.SHORT, Kind.LONG})
 NUMBERS = frozenset({Kind.NUMBER, Kind.MONEY})
 CHOICES = frozenset({Kind.SINGLE, Kind.MULTIPLE})
 DATES = frozenset({Kind.DATE, Kind.MONTH})
+WITH_OPTIONS = CHOICES | {Kind.RANKING, Kind.MATRIX, Kind.SCALE}
 OTHER = "other"  # the code of the option where one writes
+# The options that nobody writes.
+SITE_OPTIONS = {"yes": _("Yes"), "no": _("No"), OTHER: _("Other")}
 
 SHORT_LENGTH, LONG_LENGTH = 240, 4000  # code points, where a question sets no limit of its own
 OTHER_LENGTH = 240
 MOST_OPTIONS = 60
+MOST_ROWS = 40
+MOST_POINTS = 11  # of a scale: from 0 to 10
+USUAL_SCALE = (1, 5)
+DEGREE_DECIMALS = 5  # about a metre
+MOST_RULES, DEEPEST_CONDITION = 40, 6
+MOST_LANGUAGES = 12
+USUAL_LANGUAGE = {"code": "es", "name": "Español"}
+LONGEST_TRANSLATION = 4000
 MOST_DIGITS = 14  # before the decimal point
 MOST_DECIMALS = 4
 MONEY_DECIMALS = 2

@@ -1,5 +1,6 @@
 """Every change of questionnaires and their answers."""
 
+from tequio.questionnaires.actions.languages import add_language, remove_language, translate_version
 from tequio.questionnaires.actions.questionnaires import (
     change_questionnaire,
     close_questionnaire,

@@ -14,7 +14,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
 from tequio.questionnaires import policies, queries
-from tequio.questionnaires.actions import _laying
+from tequio.questionnaires.actions import _laying, _wording
 from tequio.questionnaires.events import (
     QuestionnaireClosed,
     QuestionnaireDeleted,
@@ -45,18 +45,20 @@ def open_questionnaire(
     jurisdiction: Jurisdiction,
     values: Mapping[str, Any],
     sections: Sequence[Mapping[str, Any]] = (),
+    languages: Sequence[Mapping[str, str]] = (),
     actor: Actor,
     at: datetime,
 ) -> Questionnaire:
     """Open the draft of a questionnaire with its first version.
 
     `values` holds any of FIELDS; `sections` holds sections with their `questions`, as documents have them.
+    `languages` holds a code and a name for each, first the one that the questions are written in.
     """
     require(policies.can_manage_questionnaires(actor, jurisdiction))
     made = Questionnaire(jurisdiction=jurisdiction)
     _fill_questionnaire(made, values)
     made.save()
-    version = Version.objects.create(questionnaire=made, number=1)
+    version = Version.objects.create(questionnaire=made, number=1, languages=_wording.tidy_languages(languages))
     _laying.create_sections(version, sections)
     trace = QuestionnaireDrafted(tenant=jurisdiction.urn, subject=made.urn, after=_questionnaire_values(made))
     audit(trace, actor=actor, at=at)

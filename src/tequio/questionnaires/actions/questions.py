@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from copy import copy
 from datetime import datetime
 from typing import Any
 
@@ -12,7 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.questionnaires import policies
-from tequio.questionnaires.actions import _laying
+from tequio.questionnaires.actions import _conditions, _laying
 from tequio.questionnaires.events import QuestionsChanged
 from tequio.questionnaires.models import Question, Section, Version
 from tequio.record.actions import audit
@@ -22,35 +23,40 @@ from tequio.record.actions import audit
 def save_section(
     *, version: Version, section: Section | None = None, values: Mapping[str, Any], actor: Actor, at: datetime
 ) -> Section:
-    """Add a section at the end, or change one; `values` holds heading, title and help."""
+    """Add a section at the end, or change one; `values` holds heading, title and help, or its condition."""
     version = lock_version(version)
     require(policies.can_edit_version(actor, version))
     if section is None:
         section = Section(version=version, order=version.sections.count() + 1)
     else:
         section = Section.objects.get(pk=section.pk, version=version)
+    section.version = version
     _laying.fill_section(section, values)
     section.save()
-    audit(_change_event(version, section.title), actor=actor, at=at)
+    if "shown_if" in values:
+        _conditions.require_sound(version)
+    audit(describe_change(version, section.title), actor=actor, at=at)
     return section
 
 
 @transaction.atomic
 def remove_section(*, section: Section, actor: Actor, at: datetime) -> None:
-    """Remove a section with its questions."""
+    """Remove a section with its questions; raise Refused while a condition elsewhere needs one of them."""
     version = lock_version(section.version)
     require(policies.can_edit_version(actor, version))
+    _conditions.require_sound(version, without=section)
     Section.objects.filter(pk=section.pk, version=version).delete()
-    audit(_change_event(version, section.title), actor=actor, at=at)
+    audit(describe_change(version, section.title), actor=actor, at=at)
 
 
 @transaction.atomic
 def move_section(*, section: Section, place: int, actor: Actor, at: datetime) -> None:
-    """Put a section at another place of its version, counted from 1."""
+    """Put a section at another place of its version, counted from 1; no condition may come to look ahead."""
     version = lock_version(section.version)
     require(policies.can_edit_version(actor, version))
     _move_row(list(version.sections.order_by("order", "pk")), section, place)
-    audit(_change_event(version, section.title), actor=actor, at=at)
+    _conditions.require_sound(version)
+    audit(describe_change(version, section.title), actor=actor, at=at)
 
 
 @transaction.atomic
@@ -60,33 +66,40 @@ def save_question(
     """Add a question at the end of a section, or change one; raise Refused beside what contradicts itself."""
     version = lock_version(section.version)
     require(policies.can_edit_version(actor, version))
+    before = None
     if question is None:
         question = Question(version=version, order=section.questions.count() + 1)
     else:
         question = Question.objects.get(pk=question.pk, version=version)
+        before = copy(question)
+    question.version = version
     question.section = Section.objects.get(pk=section.pk, version=version)
     _laying.fill_question(question, values)
     question.save()
-    audit(_change_event(version, question.text), actor=actor, at=at)
+    if before is not None or question.shown_if:
+        _conditions.require_sound(version, before=before)
+    audit(describe_change(version, question.text), actor=actor, at=at)
     return question
 
 
 @transaction.atomic
 def remove_question(*, question: Question, actor: Actor, at: datetime) -> None:
-    """Remove a question."""
+    """Remove a question; raise Refused while a condition needs it."""
     version = lock_version(question.version)
     require(policies.can_edit_version(actor, version))
+    _conditions.require_sound(version, without=question)
     Question.objects.filter(pk=question.pk, version=version).delete()
-    audit(_change_event(version, question.text), actor=actor, at=at)
+    audit(describe_change(version, question.text), actor=actor, at=at)
 
 
 @transaction.atomic
 def move_question(*, question: Question, place: int, actor: Actor, at: datetime) -> None:
-    """Put a question at another place of its section, counted from 1."""
+    """Put a question at another place of its section, counted from 1; no condition may come to look ahead."""
     version = lock_version(question.version)
     require(policies.can_edit_version(actor, version))
     _move_row(list(question.section.questions.order_by("order", "pk")), question, place)
-    audit(_change_event(version, question.text), actor=actor, at=at)
+    _conditions.require_sound(version)
+    audit(describe_change(version, question.text), actor=actor, at=at)
 
 
 def lock_version(version: Version) -> Version:
@@ -107,7 +120,8 @@ def _move_row(rows: Sequence[Any], moved: Section | Question, place: int) -> Non
         one.save(update_fields=["order"])
 
 
-def _change_event(version: Version, what: str) -> QuestionsChanged:
+def describe_change(version: Version, what: str) -> QuestionsChanged:
+    """Return the trace of a change to a version."""
     questionnaire = version.questionnaire
     place = questionnaire.jurisdiction.urn
     return QuestionsChanged(tenant=place, subject=questionnaire.urn, number=version.number, after={"about": what})

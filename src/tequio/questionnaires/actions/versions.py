@@ -32,7 +32,7 @@ def draft_version(*, questionnaire: Questionnaire, actor: Actor, at: datetime) -
     if last is None or not last.is_published:
         raise Refused(None, _("A version is being written already: go on with that one."))
     last.questionnaire = questionnaire
-    made = Version.objects.create(questionnaire=questionnaire, number=last.number + 1)
+    made = Version.objects.create(questionnaire=questionnaire, number=last.number + 1, languages=last.languages)
     _laying.create_sections(made, document.version_document(last, queries.sections_of(last))["sections"])
     place = questionnaire.jurisdiction.urn
     audit(QuestionsChanged(tenant=place, subject=questionnaire.urn, number=made.number), actor=actor, at=at)
