@@ -159,13 +159,15 @@ def list_gates(sections: Iterable[Section]) -> list[tuple[str, Tree]]:
     ]
 
 
-def find_next(gates: Sequence[tuple[str, Tree]], place: int, value: Any) -> int:
-    """Return where to go on with a pen after giving a value at a place of `gates`: past all that it surely hides."""
-    known = {gates[place][0]: value}
-    for later in range(place + 1, len(gates)):
-        code, tree = gates[later]
-        if judge(tree, known) is not False:
-            return later
+def find_next(
+    gates: Sequence[tuple[str, Tree]], start: int, known: Mapping[str, Any], failed: Tree | None = None
+) -> int:
+    """Return where a pen goes on: the first place from `start` that some answers, or a failed condition, leave open."""
+    known = dict(known)
+    for place in range(start, len(gates)):
+        code, tree = gates[place]
+        if failed not in (tree, *tree.get("all", ())) and judge(tree, known) is not False:
+            return place
         known[code] = None
     return len(gates)
 

@@ -2,35 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping
+from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.forms import BoundField
+from django.utils.html import escape
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.policy import Refused
-from tequio.questionnaires import checks
+from tequio.questionnaires import checks, conditions, languages
+from tequio.questionnaires.forms.showing import Asked, Block, Guide, write_hints
+from tequio.questionnaires.languages import Said, Speaker
 from tequio.questionnaires.models import Answer, Question, Response, Section, fill_placeholders
-from tequio.questionnaires.vocab import CHOICES, NUMBERS, OTHER, TEXTS, Kind
+from tequio.questionnaires.vocab import NUMBERS, TEXTS, WITH_OPTIONS, Kind
 from tequio.web.forms import RefusableForm
 
 _DAY = forms.TextInput(attrs={"placeholder": "dd/mm/aaaa", "inputmode": "numeric"})
 _MONTH = forms.TextInput(attrs={"placeholder": "mm/aaaa", "inputmode": "numeric"})
 
 
-@dataclass(frozen=True)
-class Asked:
-    """A question as the page shows it: its fields and the file that was sent before."""
-
-    question: Question
-    fields: list[BoundField]
-    kept: Answer | None
-
-
 class AnswerForm(RefusableForm):
-    """What somebody answers. What is right can be kept while the rest is mended."""
+    """What somebody answers. What is right can be kept while the rest is mended.
+
+    A question that a condition hides is kept like any other, so that its answer comes back; it is never an error.
+    With `only`, the form has just the questions of those codes, and the others count as they were kept.
+    """
 
     def __init__(
         self,
@@ -43,34 +40,50 @@ class AnswerForm(RefusableForm):
         wording: Mapping[str, str] | None = None,
         bindings: Mapping[str, str] | None = None,
         takes_files: bool = True,
+        language: str = "",
+        only: Collection[str] | None = None,
     ) -> None:
         self.sections = list(sections)
-        self.questions = [one for section in self.sections for one in section.questions.all()]
+        every = [one for section in self.sections for one in section.questions.all()]
+        self.questions = [one for one in every if only is None or one.code in only]
+        self.is_whole = only is None
         self.kept = {one.question_id: one for one in answers}
         self.takes_files = takes_files
         self.wording = wording if wording is not None else (response.wording if response else {})
         self.bindings = bindings if bindings is not None else (response.bindings if response else {})
+        wanted = language or (response.language if response else "")
+        self.speaker = languages.speaker_of(self.sections[0].version, wanted) if self.sections else Speaker()
+        self.wrong: set[str] = set()
+        # The codes of the questions that apply, once the form was judged.
+        self.shown: set[str] = set()
         first: dict[str, Any] = {}
         for one in self.kept.values():
             first |= _initial_values(one)
         super().__init__(data, files, initial=first)
         for question in self.questions:
-            label = fill_placeholders(self.wording.get(question.code) or question.text, self.bindings)
-            self.fields |= _build_fields(question, label, takes_files)
+            self.fields |= _build_fields(question, self._say_question(question).text, takes_files)
 
     def clean(self) -> dict[str, Any]:
         """Judge each answer, and name all that is missing if it is to be sent, beside its question."""
         super().clean()
-        self.wrong: set[str] = set()
+        answers = {one.question.code: one for one in self.kept.values()}
+        reasons = {}
         for question in self.questions:
             try:
                 value = checks.read(question, self._read_answer(question))
             except Refused as no:
-                self.wrong.add(question.code)
-                self.add_error(question.code, no.reason)
-            else:
-                if "send" in self.data and question.is_required and not (value or self._has_file(question)):
-                    self.add_error(question.code, _("This needs an answer."))
+                reasons[question.code] = no.reason
+                continue
+            if value is not None:
+                answers[question.code] = value.as_answer(question)
+            elif not self._has_file(question):
+                answers.pop(question.code, None)
+        self.wrong = set(reasons)
+        self.shown = conditions.shown_codes(self.sections, {code: one.answer_value for code, one in answers.items()})
+        for question in self.questions:
+            lack = checks.find_lack(question, answers.get(question.code)) if "send" in self.data else ""
+            if question.code in self.shown and (reason := reasons.get(question.code, lack)):
+                self.add_error(question.code, reason)
         return self.cleaned_data
 
     def valid_answers(self) -> dict[str, checks.Given]:
@@ -80,11 +93,30 @@ class AnswerForm(RefusableForm):
 
     def sections_with_fields(self) -> list[tuple[Section, list[Asked]]]:
         """Return the sections with what each asks, in order."""
-        return [(section, [self._question_fields(one) for one in section.questions.all()]) for section in self.sections]
+        own = {one.code for one in self.questions}
+        found = [
+            (section, [self._question_fields(one) for one in section.questions.all() if one.code in own])
+            for section in self.sections
+        ]
+        return [(section, asked) for section, asked in found if asked or self.is_whole]
+
+    def list_blocks(self) -> list[Block]:
+        """Return the sections as the page shows them."""
+        return [Block(section, asked, self.guide) for section, asked in self.sections_with_fields()]
+
+    @cached_property
+    def guide(self) -> Guide:
+        """The numbers of the questions, and the way through them."""
+        return Guide(self.sections, self.speaker)
+
+    def _say_question(self, question: Question) -> Said:
+        reworded = self.wording.get(question.code)
+        said = self.speaker.choose(reworded, "") if reworded else self.speaker.say(question, "text")
+        return Said(fill_placeholders(said.text, self.bindings), said.lang, said.is_lacking)
 
     def _question_fields(self, question: Question) -> Asked:
-        names = (question.code, f"{question.code}-other", f"{question.code}-file")
-        return Asked(question, [self[name] for name in names if name in self.fields], self.kept.get(question.pk))
+        fields = [self[name] for name in _build_names(question, self.takes_files)]
+        return Asked(question, fields, self.kept.get(question.pk), self._say_question(question), self.guide)
 
     def _has_file(self, question: Question) -> bool:
         kept = self.kept.get(question.pk)
@@ -95,44 +127,70 @@ class AnswerForm(RefusableForm):
         field = self[question.code]
         typed = field.field.widget.value_from_datadict(self.data, self.files, field.html_name)
         name = self.add_prefix(question.code)
-        chosen = typed if isinstance(typed, list) else [typed or ""]
+        is_chosen = question.kind in WITH_OPTIONS
         return checks.Given(
-            text="" if question.kind in CHOICES else str(typed or ""),
-            choices=chosen if question.kind in CHOICES else (),
-            other=str(self.data.get(f"{name}-other", "")),
+            text="" if is_chosen else str(typed or ""),
+            choices=(typed if isinstance(typed, list) else [typed or ""]) if is_chosen else (),
+            other=str(self.data.get(f"{name}-other", "")) if question.has_other else "",
             upload=self.files.get(f"{name}-file") if self.takes_files else None,
         )
 
 
+class _One(forms.ChoiceField):
+    widget = forms.RadioSelect
+
+    def validate(self, value: Any) -> None:
+        """Leave it to the checks."""
+
+
+class _Several(forms.MultipleChoiceField):
+    widget = forms.CheckboxSelectMultiple
+
+    def validate(self, value: Any) -> None:
+        """Leave it to the checks."""
+
+
+class _Lines(forms.CheckboxSelectMultiple):
+    """The rows of a matrix or the options of a ranking: each is sent by its own name, and read as `line:value`."""
+
+    def __init__(self, lines: Iterable[str]) -> None:
+        super().__init__()
+        self.lines = list(lines)
+
+    def value_from_datadict(self, data: Mapping[str, Any], files: Any, name: str) -> list[str]:
+        """Gather the lines that were answered."""
+        return [f"{line}:{value}" for line in self.lines if (value := data.get(f"{name}.{line}"))]
+
+
+def _build_names(question: Question, takes_files: bool) -> list[str]:
+    more = ["-other"] if question.has_other else ["-file"] if question.kind == Kind.EVIDENCE and takes_files else []
+    return [question.code + end for end in ("", *more)]
+
+
 def _build_fields(question: Question, label: str, takes_files: bool) -> dict[str, forms.Field]:
-    made: dict[str, forms.Field] = {question.code: _build_field(question, label)}
-    if question.has_other:
-        made[f"{question.code}-other"] = forms.CharField(label=_("Which other one?"), required=False)
-    if question.kind == Kind.EVIDENCE and takes_files:
-        made[f"{question.code}-file"] = forms.FileField(label=_("Or a file"), required=False)
+    """Build fields that take anything: the checks judge it, so that what was typed comes back whole."""
+    made: dict[str, forms.Field] = {question.code: _choose_field(question, label)}
+    for name in _build_names(question, takes_files)[1:]:
+        made[name] = (
+            forms.CharField(label=_("Which other one?"), required=False)
+            if question.has_other
+            else forms.FileField(label=_("Or a file"), required=False)
+        )
     return made
 
 
-def _build_field(question: Question, label: str) -> forms.Field:
-    """Build a field that takes anything: the checks judge it, so that what was typed comes back whole."""
-    field = _choose_field(question, label)
-    field.is_needed = question.is_required  # type: ignore[attr-defined]
-    return field
-
-
 def _choose_field(question: Question, label: str) -> forms.Field:
-    said: dict[str, Any] = {"label": label, "help_text": _help_text(question), "required": False}
+    # The page writes the help itself, in its language; here it only ties the field to it.
+    said: dict[str, Any] = {
+        "label": label,
+        "help_text": escape(question.help or write_hints(question)),
+        "required": False,
+    }
     kind = question.kind
-    if kind in CHOICES or kind == Kind.YES_NO:
-        is_many = kind == Kind.MULTIPLE
-        options: list[tuple[str, Any]] = (
-            [("yes", _("Yes")), ("no", _("No"))] if kind == Kind.YES_NO else list(question.labels.items())
-        )
-        if question.has_other:
-            options.append((OTHER, _("Other")))
-        if is_many:
-            return _Several(choices=options, widget=forms.CheckboxSelectMultiple, **said)
-        return _One(choices=options, widget=forms.RadioSelect, **said)
+    if kind in (Kind.MATRIX, Kind.RANKING):
+        return _Several(widget=_Lines(question.row_labels or question.labels), **said)
+    if question.offered:
+        return (_Several if kind == Kind.MULTIPLE else _One)(**said)
     widget: forms.Widget = forms.TextInput()
     if kind == Kind.LONG:
         widget = forms.Textarea(attrs={"rows": 5})
@@ -148,32 +206,11 @@ def _choose_field(question: Question, label: str) -> forms.Field:
     return field
 
 
-class _One(forms.ChoiceField):
-    def validate(self, value: Any) -> None:
-        """Leave it to the checks."""
-
-
-class _Several(forms.MultipleChoiceField):
-    def validate(self, value: Any) -> None:
-        """Leave it to the checks."""
-
-
-def _help_text(question: Question) -> str:
-    said = [question.help]
-    if question.is_required:
-        said.append(str(_("Needed to send it.")))
-    if question.unit:
-        said.append(str(_("In %(unit)s.") % {"unit": question.unit}))
-    if question.minimum is not None:
-        said.append(str(_("At least %(n)s.") % {"n": format(question.minimum.normalize(), "f")}))
-    if question.maximum is not None:
-        said.append(str(_("At most %(n)s.") % {"n": format(question.maximum.normalize(), "f")}))
-    return " ".join(one for one in said if one)
-
-
 def _initial_values(answer: Answer) -> dict[str, Any]:
     code, kind = answer.question.code, answer.question.kind
-    if kind == Kind.MULTIPLE:
+    if kind == Kind.RANKING:
+        return {code: [f"{one}:{place}" for place, one in enumerate(answer.choices, start=1)]}
+    if kind in (Kind.MULTIPLE, Kind.MATRIX):
         return {code: list(answer.choices), f"{code}-other": answer.text}
     if kind == Kind.SINGLE:
         return {code: next(iter(answer.choices), ""), f"{code}-other": answer.text}
@@ -183,4 +220,4 @@ def _initial_values(answer: Answer) -> dict[str, Any]:
         return {code: format(answer.number.normalize(), "f")}
     if answer.on:
         return {code: answer.on.strftime("%d/%m/%Y" if kind == Kind.DATE else "%m/%Y")}
-    return {code: answer.text or answer.url}
+    return {code: answer.answer_text if answer.point else answer.text or answer.url}
