@@ -5,9 +5,11 @@ from __future__ import annotations
 from ninja import Router
 
 from tequio.consultations.lists import CONSULTATIONS
+from tequio.consultations.proposals.lists import PROPOSALS
 from tequio.web.api.lists import add_list
 
 router = Router(tags=["consultations"])
 ROUTERS = (router,)
 
 add_list(router, CONSULTATIONS)
+add_list(router, PROPOSALS)

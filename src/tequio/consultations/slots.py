@@ -29,7 +29,7 @@ PART = Part(
     "consultations",
     CONSULTATIONS.title,
     _("Ask everybody, publish what came of it, and rank what to do first."),
-    (CONSULTATIONS.route, "prioridades"),
+    (CONSULTATIONS.route, "propuestas", "proyectos-del-nucleo", "comites", "prioridades"),
     lambda place: place.consultations.exists(),
     needs="questionnaires",
 )

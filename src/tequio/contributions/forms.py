@@ -27,7 +27,7 @@ from tequio.contributions.vocab import (
     State,
 )
 from tequio.files.vocab import ACCEPT
-from tequio.web.fields import NumberField
+from tequio.web.fields import FilesField, NumberField, SeveralFiles
 from tequio.web.forms import RefusableForm
 
 ANSWERED, WAITING, OVERDUE = "answered", "waiting", "overdue"
@@ -65,21 +65,6 @@ class SpeakForm(RefusableForm):
     def fields_to_fill(self) -> list[Any]:
         """Return the fields that people fill in."""
         return [self[name] for name in self.fields if name != "website"]
-
-
-class SeveralFiles(forms.ClearableFileInput):
-    """Choose more than one file."""
-
-    allow_multiple_selected = True
-
-
-class FilesField(forms.FileField):
-    """Any number of files, each of them whole; the content of each decides, not its name."""
-
-    widget = SeveralFiles
-
-    def clean(self, data: Any, initial: Any = None) -> Any:
-        return [super(FilesField, self).clean(one, initial) for one in data or ()]
 
 
 class ContributionForm(SpeakForm):

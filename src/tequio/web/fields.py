@@ -114,3 +114,18 @@ class DayInput(forms.DateInput):
         shown = made["widget"]["value"]
         made["widget"]["type"] = "text" if shown and not _ISO_DAY.fullmatch(shown) else "date"
         return made
+
+
+class SeveralFiles(forms.ClearableFileInput):
+    """Choose more than one file."""
+
+    allow_multiple_selected = True
+
+
+class FilesField(forms.FileField):
+    """Any number of files, each of them whole; the content of each decides, not its name."""
+
+    widget = SeveralFiles
+
+    def clean(self, data: Any, initial: Any = None) -> Any:
+        return [super(FilesField, self).clean(one, initial) for one in data or ()]

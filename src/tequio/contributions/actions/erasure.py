@@ -89,6 +89,7 @@ def _erase_values(contribution: Contribution, values: Collection[str], at: datet
         contribution.state = State.WITHDRAWN
         contribution.points.update(text="")
         _grouping.leave_groups(contribution)
+        queries.erasers.ask(contribution, at)
     contribution.save()
     for one in contribution.files.select_related("file"):
         if one.withheld_as in values:

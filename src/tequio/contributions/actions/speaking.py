@@ -116,15 +116,21 @@ def enter_contribution(
     quote: str = "",
     said_on: date | None = None,
     voice: Voice | None = None,
+    files: Sequence[UploadedFile[bytes]] = (),
+    purpose: str = Purpose.REVIEW,
     actor: Actor,
     at: datetime,
 ) -> tuple[Contribution, str]:
-    """Write down what somebody said elsewhere about a thing under review; return it with the secret of their link.
+    """Write down what somebody said elsewhere about a thing; return it with the secret of their link.
 
     It is theirs and not the office's: it waits for its answer like any other. It is late if it was said after the last
     day, whenever it is written down. Raises Denied as policies.can_enter tells, and Refused if the words cannot be.
     """
-    found = queries.thread_about(thing, Purpose.REVIEW)
+    found = queries.thread_about(thing, purpose)
+    about = queries.find_thing(thing)
+    if found is None and purpose == Purpose.TALK and about and about.is_open and about.tenant == jurisdiction.urn:
+        subject = about.subject or thing
+        found = _locking.ensure_thread(thing=thing, subject=subject, purpose=purpose, jurisdiction=jurisdiction, at=at)
     if found is None or found.jurisdiction_id != jurisdiction.pk:
         raise Refused(None, _("Nobody opened this to comments."))
     thread = _locking.lock_thread(found)
@@ -137,12 +143,13 @@ def enter_contribution(
         "origin": Origin.ENTERED,
         "entered_by": _locking.as_officer(actor).office,
         "name": _check_name(name),
-        "voice": _choose_voice(thread, voice, None),
+        "voice": _choose_voice(thread, voice, None) if purpose == Purpose.REVIEW else None,
     }
     made, token = _create_contribution(thread, _check_kind(kind), text, email=email, said_on=said_on, at=at, **fields)
-    made.fact = record(_state_new(made, _personal_values(made)), actor=actor, at=at).event_id
+    withheld = _personal_values(made) | _attach_files(made, files, actor=actor, at=at)
+    made.fact = record(_state_new(made, withheld), actor=actor, at=at).event_id
     made.save(update_fields=["fact"])
-    if made.email and (about := queries.find_thing(thing)):
+    if about:
         _letters.acknowledge(made, token, title=about.title)
     return made, token
 

@@ -32,6 +32,7 @@ from tequio.people.vocab import COORDINATION
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
 from tequio.record.queries import Resolved
+from tequio.web.ways import Link
 
 # Filled by the rooms above: given urns, the institutions that answer for each, by their keys; besides coordination.
 responsible: Slot[[Iterable[str]], Mapping[str, frozenset[int]]] = Slot("contributions.responsible")
@@ -45,6 +46,10 @@ fates: Slot[[str, Collection[int]], Mapping[int, str]] = Slot("contributions.fat
 comment_pages: Slot[[str], str] = Slot("contributions.comment_pages")
 # Filled by the rooms above: whether something that a person holds lets them speak of a thing that is not open to all.
 invitations: Slot[[str, str], bool] = Slot("contributions.invitations")
+# Filled by the rooms above: where the holder of a contribution's private link (its secret) does more with it.
+author_pages: Slot[[Contribution, str], Sequence[Link]] = Slot("contributions.author_pages")
+# Filled by the rooms above: each erases what its author added to a contribution, whose text is being erased.
+erasers: Slot[[Contribution, datetime], None] = Slot("contributions.erasers")
 
 MODERATED = (
     events.ContributionHidden.name,

@@ -77,6 +77,7 @@ def _show_follow_up(request: Request, found: Contribution, token: str, form: Era
         rules=queries.rules_of(place),
         screenings=files.screenings_of([attached.file_id for attached in found.files.all()]).values(),
         entry=entry,
+        ways=[one for answer in queries.author_pages.ask(found, token) for one in answer],
         form=form,
     )
     return keep_private(shown)
