@@ -111,6 +111,21 @@ USUAL_SCALE = (1, 5)
 DEGREE_DECIMALS = 5  # about a metre
 MOST_RULES, DEEPEST_CONDITION = 40, 6
 MOST_LANGUAGES = 12
+# Offered in a list, by their codes of ISO 639-1, 639-2 and 639-3. Any other, or a variant, is typed.
+KNOWN_LANGUAGES = {
+    "es": "Español",
+    "nah": "Náhuatl",
+    "yua": "Maya",
+    "tzh": "Tseltal",
+    "tzo": "Tsotsil",
+    "zap": "Zapoteco",
+    "ctu": "Ch’ol",
+    "hus": "Huasteco",
+    "tsz": "Purépecha",
+    "hch": "Wixárika",
+    "pei": "Chichimeco jonaz",
+    "en": "English",
+}
 USUAL_LANGUAGE = {"code": "es", "name": "Español"}
 LONGEST_TRANSLATION = 4000
 MOST_DIGITS = 14  # before the decimal point

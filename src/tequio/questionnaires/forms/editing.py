@@ -2,20 +2,52 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Collection, Mapping
+from itertools import chain, count
 from typing import Any
 
 from django import forms
+from django.forms import BoundField
 from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit import text as words
+from tequio.kit.policy import Refused
 from tequio.questionnaires.models import Question, Section
-from tequio.questionnaires.vocab import Audience, Kind
+from tequio.questionnaires.vocab import (
+    CHOICES,
+    MOST_OPTIONS,
+    NUMBERS,
+    OTHER,
+    TEXTS,
+    USUAL_SCALE,
+    WITH_OPTIONS,
+    Audience,
+    Kind,
+)
 from tequio.web.fields import NumberField, list_box
 from tequio.web.forms import RefusableForm, ValuesForm
 
 _FEW = forms.Textarea(attrs={"rows": 3})
 # What the questionnaires of other rooms use: not to be chosen by hand.
 _AUDIENCES = [(one.value, one.label) for one in Audience if one != Audience.ASKED]
+_POINT = re.compile(r"(-?[0-9]{1,4}) *[-–=:.)\s] *(\S.*)")
+# The kinds that each limit of a question is for.
+_KINDS_OF: dict[str, Collection[str]] = {
+    "max_length": TEXTS,
+    **dict.fromkeys(("unit", "minimum", "maximum", "decimals"), NUMBERS),
+    "rows": [Kind.MATRIX],
+    "options": WITH_OPTIONS - {Kind.SCALE},
+    "has_other": CHOICES,
+    "places": [Kind.RANKING],
+    **dict.fromkeys(("lowest", "highest", "points"), (Kind.SCALE,)),
+}
+_SAID_IN: dict[tuple[str, str | None], str] = {
+    (Kind.RANKING, "maximum"): "places",
+    (Kind.SCALE, "maximum"): "highest",
+    (Kind.SCALE, "options"): "points",
+}
 
 
 class QuestionnaireForm(ValuesForm):
@@ -71,12 +103,30 @@ class QuestionForm(ValuesForm):
     minimum = NumberField(label=_("Of a number: the least"), required=False, max_digits=18, decimal_places=4)
     maximum = NumberField(label=_("Of a number: the most"), required=False, max_digits=18, decimal_places=4)
     decimals = NumberField(label=_("Of a number: decimals"), required=False, min_value=0, max_value=4, is_whole=True)
+    rows = forms.CharField(label=_("Of several rows: one on each line"), required=False, widget=list_box(6))
     options = forms.CharField(label=_("Of options: one on each line"), required=False, widget=list_box(6))
     has_other = forms.BooleanField(label=_("Of options: another answer can be written"), required=False)
+    places = NumberField(
+        label=_("Of an order: how many places"),
+        help_text=_("3 asks for the first three. Empty: all the options."),
+        required=False,
+        min_value=1,
+        max_value=MOST_OPTIONS,
+        is_whole=True,
+    )
+    lowest = NumberField(label=_("Of a scale: from"), required=False, min_value=-1000, max_value=1000, is_whole=True)
+    highest = NumberField(label=_("Of a scale: to"), required=False, min_value=-1000, max_value=1000, is_whole=True)
+    points = forms.CharField(
+        label=_("Of a scale: what its numbers mean"),
+        help_text=_("One on each line, as “1 = Not at all”. Two lines without numbers name its two ends."),
+        required=False,
+        widget=list_box(4),
+    )
 
     def __init__(self, data: Any = None, *, question: Question | None = None) -> None:
         self.question = question
-        super().__init__(data, initial=_initial_values(question) if question else {})
+        ends = dict(zip(("lowest", "highest"), USUAL_SCALE, strict=True))
+        super().__init__(data, initial=ends | (_initial_values(question) if question else {}))
 
     def clean_decimals(self) -> int:
         """Nothing means none."""
@@ -84,9 +134,36 @@ class QuestionForm(ValuesForm):
 
     def clean_options(self) -> list[dict[str, str]]:
         """Give each line a code; an option that was there keeps its own, so that answers compare."""
-        known = {label: code for code, label in self.question.labels.items()} if self.question else {}
-        lines = [line.strip() for line in self.cleaned_data["options"].splitlines() if line.strip()]
-        return [{"code": known.get(one) or slugify(one)[:40] or "o", "label": one} for one in lines]
+        old = self.question.labels if self.question and self.question.kind != Kind.SCALE else {}
+        return _code_lines(self.cleaned_data["options"], old)
+
+    def clean_rows(self) -> list[dict[str, str]]:
+        """As with options."""
+        return _code_lines(self.cleaned_data["rows"], self.question.row_labels if self.question else {})
+
+    def clean(self) -> dict[str, Any]:
+        """Put what a scale or a ranking says where a question keeps it."""
+        super().clean()
+        said = self.cleaned_data
+        if said.get("kind") == Kind.RANKING:
+            said |= {"minimum": None, "maximum": said.get("places"), "unit": ""}
+        if said.get("kind") == Kind.SCALE and not self.errors:
+            given = zip((said["lowest"], said["highest"]), USUAL_SCALE, strict=True)
+            least, most = (usual if typed is None else typed for typed, usual in given)
+            labels = _read_points(said["points"], range(least, most + 1))
+            if labels is None:
+                self.add_error("points", _("Begin each line with its number, as “1 = Not at all”."))
+            said |= {"minimum": least, "maximum": most, "options": labels, "unit": ""}
+        return said
+
+    def refuse(self, refusal: Refused) -> None:
+        """Put a refusal beside the field in which this kind of question says it."""
+        field = _SAID_IN.get((self.cleaned_data.get("kind", ""), refusal.field), refusal.field)
+        super().refuse(Refused(field, refusal.reason))
+
+    def list_groups(self) -> list[tuple[BoundField, str]]:
+        """Return each field with the kinds that it is for; nothing, if it is for all."""
+        return [(field, " ".join(sorted(_KINDS_OF.get(field.name, ())))) for field in self]
 
 
 class PlaceForm(RefusableForm):
@@ -98,7 +175,41 @@ class PlaceForm(RefusableForm):
 def _initial_values(question: Question) -> dict[str, Any]:
     same = ("text", "kind", "help", "is_required", "max_length", "unit", "decimals", "has_other")
     values = {name: getattr(question, name) for name in same}
+    if question.kind == Kind.SCALE:
+        points = "\n".join(f"{code} = {label}" for code, label in question.labels.items())
+        return values | {"lowest": question.points[0], "highest": question.points[-1], "points": points}
     for name in ("minimum", "maximum"):
         value = getattr(question, name)
-        values[name] = None if value is None else format(value.normalize(), "f")
-    return values | {"options": "\n".join(question.labels.values())}
+        values[_SAID_IN.get((question.kind, name), name)] = None if value is None else format(value.normalize(), "f")
+    return values | {"options": "\n".join(question.labels.values()), "rows": "\n".join(question.row_labels.values())}
+
+
+def _split_lines(typed: str) -> list[str]:
+    return [line for line in map(words.tidy, typed.splitlines()) if line]
+
+
+def _code_lines(typed: str, old: Mapping[str, str]) -> list[dict[str, str]]:
+    """Give each line a code of its own: the one that it had, though its case or accents were mended."""
+    lines = _split_lines(typed)[: MOST_OPTIONS + 1]  # one too many is enough to be refused
+    codes = {label: code for code, label in old.items() if label in lines}
+    mended = {words.fold(label): code for code, label in old.items() if label not in codes}
+    taken = {OTHER, *old}
+    for line in lines:
+        if line not in codes:
+            stem = slugify(line)[:40] or "o"
+            free = (code for code in chain([stem], (f"{stem}-{n}" for n in count(2))) if code not in taken)
+            codes[line] = mended.pop(words.fold(line), "") or next(free)
+            taken.add(codes[line])
+    return [{"code": codes[line], "label": line} for line in lines]
+
+
+def _read_points(typed: str, points: range) -> list[dict[str, str]] | None:
+    """Read lines that begin with their number, or name both ends, or every point; None for anything else."""
+    lines = _split_lines(typed)
+    numbered = [found for line in lines if (found := _POINT.fullmatch(line))]
+    if len(numbered) == len(lines):
+        return [{"code": str(int(found[1])), "label": found[2]} for found in numbered]
+    named = (points[0], points[-1]) if len(lines) == 2 and points else points
+    if numbered or len(named) != len(lines):
+        return None
+    return [{"code": str(point), "label": line} for point, line in zip(named, lines, strict=True)]

@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from django.utils.html import conditional_escape, format_html
 from django.utils.safestring import SafeString, mark_safe
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from tequio.questionnaires import conditions
 from tequio.questionnaires.conditions import Tree
 from tequio.questionnaires.languages import Said, Speaker
-from tequio.questionnaires.models import Question
+from tequio.questionnaires.models import Question, Section
 from tequio.questionnaires.vocab import DATES, TEXTS, Kind, Op
 
 
@@ -60,6 +61,12 @@ class Teller:
         if value in question.offered and question.kind != Kind.SCALE:
             return quote_words(self.speaker.say(question, "options", value))
         return value
+
+
+def quote_questions(sections: Iterable[Section]) -> Teller:
+    """Return what says conditions to whoever writes them: it calls each question by its words."""
+    questions = {one.code: one for section in sections for one in section.questions.all()}
+    return Teller(questions, lambda one: quote_words(Said(Truncator(one.text).chars(80))), Speaker())
 
 
 def fill_sentence(sentence: str, **parts: Any) -> SafeString:

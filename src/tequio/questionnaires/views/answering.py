@@ -43,16 +43,6 @@ def questionnaire(request: Request, public_id: str) -> HttpResponse:
     )
 
 
-def blank(request: Request, public_id: str) -> HttpResponse:
-    """Show the empty form, to read or to print."""
-    found = questionnaire_of(request, public_id)
-    version = queries.version_in_force(found)
-    if version is None:
-        raise Http404
-    form = AnswerForm(sections=queries.sections_of(version))
-    return page(request, "questionnaires/blank.html", questionnaire=found, version=version, form=form)
-
-
 @require_POST
 def start(request: Request, public_id: str) -> HttpResponse:
     """Begin to answer: an office for its institution, a visitor with a private link."""

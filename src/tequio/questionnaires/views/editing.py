@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from itertools import count
 from typing import Any
 
 from django.contrib import messages
@@ -16,10 +17,11 @@ from django.views.decorators.http import require_POST
 from tequio.kit import clock
 from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.questionnaires import actions, policies, queries
-from tequio.questionnaires.forms import AnswerForm, PlaceForm, QuestionForm, QuestionnaireForm, SectionForm
+from tequio.questionnaires import actions, languages, policies, queries
+from tequio.questionnaires.forms import PlaceForm, QuestionForm, QuestionnaireForm, SectionForm
+from tequio.questionnaires.forms.saying import quote_questions
 from tequio.questionnaires.lists import QUESTIONNAIRES
-from tequio.questionnaires.models import Questionnaire
+from tequio.questionnaires.models import Questionnaire, Section, Version
 from tequio.questionnaires.views.asked import question_of, questionnaire_to_edit, section_of, version_to_edit
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
@@ -63,7 +65,7 @@ def edit(request: Request, public_id: str) -> HttpResponse:
         questionnaire=found,
         form=form,
         version=version,
-        sections=queries.sections_of(version) if version else [],
+        **(_describe_draft(version) if version else {}),
         versions=queries.versions_of(found),
     )
 
@@ -72,7 +74,7 @@ def edit(request: Request, public_id: str) -> HttpResponse:
 def delete(request: Request, public_id: str) -> HttpResponse:
     """Delete what was never published, after asking: the next version, or a questionnaire that has no other."""
     found = questionnaire_to_edit(request, public_id)
-    version, back = queries.version_in_draft(found), _editor_link(found)
+    version, back = queries.version_in_draft(found), link_editor(found)
     goes = [one.title for one in queries.sections_of(version)] if version else []
     if version and version.number > 1:
         name = _("Version %(n)s of %(title)s") % {"n": version.number, "title": found.title}
@@ -89,7 +91,7 @@ def section(request: Request, public_id: str, section_id: int = 0) -> HttpRespon
     version = version_to_edit(request, public_id)
     old = section_of(version, section_id) if section_id else None
     form, save = SectionForm(posted(request), section=old), partial(actions.save_section, version=version, section=old)
-    return answer_form(request, form, save, title=_("Section"), back=_editor_link(version.questionnaire))
+    return answer_form(request, form, save, title=_("Section"), back=link_editor(version.questionnaire))
 
 
 @login_required
@@ -98,25 +100,32 @@ def question(request: Request, public_id: str, section_id: int = 0, question_id:
     version = version_to_edit(request, public_id)
     old = question_of(version, question_id) if question_id else None
     into = old.section if old else section_of(version, section_id)
-    form, save = QuestionForm(posted(request), question=old), partial(actions.save_question, section=into, question=old)
-    return answer_form(request, form, save, title=_("Question"), back=_editor_link(version.questionnaire))
+    form = QuestionForm(posted(request), question=old)
+    if form.is_valid():
+        with form.showing_refusals():
+            by: dict[str, Any] = {"actor": request.actor, "at": clock.now()}
+            made = actions.save_question(section=into, question=old, **form.arguments, **by)
+            if old and made.translations and (made.text, made.help) != (old.text, old.help):
+                messages.warning(
+                    request, _("This question is translated: see that its translations still say the same.")
+                )
+            return _return_to_editor(version.questionnaire)
+    return page(request, "questionnaires/question.html", form=form, questionnaire=version.questionnaire, question=old)
 
 
 @login_required
 def remove(request: Request, public_id: str, kind: str, key: int) -> HttpResponse:
     """Ask before a section or a question goes, and remove it."""
     version = version_to_edit(request, public_id)
-    if kind == "seccion":
-        part = section_of(version, key)
-        if request.method == "POST":
-            actions.remove_section(section=part, actor=request.actor, at=clock.now())
-            return _return_to_editor(version.questionnaire)
+    part = section_of(version, key) if kind == "seccion" else question_of(version, key)
+    if request.method != "POST":
         return page(request, "questionnaires/remove.html", questionnaire=version.questionnaire, part=part, kind=kind)
-    asked = question_of(version, key)
-    if request.method == "POST":
-        actions.remove_question(question=asked, actor=request.actor, at=clock.now())
-        return _return_to_editor(version.questionnaire)
-    return page(request, "questionnaires/remove.html", questionnaire=version.questionnaire, part=asked, kind=kind)
+    with showing_refusals(request):
+        if isinstance(part, Section):
+            actions.remove_section(section=part, actor=request.actor, at=clock.now())
+        else:
+            actions.remove_question(question=part, actor=request.actor, at=clock.now())
+    return _return_to_editor(version.questionnaire)
 
 
 @require_POST
@@ -153,18 +162,26 @@ def change_state(request: Request, public_id: str, to: str) -> HttpResponse:
     return _return_to_editor(found)
 
 
-@login_required
-def preview(request: Request, public_id: str) -> HttpResponse:
-    """Show the version in draft as whoever answers will see it."""
-    version = version_to_edit(request, public_id)
-    form = AnswerForm(sections=queries.sections_of(version))
-    return page(request, "questionnaires/blank.html", questionnaire=version.questionnaire, version=version, form=form)
+def _describe_draft(version: Version) -> dict[str, Any]:
+    """Return its sections and questions, each with its condition in words, and what each later language lacks."""
+    sections = queries.sections_of(version)
+    say, numbers = quote_questions(sections).describe, count(1)
+    return {
+        "sections": [
+            (part, say(part.shown_if), [(one, next(numbers), say(one.shown_if)) for one in part.questions.all()])
+            for part in sections
+        ],
+        "later_languages": [
+            (one, languages.count_lacking(version, sections, one["code"])) for one in version.languages[1:]
+        ],
+    }
 
 
-def _editor_link(questionnaire: Questionnaire) -> Link:
+def link_editor(questionnaire: Questionnaire) -> Link:
+    """Return the way back to the page where a questionnaire is written."""
     here = [questionnaire.jurisdiction.slug, questionnaire.public_id]
     return Link(questionnaire, reverse("questionnaires:edit", args=here))
 
 
 def _return_to_editor(questionnaire: Questionnaire) -> HttpResponse:
-    return redirect(_editor_link(questionnaire).url)
+    return redirect(link_editor(questionnaire).url)
