@@ -193,13 +193,13 @@ def _code_lines(typed: str, old: Mapping[str, str]) -> list[dict[str, str]]:
     lines = _split_lines(typed)[: MOST_OPTIONS + 1]  # one too many is enough to be refused
     codes = {label: code for code, label in old.items() if label in lines}
     mended = {words.fold(label): code for code, label in old.items() if label not in codes}
-    taken = {OTHER, *old}
+    for line in lines:
+        if line not in codes and words.fold(line) in mended:
+            codes[line] = mended.pop(words.fold(line))
     for line in lines:
         if line not in codes:
-            stem = slugify(line)[:40] or "o"
-            free = (code for code in chain([stem], (f"{stem}-{n}" for n in count(2))) if code not in taken)
-            codes[line] = mended.pop(words.fold(line), "") or next(free)
-            taken.add(codes[line])
+            stem, taken = slugify(line)[:40] or "o", {OTHER, *codes.values()}
+            codes[line] = next(code for code in chain([stem], (f"{stem}-{n}" for n in count(2))) if code not in taken)
     return [{"code": codes[line], "label": line} for line in lines]
 
 
