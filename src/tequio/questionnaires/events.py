@@ -134,6 +134,16 @@ class ResponseReceived(Trace):
 
 
 @dataclass(frozen=True, kw_only=True)
+class SheetTakenBack(Trace):
+    """Whoever typed in a sheet of paper deleted it, soon after."""
+
+    name = "questionnaires.sheet-taken-back"
+    sentence = _("%(actor)s took back a sheet that was typed in wrongly.")
+
+    response: str
+
+
+@dataclass(frozen=True, kw_only=True)
 class ResponseSubmitted(Fact):
     """An institution sent answers that are public: `text` is the SHA-256 of their canonical JSON."""
 

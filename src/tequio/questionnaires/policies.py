@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from django.utils.formats import date_format
@@ -16,7 +16,7 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
 from tequio.questionnaires.models import Questionnaire, Response, Version
 from tequio.questionnaires.queries import Owner
-from tequio.questionnaires.vocab import Audience, State
+from tequio.questionnaires.vocab import UNDO_MINUTES, Audience, State
 
 
 def can_manage_questionnaires(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
@@ -87,6 +87,19 @@ def can_type_in(actor: Actor, questionnaire: Questionnaire, owner: Owner | None)
         return no(_("Only the coordination of this place can do that with its questionnaires."))
     if questionnaire.state != State.OPEN:
         return no(_("This questionnaire takes no answers now."))
+    return YES
+
+
+def can_take_back_sheet(actor: Actor, response: Response, at: datetime) -> Decision:
+    """Take back what was typed in wrongly: the office that did it, soon after, unless it is public or merged."""
+    questionnaire = response.version.questionnaire
+    if not (isinstance(actor, Officer) and response.is_on_paper and response.entered_by_id == actor.office.pk):
+        return no(_("Only the office that typed this sheet in can take it back."))
+    if questionnaire.is_public and response.institution_id:
+        return no(_("It was public and the record tells of it, so it stays."))
+    is_recent = response.submitted_at is not None and at - response.submitted_at <= timedelta(minutes=UNDO_MINUTES)
+    if not (is_recent and questionnaire.is_open and questionnaire.audience != Audience.ASKED):
+        return no(_("This was sent, so it stays as it is."))
     return YES
 
 

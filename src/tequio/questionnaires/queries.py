@@ -10,7 +10,6 @@ from itertools import groupby
 from typing import Any
 
 from django.db.models import Count, Prefetch, Q, QuerySet
-from django.utils.translation import gettext as _
 
 from tequio.kit import secret, urn
 from tequio.kit.actor import Actor
@@ -18,7 +17,7 @@ from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.people.vocab import COORDINATION
-from tequio.questionnaires import document
+from tequio.questionnaires import checks, conditions, document
 from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Rules, Section, Version
 from tequio.questionnaires.vocab import ResponseState, State
 from tequio.record.queries import Resolved
@@ -106,18 +105,18 @@ def answers_of(response: Response) -> list[Answer]:
 
 def codes_asked(sections: Sequence[Section], answers: Iterable[Answer]) -> set[str]:
     """Return the codes of the questions that apply to whoever gave some answers."""
-    return {one.code for section in sections for one in section.questions.all()}
+    return conditions.shown_codes(sections, {one.question.code: one.answer_value for one in answers})
 
 
 def find_lacking(
     response: Response, sections: Sequence[Section], answers: Sequence[Answer]
-) -> list[tuple[Question, Any]]:
+) -> list[tuple[Question, str]]:
     """Return the questions that keep a response from being sent, each with why. Paper is taken as it was filled in."""
     if response.is_on_paper:
         return []
     shown, given = codes_asked(sections, answers), {one.question_id: one for one in answers}
     asked = [one for section in sections for one in section.questions.all() if one.code in shown]
-    return [(one, _("This needs an answer.")) for one in asked if one.is_required and one.pk not in given]
+    return [(one, reason) for one in asked if (reason := checks.find_lack(one, given.get(one.pk)))]
 
 
 def answers_by_response(responses: Iterable[int]) -> dict[tuple[int, str], Answer]:

@@ -9,7 +9,7 @@ from tequio.questionnaires.exchange import urls as exchange
 from tequio.questionnaires.keeping import urls as keeping
 from tequio.questionnaires.lists import QUESTIONNAIRES
 from tequio.questionnaires.results import urls as results
-from tequio.questionnaires.views import answering, blank, conditions, editing, translating
+from tequio.questionnaires.views import answering, blank, conditions, editing, paper, settings, translating
 from tequio.web.views.lists import addresses_of
 
 app_name = "questionnaires"
@@ -27,6 +27,10 @@ urlpatterns = [
     re_path(rf"{_ONE}$", answering.questionnaire, name="questionnaire"),
     re_path(rf"{_ONE}formulario/$", blank.blank, name="blank"),
     re_path(rf"{_ONE}responder/$", answering.start, name="start"),
+    re_path(rf"{_ONE}papel/$", paper.type_in, name="paper"),
+    re_path(rf"{_ALL}respuestas/(?P<public_id>{PUBLIC_ID})/deshacer/$", paper.take_back, name="take_back_sheet"),
+    re_path(rf"{_ONE}ajustes/$", settings.change_settings, name="settings"),
+    path("<slug:jurisdiction>/cuestionarios/reglas/", settings.change_rules, name="rules"),
     re_path(rf"{_ONE}respuestas\.(?P<form>csv|json|xlsx)$", answering.responses, name="responses"),
     re_path(rf"{_ONE}editar/$", editing.edit, name="edit"),
     re_path(rf"{_ONE}eliminar/$", editing.delete, name="delete"),

@@ -54,8 +54,8 @@ DEFAULT_MOST_PER_HOUR = 300  # responses that one address begins to one question
 MOST_OF_BROWSER = 10  # of those, from one browser that is not handed to somebody else
 MOST_SAVES = 1500  # of one response in an hour
 LEAST_SECONDS = 3  # nobody reads a form and answers it in less
+UNDO_MINUTES = 15  # in which whoever typed a sheet in may take it back
 OWN_WORDS = 8  # two people do not write the same sentence of so many words
-MOST_RETENTION_DAYS = 3650
 
 
 class Channel(models.TextChoices):

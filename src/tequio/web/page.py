@@ -79,6 +79,11 @@ def keep_private(response: HttpResponse) -> HttpResponse:
     return response
 
 
+def keep_out_of_session(request: Any) -> None:
+    """Let the session of whoever is signed in remember nothing of this form, nor where it leads: it is anonymous."""
+    request.typed = ""  # by which sendings/repeats.py remembers one
+
+
 def demo_notice() -> str:
     """Say of what leaves a demonstration, as a file or as a mail, what the head of its pages says of them."""
     if not settings.IS_DEMO:

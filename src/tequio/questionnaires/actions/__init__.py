@@ -16,7 +16,13 @@ from tequio.questionnaires.actions.questions import (
     save_question,
     save_section,
 )
-from tequio.questionnaires.actions.responses import enter_response, save_answers, start_response, submit_response
+from tequio.questionnaires.actions.responses import (
+    enter_response,
+    save_answers,
+    start_response,
+    submit_response,
+    take_back_sheet,
+)
 from tequio.questionnaires.actions.rules import set_rules
 from tequio.questionnaires.actions.versions import delete_version, draft_version, publish_version
 from tequio.questionnaires.checks import Given

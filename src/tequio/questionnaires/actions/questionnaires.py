@@ -23,7 +23,7 @@ from tequio.questionnaires.events import (
     SurveyClosed,
 )
 from tequio.questionnaires.models import Questionnaire, Response, Version
-from tequio.questionnaires.vocab import MOST_RETENTION_DAYS, Audience, Naming, State
+from tequio.questionnaires.vocab import LEAST_RETENTION, MOST_RETENTION, RETENTION_DAYS, Audience, Naming, State
 from tequio.record.actions import audit, record
 
 FIELDS = (
@@ -55,7 +55,7 @@ def open_questionnaire(
     `languages` holds a code and a name for each, first the one that the questions are written in.
     """
     require(policies.can_manage_questionnaires(actor, jurisdiction))
-    made = Questionnaire(jurisdiction=jurisdiction)
+    made = Questionnaire(jurisdiction=jurisdiction, retention_days=RETENTION_DAYS)
     _fill_questionnaire(made, values)
     made.save()
     version = Version.objects.create(questionnaire=made, number=1, languages=_wording.tidy_languages(languages))
@@ -156,8 +156,10 @@ def _fill_questionnaire(questionnaire: Questionnaire, values: Mapping[str, Any])
         raise Refused("naming", _("Choose one of the options."))
     if questionnaire.population and questionnaire.population.jurisdiction_id != questionnaire.jurisdiction_id:
         raise Refused("population", _("Choose one of the options."))
-    if questionnaire.retention_days is not None and not 1 <= questionnaire.retention_days <= MOST_RETENTION_DAYS:
-        raise Refused("retention_days", _("Write from 1 to %(most)s days.") % {"most": MOST_RETENTION_DAYS})
+    days = questionnaire.retention_days
+    if days is not None and not LEAST_RETENTION <= days <= MOST_RETENTION:
+        said = _("Write from %(least)s to %(most)s days.") % {"least": LEAST_RETENTION, "most": MOST_RETENTION}
+        raise Refused("retention_days", said)
 
 
 def _keep_promises(questionnaire: Questionnaire, before: Mapping[str, Any]) -> None:

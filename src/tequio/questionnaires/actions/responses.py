@@ -18,9 +18,9 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Institution
 from tequio.people.queries import Officer, Visitor, read_profile
-from tequio.questionnaires import checks, document, policies, queries
+from tequio.questionnaires import checks, document, languages, policies, queries
 from tequio.questionnaires.actions._likeness import take_fingerprint
-from tequio.questionnaires.events import ResponseReceived, ResponseSaved, ResponseSubmitted
+from tequio.questionnaires.events import ResponseReceived, ResponseSaved, ResponseSubmitted, SheetTakenBack
 from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Section, Version
 from tequio.questionnaires.vocab import NAME_FIELD, NAME_LENGTH, Audience, Channel, Naming, ResponseState
 from tequio.record.actions import audit, record
@@ -91,7 +91,7 @@ def save_answers(
     _replace_answers(response, _read_values(asked, given), actor=actor, at=at)
     _tell_of_person(response, name, profile)
     if language is not None:
-        response.language = _known_language(response.version, language)
+        response.language = languages.choose_language(response.version, language)
     response.saved_at = at
     if isinstance(actor, Officer) and not response.token_hash:
         response.office = actor.office
@@ -153,6 +153,19 @@ def enter_response(
     return made
 
 
+@transaction.atomic
+def take_back_sheet(*, response: Response, actor: Actor, at: datetime) -> None:
+    """Delete a sheet that was just typed in wrongly, so that it can be typed in again."""
+    _lock_questionnaire_of(response.version)
+    response = _lock_response(response)
+    require(policies.can_take_back_sheet(actor, response, at))
+    if response.merged_into_id or response.duplicates.exists():
+        raise Refused(None, _("It was merged with another answer, so it stays."))
+    trace = SheetTakenBack(**_event_fields(response))
+    response.delete()
+    audit(trace, actor=actor, at=at)
+
+
 def _lock_questionnaire_of(version: Version) -> Questionnaire:
     related = Questionnaire.objects.select_related("jurisdiction").select_for_update(of=("self",))
     version.questionnaire = related.get(pk=version.questionnaire_id)
@@ -185,7 +198,7 @@ def _new_response(
     if not version.is_published:
         raise Refused(None, _("This version is not published yet."))
     made = Response(version=version, institution=institution, channel=Channel(channel), started_at=at)
-    made.language = _known_language(version, language)
+    made.language = languages.choose_language(version, language)
     if channel == Channel.PAPER:
         made.entered_by = actor.office if isinstance(actor, Officer) else None
         if institution is None and questionnaire.audience == Audience.OFFICES:
@@ -197,11 +210,6 @@ def _new_response(
     if made.institution is not None:
         made.bindings = {"institution": made.institution.name}
     return made
-
-
-def _known_language(version: Version, wanted: str) -> str:
-    codes = [one["code"] for one in version.languages]
-    return wanted if wanted in codes else next(iter(codes), "")
 
 
 def _stand_in(response: Response, actor: Actor) -> Actor:

@@ -43,7 +43,8 @@ function forgetAll() {
 // ---- Fields ---------------------------------------------------------------------------------------------------------
 
 function isKept(form) {
-  return form.method === "post" && !form.matches("[data-forget]") && !form.querySelector("[type=password]");
+  const isLeft = form.matches("[data-forget], [data-saves]"); // answering.js keeps the latter
+  return form.method === "post" && !isLeft && !form.querySelector("[type=password]");
 }
 
 function isChoice(field) {
@@ -296,8 +297,8 @@ forgetOthers();
 settleSent();
 if (page.dataset.kept) {
   document.querySelector("main").prepend(copyNote("offline", Number(page.dataset.kept)));
-} else if (forms.size && navigator.serviceWorker && !isAnswer && !document.querySelector("#errors, [data-forget]")
-  && secret === undefined) { // an address that opens without an account
+} else if ((forms.size || document.querySelector("[data-saves]")) && navigator.serviceWorker && !isAnswer
+  && !document.querySelector("#errors, [data-forget]") && secret === undefined) { // a private link
   const copy = page.cloneNode(true);
   if (document.readyState === "complete") keepPage(copy);
   else addEventListener("load", () => keepPage(copy));
