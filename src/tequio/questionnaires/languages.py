@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
@@ -11,6 +12,10 @@ from django.utils import translation
 
 from tequio.questionnaires.models import Question, Section, Version
 from tequio.questionnaires.vocab import OTHER, SITE_OPTIONS, Kind
+
+# The usual shape of a tag of BCP 47 (RFC 5646, 2.1): a language, then maybe its script, region and variants.
+_TAG = re.compile(r"([a-z]{2,3})(-[a-z]{4})?(-[a-z]{2}|-[0-9]{3})?((?:-[a-z0-9]{5,8})*)")
+_LONGEST_TAG = 20
 
 
 @dataclass(frozen=True)
@@ -101,6 +106,15 @@ def say_title(version: Version, wanted: str = "") -> Said:
 def say_purpose(version: Version, wanted: str = "") -> Said:
     """Say what a version's questionnaire is for."""
     return _say_of_questionnaire(version, wanted, "purpose")
+
+
+def tidy_tag(typed: str) -> str:
+    """Return the code of a language as it is usually written, es-MX; empty for what is none."""
+    found = _TAG.fullmatch(typed.strip().lower().replace("_", "-"))
+    if found is None or len(found[0]) > _LONGEST_TAG:
+        return ""
+    language, script, region, variants = found.groups("")
+    return language + script.title() + region.upper() + variants
 
 
 def find_site_language(code: str) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -14,9 +13,7 @@ from tequio.questionnaires import languages
 from tequio.questionnaires.models import Question, Section
 from tequio.questionnaires.vocab import LONGEST_TRANSLATION, MOST_LANGUAGES
 
-# The usual shape of a tag of BCP 47 (RFC 5646, 2.1): a language, then maybe its script, region and variants.
-_TAG = re.compile(r"([a-z]{2,3})(-[a-z]{4})?(-[a-z]{2}|-[0-9]{3})?((?:-[a-z0-9]{5,8})*)")
-_LONGEST_TAG, _LONGEST_NAME = 20, 60
+_LONGEST_NAME = 60
 
 
 def tidy_languages(given: Sequence[Mapping[str, Any]]) -> list[dict[str, str]]:
@@ -25,7 +22,7 @@ def tidy_languages(given: Sequence[Mapping[str, Any]]) -> list[dict[str, str]]:
         raise Refused(None, _("At most %(n)s languages.") % {"n": MOST_LANGUAGES})
     made: list[dict[str, str]] = []
     for one in given:
-        code, name = tidy_tag(one.get("code", "")), words.tidy(one.get("name", ""))
+        code, name = languages.tidy_tag(one.get("code", "")), words.tidy(one.get("name", ""))
         if not code:
             said = _("“%(code)s” is no code of a language. Write one such as es, en, nah or yua.")
             raise Refused("code", said % {"code": one.get("code", "")})
@@ -36,15 +33,6 @@ def tidy_languages(given: Sequence[Mapping[str, Any]]) -> list[dict[str, str]]:
         own = {key: tidy_words(one.get(key, ""), key) for key in ("title", "purpose") if made}
         made.append({"code": code, "name": name} | {key: text for key, text in own.items() if text})
     return made
-
-
-def tidy_tag(typed: str) -> str:
-    """Return the code of a language as it is usually written, es-MX; empty for what is none."""
-    found = _TAG.fullmatch(typed.strip().lower().replace("_", "-"))
-    if found is None or len(found[0]) > _LONGEST_TAG:
-        return ""
-    language, script, region, variants = found.groups("")
-    return language + script.title() + region.upper() + variants
 
 
 def tidy_words(typed: str, field: str | None) -> str:
@@ -62,8 +50,8 @@ def tidy_translations(part: Section | Question) -> None:
     for language in part.translations:
         written = [(piece, tidy_words(piece.read(language), None)) for piece in languages.pieces_of(part)]
         if said := languages.gather_words(written):
-            if tidy_tag(language) not in later:
+            if languages.tidy_tag(language) not in later:
                 reason = _("“%(part)s” is translated to “%(code)s”: add that language first.")
                 raise Refused(None, reason % {"part": part, "code": language})
-            made[tidy_tag(language)] = said
+            made[languages.tidy_tag(language)] = said
     part.translations = made
