@@ -55,7 +55,8 @@ def _explain_fault(fault: Fault, known: Mapping[str, Question]) -> str:
         Trouble.VALUE: _("The condition of “%(part)s” needs “%(value)s” to be a possible answer to “%(question)s”."),
     }
     said = reasons[fault.trouble] % (names | {"value": _name_value(asked, value)})
-    return f"{said} {_('Change that condition first.')}"
+    advice = _("Change that condition first.")
+    return f"{said} {advice}"
 
 
 def _name_value(question: Question, value: str) -> str:

@@ -32,6 +32,8 @@ class Teller:
             inner = tree["not"]
             if inner.get("op") == Op.ANSWERED:
                 return fill_sentence(_("%(question)s has no answer"), question=self.name(self.questions[inner["code"]]))
+            if inner.get("op") == Op.HAS and self.questions[inner["code"]].kind != Kind.MATRIX:
+                return self._describe_leaf(inner, _("the answer to %(question)s does not include %(value)s"))
             return fill_sentence(_("it is not so that %(rule)s"), rule=self.describe(inner, is_inner=True))
         if "op" in tree:
             return self._describe_leaf(tree)
@@ -44,13 +46,13 @@ class Teller:
             said = fill_sentence(both, one=said, other=other)
         return format_html("({})", said) if is_inner and others else said
 
-    def _describe_leaf(self, leaf: Tree) -> SafeString:
+    def _describe_leaf(self, leaf: Tree, sentence: str = "") -> SafeString:
         question = self.questions[leaf["code"]]
         value, row = leaf.get("value", ""), ""
         if question.kind == Kind.MATRIX and value:
             code, _colon, value = value.partition(":")
             row = quote_words(self.speaker.say(question, "rows", code))
-        sentence = _choose_sentence(question.kind, leaf["op"])
+        sentence = sentence or _choose_sentence(question.kind, leaf["op"])
         return fill_sentence(sentence, question=self.name(question), value=self._say_value(question, value), row=row)
 
     def _say_value(self, question: Question, value: str) -> str:

@@ -30,10 +30,10 @@ class LanguageForm(RefusableForm):
         required=False,
     )
     name = forms.CharField(
-        label=_("Its name"), help_text=_("As those who speak it call it."), max_length=60, required=False
+        label=_("Name of the language"), help_text=_("As those who speak it call it."), max_length=60, required=False
     )
     code = forms.CharField(
-        label=_("Its code"),
+        label=_("Code of the language"),
         help_text=_("Only for a language or a variant that is not in the list: its ISO 639 letters, such as nhe."),
         required=False,
     )

@@ -37,7 +37,12 @@ def answer_to(code: str, typed: str | list[str]) -> Any:
         ("ease", ["3"], Decimal(3), "3, de 1 a 5"),
         ("topics", ["roads", "water"], ["roads", "water"], "1. Caminos; 2. Agua"),
         ("topics", ["water:2", "roads:1"], ["roads", "water"], "1. Caminos; 2. Agua"),
-        ("service", ["bills:good", "pressure:bad"], ["pressure:bad", "bills:good"], "La presión: Mal; Los recibos: Bien"),
+        (
+            "service",
+            ["bills:good", "pressure:bad"],
+            ["pressure:bad", "bills:good"],
+            "La presión: Mal; Los recibos: Bien",
+        ),
         ("where", "25.6866,-100.3161", MONTERREY, "25.68660, -100.31610"),
         ("where", "Calle 5,\n Apodaca", "Calle 5, Apodaca", "Calle 5, Apodaca"),
     ],

@@ -165,7 +165,7 @@ def findings_of(format: IndicatorFormat) -> list[ForeignName]:
     found = [
         ForeignName(question.code, None, name)
         for question in questionnaires.questions_of(version)
-        for name in foreign_names(f"{question.text} {question.help}", None, bodies)
+        for name in foreign_names(" ".join([question.text, question.help, *question.row_labels.values()]), None, bodies)
     ]
     rows = list(format.wordings.select_related("commitment__author"))
     own = institutions_of_axes({row.commitment for row in rows})
