@@ -14,6 +14,7 @@ from ninja import Field, P, PathEx, Query, Router, Schema
 from tequio.questionnaires import queries
 from tequio.questionnaires.lists import QUESTIONNAIRES
 from tequio.questionnaires.models import Response
+from tequio.questionnaires.results import api as results
 from tequio.questionnaires.vocab import Kind, State
 from tequio.record import queries as record
 from tequio.web.api import (
@@ -33,7 +34,10 @@ from tequio.web.api import (
 from tequio.web.api.lists import add_list
 
 router = Router(tags=["questionnaires"])
-ROUTERS = (router,)
+ROUTERS = (
+    router,
+    results.router,
+)
 _Kind = Annotated[Kind, code_schema(Kind)]
 _State = Annotated[State, code_schema(State)]
 

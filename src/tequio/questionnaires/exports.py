@@ -2,28 +2,47 @@
 
 from __future__ import annotations
 
+import csv
+import io
 import json
+from array import array
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
-from typing import Any
+from typing import IO, Any
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from tequio.kit import table
 from tequio.kit.dataset import PAGE
 from tequio.kit.dictionary import Field, column
 from tequio.paper import spreadsheet
+from tequio.paper.longsheet import LongSheet, write_workbook
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Visitor
 from tequio.questionnaires import queries
-from tequio.questionnaires.models import Question, Response
-from tequio.questionnaires.vocab import DATES, NUMBERS, Kind
+from tequio.questionnaires.models import Answer, Question, Response
+from tequio.questionnaires.vocab import DATES, NUMBERS, Channel, Kind
+from tequio.record import queries as record
 
 Record = dict[str, Any]
-_TYPES = {Kind.YES_NO: "boolean", Kind.MULTIPLE: "codes, separated by |", Kind.SINGLE: "code", Kind.EVIDENCE: "address"}
+Tell = Callable[[int], None]  # is told how many rows are written
+BATCH = 10_000  # cells that are read from the database together
+_MORE = ("channel", "language", "name")
+_ANSWER_COLUMNS = ("response", "question", "file__original__sha256", "text", "number", "flag", "on", "choices", "url")
+_TYPES = {
+    Kind.YES_NO: "boolean",
+    Kind.MULTIPLE: "codes, separated by |",
+    Kind.SINGLE: "code",
+    Kind.EVIDENCE: "address",
+    Kind.RANKING: "codes, the first place first, separated by |",
+    Kind.SCALE: "number",
+    Kind.LOCATION: "latitude and longitude, or words",
+}
 ANSWER_FIELDS = (
     column("questionnaire", "urn", "Nombre permanente del cuestionario", "Permanent name of the questionnaire"),
     column("response", "urn", "Nombre permanente de la respuesta", "Permanent name of the response"),
@@ -46,8 +65,11 @@ class Column:
     options: str = ""
 
 
-def columns(questions: Iterable[Question]) -> list[Column]:
-    """Return the columns of a table of responses to some questions."""
+def columns(questions: Iterable[Question], *, with_names: bool = False) -> list[Column]:
+    """Return the columns of a table of responses to some questions; of two with one code, the first tells.
+
+    What people said of themselves (`Profile`) is never among them: it is counted, and joined to no answer.
+    """
     first = [
         Column("response", "urn", _("Permanent name of the response")),
         Column("version", "integer", _("Version of the questionnaire that was answered")),
@@ -56,12 +78,25 @@ def columns(questions: Iterable[Question]) -> list[Column]:
         Column("submitted_at", "instant", _("When it was sent, in UTC")),
         Column("sha256", "hash", _("SHA-256 of the canonical text of the response, as the record cites it")),
     ]
-    return first + [one for question in questions for one in _question_columns(question)]
+    channels = "; ".join(f"{code}: {label}" for code, label in Channel.choices)
+    last = [
+        Column("response.channel", "code", _("How it came"), channels),
+        Column("response.language", "code", _("Language in which it was answered")),
+    ]
+    if with_names:
+        last.append(Column("response.name", "text", _("Name of whoever answers")))
+    named: dict[str, Column] = {}
+    for one in (*first, *(one for question in questions for one in _question_columns(question)), *last):
+        named.setdefault(one.name, one)
+    return list(named.values())
 
 
 def describe_fields(named: Sequence[Column], questions: Iterable[Question]) -> list[Field]:
     """Return the columns for a workbook that people read: each under its question, with the words of its options."""
-    codes = {one.code: tuple(one.labels.items()) for one in questions}
+    codes: dict[str, tuple[tuple[str, Any], ...]] = {"response.channel": tuple(Channel.choices)}
+    for question in (one for one in questions if one.kind != Kind.SCALE):
+        for name in [f"{question.code}.{row}" for row in question.row_labels] or [question.code]:
+            codes[name] = tuple((question.labels | dict(codes.get(name, ()))).items())
     meanings = Counter(one.meaning for one in named)
     return [
         Field("", one.name, one.type, one.meaning, one.meaning, codes.get(one.name, ()), (heading, heading))
@@ -70,26 +105,69 @@ def describe_fields(named: Sequence[Column], questions: Iterable[Question]) -> l
     ]
 
 
-def records(responses: Iterable[Response], named: Sequence[Column]) -> list[Record]:
-    """Return one row for each response; every column is there, empty where nothing was answered."""
-    rows = []
-    for response in responses:
-        row: Record = dict.fromkeys((one.name for one in named), None)
-        row |= {
-            "response": response.urn,
-            "version": response.version.number,
-            "institution": response.institution.name if response.institution else None,
-            "institution_urn": response.institution.urn if response.institution else None,
-            "submitted_at": response.submitted_at.isoformat() if response.submitted_at else None,
-            "sha256": response.sha256,
+def read_records(
+    responses: QuerySet[Response], questions: Iterable[Question], named: Sequence[Column], tell: Tell | None = None
+) -> Iterator[Record]:
+    """Yield one row for each response, a few at a time; every column is there, empty where nothing was answered."""
+    empty: Record = dict.fromkeys(one.name for one in named)
+    readers = {one.pk: Answer(question=one) for one in questions}
+    keys, step = array("q", responses.values_list("pk", flat=True).iterator()), max(1, BATCH // len(named))
+    for start in range(0, len(keys), step):
+        batch = responses.order_by().filter(pk__in=keys[start : start + step].tolist())
+        rows = {key: empty | row for key, row in _describe_responses(batch, empty)}
+        answers = Answer.objects.filter(response__in=list(rows)).order_by().values_list(*_ANSWER_COLUMNS)
+        for key, question, file, *value in answers:
+            _write_answer(rows[key], readers[question], file, value)
+        yield from (rows[key] for key in keys[start : start + step] if key in rows)
+        if tell:
+            tell(min(start + step, len(keys)))
+
+
+def _describe_responses(batch: QuerySet[Response], wanted: Record) -> Iterator[tuple[int, Record]]:
+    said = ("public_id", "version__number", "institution__name", "institution__public_id", "submitted_at", "sha256")
+    for key, own, number, institution, its, at, sha256, *more in batch.values_list("pk", *said, *_MORE):
+        row = {
+            "response": record.urn("response", own),
+            "version": number,
+            "institution": institution,
+            "institution_urn": its and record.urn("institution", its),
+            "submitted_at": at and at.isoformat(),
+            "sha256": sha256,
         }
-        for answer in response.answers.all():
-            code = answer.question.code
-            row[code] = answer.answer_value
-            if answer.choices and answer.text:
-                row[f"{code}.other"] = answer.text
-        rows.append({name: row[name] for name in row if name in {one.name for one in named}})
-    return rows
+        others = zip((f"response.{one}" for one in _MORE), more, strict=True)
+        yield key, row | {name: value or None for name, value in others if name in wanted}
+
+
+def _write_answer(row: Record, answer: Answer, file: str | None, value: Sequence[Any]) -> None:
+    """Write a value into its row. One `answer` for each question reads them all: an object for each costs too much."""
+    answer.text, answer.number, answer.flag, answer.on, answer.choices, answer.url = value
+    question = answer.question
+    if question.kind == Kind.MATRIX:
+        row.update({f"{question.code}.{line}": option for line, option in answer.cells.items()})
+        return
+    row[question.code] = f"sha256:{file}" if file else answer.answer_value
+    if answer.choices and answer.text:
+        row[f"{question.code}.other"] = answer.text
+
+
+def write_records(file: IO[bytes], shape: str, named: Sequence[Column], rows: Iterable[Record]) -> None:
+    """Write a table of any length as CSV, JSON or a workbook, row by row."""
+    if shape == "xlsx":
+        head, body, meanings, told = _lay_workbook(named, rows)
+        sheets = [LongSheet(_("Answers"), head, body), LongSheet(_("Dictionary"), meanings, told)]
+        write_workbook(file, sheets, notes=[_("Duplicates that were merged are left out.")], notes_name=_("Notes"))
+        return
+    text = io.TextIOWrapper(file, encoding="utf-8", newline="")  # type: ignore[type-var]
+    if shape == "csv":
+        names, writer = [one.name for one in named], csv.writer(text)
+        writer.writerow(names)
+        writer.writerows([table.cell_value(row[name]) for name in names] for row in rows)
+    else:
+        encode = json.JSONEncoder(ensure_ascii=False, default=_decimal_as_text).encode
+        text.write(f'{{"fields": {encode([vars(one) for one in named])}, "records": [')
+        text.writelines(f"{',' * bool(line)}\n{encode(row)}" for line, row in enumerate(rows))
+        text.write("\n]}\n")
+    text.detach()
 
 
 def read_answers(place: Jurisdiction, _at: datetime) -> Iterator[Record]:
@@ -124,14 +202,21 @@ def as_json(named: Sequence[Column], rows: Iterable[Record]) -> str:
 
 def as_xlsx(title: str, named: Sequence[Column], rows: Iterable[Record]) -> bytes:
     """Write the table as a workbook, with its dictionary on a second sheet."""
+    head, body, meanings, told = _lay_workbook(named, rows)
+    sheets = [spreadsheet.Sheet(_("Answers"), head, list(body)), spreadsheet.Sheet(_("Dictionary"), meanings, told)]
+    return spreadsheet.xlsx(sheets, title=title)
+
+
+def _lay_workbook(
+    named: Sequence[Column], rows: Iterable[Record]
+) -> tuple[list[spreadsheet.Column], Iterator[list[Any]], list[spreadsheet.Column], list[list[str]]]:
+    """Return the headings and rows of the answers, and those of their dictionary."""
     kinds = {"number": "number", "integer": "number", "date": "date"}
     head = [spreadsheet.Column(one.name, kinds.get(one.type, "text")) for one in named]
-    body = [[_workbook_value(row[one.name], one.type) for one in named] for row in rows]
+    body = ([_workbook_value(row[one.name], one.type) for one in named] for row in rows)
     meanings = [spreadsheet.Column(_("Column")), spreadsheet.Column(_("Type"))]
     meanings += [spreadsheet.Column(_("Meaning"), width=60), spreadsheet.Column(_("Options"), width=60)]
-    told = [[one.name, one.type, one.meaning, one.options] for one in named]
-    sheets = [spreadsheet.Sheet(_("Answers"), head, body), spreadsheet.Sheet(_("Dictionary"), meanings, told)]
-    return spreadsheet.xlsx(sheets, title=title)
+    return head, body, meanings, [[one.name, one.type, one.meaning, one.options] for one in named]
 
 
 def _question_columns(question: Question) -> list[Column]:
@@ -139,6 +224,9 @@ def _question_columns(question: Question) -> list[Column]:
     type_ = "number" if kind in NUMBERS else kind if kind in DATES else _TYPES.get(Kind(kind), "text")
     meaning = f"{question.text} ({question.unit})" if question.unit else question.text
     options = "; ".join(f"{code}: {label}" for code, label in question.labels.items())
+    if kind == Kind.MATRIX:
+        lines = question.row_labels.items()
+        return [Column(f"{question.code}.{row}", "code", f"{meaning} · {label}", options) for row, label in lines]
     made = [Column(question.code, type_, meaning, options)]
     if question.has_other:
         made.append(Column(f"{question.code}.other", "text", _("What was written as another answer")))
@@ -151,7 +239,10 @@ def _decimal_as_text(value: Any) -> Any:
 
 def _workbook_value(value: Any, type_: str) -> Any:
     if isinstance(value, str) and type_ == "date":
-        return date.fromisoformat(value)
+        with suppress(ValueError):  # an older version may have asked for something else under the same code
+            return date.fromisoformat(value)
+    if value is None:
+        return None
     if isinstance(value, str | Decimal | int) and not isinstance(value, bool):
         return value
     return table.cell_value(value) or None

@@ -10,6 +10,7 @@ from django.db.models import Prefetch, QuerySet
 from django.utils.translation import gettext_lazy as _
 from ninja import Field, Schema
 
+from tequio.kit.suppression import LEAST
 from tequio.questionnaires import policies, queries
 from tequio.questionnaires.models import Questionnaire, Version
 from tequio.questionnaires.vocab import Audience, State
@@ -40,6 +41,11 @@ def _with_versions() -> QuerySet[Questionnaire]:
     return _public_questionnaires().prefetch_related(Prefetch("versions", published))
 
 
+def _tell_received(one: Any) -> int | None:
+    """Say how many answered, unless they are a few people."""
+    return None if one.audience == Audience.ANYBODY and 0 < one.received < LEAST else int(one.received)
+
+
 def _describe_versions(one: Questionnaire) -> list[VersionOut]:
     return [
         VersionOut(
@@ -68,7 +74,7 @@ QUESTIONNAIRES = PublicList(
         Column("audience", _("Who answers"), Audience),
         Column("state", _("State"), Annotated[State, code_schema(State)], meaning=_("Whether it takes answers")),
         Column("is_public", _("Whether everybody reads what institutions answer"), bool, where=DATA),
-        Column("received", _("Answers"), int, where=PAGE | FILES),
+        Column("received", _("Answers"), int | None, _tell_received, where=PAGE | FILES),
         Column("merged", _("Duplicates that were merged, and do not count"), int, where=DATA),
         Column(
             "versions", _("Its published versions, the newest first"), list[VersionOut], _describe_versions, where=API

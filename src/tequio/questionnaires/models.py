@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files.models import File
 from tequio.kit import ids
+from tequio.kit.suppression import LEAST
 from tequio.people.models import Institution, Jurisdiction, Office, Population, Profile
 from tequio.questionnaires.vocab import (
     CHOICES,
@@ -40,6 +41,8 @@ class Rules(models.Model):
 
     jurisdiction = models.OneToOneField(Jurisdiction, on_delete=models.CASCADE, related_name="+")
     most_per_hour = models.PositiveIntegerField(default=DEFAULT_MOST_PER_HOUR)
+    # The smallest count of people that results tell.
+    least = models.PositiveSmallIntegerField(default=LEAST)
 
     class Meta:
         verbose_name_plural = "rules"
@@ -85,6 +88,12 @@ class Questionnaire(models.Model):
     @property
     def is_open(self) -> bool:
         return self.state == State.OPEN
+
+    @property
+    def has_public_results(self) -> bool:
+        """Whether everybody reads its sums: they are shown, or they are of answers that everybody reads."""
+        is_shown = self.shows_results or (self.is_public and self.audience != Audience.ANYBODY)
+        return is_shown and self.state != State.DRAFT
 
 
 class Version(models.Model):

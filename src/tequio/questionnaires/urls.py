@@ -31,7 +31,6 @@ urlpatterns = [
     re_path(rf"{_ALL}respuestas/(?P<public_id>{PUBLIC_ID})/deshacer/$", paper.take_back, name="take_back_sheet"),
     re_path(rf"{_ONE}ajustes/$", settings.change_settings, name="settings"),
     path("<slug:jurisdiction>/cuestionarios/reglas/", settings.change_rules, name="rules"),
-    re_path(rf"{_ONE}respuestas\.(?P<form>csv|json|xlsx)$", answering.responses, name="responses"),
     re_path(rf"{_ONE}editar/$", editing.edit, name="edit"),
     re_path(rf"{_ONE}eliminar/$", editing.delete, name="delete"),
     re_path(rf"{_ONE}vista-previa/$", blank.preview, name="preview"),

@@ -7,14 +7,15 @@ from collections.abc import Sequence
 
 from django.db import connection
 
-from tequio.contributions.workbooks import actions, keeper, queries
+from tequio.contributions.workbooks import actions, queries
 from tequio.contributions.workbooks.models import Workbook
-from tequio.contributions.workbooks.vocab import KEPT_FOR, TURNS_AT_ONCE, TURNS_OF_JOB
+from tequio.contributions.workbooks.vocab import KEPT_FOR, SHELF, TURNS_AT_ONCE, TURNS_OF_JOB
 from tequio.jobs.actions import job
 from tequio.jobs.queries import Appointment
 from tequio.jobs.vocab import every
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
+from tequio.web import keeper
 
 # Whoever waits to write in SQLite looks again every 100 ms at most, and has no place in any line.
 PAUSE = 0.11  # seconds
@@ -44,7 +45,7 @@ def continue_workbook(workbook: str) -> None:
 @job()
 def sweep_workbooks() -> None:
     """Forget old workbooks and files, and take up again the work that a crash cut short."""
-    keeper.sweep_copies(queries.mark_taken_back())
+    keeper.sweep_copies(SHELF, queries.mark_taken_back())
     for one in queries.workbooks():
         if (one.confirmed_at or one.brought_at) + KEPT_FOR < now():
             actions.discard_workbook(workbook=one, actor=SYSTEM, at=now())

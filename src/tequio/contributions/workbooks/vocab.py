@@ -131,3 +131,5 @@ NEW = (
     ),
 )  # fmt: skip
 HEADINGS = {Cargo.ANSWERS: MATRIX, Cargo.CONTRIBUTIONS: NEW}
+
+SHELF = "matrices"  # where large files are kept (web/keeper.py)

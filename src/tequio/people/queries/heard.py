@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from fractions import Fraction
 from typing import Any, TypedDict
@@ -114,16 +114,26 @@ def add_heard(*parts: Heard) -> Heard:
 
 
 def balance_of(
-    heard: Heard, place: Jurisdiction, population: Population | None = None, *, least: int = LEAST
+    heard: Heard,
+    place: Jurisdiction,
+    population: Population | None = None,
+    *,
+    least: int = LEAST,
+    tell: Callable[[str, int], int | None] | None = None,
 ) -> Balance:
-    """Hold who was heard against a population (the place's first, unless one is given), without small counts."""
+    """Hold who was heard against a population (the place's first, unless one is given), without small counts.
+
+    `tell` rounds each count, given its name, where the crowd is read again as it grows (`round_count`).
+    """
     population = population or place.populations.first()
     traits = Trait if heard["total"] >= least else ()
-    sides = [_weigh_side(trait, heard, population, least) for trait in traits if heard["counts"].get(trait)]
+    sides = [_weigh_side(trait, heard, population, least, tell) for trait in traits if heard["counts"].get(trait)]
     return Balance(heard["total"], sides, population, least)
 
 
-def _weigh_side(trait: Trait, heard: Heard, population: Population | None, least: int) -> Side:
+def _weigh_side(
+    trait: Trait, heard: Heard, population: Population | None, least: int, tell: Callable[[str, int], int | None] | None
+) -> Side:
     counts, total = heard["counts"][trait], heard["total"]
     census = population.counts.get(trait, {}) if population else {}
     labels = label_codes(trait, census)
@@ -138,6 +148,11 @@ def _weigh_side(trait: Trait, heard: Heard, population: Population | None, least
         told = hide_small(known, least)
         unsaid = told.pop("")
         whole = total - (unsaid or 0)
+    if tell:
+        exact = Counter(counts) if trait == Trait.GROUPS else known
+        told = {code: tell(f"{trait}/{code}", exact[code]) for code in labels}
+        unsaid = None if trait == Trait.GROUPS else tell(f"{trait}/", exact[""])
+        whole = max(total - (unsaid or 0), *(one or 0 for one in told.values()))
     shares = [
         Share(
             code,

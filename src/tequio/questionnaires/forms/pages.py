@@ -9,6 +9,7 @@ from django import forms
 from django.forms import BoundField
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.suppression import LEAST
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import profile_fields
 from tequio.questionnaires.forms.answering import AnswerForm
@@ -138,8 +139,16 @@ class RulesForm(RefusableForm):
         max_value=100_000,
         is_whole=True,
     )
+    least = NumberField(
+        label=_("The smallest group that public results tell of"),
+        help_text=_("Figures of people are rounded to this. Usually 5; raise it where everybody knows each other."),
+        min_value=LEAST,
+        max_value=100,
+        is_whole=True,
+        required=False,
+    )
 
-    def __init__(self, data: Any = None, *, most_per_hour: int) -> None:
-        super().__init__(data, initial={"most_per_hour": most_per_hour})
+    def __init__(self, data: Any = None, *, most_per_hour: int, least: int = LEAST) -> None:
+        super().__init__(data, initial={"most_per_hour": most_per_hour, "least": least})
         said = _("A classroom or a town hall shares one connection. Usually %(n)s; raise it for a larger meeting.")
         self.fields["most_per_hour"].help_text = said % {"n": DEFAULT_MOST_PER_HOUR}

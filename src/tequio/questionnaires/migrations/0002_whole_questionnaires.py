@@ -196,6 +196,7 @@ class Migration(migrations.Migration):
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
                 ("most_per_hour", models.PositiveIntegerField(default=300)),
+                ("least", models.PositiveSmallIntegerField(default=5)),
                 (
                     "jurisdiction",
                     models.OneToOneField(
@@ -206,5 +207,24 @@ class Migration(migrations.Migration):
             options={
                 "verbose_name_plural": "rules",
             },
+        ),
+        migrations.CreateModel(
+            name="Snapshot",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("secret", models.CharField(max_length=64)),
+                ("erased", models.JSONField(blank=True, default=dict)),
+                ("shown", models.JSONField(blank=True, default=dict)),
+                ("through_at", models.DateTimeField(blank=True, null=True)),
+                ("through_key", models.BigIntegerField(default=0)),
+                ("revision", models.PositiveIntegerField(default=0)),
+                ("shown_revision", models.PositiveIntegerField(default=0)),
+                (
+                    "questionnaire",
+                    models.OneToOneField(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="+", to="questionnaires.questionnaire"
+                    ),
+                ),
+            ],
         ),
     ]

@@ -5,13 +5,17 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.questionnaires.tests import worlds
+from tequio.questionnaires.tests import worlds, worlds_results
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
     """Add a questionnaire that is open, with an answer that was begun, and one in draft."""
     world.questionnaire = worlds.questionnaire(world, at)
     world.response = worlds.begin(worlds.publish(world.questionnaire, world, at), world.liaison, at)
+    counted = worlds_results.survey(world, at, asks_profile=True)
+    said = {"need": "water", "trust": 4, "order": ["bus", "water", "parks"], "state": ["water:bad"], "age": 34}
+    worlds_results.crowd(counted, at, [said] * 15, channel="paper", sex="women")
+    world.counted_survey = counted.questionnaire
     world.survey_draft = worlds.questionnaire(world, at, title="Un borrador")
     version = world.survey_draft.versions.get()
     world.section_key = version.sections.first().pk

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from django.http import Http404, HttpResponse
 from django.middleware.csrf import rotate_token
 from django.shortcuts import get_object_or_404, redirect
@@ -13,7 +11,7 @@ from django.views.decorators.http import require_POST
 from tequio.kit import clock
 from tequio.kit.policy import Denied
 from tequio.people.queries import Officer, Request
-from tequio.questionnaires import actions, exports, policies, queries
+from tequio.questionnaires import actions, policies, queries
 from tequio.questionnaires.models import Response, Version
 from tequio.questionnaires.views import guards
 from tequio.questionnaires.views.asked import questionnaire_of
@@ -21,7 +19,6 @@ from tequio.questionnaires.views.filling import serve_response
 from tequio.questionnaires.vocab import Audience
 from tequio.record import queries as record
 from tequio.web import rate
-from tequio.web.downloads import answer_file, describe_table
 from tequio.web.forms import showing_refusals
 from tequio.web.page import keep_out_of_session, keep_private, page
 
@@ -44,7 +41,7 @@ def questionnaire(request: Request, public_id: str) -> HttpResponse:
         may_start=is_started_here and policies.can_start_response(actor, found),
         may_type=is_started_here and policies.can_type_in(actor, found, owner),
         may_manage=may_manage,
-        has_results=may_manage or found.shows_results or (found.is_public and found.audience != Audience.ANYBODY),
+        has_results=may_manage or found.has_public_results,
         mark=record.about(found.urn),
     )
 
@@ -103,19 +100,3 @@ def answer_by_link(request: Request, token: str) -> HttpResponse:
         raise Http404
     keep_out_of_session(request)
     return keep_private(serve_response(request, found, token))
-
-
-def responses(request: Request, public_id: str, form: str) -> HttpResponse:
-    """Give the answers that whoever asks may read, as CSV, JSON or a workbook with its dictionary."""
-    found = questionnaire_of(request, public_id)
-    version = queries.version_in_force(found)
-    questions = list(queries.questions_of(version)) if version else []
-    named = exports.columns(questions)
-    rows = exports.records(queries.with_answers(queries.responses_of(found, request.actor)), named)
-    writers: dict[str, Callable[[], str | bytes]] = {
-        "csv": lambda: exports.as_csv(named, rows),
-        "json": lambda: exports.as_json(named, rows),
-        "xlsx": lambda: exports.as_xlsx(found.title, named, rows),
-    }
-    answer = answer_file(form, f"respuestas-{found.public_id}", writers[form](), is_open=request.actor.is_visitor)
-    return describe_table(answer, exports.describe_fields(named, questions), rows)

@@ -42,9 +42,10 @@ def change_rules(request: Request) -> HttpResponse:
     """Say how many responses one address may begin."""
     place = request.jurisdiction
     require(policies.can_manage_questionnaires(request.actor, place))
+    rules = queries.rules_of(place)
     return answer_form(
         request,
-        RulesForm(posted(request), most_per_hour=queries.rules_of(place).most_per_hour),
+        RulesForm(posted(request), most_per_hour=rules.most_per_hour, least=rules.least),
         partial(actions.set_rules, jurisdiction=place),
         title=_("The limit of answers from one connection"),
         lede=_("It keeps a program from flooding a survey. Whoever has begun can always finish."),

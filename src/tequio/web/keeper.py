@@ -1,7 +1,7 @@
-"""Large files of a matrix: written beside the process that serves them, one at a time, and kept for a short while.
+"""Large files: written beside the process that serves them, one at a time, and kept for a short while.
 
 A file's name begins with a mark of all that was ever hidden or erased. With another mark nobody gets it, even if the
-worker that deletes it (reactions.py) is down or on another machine. Offices have a turn that no stranger can take.
+worker that deletes it is down or on another machine. Offices have a turn that no stranger can take.
 """
 
 from __future__ import annotations
@@ -21,22 +21,23 @@ from django.conf import settings
 from django.db import connection
 from django.utils import translation
 
-log = logging.getLogger("tequio.contributions")
+log = logging.getLogger("tequio.web")
 
 KEPT_SECONDS, FAILED_SECONDS, MOST_FILES = 900, 30, 20
-Writer = Callable[[IO[bytes], Callable[[int], None]], None]  # is given a file, and whom to tell how many points it has
+Writer = Callable[[IO[bytes], Callable[[int], None]], None]  # is given a file, and whom to tell how many rows it has
 
 
 @dataclass(frozen=True)
 class Copy:
-    """A file of a matrix, whether it exists or not."""
+    """A file, whether it exists or not. Those on one shelf share their mark."""
 
+    shelf: str
     taken_back: str
     name: str
 
     def find_path(self, ending: str) -> Path:
         """Return where the file stands, or what is kept beside it."""
-        return _find_folder() / f"{self.taken_back}-{self.name}.{ending}"
+        return find_shelf(self.shelf) / f"{self.taken_back}-{self.name}.{ending}"
 
     def open(self) -> IO[bytes] | None:
         """Open it, if it is whole."""
@@ -46,7 +47,7 @@ class Copy:
             return None
 
     def count_written(self) -> int | None:
-        """Say how many of its points are written; None if nobody is writing it."""
+        """Say how many of its rows are written; None if nobody is writing it."""
         try:
             with self.find_path("count").open("rb") as count:
                 return None if _take_lock(count) else int(count.read() or 0)
@@ -64,10 +65,10 @@ class Copy:
         return _is_young(self.find_path("failed"), FAILED_SECONDS)
 
 
-def take_turn(*, is_office: bool) -> IO[bytes] | None:
+def take_turn(shelf: str, *, is_office: bool) -> IO[bytes] | None:
     """Take the turn to write, which ends when it is closed; None while somebody else has it."""
-    _find_folder().mkdir(parents=True, exist_ok=True)
-    turn = (_find_folder() / ("offices.lock" if is_office else "visitors.lock")).open("wb")
+    find_shelf(shelf).mkdir(parents=True, exist_ok=True)
+    turn = (find_shelf(shelf) / ("offices.lock" if is_office else "visitors.lock")).open("wb")
     if _take_lock(turn):
         return turn
     turn.close()
@@ -81,15 +82,15 @@ def begin_copy(copy: Copy, write: Writer, turn: IO[bytes]) -> None:
         count.close()
         turn.close()
         return
-    sweep_copies(copy.taken_back)
+    sweep_copies(copy.shelf, copy.taken_back)
     Thread(target=_write_copy, args=(copy, write, turn, count, translation.get_language()), daemon=True).start()
 
 
 def _write_copy(copy: Copy, write: Writer, turn: IO[bytes], count: IO[bytes], language: str) -> None:
     part = copy.find_path("part")
 
-    def tell(points: int) -> None:
-        os.pwrite(count.fileno(), b"%12d" % points, 0)
+    def tell(rows: int) -> None:
+        os.pwrite(count.fileno(), b"%12d" % rows, 0)
 
     with turn, count, closing(connection), translation.override(language):
         try:
@@ -98,17 +99,17 @@ def _write_copy(copy: Copy, write: Writer, turn: IO[bytes], count: IO[bytes], la
             with suppress(FileNotFoundError):  # discarded meanwhile
                 part.replace(copy.find_path("whole"))
         except Exception:
-            log.exception("a file of a matrix could not be written")
+            log.exception("a large file could not be written")
             copy.find_path("failed").touch()
         finally:
             part.unlink(missing_ok=True)
             copy.find_path("count").unlink(missing_ok=True)
 
 
-def sweep_copies(taken_back: str) -> None:
+def sweep_copies(shelf: str, taken_back: str) -> None:
     """Delete what nobody gets any more, even while it is being written, and the oldest of too many."""
     whole = []
-    for path in _find_folder().glob("*-*"):
+    for path in find_shelf(shelf).glob("*-*"):
         with suppress(FileNotFoundError):
             if not path.name.startswith(f"{taken_back}-") or not _is_young(path, KEPT_SECONDS):
                 path.unlink()
@@ -133,5 +134,6 @@ def _is_young(path: Path, seconds: int) -> bool:
         return False
 
 
-def _find_folder() -> Path:
-    return Path(settings.HOME) / "downloads" / "matrices"
+def find_shelf(shelf: str) -> Path:
+    """Return the folder of some files."""
+    return Path(settings.HOME) / "downloads" / shelf

@@ -1,0 +1,68 @@
+"""The results of questionnaires, for programs: what everybody reads on their page."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import Annotated, Any
+
+from django.http import Http404, HttpRequest
+from django.shortcuts import get_object_or_404
+from ninja import Field, P, PathEx, Router, Schema
+
+from tequio.questionnaires.models import Questionnaire
+from tequio.questionnaires.results import queries
+from tequio.questionnaires.vocab import Kind
+from tequio.web.api import ID, REFUSALS, code_schema
+
+router = Router(tags=["questionnaires"])
+
+
+class ResultCellOut(Schema):
+    """One answer to a question."""
+
+    code: str = Field(description="Code of the option, or where its band of values begins")
+    label: str = Field(description="Its words")
+    count: int | None = Field(description="How many gave it, or put it first in a ranking; null where it is withheld")
+    mean_place: Decimal | None = Field(description="In a ranking; whoever left it out put it last")
+
+
+class ResultTableOut(Schema):
+    """What was answered to one question, or to one row of a matrix."""
+
+    code: str = Field(description="Code of the question, the same in every version")
+    kind: Annotated[Kind, code_schema(Kind)] = Field(description="What it takes")
+    text: str = Field(description="The question, as its newest version asks it")
+    row: str = Field(description="The words of the row, in a matrix")
+    row_code: str = Field(description="Its code")
+    versions: list[int] = Field(description="The versions whose answers are counted together")
+    is_conditional: bool = Field(description="Whether only some were asked")
+    answered: int | None = Field(description="How many answered it; null where that is withheld")
+    mean: Decimal | None = Field(description="Of a scale or a number, where it is told")
+    cells: list[ResultCellOut] = Field(description="Its answers; none for free texts and files")
+
+
+class ResultsOut(Schema):
+    """The sums of a questionnaire, across its versions."""
+
+    questionnaire: str = Field(description="Of which questionnaire (urn)")
+    counted: int = Field(description="How many responses are counted; of people, the newest few may wait")
+    on_paper: int | None = Field(description="How many of them came on paper; null where that is withheld")
+    rounded_to: int = Field(description="Counts are multiples of this, and less than this from the truth; 1 is exact")
+    tables: list[ResultTableOut] = Field(description="In the order of the questions")
+
+
+@router.get(
+    "/questionnaires/{id}/results", response={200: ResultsOut, **REFUSALS}, summary="Its results", url_name="results"
+)
+def results(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
+    """Give the sums of a questionnaire whose results are public. Small counts of people are withheld."""
+    asked = get_object_or_404(Questionnaire.objects.select_related("jurisdiction"), public_id=id)
+    if (told := queries.results_of(asked, None)) is None:
+        raise Http404
+    return {
+        "questionnaire": asked.urn,
+        "counted": told.counted,
+        "on_paper": told.on_paper,
+        "rounded_to": 1 if told.is_exact else told.least,
+        "tables": told.tables,
+    }

@@ -1,0 +1,153 @@
+"""How much of the counts somebody is told.
+
+Coordination reads all, exactly; so does everybody where institutions answer and their sums are shown. Of people the
+public reads rounded counts (`kit.suppression.round_count`) of a crowd that changes by no fewer than `least` at a time.
+"""
+
+from __future__ import annotations
+
+from copy import copy
+from dataclasses import dataclass
+from datetime import datetime
+from functools import partial
+
+from django.db.models import Count, Q, QuerySet
+from django.utils.crypto import salted_hmac
+
+from tequio.kit.actor import Actor, System
+from tequio.kit.suppression import count_in_steps, round_count
+from tequio.people.queries import Balance, Heard, Officer, add_heard, balance_of
+from tequio.people.vocab import COORDINATION
+from tequio.questionnaires.models import Questionnaire, Response
+from tequio.questionnaires.queries import rules_of
+from tequio.questionnaires.results.models import Snapshot
+from tequio.questionnaires.results.queries.counting import (
+    Counts,
+    add_counts,
+    count_responses,
+    published_questions,
+    standing_responses,
+)
+from tequio.questionnaires.results.queries.tables import Table, Teller, lay_tables
+from tequio.questionnaires.vocab import Audience
+
+
+@dataclass(frozen=True)
+class Results:
+    """What one reader is told. `heard` is exact and for sums only: a page shows `balance`."""
+
+    questionnaire: Questionnaire
+    counted: int
+    on_paper: int | None
+    is_exact: bool
+    least: int
+    tables: list[Table]
+    heard: Heard
+    balance: Balance | None
+
+    @property
+    def is_empty(self) -> bool:
+        return not self.counted
+
+    @property
+    def first_step(self) -> int:
+        """How many must answer before the public is told of any."""
+        return 2 * self.least if self.questionnaire.is_open else self.least
+
+
+def is_of_people(questionnaire: Questionnaire) -> bool:
+    """Tell whether people answer it, not institutions in office."""
+    return questionnaire.audience == Audience.ANYBODY
+
+
+def is_told(questionnaire: Questionnaire, actor: Actor | None) -> bool:
+    """Tell whether somebody reads its results; None is the public."""
+    return questionnaire.has_public_results or _reads_all(questionnaire, actor)
+
+
+def results_of(
+    questionnaire: Questionnaire, actor: Actor | None, responses: QuerySet[Response] | None = None
+) -> Results | None:
+    """Return the results of all its versions as an actor reads them, None if they may not; no actor is the public.
+
+    `responses` narrows them. The public is told of no part of a crowd of people: the rest would follow by subtraction.
+    """
+    is_exact = _reads_all(questionnaire, actor) or not is_of_people(questionnaire)
+    if not is_told(questionnaire, actor) or (responses is not None and not is_exact):
+        return None
+    snapshot, least = snapshot_of(questionnaire), rules_of(questionnaire.jurisdiction).least
+    if responses is not None:
+        counts = count_responses(questionnaire, standing_responses(questionnaire).filter(pk__in=responses.values("pk")))
+    else:
+        counts = _count_all(snapshot) if is_exact else advance_snapshot(snapshot, least).shown
+    tell: Teller = _tell_exactly if is_exact else partial(_tell_rounded, snapshot.secret, least)
+    heard, balance = add_heard(*filter(None, [counts.get("heard")])), None
+    if questionnaire.asks_profile and heard["total"]:
+        rounding = None if is_exact else tell
+        balance = balance_of(heard, questionnaire.jurisdiction, questionnaire.population, least=least, tell=rounding)
+    tables = lay_tables(published_questions(questionnaire), counts.get("questions", {}), tell, is_exact=is_exact)
+    on_paper = tell("paper", counts.get("paper", 0))
+    return Results(questionnaire, counts.get("responses", 0), on_paper, is_exact, least, tables, heard, balance)
+
+
+def snapshot_of(questionnaire: Questionnaire) -> Snapshot:
+    """Return its stored sums; empty ones where nothing is stored yet."""
+    snapshot = Snapshot.objects.filter(questionnaire=questionnaire).first()
+    if snapshot is None:
+        secret = salted_hmac("tequio.questionnaires.results", questionnaire.public_id, algorithm="sha256")
+        snapshot = Snapshot(secret=secret.hexdigest())
+    snapshot.questionnaire = questionnaire
+    return snapshot
+
+
+def advance_snapshot(snapshot: Snapshot, least: int | None = None) -> Snapshot:
+    """Return the sums that the public reads now, unsaved; the same ones until enough responses came or went."""
+    asked = snapshot.questionnaire
+    least = least or rules_of(asked.jurisdiction).least
+    standing, erased = standing_responses(asked), snapshot.erased.get("responses", 0)
+    before = _up_to(snapshot.through_at, snapshot.through_key)
+    found = standing.aggregate(every=Count("pk"), before=Count("pk", filter=before))
+    total, still = erased + found["every"], erased + found["before"]
+    coming = max((count_in_steps(total, least) if asked.is_open else total) - still, 0)
+    moved = abs(still - snapshot.shown.get("responses", 0))
+    if coming + moved < least:
+        return snapshot
+    new = copy(snapshot)
+    if coming:
+        waiting = standing.exclude(before).order_by("submitted_at", "pk").values_list("submitted_at", "pk")
+        for last in waiting[coming - 1 : coming]:
+            new.through_at, new.through_key = last
+    told = standing.filter(_up_to(new.through_at, new.through_key))
+    if moved or snapshot.revision != snapshot.shown_revision:
+        new.shown, new.shown_revision = add_counts(snapshot.erased, count_responses(asked, told)), snapshot.revision
+    else:
+        new.shown = add_counts(snapshot.shown, count_responses(asked, told.exclude(before)))
+    return new
+
+
+def _count_all(snapshot: Snapshot) -> Counts:
+    """Count every response; those that the stored sums hold, and that have not changed, are not read again."""
+    asked = snapshot.questionnaire
+    standing, before = standing_responses(asked), _up_to(snapshot.through_at, snapshot.through_key)
+    held = snapshot.shown.get("responses", 0) - snapshot.erased.get("responses", 0)
+    if snapshot.shown and snapshot.revision == snapshot.shown_revision and standing.filter(before).count() == held:
+        return add_counts(snapshot.shown, count_responses(asked, standing.exclude(before)))
+    return add_counts(snapshot.erased, count_responses(asked, standing))
+
+
+def _up_to(at: datetime | None, key: int) -> Q:
+    return Q(submitted_at__lt=at) | Q(submitted_at=at, pk__lte=key) if at else Q(pk=0)
+
+
+def _reads_all(questionnaire: Questionnaire, actor: Actor | None) -> bool:
+    if isinstance(actor, Officer):
+        return actor.role == COORDINATION and actor.jurisdiction_id == questionnaire.jurisdiction_id
+    return isinstance(actor, System)
+
+
+def _tell_exactly(_cell: str, count: int) -> int:
+    return count
+
+
+def _tell_rounded(secret: str, least: int, cell: str, count: int) -> int | None:
+    return round_count(count, secret, cell, least)
