@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from ninja import Router
 
+from tequio.consultations.clarity.lists import CLARITY_SURVEYS
+from tequio.consultations.deliveries.lists import PROGRAMMES
 from tequio.consultations.lists import CONSULTATIONS
 from tequio.consultations.proposals.lists import PROPOSALS
 from tequio.web.api.lists import add_list
@@ -13,3 +15,5 @@ ROUTERS = (router,)
 
 add_list(router, CONSULTATIONS)
 add_list(router, PROPOSALS)
+add_list(router, CLARITY_SURVEYS)
+add_list(router, PROGRAMMES)

@@ -28,13 +28,13 @@ from tequio.contributions.vocab import (
 )
 from tequio.files.vocab import ACCEPT
 from tequio.web.fields import FilesField, NumberField, SeveralFiles
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import RefusableForm, TrappedForm
 
 ANSWERED, WAITING, OVERDUE = "answered", "waiting", "overdue"
 
 
-class SpeakForm(RefusableForm):
-    """What anybody says, with an address for the answer if they want one. Whoever fills `website` is no person."""
+class SpeakForm(TrappedForm):
+    """What anybody says, with an address for the answer if they want one."""
 
     text = forms.CharField(
         label=_("What do you want to say?"),
@@ -48,23 +48,6 @@ class SpeakForm(RefusableForm):
         help_text=_("Only to send you the answer. It is never shown, and it is deleted some days after the answer."),
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
-    website = forms.CharField(required=False, widget=forms.TextInput(attrs={"tabindex": "-1", "autocomplete": "off"}))
-
-    def clean_website(self) -> str:
-        """Refuse what only a program fills in."""
-        if self.cleaned_data["website"]:
-            raise forms.ValidationError(_("Leave the hidden field empty: your browser filled it in."))
-        return ""
-
-    @property
-    def arguments(self) -> dict[str, Any]:
-        """Return what was written, without the trap."""
-        return {name: value for name, value in self.cleaned_data.items() if name != "website"}
-
-    @property
-    def fields_to_fill(self) -> list[Any]:
-        """Return the fields that people fill in."""
-        return [self[name] for name in self.fields if name != "website"]
 
 
 class ContributionForm(SpeakForm):

@@ -7,6 +7,7 @@ from datetime import date, datetime
 from typing import Any
 
 from django.conf import settings
+from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret
@@ -56,6 +57,29 @@ def can_judge(actor: Actor, *, by: int | None, bodies: Collection[int], since: d
     if isinstance(actor, Officer) and queries.belongs_to(actor, bodies, since=since):
         return no(_("This is the work of an institution to which you belong: somebody of another one has to decide."))
     return YES
+
+
+def can_act_in(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
+    """Any office of a place: what each institution may begin for itself."""
+    if isinstance(actor, Officer) and actor.jurisdiction_id == jurisdiction.pk:
+        return YES
+    return no(_("Only the offices of this place can do that."))
+
+
+def can_act_for(actor: Actor, institution: Institution) -> Decision:
+    """An institution's own offices, and the coordination of its place."""
+    is_own = isinstance(actor, Officer) and actor.institution_id == institution.current_id
+    if is_own or coordinates(actor, institution.jurisdiction_id):
+        return YES
+    return no(_("Only that institution and the coordination can do that."))
+
+
+def offer_institutions(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Institution]:
+    """Return the institutions of a place for which somebody may act."""
+    found = Institution.objects.listed().filter(jurisdiction=jurisdiction, merged_into=None)
+    if coordinates(actor, jurisdiction):
+        return found
+    return found.filter(pk=actor.institution_id) if isinstance(actor, Officer) else found.none()
 
 
 def can_install(actor: Actor) -> Decision:
@@ -172,6 +196,11 @@ def can_keep_allies(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
 
 def can_keep_networks(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
     """Its coordination: networks of agents of change and whom they approached."""
+    return _allow_coordination(actor, jurisdiction)
+
+
+def can_keep_populations(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
+    """Its coordination: the figures against which who was heard is held."""
     return _allow_coordination(actor, jurisdiction)
 
 

@@ -81,6 +81,8 @@ class Trait(models.TextChoices):
 
 
 ELSEWHERE = "elsewhere"  # a municipality that no population lists
+MOST_MUNICIPALITIES = 2500  # the country has fewer
+MOST_POPULATION = 2_000_000_000
 
 
 class Scope(models.TextChoices):

@@ -84,6 +84,28 @@ class ValuesForm(RefusableForm):
         return {"values": self.cleaned_data}
 
 
+class TrappedForm(RefusableForm):
+    """A form that anybody may send. Whoever fills `website` is no person; `components/trapped.html` shows it."""
+
+    website = forms.CharField(required=False, widget=forms.TextInput(attrs={"tabindex": "-1", "autocomplete": "off"}))
+
+    def clean_website(self) -> str:
+        """Refuse what only a program fills in."""
+        if self.cleaned_data["website"]:
+            raise forms.ValidationError(_("Leave the hidden field empty: your browser filled it in."))
+        return ""
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """Return what was written, without the trap."""
+        return {name: value for name, value in self.cleaned_data.items() if name != "website"}
+
+    @property
+    def fields_to_fill(self) -> list[Any]:
+        """Return the fields that people fill in."""
+        return [self[name] for name in self.fields if name != "website"]
+
+
 def find_errors(form: forms.BaseForm, rows: Any = None) -> list[Link]:
     """Return all that is wrong in a form and in its rows (a formset, or several), each with the way to its field."""
     found = _errors_of_form(form)

@@ -16,6 +16,38 @@ class Migration(migrations.Migration):
 
     operations = [
         migrations.CreateModel(
+            name="ClaritySurvey",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("title", models.CharField(max_length=160)),
+                ("address", models.URLField(blank=True, max_length=500)),
+                ("is_open", models.BooleanField(default=True)),
+                ("counts", models.JSONField(default=dict)),
+                ("told", models.JSONField(default=dict)),
+                (
+                    "institution",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="+", to="people.institution"
+                    ),
+                ),
+                (
+                    "jurisdiction",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="clarity_surveys",
+                        to="people.jurisdiction",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["title", "pk"],
+            },
+        ),
+        migrations.CreateModel(
             name="Consultation",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
@@ -143,6 +175,70 @@ class Migration(migrations.Migration):
             ],
             options={
                 "abstract": False,
+            },
+        ),
+        migrations.CreateModel(
+            name="Programme",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("title", models.CharField(max_length=160)),
+                ("support", models.CharField(max_length=300)),
+                ("closes_on", models.DateField()),
+                ("kept_days", models.PositiveSmallIntegerField(default=90)),
+                ("deliveries_stated", models.PositiveIntegerField(default=0)),
+                ("told", models.JSONField(default=dict)),
+                ("untold", models.PositiveSmallIntegerField(default=0)),
+                ("is_erased", models.BooleanField(default=False)),
+                (
+                    "institution",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="+", to="people.institution"
+                    ),
+                ),
+                (
+                    "jurisdiction",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="programmes", to="people.jurisdiction"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["-closes_on", "-pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="DeliveryComment",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "outcome",
+                    models.CharField(
+                        choices=[
+                            ("whole", "Received whole"),
+                            ("partly", "Received in part, or in bad condition"),
+                            ("none", "Not received"),
+                            ("disputed", "Two answers that disagree"),
+                        ],
+                        max_length=8,
+                    ),
+                ),
+                ("text", models.TextField(blank=True)),
+                ("folio", models.CharField(blank=True, max_length=60)),
+                (
+                    "programme",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE,
+                        related_name="comments",
+                        to="consultations.programme",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["-folio", "text"],
             },
         ),
         migrations.CreateModel(
@@ -304,6 +400,43 @@ class Migration(migrations.Migration):
                     ),
                 ),
             ],
+        ),
+        migrations.CreateModel(
+            name="Delivery",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("folio", models.CharField(max_length=60)),
+                ("code", models.CharField(max_length=12, unique=True)),
+                (
+                    "outcome",
+                    models.CharField(
+                        blank=True,
+                        choices=[
+                            ("whole", "Received whole"),
+                            ("partly", "Received in part, or in bad condition"),
+                            ("none", "Not received"),
+                            ("disputed", "Two answers that disagree"),
+                        ],
+                        max_length=8,
+                    ),
+                ),
+                ("comments", models.PositiveSmallIntegerField(default=0)),
+                (
+                    "programme",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE,
+                        related_name="deliveries",
+                        to="consultations.programme",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
+                "indexes": [models.Index(fields=["programme", "outcome"], name="consultations_outcomes")],
+                "constraints": [
+                    models.UniqueConstraint(fields=("programme", "folio"), name="consultations_folio_once")
+                ],
+            },
         ),
         migrations.AddConstraint(
             model_name="proposal",

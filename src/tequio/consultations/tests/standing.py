@@ -5,10 +5,12 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.consultations.tests import worlds
+from tequio.consultations.tests import worlds, worlds_sums
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
     """Add a call in draft and an open one that takes proposals; then what each subject adds."""
     world.call_draft = worlds.draft(world, at, title="Consulta en borrador")
     world.call = worlds.published(world, at, takes_proposals=True)
+    world.clarity_survey = worlds_sums.rated_survey(world, at)
+    world.programme = worlds_sums.confirmed_programme(world, at)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ninja import Field, Router
 
-from tequio.people.lists import ALLIES, DIRECTORY, ORGANISATIONS
+from tequio.people.lists import ALLIES, DIRECTORY, ORGANISATIONS, POPULATIONS
 from tequio.web.api import ONE_ID, OfPlace
 from tequio.web.api.lists import add_list
 
@@ -21,3 +21,4 @@ _WITHIN = {"jurisdiction": "institution__jurisdiction__public_id", "institution"
 add_list(router, ORGANISATIONS, "scope", "has_gender_focus", "is_interested")
 add_list(router, ALLIES, asks=OfInstitutions, **_WITHIN)
 add_list(router, DIRECTORY, asks=OfInstitutions, **_WITHIN)
+add_list(router, POPULATIONS)

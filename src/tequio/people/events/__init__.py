@@ -30,6 +30,7 @@ from tequio.people.events.directory import (
     RegistrationErased,
     TransparencyLiaisonNamed,
 )
+from tequio.people.events.heard import PopulationPublished
 from tequio.people.events.listing import (
     InstitutionNoted,
     InstitutionRemoved,

@@ -42,7 +42,7 @@ class Population(models.Model):
         return self.name
 
     def get_absolute_url(self) -> str:
-        return f"{reverse('people:populations', args=[self.jurisdiction.slug])}#p-{self.public_id}"
+        return reverse("people:populations", args=[self.jurisdiction.slug])
 
     @property
     def urn(self) -> str:

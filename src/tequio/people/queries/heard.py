@@ -18,6 +18,8 @@ from tequio.kit.text import fold, tidy
 from tequio.people.models import Jurisdiction, Population
 from tequio.people.vocab import ELSEWHERE, PriorityGroup, Sector, Sex, Trait
 
+_MANY = 3  # per cent of a population
+
 
 class Heard(TypedDict):
     """How many people there were, and how many said each thing: {trait: {code: people}}. Not for the public."""
@@ -46,6 +48,25 @@ class Side:
     shares: list[Share]
     unsaid: int | None
 
+    @property
+    def is_compared(self) -> bool:
+        return any(one.expected is not None for one in self.shares)
+
+    @property
+    def lines(self) -> list[Share]:
+        """What a table shows: whoever was heard, and whoever is missed because they are many."""
+        return [one for one in self.shares if one.count or (one.expected or 0) >= _MANY]
+
+    @property
+    def withheld(self) -> list[str]:
+        """The names of the rest whose count is not told."""
+        return [one.label for one in self.shares if one.count is None and (one.expected or 0) < _MANY]
+
+    @property
+    def absent(self) -> list[str]:
+        """The names of the rest that nobody said."""
+        return [one.label for one in self.shares if one.count == 0 and (one.expected or 0) < _MANY]
+
 
 @dataclass(frozen=True)
 class Balance:
@@ -55,6 +76,7 @@ class Balance:
     sides: list[Side]
     population: Population | None
     least: int
+    is_rounded: bool
 
 
 def profile_fields(place: Jurisdiction) -> dict[str, forms.Field]:
@@ -128,7 +150,7 @@ def balance_of(
     population = population or place.populations.first()
     traits = Trait if heard["total"] >= least else ()
     sides = [_weigh_side(trait, heard, population, least, tell) for trait in traits if heard["counts"].get(trait)]
-    return Balance(heard["total"], sides, population, least)
+    return Balance(heard["total"], sides, population, least, tell is not None)
 
 
 def _weigh_side(
@@ -138,7 +160,8 @@ def _weigh_side(
     census = population.counts.get(trait, {}) if population else {}
     labels = label_codes(trait, census)
     if trait == Trait.GROUPS:  # one person may be in several: each is a whole of its own, with whoever is not in it
-        told = {code: hide_small({True: (n := counts.get(code, 0)), False: total - n}, least)[True] for code in labels}
+        told = {code: hide_small({code: (n := counts.get(code, 0)), "": total - n}, least)[code] for code in labels}
+        told = {code: count or None for code, count in told.items()}  # "nobody" would mark the groups that have few
         unsaid, whole = None, total
     else:
         known = Counter(dict.fromkeys(labels, 0))
@@ -158,7 +181,7 @@ def _weigh_side(
             code,
             label,
             told[code],
-            None if (count := told[code]) is None or not whole else whole_percent(Fraction(count, whole)),
+            None if (count := told[code]) is None else whole_percent(Fraction(count, max(whole, count, 1))),
             whole_percent(Fraction(census[code], population.total)) if population and code in census else None,
         )
         for code, label in labels.items()

@@ -8,7 +8,7 @@ from typing import Any
 from django.urls import reverse
 
 from tequio.kit.urn import parse
-from tequio.people.models import AgentNetwork, Ally, Institution, Jurisdiction, Office, Organisation, Post
+from tequio.people.models import AgentNetwork, Ally, Institution, Jurisdiction, Office, Organisation, Population, Post
 from tequio.people.vocab import OrganisationState
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
@@ -45,6 +45,10 @@ _KINDS: dict[str, tuple[Callable[[], Any], Callable[[Any], Resolved]]] = {
     ),
     "organisation": (
         lambda: Organisation.objects.filter(state=OrganisationState.PUBLISHED).select_related("jurisdiction"),
+        lambda one: Resolved(one.name, one.get_absolute_url()),
+    ),
+    "population": (
+        lambda: Population.objects.select_related("jurisdiction"),
         lambda one: Resolved(one.name, one.get_absolute_url()),
     ),
     "network": (

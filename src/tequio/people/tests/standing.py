@@ -28,6 +28,10 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.tenure = Tenure.objects.get(user=world.other_liaison.user)
     world.contact = Contact.objects.filter(post=world.post).first()
     _add_allies(world, at)
+    census = {"name": "Habitantes", "source": "Censo", "total": 1000, "counts": {"sex": {"women": 510, "men": 490}}}
+    world.population = actions.publish_population(
+        jurisdiction=world.jurisdiction, **census, actor=world.coordination, at=at
+    )
     _add_organisations(world, at)
     _add_leader(world, at)
     _merge_posts(world, at)

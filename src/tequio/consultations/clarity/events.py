@@ -1,0 +1,33 @@
+"""What is stated of surveys of plain language."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Shown
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class ClaritySurveyPublished(Fact):
+    """A survey is public, says something else, closed or opened again. `title` is a SHA-256."""
+
+    name = "consultations.clarity-survey-published"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s published or changed a survey of plain language of %(institution)s.")
+    shown = (Shown("clarity-surveys", is_listed=True, says={"is_open": "is_open"}, cites={"title": "title"}),)
+
+    institution: str
+    title: str
+    is_open: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class ClarityRated(Trace):
+    """A reader answered; what they said is not noted."""
+
+    name = "consultations.clarity-rated"
+    sentence = _("%(actor)s said how plain a text is.")

@@ -1,0 +1,52 @@
+"""The texts that readers rate, with the indicator of each."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.consultations.clarity import queries
+from tequio.consultations.clarity.models import ClaritySurvey
+from tequio.consultations.clarity.vocab import NAMES, Quality
+from tequio.people.policies import can_act_in
+from tequio.web.lists import API, DATA, FILES, PAGE, Column, Filter, ForPrograms, Order, PublicList, Urn
+from tequio.web.ways import Way
+
+
+def _indicator_column(quality: Quality) -> Column:
+    def read_percent(survey: ClaritySurvey) -> int | None:
+        return queries.tell_indicator(survey, quality)
+
+    def show_percent(survey: ClaritySurvey) -> str:
+        return "" if (percent := read_percent(survey)) is None else f"{percent} %"
+
+    meaning = _("Of a hundred readers, those who said yes; from rounded counts, and empty where they are few")
+    return Column(quality.value, NAMES[quality], int | None, read_percent, show_percent, meaning)
+
+
+CLARITY_SURVEYS = PublicList(
+    name="clarity_surveys",
+    route="encuestas-de-lenguaje",
+    title=_("Surveys of plain language"),
+    lede=_("Whether readers find what institutions write clear, simple and direct."),
+    empty=_("Any office can open a survey of three questions here, and put it on its own pages."),
+    rows=queries.all_surveys,
+    columns=(
+        Column("survey", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
+        Column("title", _("Document or site that readers rate")),
+        Column("institution", _("Institution"), value=lambda one: one.institution.name, where=PAGE | FILES),
+        Column("institution", _("Institution (urn)"), value=lambda one: one.institution.urn, where=API),
+        Column("address", _("Where it is read"), where=DATA),
+        Column("readers", _("Answers counted"), int),
+        *map(_indicator_column, Quality),
+        Column("is_open", _("It takes answers"), bool),
+    ),
+    url=lambda one: one.get_absolute_url(),
+    searched=("title", "institution__name", "institution__short_name"),
+    filters=(Filter("is_open", _("It takes answers")),),
+    orders=(
+        Order(_("By title"), ("title", "pk")),
+        Order(_("By institution"), ("institution__name", "title"), "institution"),
+    ),
+    buttons=(Way(_("Open a survey"), "consultations:add_clarity", can_act_in),),
+    programs=ForPrograms("clarity survey", "What readers say of the language of one text.", many="clarity-surveys"),
+)

@@ -1,0 +1,67 @@
+"""What readers said of a text, as everybody may read it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from fractions import Fraction
+
+from django.db.models import QuerySet
+
+from tequio.consultations.clarity.models import ClaritySurvey
+from tequio.consultations.clarity.vocab import Quality, Rating
+from tequio.kit.share import whole_percent
+from tequio.kit.suppression import round_count
+from tequio.kit.urn import parse
+from tequio.record import queries as record
+from tequio.record.queries import Resolved
+from tequio.web.counters import hash_text
+
+
+@dataclass(frozen=True)
+class Quarter:
+    """Three months: their readers, and how many of a hundred said yes to all three questions."""
+
+    year: int
+    number: int
+    readers: int
+    percent: int | None
+
+
+def all_surveys() -> QuerySet[ClaritySurvey]:
+    """Return every survey: each is public from its first day."""
+    return ClaritySurvey.objects.select_related("jurisdiction", "institution__jurisdiction")
+
+
+def tell_count(survey: ClaritySurvey, name: str) -> int | None:
+    """Return one of its sums as it may be told: rounded, and None if it is small."""
+    return round_count(survey.told.get(name, 0), hash_text(survey.urn), name)
+
+
+def tell_indicator(survey: ClaritySurvey, quality: Quality) -> int | None:
+    """Return how many of a hundred readers said yes to one question."""
+    return _take_percent(tell_count(survey, f"{quality}:{Rating.YES}"), survey.readers)
+
+
+def list_quarters(survey: ClaritySurvey) -> list[Quarter]:
+    """Return the quarters that had enough readers, in order."""
+    found = []
+    for when in sorted(name.removeprefix("quarter:") for name in survey.told if name.startswith("quarter:")):
+        if readers := tell_count(survey, f"quarter:{when}"):
+            year, number = map(int, when.split("-"))
+            found.append(Quarter(year, number, readers, _take_percent(tell_count(survey, f"plain:{when}"), readers)))
+    return found
+
+
+def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
+    """Say what surveys some urns name."""
+    ids = [parse(name).id for name in urns if name.startswith(record.urn("clarity-survey", ""))]
+    found = all_surveys().filter(public_id__in=ids)
+    return {
+        one.urn: Resolved(one.title, one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
+        for one in found
+    }
+
+
+def _take_percent(part: int | None, whole: int) -> int | None:
+    return None if part is None or not whole else whole_percent(Fraction(min(part, whole), whole))

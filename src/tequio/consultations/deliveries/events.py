@@ -1,0 +1,62 @@
+"""What is stated of deliveries. Nothing here names one of them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Shown
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProgrammePublished(Fact):
+    """Beneficiaries may confirm the deliveries of a programme until a day. `title` and `support` are SHA-256."""
+
+    name = "consultations.programme-published"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s asks the beneficiaries of %(institution)s to confirm its deliveries until %(closes_on)s.")
+    shown = (
+        Shown(
+            "programmes",
+            is_listed=True,
+            says={"closes_on": "closes_on"},
+            cites={"title": "title", "support": "support"},
+        ),
+    )
+
+    institution: str
+    title: str
+    support: str
+    closes_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeliveriesStated(Fact):
+    """How many deliveries the institution says that it made, in all."""
+
+    name = "consultations.deliveries-stated"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s stated %(deliveries)s deliveries of a programme, in all.")
+    shown = (Shown("programmes", says={"deliveries": "deliveries"}),)
+
+    deliveries: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeliveryConfirmed(Trace):
+    """Somebody answered about a delivery; neither which nor what is noted."""
+
+    name = "consultations.delivery-confirmed"
+    sentence = _("%(actor)s answered about a delivery.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class DeliveriesErased(Trace):
+    """The folios, codes and comments of a programme ran out of their time."""
+
+    name = "consultations.deliveries-erased"
+    sentence = _("%(actor)s erased the folios and comments of a programme.")

@@ -1,0 +1,55 @@
+"""The programmes whose beneficiaries are asked, with their sums."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.consultations.deliveries import queries
+from tequio.consultations.deliveries.vocab import Outcome
+from tequio.people.policies import can_act_in
+from tequio.web.lists import API, DATA, FILES, PAGE, Column, ForPrograms, Order, PublicList, Urn
+from tequio.web.ways import Way
+
+
+def _outcome_column(outcome: Outcome) -> Column:
+    return Column(
+        outcome.value,
+        outcome.label,
+        int | None,
+        lambda one: queries.tell_outcome(one, outcome),
+        meaning=_("Deliveries with this answer; rounded, and empty where they are few"),
+        where=DATA | PAGE if outcome == Outcome.WHOLE else DATA,
+    )
+
+
+PROGRAMMES = PublicList(
+    name="programmes",
+    route="entregas",
+    title=_("Deliveries of support"),
+    lede=_(
+        "Whether the support that institutions say they delivered arrived, by the word of those who should have it."
+    ),
+    empty=_("Programmes whose beneficiaries are asked will be here, in sums only."),
+    rows=queries.all_programmes,
+    columns=(
+        Column("programme", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
+        Column("title", _("Programme and round")),
+        Column("institution", _("Institution"), value=lambda one: one.institution.name, where=PAGE | FILES),
+        Column("institution", _("Institution (urn)"), value=lambda one: one.institution.urn, where=API),
+        Column("support", _("What each person should have received"), where=DATA),
+        Column("deliveries", _("Deliveries stated"), int, lambda one: one.deliveries_stated),
+        Column("answered", _("Answers counted"), int),
+        *map(_outcome_column, Outcome),
+        Column("closes_on", _("Last day to answer"), date),
+    ),
+    url=lambda one: one.get_absolute_url(),
+    searched=("title", "support", "institution__name", "institution__short_name"),
+    orders=(Order(_("The newest first"), ("-closes_on", "-pk")), Order(_("By title"), ("title", "pk"), "title")),
+    buttons=(
+        Way(_("Say whether I received mine"), "consultations:confirm_delivery"),
+        Way(_("Add a programme"), "consultations:add_programme", can_act_in),
+    ),
+    programs=ForPrograms("programme", "A round of support, and what its beneficiaries say in sum."),
+)

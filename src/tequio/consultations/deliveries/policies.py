@@ -1,0 +1,30 @@
+"""Who may ask beneficiaries, answer, and read what they add."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.consultations.deliveries.models import Programme
+from tequio.kit.actor import Actor, System
+from tequio.kit.policy import YES, Decision, no
+from tequio.people.policies import can_act_for
+
+
+def can_keep_programme(actor: Actor, programme: Programme) -> Decision:
+    """Change it, add deliveries, take their codes and read comments: its institution and the coordination."""
+    allowed = can_act_for(actor, programme.institution)
+    if allowed and programme.is_erased:
+        return no(_("Its folios and comments were erased: only its sums stay."))
+    return allowed
+
+
+def can_confirm_delivery(actor: Actor, programme: Programme, *, on: date) -> Decision:
+    """Answer: whoever holds a code, until the last day."""
+    return YES if on <= programme.closes_on else no(_("The time to answer about this delivery is over."))
+
+
+def can_erase_deliveries(actor: Actor, programme: Programme, *, on: date) -> Decision:
+    """Erase folios and comments: the site itself, when their day has come."""
+    return YES if isinstance(actor, System) and on >= programme.erased_on else no(_("They are still kept."))

@@ -1,0 +1,48 @@
+"""Programmes and their sums; and the delivery that a code names."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from django.db.models import QuerySet
+
+from tequio.consultations.deliveries.models import Delivery, Programme
+from tequio.consultations.deliveries.vocab import Outcome
+from tequio.kit.suppression import round_count
+from tequio.kit.urn import parse
+from tequio.people.models import Jurisdiction
+from tequio.record import queries as record
+from tequio.record.queries import Resolved
+from tequio.web.counters import hash_text
+
+_MISREAD = str.maketrans("oil", "011")  # as Crockford's base32 reads them
+
+
+def all_programmes() -> QuerySet[Programme]:
+    """Return every programme: each is public from its first day."""
+    return Programme.objects.select_related("jurisdiction", "institution__jurisdiction")
+
+
+def tell_outcome(programme: Programme, outcome: Outcome) -> int | None:
+    """Return how many deliveries had an outcome, as everybody may know, its institution too: rounded, None if few."""
+    return round_count(programme.told.get(outcome, 0), hash_text(programme.urn), outcome)
+
+
+def delivery_by_code(place: Jurisdiction, typed: str) -> Delivery | None:
+    """Return the delivery of a code, in whatever case and with whatever between its characters."""
+    code = "".join(filter(str.isalnum, typed.lower())).translate(_MISREAD)
+    return (
+        Delivery.objects.select_related("programme__jurisdiction")
+        .filter(programme__jurisdiction=place, code=code)
+        .first()
+    )
+
+
+def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
+    """Say what programmes some urns name."""
+    ids = [parse(name).id for name in urns if name.startswith(record.urn("programme", ""))]
+    found = all_programmes().filter(public_id__in=ids)
+    return {
+        one.urn: Resolved(one.title, one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
+        for one in found
+    }

@@ -1,0 +1,11 @@
+"""How the demo tells consultations: the sum of what each subject tells."""
+
+from __future__ import annotations
+
+from tequio.consultations.clarity import demo as clarity
+from tequio.consultations.deliveries import demo as deliveries
+
+TELLERS = {
+    **clarity.TELLERS,
+    **deliveries.TELLERS,
+}

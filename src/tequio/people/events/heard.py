@@ -1,0 +1,35 @@
+"""What is stated of the populations that consultations speak for."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact
+from tequio.kit.shown import Shown
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class PopulationPublished(Fact):
+    """The figures against which who was heard is held are public, or say something else. Each text is a SHA-256."""
+
+    name = "people.population-published"
+    topic = Topic.RULES
+    sentence = _("%(actor)s published the figures of %(population)s: %(total)s people.")
+    shown = (
+        Shown(
+            "populations",
+            key={"urn": "population"},
+            is_listed=True,
+            says={"total": "total"},
+            cites={"name": "title", "source": "source", "counts": "counts"},
+        ),
+    )
+
+    population: str
+    total: int
+    title: str
+    source: str
+    counts: str

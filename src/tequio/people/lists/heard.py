@@ -1,0 +1,55 @@
+"""The populations that consultations speak for."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.people import policies
+from tequio.people.models import Population
+from tequio.people.queries import label_codes
+from tequio.people.vocab import Trait
+from tequio.web.lists import API, FILES, PAGE, Column, ForPrograms, PublicList, Urn
+from tequio.web.ways import Way
+
+
+def _list_parts(population: Population) -> list[str]:
+    return [
+        f"{trait.label}: "
+        + "; ".join(f"{label} {counts[code]:,}" for code, label in label_codes(trait, counts).items() if code in counts)
+        for trait in Trait
+        if (counts := population.counts.get(trait))
+    ]
+
+
+def _write_parts(population: Population) -> str:
+    parts = sorted(population.counts.items())
+    return "\n".join(f"{trait}: {code}: {people}" for trait, counts in parts for code, people in sorted(counts.items()))
+
+
+POPULATIONS = PublicList(
+    name="populations",
+    route="poblaciones",
+    title=_("Populations"),
+    lede=_(
+        "Consultations and gatherings hold who took part against these figures: the first, unless they name another."
+    ),
+    empty=_("The coordination publishes here how many people live in this place, with the source."),
+    rows=lambda: Population.objects.select_related("jurisdiction"),
+    columns=(
+        Column("population", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
+        Column("name", _("Who they are")),
+        Column("total", _("People in all"), int, cell=lambda one: f"{one.total:,}"),
+        Column("counts", _("How they divide"), cell=_list_parts, where=PAGE),
+        Column("counts", _("Each part on a line: trait, code, people"), value=_write_parts, where=FILES),
+        Column("counts", _("People by trait and code"), dict[str, dict[str, int]], where=API),
+        Column("source", _("Source")),
+    ),
+    buttons=(Way(_("Add a population"), "people:add_population", policies.can_keep_populations),),
+    verbs=(Way(_("Correct it"), "people:edit_population", policies.can_keep_populations),),
+    programs=ForPrograms(
+        "population",
+        "The people for whom a consultation speaks, in figures.",
+        chain=lambda one: one.jurisdiction.urn,
+        page=lambda one: one.get_absolute_url(),
+    ),
+)

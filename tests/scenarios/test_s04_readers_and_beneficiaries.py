@@ -1,0 +1,42 @@
+"""S04, step 6, in a browser: a reader rates a text inside another site, and a beneficiary confirms a delivery."""
+
+from __future__ import annotations
+
+import pytest
+
+from tequio.consultations.tests import worlds_sums
+from tequio.kit import clock
+from tequio.people.tests import worlds
+from tests.browser import axe, overflow
+
+pytest_plugins = ("tests.browser", "tests.flush")
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+
+
+def test_the_code_that_is_offered_works_in_another_site(transactional_db, at, visit, both_widths):
+    survey = worlds_sums.rated_survey(worlds.nuevo_leon(at), at, readers=9)
+    page = visit(survey.get_absolute_url(), look=both_widths)
+    assert (axe(page), overflow(page)) == ([], 0)
+    code = page.input_value("#code")
+    theirs = "http://localhost:1999/congreso"  # answered by the browser itself
+    page.route(theirs, lambda route: route.fulfill(body=f"<h1>Congreso</h1>{code}", content_type="text/html"))
+    page.goto(theirs)
+    page.set_default_timeout(20000)
+    frame = page.frame_locator("iframe")
+    for question in ("¿Es claro?", "¿Es sencillo?", "¿Es directo?"):
+        frame.get_by_role("group", name=question).get_by_label("Sí").check()
+    frame.get_by_role("button", name="Enviar").click()
+    frame.get_by_text("Gracias").wait_for()
+    survey.refresh_from_db()
+    assert survey.readers == 10
+
+
+def test_a_beneficiary_follows_the_link_of_the_receipt(transactional_db, visit, both_widths):
+    at = clock.now()
+    programme = worlds_sums.confirmed_programme(worlds.nuevo_leon(at), at, answers=["whole"] * 9)
+    page = visit(f"/nl/entregas/confirmar/?codigo={programme.deliveries.last().printed_code}", look=both_widths)
+    page.get_by_label("Sí, completo").check()
+    page.get_by_role("button", name="Enviar").click()
+    page.get_by_text("Gracias").wait_for()
+    assert "83" in page.locator(".figure", has_text="Tasa de respuesta").inner_text()
+    assert (axe(page), overflow(page)) == ([], 0)
