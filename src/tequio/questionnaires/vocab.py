@@ -53,7 +53,7 @@ WHOLE_FIELDS = 4000  # in a form on one page: Django takes 5,000 in a request
 DEFAULT_MOST_PER_HOUR = 300  # responses that one address begins to one questionnaire: a full town hall
 MOST_OF_BROWSER = 10  # of those, from one browser that is not handed to somebody else
 MOST_SAVES = 1500  # of one response in an hour
-LEAST_SECONDS = 3  # nobody reads a form and answers it in less
+LEAST_SECONDS, MOST_HASTY = 3, 5  # few people answer in less: one address that does so more often is a program
 UNDO_MINUTES = 15  # in which whoever typed a sheet in may take it back
 OWN_WORDS = 8  # two people do not write the same sentence of so many words
 

@@ -10,7 +10,7 @@ from tequio.kit import clock, secret
 from tequio.people.queries import Request
 from tequio.questionnaires import queries
 from tequio.questionnaires.models import Questionnaire, Response
-from tequio.questionnaires.vocab import LEAST_SECONDS, MOST_OF_BROWSER, MOST_SAVES, TRAP
+from tequio.questionnaires.vocab import LEAST_SECONDS, MOST_HASTY, MOST_OF_BROWSER, MOST_SAVES, TRAP
 from tequio.web import rate
 from tequio.web.counters import hash_text
 
@@ -34,16 +34,17 @@ def has_saved_enough(request: Request, response: Response) -> bool:
 
 
 def name_origin(request: Request, response: Response) -> str:
-    """Return what is alike for one browser; or for one address, of what is sent sooner than anybody could read it.
+    """Return what is alike for one browser; or for one address that keeps sending sooner than anybody can read.
 
     It is salted with a secret that is thrown away after a day: from then on nobody can tell whose it was.
     """
-    is_hasty = clock.now() - response.started_at < timedelta(seconds=LEAST_SECONDS)
-    sender = rate.visitor_key(request) if is_hasty else _name_browser(request)
-    if not sender or not response.is_personal or response.is_on_paper:
+    if not response.is_personal or response.is_on_paper:
         return ""
-    salt = cache.get_or_set(f"origins {response.version.questionnaire_id}", secret.make, rate.DAY)
-    return hash_text(f"{salt} {sender}")
+    key = response.version.questionnaire.public_id
+    is_hasty = clock.now() - response.started_at < timedelta(seconds=LEAST_SECONDS)
+    is_program = is_hasty and rate.is_spent(request, f"hasty answer {key}", most=MOST_HASTY)
+    sender = rate.visitor_key(request) if is_program else _name_browser(request)
+    return hash_text(f"{cache.get_or_set(f'origins {key}', secret.make, rate.DAY)} {sender}") if sender else ""
 
 
 def _name_browser(request: Request) -> str:
