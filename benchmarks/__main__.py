@@ -11,6 +11,7 @@
    data engine with 100 MB (tables.py), its commands as people type them (typed.py), the catalogue (catalogue.py)
    with its search (datasets.py), its harvests (harvesting.py), its layers (layers.py) and its tiles (tiles.py);
    a matrix of 2,000 and of 20,000 points, its files and its workbook that comes back (matrix.py).
+4. A flood on an open survey, and honest people meanwhile (flood.py).
 
 Ends with 1 if a bound is broken.
 """
@@ -34,6 +35,7 @@ from benchmarks import (
     catalogue,
     datasets,
     desk,
+    flood,
     harvesting,
     importing,
     layers,
@@ -63,6 +65,7 @@ OTHERS = {
     "layers": layers,
     "tiles": tiles,
     "matrix": matrix,
+    "flood": flood,
 }
 SLOWER = 1.5
 LEAST = {"anew": 0.016, "remembered": 0.02, "held": 0.10}

@@ -17,7 +17,8 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     said = {"need": "water", "trust": 4, "order": ["bus", "water", "parks"], "state": ["water:bad"], "age": 34}
     worlds_results.crowd(counted, at, [said] * 15, channel="paper", sex="women")
     world.counted_survey = counted.questionnaire
-    world.paper_sheet = answering.type_sheet(answering.open_survey(world, at), world, at, park="yes")
+    world.open_survey = answering.open_survey(world, at, naming="optional", asks_profile=True)
+    world.paper_sheet = answering.type_sheet(world.open_survey, world, at, park="yes")
     world.survey_draft = worlds.questionnaire(world, at, title="Un borrador")
     version = world.survey_draft.versions.get()
     world.section_key = version.sections.first().pk
