@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from threading import Thread
+
 import pytest
 
 from tequio.consultations.tests import worlds_sums
@@ -13,14 +17,22 @@ pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def test_the_code_that_is_offered_works_in_another_site(transactional_db, at, visit, both_widths):
+@pytest.fixture
+def other_site(tmp_path):
+    """The address of a server that is not ours, and gives what stands in the test's folder."""
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=tmp_path)) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}/"
+        server.shutdown()
+
+
+def test_the_code_that_is_offered_works_in_another_site(transactional_db, at, visit, both_widths, tmp_path, other_site):
     survey = worlds_sums.rated_survey(worlds.nuevo_leon(at), at, readers=9)
     page = visit(survey.get_absolute_url(), look=both_widths)
     assert (axe(page), overflow(page)) == ([], 0)
     code = page.input_value("#code")
-    theirs = "http://localhost:1999/congreso"  # answered by the browser itself
-    page.route(theirs, lambda route: route.fulfill(body=f"<h1>Congreso</h1>{code}", content_type="text/html"))
-    page.goto(theirs)
+    (tmp_path / "index.html").write_text(f"<h1>Congreso</h1>{code}")
+    page.goto(other_site)
     page.set_default_timeout(20000)
     frame = page.frame_locator("iframe")
     for question in ("¿Es claro?", "¿Es sencillo?", "¿Es directo?"):

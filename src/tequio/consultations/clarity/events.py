@@ -18,7 +18,7 @@ class ClaritySurveyPublished(Fact):
     name = "consultations.clarity-survey-published"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s published or changed a survey of plain language of %(institution)s.")
-    shown = (Shown("clarity-surveys", is_listed=True, says={"is_open": "is_open"}, cites={"title": "title"}),)
+    shown = (Shown("ratings", is_listed=True, says={"is_open": "is_open"}, cites={"title": "title"}),)
 
     institution: str
     title: str

@@ -48,5 +48,5 @@ CLARITY_SURVEYS = PublicList(
         Order(_("By institution"), ("institution__name", "title"), "institution"),
     ),
     buttons=(Way(_("Open a survey"), "consultations:add_clarity", can_act_in),),
-    programs=ForPrograms("clarity survey", "What readers say of the language of one text.", many="clarity-surveys"),
+    programs=ForPrograms("rating", "What readers say of the language of one text.", many="ratings"),
 )

@@ -45,7 +45,13 @@ POPULATIONS = PublicList(
         Column("source", _("Source")),
     ),
     buttons=(Way(_("Add a population"), "people:add_population", policies.can_keep_populations),),
-    verbs=(Way(_("Correct it"), "people:edit_population", policies.can_keep_populations),),
+    verbs=(
+        Way(
+            _("Correct it"),
+            "people:edit_population",
+            lambda actor, one: policies.can_keep_populations(actor, one.jurisdiction),
+        ),
+    ),
     programs=ForPrograms(
         "population",
         "The people for whom a consultation speaks, in figures.",
