@@ -15,7 +15,6 @@ from tequio.kit.finding import Document, Source
 from tequio.kit.part import Part, parts
 from tequio.kit.urn import parse
 from tequio.questionnaires import queries
-from tequio.questionnaires.exchange import slots as exchange
 from tequio.questionnaires.exports import ANSWER_FIELDS, read_answers
 from tequio.questionnaires.keeping import slots as keeping
 from tequio.questionnaires.lists import QUESTIONNAIRES
@@ -48,7 +47,6 @@ def fill() -> None:
     open_tables.add(lambda: [QUESTIONNAIRES.open_table(part=PART.code), answers])
     keeping.fill()
     results.fill()
-    exchange.fill()
 
 
 def findable_questionnaires() -> Source:
