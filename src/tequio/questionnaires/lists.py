@@ -85,6 +85,9 @@ QUESTIONNAIRES = PublicList(
     searched=("title",),
     search_word="q",
     orders=(Order("", ("title",)),),
-    buttons=(Way(_("Write a questionnaire"), "questionnaires:create", policies.can_manage_questionnaires),),
+    buttons=(
+        Way(_("Write a questionnaire"), "questionnaires:create", policies.can_manage_questionnaires),
+        Way(_("Bring an XLSForm"), "questionnaires:bring_xlsform", policies.can_manage_questionnaires),
+    ),
     programs=ForPrograms("questionnaire", "A set of typed questions.", rows=_with_versions),
 )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from datetime import datetime, timedelta
 from decimal import Decimal
 
 from django.db import models
@@ -290,6 +291,12 @@ class Response(Profile):
     def needs_name(self) -> bool:
         """Whether it cannot be sent without a name; needs its questionnaire at hand."""
         return self.is_personal and not self.is_on_paper and self.version.questionnaire.naming == Naming.NAMED
+
+    @property
+    def kept_until(self) -> datetime | None:
+        """When a person's sent answers are due to be erased; needs the questionnaire at hand."""
+        days = self.version.questionnaire.retention_days
+        return self.submitted_at + timedelta(days=days) if days and self.submitted_at else None
 
     def question_text(self, question: Question) -> str:
         """Return a question's words with its placeholders filled; what nobody bound stays as it is written."""

@@ -65,6 +65,11 @@ def with_counts(found: QuerySet[Questionnaire]) -> QuerySet[Questionnaire]:
     )
 
 
+def count_merged(questionnaire: Questionnaire) -> int:
+    """Count the duplicates that were merged; everybody may know, so that no answer is dropped unseen."""
+    return Response.objects.filter(version__questionnaire=questionnaire, merged_into__isnull=False).count()
+
+
 def versions_of(questionnaire: Questionnaire) -> list[Version]:
     """Return all versions, the newest first."""
     return list(questionnaire.versions.order_by("-number"))

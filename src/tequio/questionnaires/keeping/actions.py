@@ -3,22 +3,33 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from django.db import transaction
 from django.db.models import Max
 from django.utils.translation import gettext_lazy as _
 
+from tequio.files import actions as files
+from tequio.files.models import File
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.questionnaires.keeping import policies, queries
-from tequio.questionnaires.keeping.events import ResponsesMerged, ResponsesParted, ResponsesToldApart
-from tequio.questionnaires.keeping.vocab import BATCH, Sign
-from tequio.questionnaires.models import Questionnaire, Response
+from tequio.questionnaires.keeping.events import (
+    PurgeAnnounced,
+    ResponsesErased,
+    ResponsesMerged,
+    ResponsesParted,
+    ResponsesToldApart,
+)
+from tequio.questionnaires.keeping.models import PurgeNotice
+from tequio.questionnaires.keeping.vocab import BATCH, WARNING_DAYS, Sign
+from tequio.questionnaires.models import Answer, Questionnaire, Response
+from tequio.questionnaires.results import actions as results
 from tequio.record.actions import audit, record
 
 _CHANGED = _("These answers changed meanwhile: look at them again.")
+_PERSONAL = ("name", "sector", "sex", "municipality", "groups", "language", "fingerprint", "sha256")
 
 
 @transaction.atomic
@@ -63,6 +74,7 @@ def part_responses(*, questionnaire: Questionnaire, responses: Iterable[Response
     questionnaire = _hold_questionnaire(questionnaire.pk)
     require(policies.can_merge_responses(actor, questionnaire))
     merged = queries.sent_to(questionnaire).filter(merged_into__isnull=False)
+    results.keep_results(questionnaire=questionnaire, actor=actor, at=at)
     count = sum(
         merged.filter(pk__in=some, erased_at=None).update(merged_into=None, merge_number=None, merged_at=None)
         for some in _cut_batches([one.pk for one in responses])
@@ -87,9 +99,60 @@ def tell_apart(
     audit(trace, actor=actor, at=at)
 
 
+@transaction.atomic
+def announce_purge(*, questionnaire: Questionnaire, actor: Actor, at: datetime) -> PurgeNotice | None:
+    """Warn that answers are about to be erased, WARNING_DAYS ahead; return the warning, None while nothing is near."""
+    questionnaire = _hold_questionnaire(questionnaire.pk)
+    require(policies.can_purge_responses(actor))
+    ahead = questionnaire.jurisdiction.day_of(at) + timedelta(days=WARNING_DAYS)
+    notice, is_near = queries.notice_of(questionnaire), queries.responses_due(questionnaire, ahead).exists()
+    if is_near and notice:
+        return notice
+    removed, _by_model = PurgeNotice.objects.filter(questionnaire=questionnaire).delete()
+    if not (is_near or removed):
+        return None
+    days = questionnaire.retention_days or 0
+    notice = PurgeNotice.objects.create(questionnaire=questionnaire, days=days, starts_on=ahead) if is_near else None
+    audit(
+        PurgeAnnounced(**_name_questionnaire(questionnaire), starts_on=str(ahead) if is_near else ""),
+        actor=actor,
+        at=at,
+    )
+    return notice
+
+
+@transaction.atomic
+def erase_responses(*, questionnaire: Questionnaire, actor: Actor, at: datetime) -> int:
+    """Erase one batch of what people answered, once its retention and its warning are over; return how many.
+
+    Their sums are kept first. Of a sent response an empty row stays, to be counted; of a draft, nothing.
+    """
+    questionnaire = _hold_questionnaire(questionnaire.pk)
+    require(policies.can_purge_responses(actor))
+    notice, today = queries.notice_of(questionnaire), questionnaire.jurisdiction.day_of(at)
+    if notice is None or today < notice.starts_on:
+        return 0
+    due = queries.responses_due(questionnaire, today).select_for_update(of=("self",)).order_by("pk")
+    keys = list(due.values_list("pk", flat=True)[:BATCH])
+    if not keys:
+        return 0
+    leaving = Response.objects.filter(pk__in=keys)
+    results.keep_results(questionnaire=questionnaire, leaving=leaving.only_submitted(), actor=actor, at=at)
+    answers = Answer.objects.filter(response__in=keys)
+    handed_in = list(File.objects.filter(pk__in=answers.values("file")))
+    answers.delete()
+    for file in handed_in:
+        files.forget_file(file=file, tenant=questionnaire.jurisdiction.urn, actor=actor, at=at)
+    leaving.filter(submitted_at=None).delete()
+    sent = leaving.update(**dict.fromkeys(_PERSONAL, ""), token_hash=None, erased_at=at)
+    audit(ResponsesErased(**_name_questionnaire(questionnaire), sent=sent, drafts=len(keys) - sent), actor=actor, at=at)
+    return len(keys)
+
+
 def _merge_groups(
     questionnaire: Questionnaire, groups: Mapping[int, Sequence[int]], *, actor: Actor, at: datetime
 ) -> int:
+    results.keep_results(questionnaire=questionnaire, actor=actor, at=at)
     sent = queries.sent_to(questionnaire)
     number = (sent.aggregate(last=Max("merge_number"))["last"] or 0) + 1
     count = sum(

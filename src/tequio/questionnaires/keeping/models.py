@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date, timedelta
+
 from django.db import models
 
 from tequio.questionnaires.models import Questionnaire
@@ -17,3 +19,8 @@ class PurgeNotice(models.Model):
 
     def __str__(self) -> str:
         return f"{self.questionnaire} {self.starts_on}"
+
+    @property
+    def last_day(self) -> date:
+        """The last day on which all is still there."""
+        return self.starts_on - timedelta(days=1)

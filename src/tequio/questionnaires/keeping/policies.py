@@ -12,7 +12,7 @@ from tequio.questionnaires.vocab import Audience
 
 
 def can_merge_responses(actor: Actor, questionnaire: Questionnaire) -> Decision:
-    """Merge duplicates and undo that: coordination. What asks institutions one by one may ask twice, and judges itself."""
+    """Merge duplicates and undo that: coordination. A room that asks institutions does so by itself."""
     may = can_manage_questionnaires(actor, questionnaire.jurisdiction_id)
     if may and questionnaire.audience == Audience.ASKED and not isinstance(actor, System):
         return no(_("Each institution was asked for these answers: review them where they were asked for."))

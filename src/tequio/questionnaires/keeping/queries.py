@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -9,13 +10,14 @@ from datetime import date, datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from django.db.models import Count, Exists, Max, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, F, Max, OuterRef, Q, QuerySet
 
+from tequio.kit.ids import PUBLIC_ID
 from tequio.kit.text import fold
 from tequio.kit.words import split_words
 from tequio.questionnaires import queries
 from tequio.questionnaires.keeping.models import PurgeNotice
-from tequio.questionnaires.keeping.vocab import SIDE_BY_SIDE, Sign, Sort
+from tequio.questionnaires.keeping.vocab import BATCH, SIDE_BY_SIDE, Sign, Sort
 from tequio.questionnaires.models import Answer, Questionnaire, Response, ResponseQuerySet
 from tequio.questionnaires.vocab import Audience, Channel, ResponseState
 
@@ -23,6 +25,7 @@ _ACCENTED = str.maketrans(
     {"a": "[aáÁ]", "e": "[eéÉ]", "i": "[iíÍ]", "o": "[oóÓ]", "u": "[uúüÚÜ]", "n": "[nñÑ]", "ñ": "[nñÑ]"}
 )
 _MOST_WORDS = 6
+_SIGNS = (Sign.INSTITUTION, Sign.FINGERPRINT, Sign.NAME)
 _SORTS = {
     Sort.PAPER.value: Q(merged_into=None, channel=Channel.PAPER),
     Sort.WEB.value: Q(merged_into=None, channel=Channel.WEB),
@@ -46,6 +49,11 @@ class Comparison:
     group: Group
     responses: list[Response]
     lines: list[tuple[str, list[str], bool]]
+
+    @property
+    def unseen(self) -> int:
+        """How many more the group has."""
+        return len(self.group.keys) - len(self.responses)
 
 
 def sent_to(questionnaire: Questionnaire) -> ResponseQuerySet:
@@ -74,7 +82,7 @@ def search_received(questionnaire: Questionnaire, words: str = "", sort: str = "
     return found.select_related("institution__jurisdiction", "merged_into").order_by("-submitted_at", "-pk")
 
 
-def find_groups(questionnaire: Questionnaire, signs: Iterable[Sign] = tuple(Sign)) -> list[Group]:
+def find_groups(questionnaire: Questionnaire, signs: Iterable[Sign] = _SIGNS) -> list[Group]:
     """Return the suspected duplicates, the largest groups first. A response stands in one group, by its surest sign."""
     if questionnaire.audience == Audience.ASKED:
         return []
@@ -104,6 +112,30 @@ def _mark_row(sign: Sign, institution: int | None, fingerprint: str, name: str) 
     if institution:
         return institution if sign == Sign.INSTITUTION else None
     return (fingerprint if sign == Sign.FINGERPRINT else fold(name) if sign == Sign.NAME else "") or None
+
+
+def responses_named(questionnaire: Questionnaire, ids: Sequence[str]) -> QuerySet[Response]:
+    """Return the responses of some public ids that can still be read, the oldest first."""
+    wanted = [one for one in ids[:BATCH] if re.fullmatch(PUBLIC_ID, one)]
+    return sent_to(questionnaire).filter(public_id__in=wanted, erased_at=None).order_by("submitted_at", "pk")
+
+
+def bare_responses(found: QuerySet[Response]) -> list[Response]:
+    """Return responses with nothing but their keys, for an action: after a flood there are very many."""
+    return list(found.order_by().only("pk"))
+
+
+def group_chosen(questionnaire: Questionnaire, ids: Sequence[str]) -> list[Group]:
+    """Return the responses that somebody chose as one group, if there are two."""
+    keys = list(responses_named(questionnaire, ids).filter(merged_into=None).values_list("pk", flat=True))
+    return [Group(Sign.CHOSEN, keys)] if len(keys) > 1 else []
+
+
+def list_rest(questionnaire: Questionnaire, first: str) -> list[Response]:
+    """Return what shares the fingerprint of a response, beyond what a page puts side by side."""
+    head = responses_named(questionnaire, [first]).first()
+    groups = find_groups(questionnaire, [Sign.FINGERPRINT]) if head else []
+    return [Response(pk=key) for one in groups if head and one.keys[0] == head.pk for key in one.keys[SIDE_BY_SIDE:]]
 
 
 def compare_groups(groups: Sequence[Group]) -> list[Comparison]:
@@ -148,3 +180,16 @@ def responses_due(questionnaire: Questionnaire, on: date) -> ResponseQuerySet:
 def notice_of(questionnaire: Questionnaire) -> PurgeNotice | None:
     """Return the warning that was given of the present retention."""
     return PurgeNotice.objects.filter(questionnaire=questionnaire, days=questionnaire.retention_days or 0).first()
+
+
+def notices_in(jurisdiction: int) -> QuerySet[PurgeNotice]:
+    """Return the warnings that hold in a place."""
+    found = PurgeNotice.objects.filter(
+        questionnaire__jurisdiction=jurisdiction, days=F("questionnaire__retention_days")
+    )
+    return found.select_related("questionnaire__jurisdiction")
+
+
+def questionnaires_retained() -> QuerySet[Questionnaire]:
+    """Return the questionnaires that say how long answers are kept. Of the others nothing is ever erased."""
+    return Questionnaire.objects.filter(retention_days__isnull=False).select_related("jurisdiction").order_by("pk")

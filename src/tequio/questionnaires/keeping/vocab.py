@@ -12,6 +12,7 @@ class Sign(models.TextChoices):
     INSTITUTION = "institution", _("From the same institution")
     FINGERPRINT = "fingerprint", _("The same answers, seemingly from the same person")
     NAME = "name", _("With the same name")
+    CHOSEN = "chosen", _("The answers that you chose")
 
 
 class Sort(models.TextChoices):

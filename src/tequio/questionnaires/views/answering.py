@@ -36,6 +36,7 @@ def questionnaire(request: Request, public_id: str) -> HttpResponse:
         version=version,
         owner=owner,
         received=queries.responses_of(found, actor).count(),
+        merged=queries.count_merged(found),
         own=queries.response_of(found, actor),
         is_due=policies.can_answer_now(found, owner, clock.now()),
         may_start=is_started_here and policies.can_start_response(actor, found),
