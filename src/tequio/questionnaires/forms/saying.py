@@ -79,7 +79,8 @@ def fill_sentence(sentence: str, **parts: Any) -> SafeString:
 
 def quote_words(said: Said) -> SafeString:
     """Return somebody's words between quotes, with their language."""
-    return format_html('“<span lang="{}">{}</span>”', said.lang, said) if said.lang else format_html("“{}”", said)
+    marked = format_html('<span lang="{}">{}</span>', said.lang, said) if said.lang else said
+    return fill_sentence(_("“%(value)s”"), value=marked)
 
 
 def _choose_sentence(kind: str, op: str) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.questionnaires.tests import worlds, worlds_results
+from tequio.questionnaires.tests import worlds, worlds_kinds, worlds_results
 from tequio.questionnaires.tests import worlds_answering as answering
 
 
@@ -23,3 +23,5 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     version = world.survey_draft.versions.get()
     world.section_key = version.sections.first().pk
     world.question_key = version.questions.first().pk
+    branching = worlds_kinds.draft(world, at)
+    world.branching_draft, world.conditional_key = branching.questionnaire, branching.questions.get(code="why").pk

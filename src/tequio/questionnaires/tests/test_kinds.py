@@ -195,4 +195,4 @@ def test_what_coordination_writes_stays_text(world: SimpleNamespace, that_day: d
     page = client.get(reverse("questionnaires:blank", args=["nl", made.public_id])).content.decode()
 
     assert "<i>%" not in page
-    assert page.count("&lt;i&gt;%(n)s") == 14
+    assert page.partition("<main")[2].count("&lt;i&gt;%(n)s") == 14

@@ -135,7 +135,7 @@ def test_pages_and_saving_ask_as_often_however_long_the_form(
         with CaptureQueriesContext(connection) as seen:
             browser.get(address(one, "preview"), {"idioma": "en"})
             browser.get(url)
-            browser.post(url, texts)
+            browser.post(url, texts, follow=True)
         return len(seen)
 
     browser.get(address(version, "edit"))
