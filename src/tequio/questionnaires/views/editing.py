@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from functools import partial
-from itertools import count
 from typing import Any
 
 from django.contrib import messages
@@ -165,10 +164,10 @@ def change_state(request: Request, public_id: str, to: str) -> HttpResponse:
 def _describe_draft(version: Version) -> dict[str, Any]:
     """Return its sections and questions, each with its condition in words, and what each later language lacks."""
     sections = queries.sections_of(version)
-    say, numbers = quote_questions(sections).describe, count(1)
+    say = quote_questions(sections).describe
     return {
         "sections": [
-            (part, say(part.shown_if), [(one, next(numbers), say(one.shown_if)) for one in part.questions.all()])
+            (part, say(part.shown_if), [(one, say(one.shown_if)) for one in part.questions.all()])
             for part in sections
         ],
         "later_languages": [
