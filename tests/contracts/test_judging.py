@@ -13,6 +13,9 @@ import pytest
 from tequio.catalogue.inventory import policies as inventory_policies
 from tequio.catalogue.tests import worlds as datasets
 from tequio.catalogue.tests.worlds_inventory import want_data
+from tequio.consultations.proposals import policies as proposal_policies
+from tequio.consultations.selection import policies as selection_policies
+from tequio.consultations.tests import worlds_proposals
 from tequio.contributions import actions as contributions
 from tequio.contributions import policies as contribution_policies
 from tequio.evidence import policies as evidence_policies
@@ -59,6 +62,7 @@ OTHERS = {
     "plans.can_accept_dates": "asked through can_decide_move",
     "plans.can_accept_limit": "a text above the form's limit, published with its reason",
     "plans.can_confirm_document": "one's own upload, once more before it becomes a draft",
+    "consultations.can_judge_proposal": "asked through can_answer_proposal and can_score_proposal",
     "contributions.can_moderate": "hides at once what harms somebody, with a public reason; it rules on nothing",
     "gatherings.can_settle_recommendation": "reports what was done, in the name of who was asked",
     "tracking.can_judge_commitment": "asked through can_assess_commitment and can_score_evaluation",
@@ -149,10 +153,29 @@ def _want(world: SimpleNamespace, at: datetime) -> Ask:
     return lambda actor: inventory_policies.can_answer_want(actor, want)
 
 
+def _typed_proposal(world: SimpleNamespace, at: datetime) -> Ask:
+    call = worlds_proposals.open_call(world, at)
+    made = worlds_proposals.type_in(world, call, at, origin="organisation", organisation=world.institutions.culture)
+    return lambda actor: proposal_policies.can_answer_proposal(actor, made)
+
+
+def _dossier(world: SimpleNamespace, at: datetime) -> Ask:
+    """Whoever is asked has a seat."""
+    call = worlds_proposals.open_call(world, at)
+    made, token = worlds_proposals.propose(call, at, actor=world.liaison)
+    worlds_proposals.seat(world, call, at)
+    worlds_proposals.document(made, token, at)
+    return lambda actor: selection_policies.can_score_proposal(
+        actor, worlds_proposals.seat(world, call, at, seats=[actor.office]), made
+    )
+
+
 # Each rule, with the role that judges and the work of Culture's liaison that it is asked about.
 JUDGING: Mapping[str, tuple[str, Case]] = {
     "catalogue.can_answer_want": ("coordination", _want),
     "catalogue.can_review_version": ("monitoring-body", _version),
+    "consultations.can_answer_proposal": ("coordination", _typed_proposal),
+    "consultations.can_score_proposal": ("monitoring-body", _dossier),
     "contributions.can_answer": ("coordination", _question),
     "contributions.can_turn_down": ("coordination", _disagreement),
     "evidence.can_review": ("coordination", _any_piece),

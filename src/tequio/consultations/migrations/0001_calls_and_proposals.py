@@ -118,6 +118,26 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name="Committee",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("criteria", models.JSONField()),
+                ("places", models.PositiveSmallIntegerField()),
+                ("ruling", models.JSONField(blank=True, default=dict)),
+                ("seats", models.ManyToManyField(related_name="+", to="people.office")),
+                (
+                    "consultation",
+                    models.OneToOneField(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="+", to="consultations.consultation"
+                    ),
+                ),
+            ],
+        ),
+        migrations.CreateModel(
             name="Need",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
@@ -338,6 +358,19 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name="Dossier",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("statements", models.JSONField()),
+                (
+                    "proposal",
+                    models.OneToOneField(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="dossier", to="consultations.proposal"
+                    ),
+                ),
+            ],
+        ),
+        migrations.CreateModel(
             name="Quotation",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
@@ -379,6 +412,25 @@ class Migration(migrations.Migration):
                     ),
                 ),
                 ("needs", models.ManyToManyField(related_name="readings", to="consultations.need")),
+            ],
+        ),
+        migrations.CreateModel(
+            name="ScoreSheet",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("marks", models.JSONField()),
+                (
+                    "office",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="+", to="people.office"
+                    ),
+                ),
+                (
+                    "proposal",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="sheets", to="consultations.proposal"
+                    ),
+                ),
             ],
         ),
         migrations.CreateModel(
@@ -441,6 +493,10 @@ class Migration(migrations.Migration):
         migrations.AddConstraint(
             model_name="proposal",
             constraint=models.UniqueConstraint(fields=("consultation", "number"), name="consultations_proposal_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="scoresheet",
+            constraint=models.UniqueConstraint(fields=("proposal", "office"), name="consultations_sheet_once"),
         ),
         migrations.AddConstraint(
             model_name="support",

@@ -140,7 +140,7 @@ def merge_proposal(*, proposal: Proposal, kept: Proposal, actor: Actor, at: date
 
 @transaction.atomic
 def separate_proposal(*, proposal: Proposal, actor: Actor, at: datetime) -> Proposal:
-    """Undo a merging: the proposal has its own support again, and what had been merged with it. Twice changes nothing."""
+    """Undo a merging: the proposal has its own support again, and what had been merged with it."""
     proposal = _lock_proposal(proposal)
     require(policies.can_separate_proposal(actor, proposal))
     lead = proposal.merged_into

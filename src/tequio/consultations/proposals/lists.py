@@ -15,7 +15,6 @@ from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.proposals.vocab import Origin, Standing
 from tequio.contributions.vocab import RULING_WORDS, Kind, Ruling
 from tequio.kit.clock import now
-from tequio.kit.suppression import LEAST
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Link, Way
 
@@ -38,7 +37,7 @@ def say_support(proposal: Proposal) -> Any:
     if proposal.merged_into:
         return _("They count in proposal %(n)s") % {"n": proposal.merged_into.number}
     told = proposal.public_supports
-    return _("Fewer than %(least)s") % {"least": LEAST} if told is None else str(told)
+    return _("Fewer than %(least)s") % {"least": proposal.least} if told is None else str(told)
 
 
 def _show_standing(proposal: Any) -> list[Any]:
@@ -116,9 +115,7 @@ PROJECTS = replace(
     name="projects",
     route="proyectos-del-nucleo",
     title=_("Projects of the civil-society core"),
-    lede=_(
-        "The organisations of the core bring projects that solve public problems together. The secretariat answers."
-    ),
+    lede=_("Its organisations bring projects to solve public problems together, and the secretariat answers."),
     empty=_("The projects that the core brings to the secretariat in a consultation will be here, with their answers."),
     rows=lambda: queries.shown_proposals().filter(origin=Origin.CORE),
     columns=[

@@ -38,6 +38,8 @@ class Proposal(models.Model):
     # The people who support it or any that is merged into it, each once; none while it is merged itself.
     supports = models.PositiveIntegerField(default=0)
 
+    least = LEAST  # the fewest supports that are told; queries.proposals sets that of its place
+
     class Meta:
         ordering = ["number"]
         constraints = [models.UniqueConstraint(fields=["consultation", "number"], name="consultations_proposal_once")]
@@ -87,11 +89,11 @@ class Proposal(models.Model):
     @property
     def public_supports(self) -> int | None:
         """Its support, unless it is of too few people to tell, or counts in another one."""
-        return None if self.merged_into_id or 0 < self.supports < LEAST else self.supports
+        return None if self.merged_into_id or 0 < self.supports < self.least else self.supports
 
 
 class Participant(Profile):
-    """Somebody who supported or proposed in a consultation, to count who was heard. Nothing ties one to what they wrote."""
+    """Somebody who supported or proposed, to count who was heard. Nothing ties one to what they wrote."""
 
     consultation = models.ForeignKey(Consultation, on_delete=models.CASCADE, related_name="+")
     # Of whoever supports, a keyed hash of their account or browser, other in each consultation; forgotten in time.

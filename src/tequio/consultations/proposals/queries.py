@@ -6,13 +6,14 @@ from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import Case, Count, F, Prefetch, Q, QuerySet, Value, When
+from django.db.models import Case, Count, F, IntegerField, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
+from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 
 from tequio.consultations import vocab
 from tequio.consultations.models import Consultation
 from tequio.consultations.proposals.models import Participant, Proposal, Support
-from tequio.consultations.proposals.vocab import KEY_DAYS, MOST_ALIKE, Standing
+from tequio.consultations.proposals.vocab import KEY_DAYS, MOST_ALIKE, Origin, Standing
 from tequio.consultations.queries import Unanswered, public_consultations
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import Answer, Contribution
@@ -27,6 +28,7 @@ from tequio.people.models import Institution, Jurisdiction, Tenure
 from tequio.people.queries import Heard, count_heard
 from tequio.people.vocab import CIVIL_SOCIETY
 from tequio.plans.models import Commitment
+from tequio.questionnaires.models import Rules
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.web.counters import hash_text
@@ -54,7 +56,10 @@ def proposals() -> QuerySet[Any]:
         When(contribution__answered_at__isnull=False, then=Value(Standing.ANSWERED.value)),
         default=Value(Standing.WAITING.value),
     )
-    weight = Case(When(supports__range=(1, LEAST - 1), then=Value(1)), default=F("supports") + 0)
+    ruled = Rules.objects.filter(jurisdiction=OuterRef("consultation__jurisdiction")).values("least")
+    least = Coalesce(Subquery(ruled), LEAST, output_field=IntegerField())
+    few = When(supports__gt=0, supports__lt=F("least"), then=Value(1))
+    weight = Case(few, default=F("supports"), output_field=IntegerField())
     found = Proposal.objects.filter(_PUBLIC).select_related(
         "consultation__jurisdiction",
         "contribution",
@@ -64,7 +69,7 @@ def proposals() -> QuerySet[Any]:
         "merged_with",
         "merged_into",
     )
-    return found.annotate(standing=standing, weight=weight)
+    return found.annotate(standing=standing, least=least).annotate(weight=weight)
 
 
 def answered_proposals() -> QuerySet[Any]:
@@ -158,9 +163,10 @@ def public_gatherings(place: Jurisdiction) -> QuerySet[Gathering]:
 
 
 def core_members(place: Jurisdiction, on: date) -> QuerySet[Institution]:
-    """Return the civil-society core of a place: the organisations that hold an office of civil society there."""
+    """Return the civil-society core of a place: who holds an office of civil society there, or brought a project."""
     held = Tenure.objects.in_force(on=on).filter(office__role=CIVIL_SOCIETY).values("office__institution")
-    return Institution.objects.listed().filter(jurisdiction=place, pk__in=held).order_by("name")
+    brought = Proposal.objects.filter(_SHOWN, origin=Origin.CORE).values("organisation")
+    return Institution.objects.listed().filter(Q(pk__in=held) | Q(pk__in=brought), jurisdiction=place).order_by("name")
 
 
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:

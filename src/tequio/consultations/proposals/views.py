@@ -25,7 +25,6 @@ from tequio.contributions.policies import can_moderate
 from tequio.kit import secret
 from tequio.kit.clock import now
 from tequio.kit.policy import require
-from tequio.kit.suppression import LEAST
 from tequio.kit.text import tidy
 from tequio.people.queries import Officer, Request, account_of
 from tequio.record import queries as record
@@ -191,7 +190,7 @@ def _draw_proposal(request: Request, proposal: Proposal, form: forms.SupportForm
         merged=queries.proposals().filter(merged_into=proposal),
         is_mine=is_mine,
         form=form,
-        limits={"least": LEAST, "days": KEY_DAYS, "most": contributions.rules_of(call.jurisdiction).most_per_hour},
+        limits={"days": KEY_DAYS, "most": contributions.rules_of(call.jurisdiction).most_per_hour},
         ways=[one for answer in queries.proposal_pages.ask(proposal, actor) for one in answer],
         talk_url=thread_url(request.jurisdiction, proposal.urn),
         may_support=policies.can_support_proposal(actor, lead, now(), is_given=not is_mine),

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from tequio.contributions.vocab import Channel
 
@@ -33,7 +32,7 @@ class Standing(models.TextChoices):
 
     WAITING = "waiting", _("Without an answer")
     ANSWERED = "answered", _("With an answer")
-    COMMITTED = "committed", pgettext_lazy("a proposal", "It became a commitment")
+    COMMITTED = "committed", _("It became a commitment")
 
 
 LONGEST_TITLE = 140

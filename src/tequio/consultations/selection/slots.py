@@ -1,7 +1,92 @@
-"""What this subject says in the pages of others."""
+"""What selection committees say in the pages of others."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from tequio.consultations import queries as calls
+from tequio.consultations.models import Consultation
+from tequio.consultations.proposals import queries as proposals
+from tequio.consultations.proposals.models import Proposal
+from tequio.consultations.queries import PagePart
+from tequio.consultations.selection import actions, policies, queries
+from tequio.consultations.selection.lists import RANKING
+from tequio.contributions import queries as contributions
+from tequio.contributions.models import Contribution
+from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.dictionary import dictionaries
+from tequio.kit.duty import Duty
+from tequio.people import queries as people
+from tequio.people.queries import Officer, Visitor
+from tequio.record import queries as record
+from tequio.web.lists import describe_columns
+from tequio.web.ways import Link
 
 
 def fill() -> None:
     """Speak in the slots below."""
+    record.resolvers.add(queries.resolve_urns)
+    calls.page_parts.add(show_committee)
+    proposals.proposal_pages.add(lead_to_dossier)
+    contributions.author_pages.add(offer_dossier)
+    contributions.erasers.add(erase_dossier)
+    people.duties.add(list_scores_owed)
+    dictionaries.add(lambda: describe_columns(RANKING, "dictamen.csv"))
+
+
+def show_committee(call: Consultation, actor: Actor, _at: datetime) -> list[PagePart]:
+    """Lead from a consultation to its committee, and its coordination to seating one."""
+    committee = queries.committee_of(call)
+    if committee is None and not policies.can_seat_committee(actor, call, None):
+        return []
+    return [PagePart("consultations/selection/_in_call.html", {"committee": committee})]
+
+
+def lead_to_dossier(proposal: Proposal, _actor: Actor) -> list[Link]:
+    """Lead from a proposal to its dossier, and to what the committee ruled of it."""
+    committee = queries.committee_of(proposal.consultation)
+    if committee is None or not proposal.is_shown:
+        return []
+    url = reverse("consultations:dossier", args=[proposal.consultation.jurisdiction.slug, proposal.public_id])
+    dossier = Link(_("Its dossier for the selection committee"), url)
+    row = next((one for one in committee.ruling.get("ranking", ()) if one["proposal"] == proposal.urn), None)
+    if row is None:
+        return [] if committee.ruling or proposal.merged_into_id else [dossier]
+    said = _("The committee selected it.") if row["is_selected"] else _("The committee did not select it.")
+    return [Link(said, committee.get_absolute_url()), dossier]
+
+
+def offer_dossier(contribution: Contribution, token: str) -> list[Link]:
+    """Offer whoever proposed to document it, while they may."""
+    proposal = proposals.proposal_of(contribution)
+    committee = queries.committee_of(proposal.consultation) if proposal else None
+    if proposal and committee and policies.can_file_dossier(Visitor(), committee, proposal, token):
+        return [Link(_("Document it for the committee"), reverse("consultations:write_own_dossier", args=[token]))]
+    return []
+
+
+def erase_dossier(contribution: Contribution, at: datetime) -> None:
+    """Erase the dossier of a proposal whose words are being erased."""
+    if proposal := proposals.proposal_of(contribution):
+        actions.erase_dossier(proposal=proposal, actor=SYSTEM, at=at)
+
+
+def list_scores_owed(officer: Officer, _at: datetime) -> Sequence[Duty]:
+    """Say how many dossiers wait for the marks of an office, in each committee where it sits."""
+    return [
+        Duty(
+            uid=f"{record.urn('committee', key)}:score",
+            kind=_("Selection committee"),
+            what=ngettext("%(n)s proposal waits for your marks", "%(n)s proposals wait for your marks", n) % {"n": n},
+            url=reverse("consultations:committee", args=[officer.office.institution.jurisdiction.slug, key]),
+            about=title,
+            step=_("Work on it"),
+            is_awaited=True,
+        )
+        for (key, title), n in queries.count_owed(officer).items()
+    ]

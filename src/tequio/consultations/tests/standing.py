@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.consultations.tests import worlds, worlds_sums
+from tequio.consultations.tests import worlds, worlds_proposals, worlds_sums
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -14,3 +14,4 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.call = worlds.published(world, at, takes_proposals=True)
     world.clarity_survey = worlds_sums.rated_survey(world, at)
     world.programme = worlds_sums.confirmed_programme(world, at)
+    worlds_proposals.stand(world, at)
