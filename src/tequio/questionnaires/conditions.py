@@ -123,7 +123,10 @@ def tidy_tree(tree: Any) -> dict[str, Any]:
 
 def list_parts(sections: Iterable[Section]) -> list[Section | Question]:
     """Return each section followed by its questions."""
-    return [part for section in sections for part in (section, *section.questions.all())]
+    parts: list[Section | Question] = []
+    for section in sections:
+        parts += [section, *section.questions.all()]
+    return parts
 
 
 def find_fault(parts: Sequence[Section | Question]) -> Fault | None:

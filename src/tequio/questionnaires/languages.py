@@ -143,10 +143,12 @@ def pieces_of(part: Section | Question) -> Iterator[Piece]:
 def list_pieces(sections: Iterable[Section], language: str) -> list[Piece]:
     """Return all that a language needs of some sections, in order; not the words that the site has in it already."""
     is_spoken = bool(find_site_language(language))
+    parts: list[Section | Question] = []
+    for section in sections:
+        parts += [section, *section.questions.all()]
     return [
         piece
-        for section in sections
-        for part in (section, *section.questions.all())
+        for part in parts
         for piece in pieces_of(part)
         if not (is_spoken and piece.name == "options" and piece.code in list_site_options(part))
     ]

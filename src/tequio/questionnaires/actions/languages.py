@@ -38,7 +38,8 @@ def remove_language(*, version: Version, code: str, actor: Actor, at: datetime) 
     version = lock_version(version)
     require(policies.can_edit_version(actor, version))
     gone = _find_later_language(version, code)
-    version.languages = [one for one in version.languages if one != gone]
+    left = [one for one in version.languages if one != gone]
+    version.languages = left if len(left) > 1 else []  # so that the first can be said anew
     version.save(update_fields=["languages"])
     parts = conditions.list_parts(queries.sections_of(version))
     _save_translations([one for one in parts if one.translations.pop(code, None)])

@@ -96,6 +96,8 @@ def _build_value_field(question: Question) -> forms.Field:
             for row, words in question.row_labels.items()
             for code, label in choices
         ]
-    field = forms.ChoiceField(choices=[("", "–"), *choices], **said) if choices else forms.CharField(**said)
+    field: forms.Field = (
+        forms.ChoiceField(choices=[("", "–"), *choices], **said) if choices else forms.CharField(**said)
+    )
     field.is_needed = True  # type: ignore[attr-defined]
     return field

@@ -44,7 +44,13 @@ def test_every_kind_is_answered_by_keyboard_and_its_editor_reads_well(
             "where": "25.68660 -100.31610",
         }
         here, key = draft.questionnaire.get_absolute_url(), draft.questions.get(code="where").pk
-        for path in ("vista-previa/?idioma=en", f"pregunta/{key}/condicion/?pregunta=service", "traducir/en/"):
+        page = visit(f"{here}vista-previa/?idioma=en", **how)
+        assert page.locator(".asked[data-code]:visible").count() == 2
+        page.get_by_label("Yes").check()
+        page.get_by_label("Water").select_option("1")
+        assert page.locator(".asked[data-code]:visible").count() == 4
+        assert (axe(page), overflow(page)) == ([], 0)
+        for path in (f"pregunta/{key}/condicion/?pregunta=service", "traducir/en/"):
             page = visit(here + path, **how)
             assert (axe(page), overflow(page)) == ([], 0), path
         page = visit(f"{here}preguntas/{key}/", **how)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -37,19 +38,23 @@ def condition(request: Request, public_id: str, kind: str, key: int) -> HttpResp
     form = RuleForm(request.POST or None, question=earlier.question) if earlier.question else None
     if form is not None and form.is_valid():
         with form.showing_refusals():
-            join, rules = conditions.split_rules(part.shown_if)
-            rule = conditions.tidy_tree(form.cleaned_data["rule"])
-            _save_condition(request, version, part, join, rules if rule in rules else [*rules, rule])
+            _add_rule(request, version, part, form.cleaned_data["rule"])
             return redirect(request.path)
-    said = {"questionnaire": version.questionnaire, "part": part, "earlier": earlier, "form": form}
+    said: dict[str, Any] = {"questionnaire": version.questionnaire, "part": part, "earlier": earlier, "form": form}
     return page(request, "questionnaires/condition.html", **said, **_describe_rules(sections, part))
 
 
-def _describe_rules(sections: Sequence[Section], part: Section | Question) -> dict[str, object]:
+def _describe_rules(sections: Sequence[Section], part: Section | Question) -> dict[str, Any]:
     teller = quote_questions(sections)
     join, rules = conditions.split_rules(part.shown_if)
     around = teller.describe(part.section.shown_if) if isinstance(part, Question) else ""
     return {"join": join, "rules": [(_name_rule(one), teller.describe(one)) for one in rules], "around": around}
+
+
+def _add_rule(request: Request, version: Version, part: Section | Question, typed: Tree) -> None:
+    join, rules = conditions.split_rules(part.shown_if)
+    rule = conditions.tidy_tree(typed)
+    _save_condition(request, version, part, join, rules if rule in rules else [*rules, rule])
 
 
 def _change_rules(request: Request, version: Version, part: Section | Question) -> None:

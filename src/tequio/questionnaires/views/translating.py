@@ -6,7 +6,7 @@ from functools import partial
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.paginator import Paginator
+from django.core.paginator import Page, Paginator
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from tequio.kit import clock
 from tequio.people.queries import Request
 from tequio.questionnaires import actions, queries
-from tequio.questionnaires.forms.translating import LanguageForm, TranslationForm, list_originals
+from tequio.questionnaires.forms.translating import LanguageForm, Original, TranslationForm, list_originals
 from tequio.questionnaires.models import Version
 from tequio.questionnaires.views.asked import version_to_edit
 from tequio.questionnaires.views.editing import link_editor
@@ -71,13 +71,17 @@ def translate(request: Request, public_id: str, code: str) -> HttpResponse:
     if form.is_valid():
         with form.showing_refusals():
             actions.translate_version(version=version, code=code, **form.arguments, actor=request.actor, at=clock.now())
-            messages.success(request, _("Saved."))
-            onward = f"?page={shown.next_page_number()}" if "onward" in request.POST and shown.has_next() else ""
-            return redirect(
-                request.path + ("?faltan" if "faltan" in request.GET else onward or f"?page={shown.number}")
-            )
+            return _go_on_translating(request, shown)
     said = {"questionnaire": version.questionnaire, "first": version.languages[0], "language": language}
     return page(request, "questionnaires/translate.html", **said, form=form, shown=shown, lacking=len(lacking))
+
+
+def _go_on_translating(request: Request, shown: Page[Original]) -> HttpResponse:
+    messages.success(request, _("Saved."))
+    if "faltan" in request.GET:
+        return redirect(f"{request.path}?faltan")
+    is_onward = "onward" in request.POST and shown.has_next()
+    return redirect(f"{request.path}?page={shown.number + is_onward}")
 
 
 def _find_language(version: Version, code: str) -> dict[str, str]:

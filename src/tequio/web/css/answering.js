@@ -122,6 +122,7 @@
   }
 
   function hasFile(code) {
+    if (data(blocks[code], "has-file") !== null) return true;
     return all(blocks[code], "input[type=file]").some(function (field) { return field.value; });
   }
 

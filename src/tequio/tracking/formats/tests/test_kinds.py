@@ -20,6 +20,7 @@ def test_a_format_with_every_new_kind_is_filled_shown_and_exported(at: datetime,
     by, today = {"actor": world.coordination, "at": at}, world.jurisdiction.day_of(at)
     made = actions.open_format(plan=world.plan, **by)
     version = queries.visible_version(made)
+    assert version is not None
     for section in version.sections.all():
         questionnaires.remove_section(section=section, **by)
     for said in worlds_kinds.SECTIONS:
