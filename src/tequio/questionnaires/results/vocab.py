@@ -10,5 +10,5 @@ IN_WORDS = "#words"  # a location without a point
 MOST_CELLS = 500  # of one question whose values are not known beforehand
 MOST_ROWS = 24  # that its table shows
 
-AT_ONCE = 20_000  # cells of a file of answers that is written while one waits
+AT_ONCE = 20_000  # answers that are in memory together: counted, or in a file that is written while one waits
 SHELF = "answers"  # where larger ones are kept, a folder for each questionnaire (web/keeper.py)

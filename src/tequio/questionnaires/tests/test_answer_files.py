@@ -78,7 +78,7 @@ def test_it_marks_paper_and_holds_neither_profile_nor_what_was_merged(
 def test_it_keeps_what_only_an_older_version_asked(
     version: Version, world: SimpleNamespace, at: datetime, client_of: Any
 ) -> None:
-    draft = actions.open_version(questionnaire=version.questionnaire, actor=world.coordination, at=at)
+    draft = actions.draft_version(questionnaire=version.questionnaire, actor=world.coordination, at=at)
     draft.questions.filter(code="age").delete()
     draft.questions.filter(code="why").update(kind="date")
     worlds.publish(version.questionnaire, world, at)
@@ -100,7 +100,10 @@ def test_a_large_file_says_what_a_small_one_does(
     }
 
     def read_all() -> list[Any]:
-        return [read(read_body(client.get(address(version, "responses", one)))) for one, read in readers.items()]
+        return [
+            read(read_body(client.get(address(version, "responses", one), HTTP_ACCEPT="*/*")))
+            for one, read in readers.items()
+        ]
 
     small = read_all()
     request.getfixturevalue("writers")

@@ -193,7 +193,7 @@ def test_the_list_does_not_count_a_few_people(world: SimpleNamespace, at: dateti
 def test_versions_add_up_where_they_ask_the_same(world: SimpleNamespace, at: datetime) -> None:
     first = survey(world, at, QUESTIONS[:4])
     crowd(first, at, [{"need": "parks", "asked": True, "trust": 5}] * 2)
-    draft = actions.open_version(questionnaire=first.questionnaire, actor=world.coordination, at=at)
+    draft = actions.draft_version(questionnaire=first.questionnaire, actor=world.coordination, at=at)
     draft.questions.filter(code="need").update(options=[*NEEDS[:2], *list_options(light="Luz")], text="¿Qué falta?")
     draft.questions.filter(code="trust").update(maximum=7)
     draft.questions.filter(code="asked").delete()

@@ -59,14 +59,15 @@ def crowd(version: Version, at: datetime, people: Iterable[Mapping[str, Any]], *
     sent = {"version": version, "state": "submitted", "started_at": at, "submitted_at": at, **columns}
     made = Response.objects.bulk_create(Response(**sent) for _one in said)
     Answer.objects.bulk_create(
-        Answer(response=response, question=asked[code], **_choose_column(asked[code], value))
+        Answer(response=response, question=asked[code], **choose_column(asked[code], value))
         for response, values in zip(made, said, strict=True)
         for code, value in values.items()
     )
     return made
 
 
-def _choose_column(question: Question, value: Any) -> dict[str, Any]:
+def choose_column(question: Question, value: Any) -> dict[str, Any]:
+    """Return a value in the column of its type."""
     if question.kind == "single":
         return {"choices": [value]}
     columns: dict[type, str] = {list: "choices", bool: "flag", date: "on", str: "text"}

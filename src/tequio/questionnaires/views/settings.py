@@ -31,7 +31,7 @@ def change_settings(request: Request, public_id: str) -> HttpResponse:
         partial(actions.change_questionnaire, questionnaire=found),
         title=_("Names, results and how long answers are kept"),
         lede=_("Whoever answers reads this before they begin."),
-        links=[Link(_("The limit of answers from one connection"), rules)],
+        links=[Link(_("Limits of answers, and small groups"), rules)],
         back=Link(found.title, found.get_absolute_url()),
         done=_("Saved."),
     )
@@ -47,7 +47,7 @@ def change_rules(request: Request) -> HttpResponse:
         request,
         RulesForm(posted(request), most_per_hour=rules.most_per_hour, least=rules.least),
         partial(actions.set_rules, jurisdiction=place),
-        title=_("The limit of answers from one connection"),
+        title=_("Limits of answers, and small groups"),
         lede=_("It keeps a program from flooding a survey. Whoever has begun can always finish."),
         back=QUESTIONNAIRES.link(request),
         done=_("Saved."),

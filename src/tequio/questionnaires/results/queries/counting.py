@@ -2,22 +2,25 @@
 
     {"responses": 40, "paper": 6, "heard": {…}, "questions": {"colour single": {"#": 38, "red": 21, "blue": 17}}}
 
-The database groups equal answers; each group falls into cells that never depend on what others answered.
+Equal answers are grouped as they are read; each group falls into cells that never depend on what others answered.
 """
 
 from __future__ import annotations
 
+import json
 import math
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
+from itertools import islice
 from typing import Any
 
 from django.db.models import Case, Count, F, Q, QuerySet, TextField, Value, When
+from django.db.models.functions import Cast
 
 from tequio.people.queries import count_heard
-from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Version
-from tequio.questionnaires.results.vocab import ANSWERED, IN_WORDS, MOST_CELLS, REST, SUM
+from tequio.questionnaires.models import POINT, Answer, Question, Questionnaire, Response, Version
+from tequio.questionnaires.results.vocab import ANSWERED, AT_ONCE, IN_WORDS, MOST_CELLS, REST, SUM
 from tequio.questionnaires.vocab import CHOICES, DATES, MOST_DECIMALS, NUMBERS, Channel, Kind
 
 Counts = dict[str, Any]
@@ -55,9 +58,9 @@ def count_responses(questionnaire: Questionnaire, responses: QuerySet[Response])
     located = [key for key, (one, _name) in asked.items() if one.kind == Kind.LOCATION]
     answers = Answer.objects.filter(response__in=responses.order_by().values("pk")).order_by()
     where = Case(When(question__in=located, then="text"), default=Value(""), output_field=TextField())
-    groups = answers.annotate(where=where).values_list("question", "flag", "number", "on", "choices", "where")
+    as_text = (Cast(one, TextField()) for one in ("number", "on", "choices"))
     tables: dict[str, Counter[str]] = defaultdict(Counter)
-    for key, *value, people in groups.annotate(people=Count("pk")).iterator():
+    for (key, *value), people in _group_alike(answers.values_list("question", "flag", *as_text, where).iterator()):
         question, name = asked[key]
         cells = tables[name]
         cells[ANSWERED] += people
@@ -76,11 +79,18 @@ def add_counts(one: Mapping[str, Any], other: Mapping[str, Any]) -> Counts:
     return both
 
 
+def _group_alike(rows: Iterator[tuple[Any, ...]]) -> Iterator[tuple[tuple[Any, ...], int]]:
+    """Count equal rows, some at a time: to group them all, SQLite would hold them all in memory."""
+    while some := Counter(islice(rows, AT_ONCE)):
+        yield from some.items()
+
+
 def _find_cells(
-    question: Question, flag: bool | None, number: Decimal | None, on: Any, choices: list[str], where: str
+    question: Question, flag: bool | None, amount: str | None, on: str | None, chosen: str, where: str
 ) -> Iterator[tuple[str, int]]:
     """Yield the cells in which one answer counts, each with what it adds."""
-    kind = question.kind
+    kind, number = question.kind, Decimal(amount) if amount else None
+    choices = [] if chosen == "[]" else json.loads(chosen)
     if kind in CHOICES:
         yield from ((code, 1) for code in choices)
     elif kind == Kind.MATRIX:
@@ -90,15 +100,15 @@ def _find_cells(
         last = min(question.places + 1, len(question.options))
         yield from ((f"{code}:{SUM}", last - place) for place, code in enumerate(choices, start=1))
     elif number is not None:
-        yield SUM, int(number.scaleb(MOST_DECIMALS))
+        yield SUM, round(number.scaleb(MOST_DECIMALS))
         yield str(int(number) if kind == Kind.SCALE else _floor_number(number)), 1
     elif flag is not None:
         yield "yes" if flag else "no", 1
     elif on is not None:
-        yield on.isoformat()[:7], 1
+        yield on[:7], 1
     elif kind == Kind.LOCATION:
-        point = Answer(question=question, text=where).point
-        yield " ".join(str(math.floor(Decimal(str(one)) * 10)) for one in point) if point else IN_WORDS, 1
+        point = POINT.fullmatch(where)
+        yield " ".join(str(math.floor(Decimal(point[n]) * 10)) for n in (1, 2)) if point else IN_WORDS, 1
 
 
 def _floor_number(number: Decimal) -> int:

@@ -64,7 +64,7 @@ def take_responses(request: Request, public_id: str, form: str) -> HttpResponseB
     wish = _Wish(asked, form, responses, responses.count(), questions, named)
     if wish.total * len(named) <= AT_ONCE:
         return _send_small(request, wish)
-    if form == "csv" and request.GET.get(excel.WORD) == "xlsx":
+    if form == "csv" and f"{excel.WORD}=xlsx" in request.META["QUERY_STRING"]:
         return redirect("questionnaires:responses", request.jurisdiction.slug, public_id, "xlsx")
     if may_manage and accepts_page(request):
         return _take_kept(request, wish)
