@@ -1,0 +1,78 @@
+"""Rankings of topics, and the topics that they weigh."""
+
+from __future__ import annotations
+
+from django.db import models
+from django.urls import reverse
+from django.utils.text import slugify
+
+from tequio.catalogue.models import Dataset
+from tequio.consultations.models import Consultation
+from tequio.consultations.priorities.vocab import Factor, State
+from tequio.consultations.proposals.models import Proposal
+from tequio.consultations.vocab import LONGEST_TITLE
+from tequio.kit import ids
+from tequio.people.models import Jurisdiction
+from tequio.record import queries as record
+
+
+class Ranking(models.Model):
+    """Topics in the order of feasibility, demand and data available (R131). Once published nothing in it changes."""
+
+    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="rankings")
+    title = models.CharField(max_length=LONGEST_TITLE)
+    purpose = models.TextField()
+    # {factor: how many times its score is multiplied}.
+    weights = models.JSONField(default=dict)
+    state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
+    published_on = models.DateField(null=True, blank=True)
+    # Why it was withdrawn: public.
+    reason = models.TextField(blank=True)
+
+    class Meta:
+        ordering = ["-published_on", "-pk"]
+
+    def __str__(self) -> str:
+        return self.title
+
+    def get_absolute_url(self) -> str:
+        return reverse("consultations:ranking", args=[self.jurisdiction.slug, self.public_id, self.slug])
+
+    @property
+    def slug(self) -> str:
+        return slugify(self.title)[:60].strip("-") or "prioridades"
+
+    @property
+    def urn(self) -> str:
+        return record.urn("ranking", self.public_id)
+
+    @property
+    def is_public(self) -> bool:
+        return self.state != State.DRAFT
+
+
+class Candidate(models.Model):
+    """A topic of a ranking, in the words of staff: from a need of a call, from a proposal, or added by hand."""
+
+    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ranking = models.ForeignKey(Ranking, on_delete=models.CASCADE, related_name="candidates")
+    title = models.CharField(max_length=LONGEST_TITLE)
+    consultation = models.ForeignKey(Consultation, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # The id of a need in the published results of that call.
+    need = models.CharField(max_length=10, blank=True)
+    proposal = models.ForeignKey(Proposal, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # By factor; in a draft, any may lack.
+    scores = models.JSONField(default=dict)
+    reasons = models.JSONField(default=dict)
+    datasets = models.ManyToManyField(Dataset, related_name="+")
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.title
+
+    @property
+    def is_scored(self) -> bool:
+        return all(factor in self.scores for factor in Factor.values)

@@ -1,0 +1,196 @@
+"""The page of a ranking, and writing it; `lists.RANKINGS` shows them all."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from tequio.consultations.forms import ReasonForm
+from tequio.consultations.priorities import actions, forms, policies, queries
+from tequio.consultations.priorities.lists import RANKINGS, TOPIC_COLUMNS
+from tequio.consultations.priorities.models import Ranking
+from tequio.consultations.priorities.vocab import BEST, SCALES, WEIGHTS, Factor
+from tequio.kit.policy import require
+from tequio.people.queries import Request
+from tequio.record import queries as record
+from tequio.web.bars import make_bars
+from tequio.web.downloads import answer_file
+from tequio.web.forms import RefusableForm, posted
+from tequio.web.page import canonical, page
+from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.lists import hand_over_rows
+from tequio.web.ways import Link
+
+
+@require_safe
+def show_ranking(request: Request, public_id: str, slug: str) -> HttpResponse:
+    """Show which topic comes first, and how anybody can work it out."""
+    ranking = _find_ranking(request, public_id)
+    standings = queries.rank_topics(ranking)
+    proposals = record.resolve(one.topic.proposal.urn for one in standings if one.topic.proposal)
+    return canonical(request, ranking, slug) or page(
+        request,
+        "consultations/priorities/ranking.html",
+        ranking=ranking,
+        description=ranking.purpose,
+        rows=[(one, proposals.get(one.topic.proposal.urn) if one.topic.proposal else None) for one in standings],
+        winners=[one for one in standings if one.place == 1],
+        bars=make_bars((f"{one.place}. {one.topic}", one.points) for one in standings if one.place),
+        factors=[(one.label, WEIGHTS[ranking.weights[one]], SCALES[one]) for one in Factor],
+        most=BEST ** sum(ranking.weights.values()),
+        may_keep=policies.can_keep_rankings(request.actor, request.jurisdiction),
+        may_change=policies.can_change_ranking(request.actor, ranking),
+        mark=record.about(ranking.urn) if ranking.is_public else None,
+    )
+
+
+@require_safe
+def download_text(request: Request, public_id: str, slug: str) -> HttpResponse:
+    """Hand over the text that the record cites, as it was hashed."""
+    ranking = _find_ranking(request, public_id)
+    if not ranking.is_public:
+        raise Http404
+    return answer_file("json", ranking.slug, queries.write_text(ranking)[0])
+
+
+@require_safe
+def download_topics(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the topics with their scores, weights and reasons."""
+    ranking = _find_ranking(request, public_id)
+    return hand_over_rows("csv", ranking.slug, TOPIC_COLUMNS, queries.rank_topics(ranking), is_open=ranking.is_public)
+
+
+@login_required
+def draft_ranking(request: Request, public_id: str = "") -> HttpResponse:
+    """Begin a ranking, empty or as the copy of another."""
+    model = _find_ranking(request, public_id) if public_id else None
+    require(policies.can_keep_rankings(request.actor, request.jurisdiction))
+    return answer_form(
+        request,
+        forms.RankingForm(posted(request), ranking=model),
+        partial(actions.draft_ranking, jurisdiction=request.jurisdiction, copy_of=model),
+        title=_("Begin a ranking"),
+        lede=_("Set the weights before you score: each topic gets three scores, and they are multiplied."),
+        back=RANKINGS.link(request),
+        done=_("The draft was saved."),
+        then=redirect,
+    )
+
+
+@login_required
+def change_ranking(request: Request, public_id: str) -> HttpResponse:
+    """Change the words and the weights of a draft."""
+    ranking = _find_draft(request, public_id)
+    form, save = forms.RankingForm(posted(request), ranking=ranking), partial(actions.change_ranking, ranking=ranking)
+    title, done = _("Change its title or its weights"), _("The draft was saved.")
+    return answer_form(request, form, save, title=title, back=_back_to_ranking(ranking), done=done, then=redirect)
+
+
+@login_required
+def delete_ranking(request: Request, public_id: str) -> HttpResponse:
+    """Delete a ranking that was never public, after asking."""
+    ranking = _find_ranking(request, public_id)
+    require(policies.can_delete_ranking(request.actor, ranking))
+    delete, back = partial(actions.delete_ranking, ranking=ranking), _back_to_ranking(ranking)
+    goes, after = ranking.candidates.all(), RANKINGS.link(request).url
+    return ask_to_delete(request, delete, name=ranking, goes=goes, back=back, then=after)
+
+
+@login_required
+def bring_needs(request: Request, public_id: str) -> HttpResponse:
+    """Make topics of the needs that consultations found."""
+    ranking = _find_draft(request, public_id)
+    form = forms.NeedsForm(posted(request), ranking=ranking)
+    if not form.offered:
+        messages.info(request, _("No more needs to bring: they come from the published results of a consultation."))
+        return redirect(ranking)
+    return answer_form(
+        request,
+        form,
+        partial(actions.bring_needs, ranking=ranking),
+        title=_("Bring needs from a consultation"),
+        lede=_("Each becomes a topic, with a demand that follows from its mentions. You can change it."),
+        back=_back_to_ranking(ranking),
+        done=_("The draft was saved."),
+    )
+
+
+@login_required
+def edit_topic(request: Request, public_id: str, topic_id: str = "") -> HttpResponse:
+    """Add a topic, or score one."""
+    ranking = _find_draft(request, public_id)
+    topic = get_object_or_404(ranking.candidates, public_id=topic_id) if topic_id else None
+    return answer_form(
+        request,
+        forms.TopicForm(posted(request), ranking=ranking, topic=topic),
+        partial(actions.save_topic, ranking=ranking, topic=topic),
+        title=_("Score the topic") if topic else _("Add a topic"),
+        lede=_("Every score is published with its reason. You can leave some for later."),
+        back=_back_to_ranking(ranking),
+        done=_("The draft was saved."),
+    )
+
+
+@login_required
+def remove_topic(request: Request, public_id: str, topic_id: str) -> HttpResponse:
+    """Take a topic out of a draft, after asking."""
+    ranking = _find_draft(request, public_id)
+    topic, back = get_object_or_404(ranking.candidates, public_id=topic_id), _back_to_ranking(ranking)
+    return ask_to_delete(request, partial(actions.remove_topic, topic=topic), name=topic, back=back, then=back.url)
+
+
+@login_required
+def publish_ranking(request: Request, public_id: str) -> HttpResponse:
+    """Freeze a ranking and make it public, after asking."""
+    ranking = _find_ranking(request, public_id)
+    require(policies.can_keep_rankings(request.actor, request.jurisdiction))
+    title = _("Publish the ranking")
+    return answer_form(
+        request,
+        RefusableForm(posted(request)),
+        partial(actions.publish_ranking, ranking=ranking),
+        title=title,
+        lede=_("Its weights, scores and reasons go into the public record, and never change again."),
+        button=title,
+        back=_back_to_ranking(ranking),
+        done=_("The ranking is public now."),
+    )
+
+
+@login_required
+def withdraw_ranking(request: Request, public_id: str) -> HttpResponse:
+    """Say that a ranking no longer holds."""
+    ranking = _find_ranking(request, public_id)
+    require(policies.can_withdraw_ranking(request.actor, ranking))
+    title = _("Withdraw the ranking")
+    return answer_form(
+        request,
+        ReasonForm(posted(request)),
+        partial(actions.withdraw_ranking, ranking=ranking),
+        title=title,
+        lede=ranking,
+        button=title,
+        is_danger=True,
+        back=_back_to_ranking(ranking),
+        done=_("The ranking was withdrawn, and its page says why."),
+    )
+
+
+def _back_to_ranking(ranking: Ranking) -> Link:
+    return Link(ranking, ranking.get_absolute_url())
+
+
+def _find_ranking(request: Request, public_id: str) -> Ranking:
+    return get_object_or_404(queries.rankings_for(request.actor, request.jurisdiction), public_id=public_id)
+
+
+def _find_draft(request: Request, public_id: str) -> Ranking:
+    ranking = _find_ranking(request, public_id)
+    require(policies.can_change_ranking(request.actor, ranking))
+    return ranking
