@@ -1,9 +1,12 @@
-"""The public list of calls."""
+"""The public lists of calls: all of them, how many took part, what waits for an answer; and the file of needs."""
 
 from __future__ import annotations
 
 from datetime import date
-from operator import attrgetter
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from operator import attrgetter, itemgetter
+from fractions import Fraction
 from typing import Annotated, Any
 
 from django.utils.translation import gettext_lazy as _
@@ -12,8 +15,15 @@ from tequio.consultations import policies, queries
 from tequio.consultations.models import Consultation
 from tequio.consultations.vocab import BADGES, State
 from tequio.kit import clock
+from tequio.consultations.queries import Turnout, Unanswered
+from tequio.consultations.vocab import Mechanism
+from tequio.kit import dataset
+from tequio.kit.share import whole_percent
+from tequio.kit.text import matches_search
+from tequio.people.models import Jurisdiction
+from tequio.web.templatetags.tequio import percent
 from tequio.web.api import code_schema
-from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, ForPrograms, Order, PublicList, Urn
+from tequio.web.lists import API, DATA, FILES, PAGE, Address, Badge, Column, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Way
 
 
@@ -26,6 +36,10 @@ def mark_stage(call: Consultation) -> Badge:
 def _urn_column(name: str, heading: Any) -> Column:
     return Column(name, heading, str | None, lambda one: getattr(getattr(one, name), "urn", None), where=DATA)
 
+
+_TO_CALLS = Way(_("Consultations"), "consultations:consultations")
+_TO_TURNOUT = Way(_("How many take part"), "consultations:turnout")
+_TO_UNANSWERED = Way(_("What is still unanswered"), "consultations:unanswered")
 
 CONSULTATIONS = PublicList(
     name="consultations",
@@ -70,6 +84,120 @@ CONSULTATIONS = PublicList(
     url=Consultation.get_absolute_url,
     searched=("title", "purpose", "audience"),
     orders=(Order(_("The newest first"), ("-closes_on", "title")), Order(_("By title"), ("title",), "title")),
+    beside=(_TO_TURNOUT, _TO_UNANSWERED, Way(_("Priorities"), "consultations:rankings")),
     buttons=(Way(_("Call a consultation"), "consultations:draft", policies.can_keep_consultations),),
     programs=ForPrograms("consultation", "A call to everybody, with its dates and what came of it."),
 )
+
+
+def _find_turnouts(place: Jurisdiction, *, is_internal: bool = False, text: str = "") -> list[Turnout]:
+    calls = queries.public_consultations().filter(jurisdiction=place)
+    return queries.count_turnouts([one for one in calls if matches_search(text, one.title)])
+
+
+def _sum_turnouts(place: Jurisdiction) -> Sequence[tuple[Any, Any]]:
+    """Add up only what each call tells, so that the sums tell nothing more."""
+    rows = _find_turnouts(place)
+    rated = [one for one in rows if one.rate is not None]
+    figures: list[tuple[Any, Any]] = [
+        (f"{sum(one.call.is_concluded for one in rows)} / {len(rows)}", _("Consultations with results")),
+        (f"{sum(one.responses or 0 for one in rows):,}", _("Answers, at least")),
+    ]
+    if rated:
+        share = Fraction(sum(one.responses or 0 for one in rated), sum(one.call.invited or 0 for one in rated))
+        figures.append((percent(share), _("Response rate, where it is known")))
+    return figures
+
+
+def say_channels(turnout: Turnout) -> list[str]:
+    """Say by which channels people took part, a line for each."""
+    lines = []
+    if turnout.responses:
+        for label, count in ((_("On the site"), turnout.on_site), (_("On paper"), turnout.on_paper)):
+            lines.append(f"{label}: {_say_about(count)}")
+    few = _("few or none")
+    return lines + [f"{label}: {few if count is None else format(count, ',')}" for label, count in turnout.others]
+
+
+def _say_about(count: int | None) -> Any:
+    return _("about %(n)s") % {"n": f"{count:,}"} if count else _("few or none")
+
+
+_ROUNDED = _("Rounded to fives; empty where they are too few to tell")
+TURNOUT = PublicList(
+    name="turnout",
+    route="tasas-de-respuesta",
+    title=_TO_TURNOUT.text,
+    lede=_("How many people answered each consultation, out of those who were invited, and by which channel."),
+    empty=CONSULTATIONS.empty,
+    rows=Consultation.objects.none,
+    finds=_find_turnouts,
+    columns=(
+        Column("consultation", _("Permanent name"), Urn, attrgetter("call.urn"), where=FILES),
+        Column("title", _("What is asked"), value=attrgetter("call.title")),
+        Column("stage", _("How it stands"), cell=lambda one: mark_stage(one.call), where=PAGE),
+        Column("invited", _("People invited"), int | None, attrgetter("call.invited")),
+        Column("responses", _("Answers"), int | None, cell=attrgetter("in_words")),
+        Column("is_growing", _("Whether the newest answers are not counted yet"), bool, where=FILES),
+        Column(
+            "rate",
+            _("Response rate"),
+            int | None,
+            lambda one: one.rate and whole_percent(one.rate),
+            lambda one: percent(one.rate),
+            meaning=_("Answers for each hundred people who were invited"),
+        ),
+        Column("on_site", _("On the site"), int | None, meaning=_ROUNDED, where=FILES),
+        Column("on_paper", _("On paper"), int | None, meaning=_ROUNDED, where=FILES),
+        Column("channels", _("By channel"), cell=say_channels, where=PAGE),
+    ),
+    url=lambda one: one.call.get_absolute_url(),
+    above=(_TO_CALLS,),
+    beside=(_TO_UNANSWERED,),
+    figures=_sum_turnouts,
+)
+
+
+def _find_unanswered(place: Jurisdiction, *, is_internal: bool = False, text: str = "") -> list[Unanswered]:
+    return [one for one in queries.list_unanswered(place, clock.now()) if matches_search(text, one.title, one.what)]
+
+
+UNANSWERED = PublicList(
+    name="unanswered",
+    route="sin-respuesta",
+    title=_TO_UNANSWERED.text,
+    lede=_("Consultations that closed without results, and proposals and comments that wait. The oldest first."),
+    empty=_("Nothing waits for an answer."),
+    rows=Consultation.objects.none,
+    finds=_find_unanswered,
+    columns=(
+        Column("title", _("Title")),
+        Column("what", _("What is missing"), value=lambda one: str(one.what)),
+        Column("count", _("How many"), int),
+        Column("since", _("Waiting since"), date),
+        Column("url", _("Page"), Address, where=FILES),
+    ),
+    url=attrgetter("url"),
+    above=(_TO_CALLS,),
+    beside=(_TO_TURNOUT,),
+)
+
+NEED_COLUMNS = (
+    Column("consultation", _("Consultation (urn)"), Urn, itemgetter("consultation")),
+    Column("need", _("Need"), value=itemgetter("title")),
+    Column("mentions", _("Mentions"), int | None, itemgetter("mentions"), meaning=_ROUNDED),
+    Column("mechanism", _("Where its mentions come from"), Mechanism, itemgetter("mechanism")),
+)
+QUOTATION_COLUMNS = (Column("quotation", _("Quotation"), value=attrgetter("text")),)
+
+
+def list_needs(call: Consultation) -> list[dict[str, Any]]:
+    """Return the published needs of a call, as NEED_COLUMNS read them."""
+    return [one | {"consultation": call.urn} for one in call.results.get("needs", ())]
+
+
+def read_needs(place: Jurisdiction, _at: datetime) -> Iterator[dict[str, Any]]:
+    """Yield the published needs of a place, for the download of everything."""
+    for call in place.consultations.filter(state=State.CONCLUDED):
+        for need in list_needs(call):
+            yield {one.name: one.read_value(need) for one in NEED_COLUMNS} | {dataset.PAGE: call.address("report")}

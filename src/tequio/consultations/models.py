@@ -145,7 +145,6 @@ class QuotationQuerySet(models.QuerySet["Quotation"]):
 class Quotation(models.Model):
     """Words of an open answer, without what tells who wrote them. No fact holds them: they go when the answer goes."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     consultation = models.ForeignKey(Consultation, on_delete=models.CASCADE, related_name="quotations")
     answer = models.OneToOneField(Answer, on_delete=models.CASCADE, related_name="quotation")
     text = models.TextField()
@@ -157,4 +156,4 @@ class Quotation(models.Model):
         ordering = ["pk"]
 
     def __str__(self) -> str:
-        return f"quotation {self.public_id}"
+        return f"quotation {self.pk}"

@@ -11,7 +11,10 @@ from tequio.consultations import policies, queries
 from tequio.consultations.clarity import slots as clarity
 from tequio.consultations.cocreation import slots as cocreation
 from tequio.consultations.deliveries import slots as deliveries
-from tequio.consultations.lists import CONSULTATIONS
+from tequio.consultations.lists import CONSULTATIONS, NEED_COLUMNS, QUOTATION_COLUMNS, TURNOUT, UNANSWERED, read_needs
+from tequio.kit.dataset import OpenTable
+from tequio.web.lists import describe_columns
+from tequio.questionnaires.queries import owners
 from tequio.consultations.priorities import slots as priorities
 from tequio.consultations.proposals import slots as proposals
 from tequio.consultations.selection import slots as selection
@@ -30,7 +33,7 @@ PART = Part(
     CONSULTATIONS.title,
     _("Ask everybody, publish what came of it, and rank what to do first."),
     (CONSULTATIONS.route, "propuestas", "proyectos-del-nucleo", "comites", "prioridades"),
-    lambda place: place.consultations.exists(),
+    lambda place: place.consultations.exists() or place.rankings.exists(),
     needs="questionnaires",
 )
 ABILITY = Ability(_("Call consultations, and publish their results"), policies.can_keep_consultations, PART.code)
@@ -41,9 +44,12 @@ def fill() -> None:
     parts.add(lambda: [PART])
     record.resolvers.add(queries.resolve_urns)
     finding.sources.add(queries.findable_consultations)
-    dictionaries.add(lambda: CONSULTATIONS.fields)
-    open_tables.add(lambda: [CONSULTATIONS.open_table(part=PART.code)])
-    page.place_aspects.add(CONSULTATIONS.aspect)
+    owners.add(queries.find_owner)
+    dictionaries.add(lambda: [*CONSULTATIONS.fields, *TURNOUT.fields, *UNANSWERED.fields])
+    dictionaries.add(lambda: describe_columns(NEED_COLUMNS, "necesidades.csv"))
+    dictionaries.add(lambda: describe_columns(QUOTATION_COLUMNS, "citas.csv"))
+    open_tables.add(lambda: [CONSULTATIONS.open_table(part=PART.code), _describe_needs()])
+    page.place_aspects.add(CONSULTATIONS.aspect, UNANSWERED.aspect)
     people.abilities.add(lambda: [ABILITY])
     people.duties.add(list_results_owed)
     people.place_pages.add(lambda: {f"consultations:consultations_{shape}" for shape in ("csv", "json", "xlsx")})
@@ -62,6 +68,11 @@ def list_results_owed(officer: Officer, at: datetime) -> Sequence[Duty]:
         return []
     what, step = _("It closed, and people wait for its results"), _("Work on it")
     return [
-        Duty(f"{one.urn}:conclude", str(PART.name), what, one.get_absolute_url(), None, one.title, step, True)
+        Duty(f"{one.urn}:conclude", str(PART.name), what, one.address("workbench"), None, one.title, step, True)
         for one in place.consultations.without_results(on=place.day_of(at))
     ]
+
+
+def _describe_needs() -> OpenTable:
+    title = _("The needs that consultations found")
+    return OpenTable("necesidades-consultadas", title, describe_columns(NEED_COLUMNS), read_needs, PART.code)

@@ -16,6 +16,8 @@ from tequio.consultations.models import Consultation
 from tequio.consultations.priorities.models import Candidate, Ranking
 from tequio.consultations.priorities.verdict import count_points, give_places
 from tequio.consultations.priorities.vocab import Factor, State
+from tequio.consultations.proposals import queries as proposals
+from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.vocab import State as CallState
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
@@ -99,6 +101,13 @@ def offer_calls(ranking: Ranking) -> list[Consultation]:
     """Return the calls of its place whose published results have needs."""
     found = Consultation.objects.filter(jurisdiction=ranking.jurisdiction_id, state=CallState.CONCLUDED)
     return [one for one in found if one.results["needs"]]
+
+
+def offer_proposals(ranking: Ranking) -> QuerySet[Proposal]:
+    """Return the proposals of its place that everybody reads and it lacks, the most supported of each call first."""
+    found = proposals.shown_proposals().prefetch_related(None).filter(consultation__jurisdiction=ranking.jurisdiction_id)
+    taken = [one.proposal_id for one in ranking.candidates.all() if one.proposal_id]
+    return found.filter(merged_into=None).exclude(pk__in=taken).order_by("-consultation", "-weight", "number")
 
 
 def describe_topics(ranking: Ranking) -> list[dict[str, Any]]:

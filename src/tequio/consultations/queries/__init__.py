@@ -13,3 +13,6 @@ from tequio.consultations.queries.calls import (
     write_text,
 )
 from tequio.consultations.queries.waiting import Unanswered, list_unanswered, unanswered
+from tequio.consultations.queries.needs import count_mentions, count_read, list_questions, open_answers, quotations_of, write_results
+from tequio.consultations.queries.turnout import Turnout, count_turnouts, read_public_sums, turnouts
+from tequio.consultations.queries.calls import find_owner

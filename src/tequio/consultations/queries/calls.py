@@ -23,6 +23,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.questionnaires import vocab as asking
 from tequio.questionnaires.models import Questionnaire
+from tequio.questionnaires.queries import Owner
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
@@ -72,6 +73,15 @@ def find_open_surveys(jurisdiction: Jurisdiction) -> QuerySet[Questionnaire]:
     found = Questionnaire.objects.filter(Q(consultation=None) | Q(consultation__state=State.DRAFT))
     found = found.filter(jurisdiction=jurisdiction, audience=asking.Audience.ANYBODY, state=asking.State.OPEN)
     return found.select_related("jurisdiction")
+
+
+def find_owner(questionnaire: Questionnaire) -> Owner | None:
+    """Say which public call asks with a questionnaire, and when that takes answers."""
+    call = Consultation.objects.only_public().select_related("jurisdiction").filter(questionnaire=questionnaire).first()
+    if call is None:
+        return None
+    refusal = "" if call.state == State.PUBLIC else _("This consultation has closed.")
+    return Owner(call.title, call.get_absolute_url(), call.opens_on, call.closes_on, refusal)
 
 
 def write_text(consultation: Consultation) -> tuple[str, str]:

@@ -20,7 +20,10 @@ from tequio.record import queries as record
 
 @dataclass(frozen=True)
 class Unanswered:
-    """A public thing that waits: `what` it lacks, `count` of them, the oldest `since` a day. `call` is a urn."""
+    """A public thing that waits: `what` it lacks, `count` of them, the oldest `since` a day. `call` is a urn.
+
+    A line that names the urn of a `thing` stands for its comments too.
+    """
 
     what: Any
     title: str
@@ -28,6 +31,7 @@ class Unanswered:
     since: date
     call: str = ""
     count: int = 1
+    thing: str = ""
 
 
 # Filled by the subjects: what waits in a place, or only in one of its calls; one query.
@@ -36,8 +40,10 @@ unanswered: Slot[[Jurisdiction, Consultation | None], Sequence[Unanswered]] = Sl
 
 def list_unanswered(place: Jurisdiction, at: datetime, call: Consultation | None = None) -> list[Unanswered]:
     """Return all that waits in a place, or in one of its calls, the oldest first."""
-    found = [*_find_silent_calls(place, place.day_of(at), call), *_find_comments(place, call)]
-    found += [one for answer in unanswered.ask(place, call) for one in answer]
+    found = [one for answer in unanswered.ask(place, call) for one in answer]
+    told = {one.thing for one in found}
+    found += [one for one in _find_comments(place, call) if one.thing not in told]
+    found += _find_silent_calls(place, place.day_of(at), call)
     return sorted(keep_used(found), key=lambda one: (one.since, one.title))
 
 

@@ -1,0 +1,83 @@
+"""How many took part, and by which channel, as everybody may be told (C18)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from copy import copy
+from dataclasses import dataclass
+from fractions import Fraction
+from typing import Any
+
+from django.db.models import Count, Q
+from django.utils.translation import gettext as _
+
+from tequio.consultations.models import Consultation
+from tequio.kit.slot import Slot
+from tequio.kit.suppression import LEAST, count_in_steps, round_count
+from tequio.questionnaires.models import Response
+from tequio.questionnaires.results import queries as sums
+from tequio.questionnaires.vocab import Channel
+
+Counted = tuple[Any, int | None]  # what was counted, in words, and how many; None where they are too few to tell
+
+# Filled by the subjects: for some calls, by their keys, what else people did there, as the public reads it; one query.
+turnouts: Slot[[Sequence[Consultation]], Mapping[int, Sequence[Counted]]] = Slot("consultations.turnouts")
+
+
+@dataclass(frozen=True)
+class Turnout:
+    """The answers to a call. None is too few to tell; while it `is_growing`, the newest are not counted yet."""
+
+    call: Consultation
+    responses: int | None = None
+    on_paper: int | None = None
+    is_growing: bool = False
+    others: Sequence[Counted] = ()
+
+    @property
+    def on_site(self) -> int | None:
+        """What is left of the numbers that are told, so that it says nothing more than they do."""
+        return max((self.responses or 0) - (self.on_paper or 0), 0) // LEAST * LEAST or None
+
+    @property
+    def rate(self) -> Fraction | None:
+        """Answers for each person who was invited; more may answer than were."""
+        return Fraction(self.responses, self.call.invited) if self.responses and self.call.invited else None
+
+    @property
+    def in_words(self) -> str:
+        """How many answered; nothing of a call without a questionnaire."""
+        if not self.call.questionnaire_id:
+            return ""
+        if self.responses is None:
+            return _("Fewer than %(n)s") % {"n": 2 * LEAST if self.is_growing else LEAST}
+        return _("More than %(n)s") % {"n": f"{self.responses:,}"} if self.is_growing else f"{self.responses:,}"
+
+
+def count_turnouts(calls: Sequence[Consultation]) -> list[Turnout]:
+    """Count the answers to some calls, in the same queries however many. Published results keep their numbers."""
+    asked = [one.questionnaire for one in calls if one.questionnaire and not one.is_concluded]
+    sent = Response.objects.filter(version__questionnaire__in=asked).only_submitted().order_by()
+    rows = sent.values_list("version__questionnaire").annotate(Count("pk"), n=Count("pk", Q(channel=Channel.PAPER)))
+    counts, secrets = {key: (total, paper) for key, total, paper in rows}, sums.secrets_of(asked)
+    others, found = turnouts.ask(calls), []
+    for call in calls:
+        more = [line for answer in others for line in answer.get(call.pk, ())]
+        if call.is_concluded or not (survey := call.questionnaire):
+            found.append(Turnout(call, call.results.get("responses"), call.results.get("on_paper"), others=more))
+            continue
+        total, paper = counts.get(survey.pk, (0, 0))
+        told = count_in_steps(total) if survey.is_open else total
+        # Rounded as the questionnaire's own results round it: two roundings of one crowd would tell more than one.
+        on_paper = min(round_count(paper, secrets[survey.pk], "paper") or 0, told // LEAST * LEAST)
+        found.append(Turnout(call, told if told >= LEAST else None, on_paper or None, survey.is_open, more))
+    return found
+
+
+def read_public_sums(call: Consultation) -> sums.Results | None:
+    """Return the rounded sums of its questionnaire against its population, also where that has no page of results."""
+    if call.questionnaire is None:
+        return None
+    survey = copy(call.questionnaire)
+    survey.shows_results, survey.population_id = True, call.population_id or survey.population_id
+    return sums.results_of(survey, None)
