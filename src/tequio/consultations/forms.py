@@ -6,18 +6,25 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from django import forms
+from django.db.models import QuerySet
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations import queries
 from tequio.consultations.models import Consultation, Need
-from tequio.consultations.vocab import COUNTED, LONGEST_QUOTATION, Mechanism
+from tequio.consultations.vocab import (
+    COUNTED,
+    LONGEST_QUOTATION,
+    LONGEST_TEXT,
+    LONGEST_TITLE,
+    MOST_PEOPLE,
+    Channel,
+    Mechanism,
+)
+from tequio.kit.text import matches_search
+from tequio.people.models import Jurisdiction
 from tequio.questionnaires.models import Answer
 from tequio.questionnaires.vocab import CHOICES, TEXTS
-from django.db.models import QuerySet
-from django.utils.text import Truncator
-from tequio.kit.text import matches_search
-from tequio.consultations.vocab import LONGEST_TEXT, LONGEST_TITLE, MOST_PEOPLE, Channel
-from tequio.people.models import Jurisdiction
 from tequio.web.fields import DayInput, NumberField, list_box
 from tequio.web.forms import RefusableForm, reason_field
 
@@ -109,7 +116,8 @@ class NeedForm(RefusableForm):
         label=_("Need"), help_text=_("A few words of your own, never those of one person."), max_length=LONGEST_TITLE
     )
     mechanism = forms.ChoiceField(
-        label=_("Where its mentions come from"), choices=[one for one in Mechanism.choices if one[0] != Mechanism.CHOSEN]
+        label=_("Where its mentions come from"),
+        choices=[one for one in Mechanism.choices if one[0] != Mechanism.CHOSEN],
     )
     stated = NumberField(
         label=_("How many people mentioned it"),
@@ -158,7 +166,9 @@ class AnswerSearch(forms.Form):
 
     def __init__(self, data: Any, *, call: Consultation, needs: Sequence[Need]) -> None:
         super().__init__(data)
-        asked = [one for one in queries.list_questions(call, TEXTS | CHOICES).values() if one.kind in TEXTS or one.has_other]
+        asked = [
+            one for one in queries.list_questions(call, TEXTS | CHOICES).values() if one.kind in TEXTS or one.has_other
+        ]
         questions = [("", _("All")), *((one.code, Truncator(one.text).chars(70)) for one in asked)]
         shown = [("", _("Not read yet")), ("all", _("All")), ("none", _("Read, without a need"))]
         self.fields["question"] = forms.ChoiceField(label=_("Question"), choices=questions, required=False)
@@ -192,9 +202,15 @@ class CodingForm(RefusableForm):
             key = answer.pk
             shown = [one.public_id for one in answer.reading.needs.all()] if hasattr(answer, "reading") else []
             self.fields[f"needs-{key}"] = forms.MultipleChoiceField(
-                label=_("Needs"), choices=self.titles.items(), initial=shown, widget=forms.CheckboxSelectMultiple, required=False
+                label=_("Needs"),
+                choices=self.titles.items(),
+                initial=shown,
+                widget=forms.CheckboxSelectMultiple,
+                required=False,
             )
-            self.fields[f"was-{key}"] = forms.CharField(initial=" ".join(shown), widget=forms.HiddenInput, required=False)
+            self.fields[f"was-{key}"] = forms.CharField(
+                initial=" ".join(shown), widget=forms.HiddenInput, required=False
+            )
             self.fields[f"new-{key}"] = forms.CharField(label=_("New need"), max_length=LONGEST_TITLE, required=False)
 
     def list_rows(self) -> Iterator[tuple[Any, ...]]:

@@ -2,28 +2,25 @@
 
 from __future__ import annotations
 
-from datetime import date
 from collections.abc import Iterator, Sequence
-from datetime import datetime
-from operator import attrgetter, itemgetter
+from datetime import date, datetime
 from fractions import Fraction
+from operator import attrgetter, itemgetter
 from typing import Annotated, Any
 
 from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations import policies, queries
 from tequio.consultations.models import Consultation
-from tequio.consultations.vocab import BADGES, State
-from tequio.kit import clock
 from tequio.consultations.queries import Turnout, Unanswered
-from tequio.consultations.vocab import Mechanism
-from tequio.kit import dataset
+from tequio.consultations.vocab import BADGES, Mechanism, State
+from tequio.kit import clock, dataset
 from tequio.kit.share import whole_percent
 from tequio.kit.text import matches_search
 from tequio.people.models import Jurisdiction
-from tequio.web.templatetags.tequio import percent
 from tequio.web.api import code_schema
 from tequio.web.lists import API, DATA, FILES, PAGE, Address, Badge, Column, ForPrograms, Order, PublicList, Urn
+from tequio.web.templatetags.tequio import percent
 from tequio.web.ways import Way
 
 
@@ -123,7 +120,7 @@ def _say_about(count: int | None) -> Any:
     return _("about %(n)s") % {"n": f"{count:,}"} if count else _("few or none")
 
 
-_ROUNDED = _("Rounded to fives; empty where they are too few to tell")
+_ROUNDED = _("Rounded; empty where they are too few to tell")
 TURNOUT = PublicList(
     name="turnout",
     route="tasas-de-respuesta",

@@ -12,21 +12,20 @@ from tequio.consultations.clarity import slots as clarity
 from tequio.consultations.cocreation import slots as cocreation
 from tequio.consultations.deliveries import slots as deliveries
 from tequio.consultations.lists import CONSULTATIONS, NEED_COLUMNS, QUOTATION_COLUMNS, TURNOUT, UNANSWERED, read_needs
-from tequio.kit.dataset import OpenTable
-from tequio.web.lists import describe_columns
-from tequio.questionnaires.queries import owners
 from tequio.consultations.priorities import slots as priorities
 from tequio.consultations.proposals import slots as proposals
 from tequio.consultations.selection import slots as selection
 from tequio.kit import finding
-from tequio.kit.dataset import open_tables
+from tequio.kit.dataset import OpenTable, open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
 from tequio.kit.part import Part, parts
 from tequio.people import queries as people
 from tequio.people.queries import Ability, Officer
+from tequio.questionnaires.queries import owners
 from tequio.record import queries as record
 from tequio.web import page
+from tequio.web.lists import describe_columns
 
 PART = Part(
     "consultations",

@@ -8,4 +8,13 @@ from tequio.consultations.actions.calls import (
     extend_consultation,
     publish_consultation,
 )
-from tequio.consultations.actions.results import code_answers, count_options, publish_results, quote_answer, remove_need, remove_quotation, save_need, write_conclusions
+from tequio.consultations.actions.results import (
+    code_answers,
+    count_options,
+    publish_results,
+    quote_answer,
+    remove_need,
+    remove_quotation,
+    save_need,
+    write_conclusions,
+)

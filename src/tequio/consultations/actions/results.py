@@ -11,8 +11,17 @@ from django.utils.translation import gettext_lazy as _
 from tequio.consultations import checks, events, policies, queries
 from tequio.consultations.actions._locking import lock_call, name_call, take_words
 from tequio.consultations.models import Consultation, Need, Quotation, Reading
-from tequio.consultations.vocab import COUNTED, LONGEST_QUOTATION, LONGEST_TEXT, LONGEST_TITLE, MOST_NEEDS
-from tequio.consultations.vocab import MOST_PEOPLE, MOST_QUOTATIONS, Mechanism, State
+from tequio.consultations.vocab import (
+    COUNTED,
+    LONGEST_QUOTATION,
+    LONGEST_TEXT,
+    LONGEST_TITLE,
+    MOST_NEEDS,
+    MOST_PEOPLE,
+    MOST_QUOTATIONS,
+    Mechanism,
+    State,
+)
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
@@ -74,7 +83,7 @@ def remove_need(*, need: Need, into: Need | None = None, actor: Actor, at: datet
 
 @transaction.atomic
 def count_options(*, consultation: Consultation, question: str, actor: Actor, at: datetime) -> list[Need]:
-    """Make a need of each option of a question, by its code; whoever chose it mentions it. Once more changes nothing."""
+    """Make a need of each option of a question, by its code: to choose it is a mention. Once more changes nothing."""
     call = lock_call(consultation)
     require(policies.can_systematise(actor, call))
     if (asked := queries.list_questions(call, CHOICES).get(question)) is None:
@@ -143,7 +152,9 @@ def quote_answer(*, consultation: Consultation, answer: Answer, text: str, actor
         reason = _("The answer does not say “%(word)s” there. Leave words out, and put what you add in [brackets].")
         raise Refused("text", reason % {"word": word or text})
     if call.quotations.exclude(answer=said).count() >= MOST_QUOTATIONS:
-        raise Refused(None, _("Results have at most %(most)s quotations: remove one first.") % {"most": MOST_QUOTATIONS})
+        raise Refused(
+            None, _("Results have at most %(most)s quotations: remove one first.") % {"most": MOST_QUOTATIONS}
+        )
     kept = call.quotations.filter(answer=said).first() or Quotation(consultation=call, answer=said)
     kept.text, kept.is_public = text, kept.is_public and kept.text == text
     kept.save()

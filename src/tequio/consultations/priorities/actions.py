@@ -17,8 +17,15 @@ from tequio.consultations.actions._locking import take_words
 from tequio.consultations.priorities import events, policies, queries
 from tequio.consultations.priorities.models import Candidate, Ranking
 from tequio.consultations.priorities.verdict import suggest_demand
-from tequio.consultations.priorities.vocab import BEST, LONGEST_REASON, MOST_DATASETS, MOST_TOPICS, WEIGHTS
-from tequio.consultations.priorities.vocab import Factor, State
+from tequio.consultations.priorities.vocab import (
+    BEST,
+    LONGEST_REASON,
+    MOST_DATASETS,
+    MOST_TOPICS,
+    WEIGHTS,
+    Factor,
+    State,
+)
 from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.vocab import LONGEST_TEXT, LONGEST_TITLE, Mechanism
 from tequio.kit.actor import Actor
@@ -234,6 +241,8 @@ def _score_demand(topic: Candidate, need: Mapping[str, Any], needs: Sequence[Map
     most = max(one["mentions"] or 0 for one in needs)
     with translation.override(settings.LANGUAGE_CODE):
         told = {"mentions": f"{need['mentions']:,}", "most": f"{most:,}", "source": Mechanism(need["mechanism"]).label}
-        reason = _("About %(mentions)s mentions; the most mentioned need had about %(most)s. Source: %(source)s.") % told
+        reason = (
+            _("About %(mentions)s mentions; the most mentioned need had about %(most)s. Source: %(source)s.") % told
+        )
     topic.scores = {Factor.DEMAND.value: suggest_demand(need["mentions"], most)}
     topic.reasons = {Factor.DEMAND.value: reason}

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Any
 
 from django import forms
-from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.queries.citing import MOST_OFFERED
@@ -39,7 +38,11 @@ class RankingForm(RefusableForm):
     def arguments(self) -> dict[str, Any]:
         """Its words and its weights."""
         said = self.cleaned_data
-        return {"title": said["title"], "purpose": said["purpose"], "weights": {one: said[one] for one in Factor.values}}
+        return {
+            "title": said["title"],
+            "purpose": said["purpose"],
+            "weights": {one: said[one] for one in Factor.values},
+        }
 
 
 class NeedsForm(RefusableForm):

@@ -105,7 +105,9 @@ def offer_calls(ranking: Ranking) -> list[Consultation]:
 
 def offer_proposals(ranking: Ranking) -> QuerySet[Proposal]:
     """Return the proposals of its place that everybody reads and it lacks, the most supported of each call first."""
-    found = proposals.shown_proposals().prefetch_related(None).filter(consultation__jurisdiction=ranking.jurisdiction_id)
+    found = (
+        proposals.shown_proposals().prefetch_related(None).filter(consultation__jurisdiction=ranking.jurisdiction_id)
+    )
     taken = [one.proposal_id for one in ranking.candidates.all() if one.proposal_id]
     return found.filter(merged_into=None).exclude(pk__in=taken).order_by("-consultation", "-weight", "number")
 

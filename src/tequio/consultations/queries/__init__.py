@@ -5,6 +5,7 @@ from tequio.consultations.queries.calls import (
     consultations,
     consultations_for,
     find_open_surveys,
+    find_owner,
     findable_consultations,
     offer_questionnaires,
     page_parts,
@@ -12,7 +13,13 @@ from tequio.consultations.queries.calls import (
     resolve_urns,
     write_text,
 )
-from tequio.consultations.queries.waiting import Unanswered, list_unanswered, unanswered
-from tequio.consultations.queries.needs import count_mentions, count_read, list_questions, open_answers, quotations_of, write_results
+from tequio.consultations.queries.needs import (
+    count_mentions,
+    count_read,
+    list_questions,
+    open_answers,
+    quotations_of,
+    write_results,
+)
 from tequio.consultations.queries.turnout import Turnout, count_turnouts, read_public_sums, turnouts
-from tequio.consultations.queries.calls import find_owner
+from tequio.consultations.queries.waiting import Unanswered, list_unanswered, unanswered

@@ -11,9 +11,10 @@ from tequio.consultations.models import Consultation, Need, Quotation, Reading
 from tequio.consultations.queries.turnout import read_public_sums
 from tequio.consultations.vocab import Mechanism
 from tequio.kit.actor import Actor
-from tequio.kit.suppression import LEAST, round_count
+from tequio.kit.suppression import round_count
 from tequio.kit.text import fold
 from tequio.questionnaires.models import Answer, Question, Response
+from tequio.questionnaires.queries import rules_of
 from tequio.questionnaires.results import queries as sums
 from tequio.questionnaires.vocab import CHOICES, TEXTS
 
@@ -32,7 +33,9 @@ def open_answers(call: Consultation) -> QuerySet[Answer]:
 def list_questions(call: Consultation, kinds: Iterable[str]) -> dict[str, Question]:
     """Return the published questions of some kinds by their codes, each as its newest version asks it."""
     found = Question.objects.filter(version__questionnaire__consultation=call, version__published_at__isnull=False)
-    return {one.code: one for one in found.filter(kind__in=kinds).order_by("version__number", "section__order", "order")}
+    return {
+        one.code: one for one in found.filter(kind__in=kinds).order_by("version__number", "section__order", "order")
+    }
 
 
 def count_read(call: Consultation) -> dict[str, int]:
@@ -56,17 +59,17 @@ def write_results(call: Consultation) -> dict[str, Any]:
     secret = sums.secrets_of([call.questionnaire])[call.questionnaire.pk] if call.questionnaire else call.public_id
     is_purged = _select_responses(call).filter(erased_at__isnull=False).exists()
     before = {one["id"]: one["mentions"] for one in call.results.get("needs", ())} if is_purged else {}
-    needs = []
+    needs, least = [], rules_of(call.jurisdiction).least
     for one in call.needs.all():
         count = _find_count(one, chosen, coded)
         if one.mechanism == Mechanism.CODED and one.public_id in before:
             count = before[one.public_id]
         elif one.mechanism != Mechanism.CHOSEN:
-            count = round_count(count or 0, secret, f"need {one.public_id}")
+            count = round_count(count or 0, secret, f"need {one.public_id}", least)
         needs.append({"id": one.public_id, "title": one.title, "mechanism": one.mechanism, "mentions": count})
     progress = count_read(call)
     return {
-        "responses": told.counted if told and told.counted >= LEAST else None,
+        "responses": told.counted if told and told.counted >= least else None,
         "on_paper": told.on_paper if told else None,
         "needs": sorted(needs, key=lambda one: (-(one["mentions"] or 0), fold(one["title"]))),
         "is_all_read": call.results["is_all_read"] if before else progress["read"] == progress["written"],

@@ -15,6 +15,7 @@ from tequio.consultations.models import Consultation
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST, count_in_steps, round_count
 from tequio.questionnaires.models import Response
+from tequio.questionnaires.queries import rules_of
 from tequio.questionnaires.results import queries as sums
 from tequio.questionnaires.vocab import Channel
 
@@ -33,11 +34,12 @@ class Turnout:
     on_paper: int | None = None
     is_growing: bool = False
     others: Sequence[Counted] = ()
+    least: int = LEAST
 
     @property
     def on_site(self) -> int | None:
         """What is left of the numbers that are told, so that it says nothing more than they do."""
-        return max((self.responses or 0) - (self.on_paper or 0), 0) // LEAST * LEAST or None
+        return max((self.responses or 0) - (self.on_paper or 0), 0) // self.least * self.least or None
 
     @property
     def rate(self) -> Fraction | None:
@@ -50,27 +52,28 @@ class Turnout:
         if not self.call.questionnaire_id:
             return ""
         if self.responses is None:
-            return _("Fewer than %(n)s") % {"n": 2 * LEAST if self.is_growing else LEAST}
+            return _("Fewer than %(n)s") % {"n": 2 * self.least if self.is_growing else self.least}
         return _("More than %(n)s") % {"n": f"{self.responses:,}"} if self.is_growing else f"{self.responses:,}"
 
 
 def count_turnouts(calls: Sequence[Consultation]) -> list[Turnout]:
-    """Count the answers to some calls, in the same queries however many. Published results keep their numbers."""
+    """Count the answers to some calls of a place, in the same queries however many; published results keep theirs."""
     asked = [one.questionnaire for one in calls if one.questionnaire and not one.is_concluded]
     sent = Response.objects.filter(version__questionnaire__in=asked).only_submitted().order_by()
     rows = sent.values_list("version__questionnaire").annotate(Count("pk"), n=Count("pk", Q(channel=Channel.PAPER)))
     counts, secrets = {key: (total, paper) for key, total, paper in rows}, sums.secrets_of(asked)
     others, found = turnouts.ask(calls), []
+    least = rules_of(calls[0].jurisdiction).least if calls else LEAST
     for call in calls:
         more = [line for answer in others for line in answer.get(call.pk, ())]
         if call.is_concluded or not (survey := call.questionnaire):
-            found.append(Turnout(call, call.results.get("responses"), call.results.get("on_paper"), others=more))
+            found.append(Turnout(call, call.results.get("responses"), call.results.get("on_paper"), False, more, least))
             continue
         total, paper = counts.get(survey.pk, (0, 0))
-        told = count_in_steps(total) if survey.is_open else total
+        told = count_in_steps(total, least) if survey.is_open else total
         # Rounded as the questionnaire's own results round it: two roundings of one crowd would tell more than one.
-        on_paper = min(round_count(paper, secrets[survey.pk], "paper") or 0, told // LEAST * LEAST)
-        found.append(Turnout(call, told if told >= LEAST else None, on_paper or None, survey.is_open, more))
+        on_paper = min(round_count(paper, secrets[survey.pk], "paper", least) or 0, told // least * least)
+        found.append(Turnout(call, told if told >= least else None, on_paper or None, survey.is_open, more, least))
     return found
 
 

@@ -12,6 +12,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     """Add a call in draft and an open one that takes proposals; then what each subject adds."""
     world.call_draft = worlds.draft(world, at, title="Consulta en borrador")
     world.call = worlds.published(world, at, takes_proposals=True)
+    worlds.stand_results(world, at)
     world.clarity_survey = worlds_sums.rated_survey(world, at)
     world.programme = worlds_sums.confirmed_programme(world, at)
     worlds_proposals.stand(world, at)

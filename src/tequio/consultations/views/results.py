@@ -72,7 +72,9 @@ def edit_need(request: Request, public_id: str, need_id: str = "") -> HttpRespon
     form, save = forms.NeedForm(posted(request), need=need), partial(actions.save_need, consultation=call, need=need)
     title = _("Change the need") if need else _("Add a need")
     links = [Link(_("Remove it, or join it with another"), call.address("remove_need", need_id))] if need else []
-    return answer_form(request, form, save, title=title, links=links, back=_back_to_results(call), done=_("It was saved."))
+    return answer_form(
+        request, form, save, title=title, links=links, back=_back_to_results(call), done=_("It was saved.")
+    )
 
 
 @login_required
@@ -111,7 +113,11 @@ def quote_answer(request: Request, public_id: str, key: int) -> HttpResponse:
     """Choose words of an answer; what looks personal is cut out beforehand."""
     call = _find_systematised(request, public_id)
     answer = get_object_or_404(queries.open_answers(call).select_related("response", "quotation"), pk=key)
-    text = answer.quotation.text if hasattr(answer, "quotation") else checks.cut_personal(answer.text, answer.response.name)
+    text = (
+        answer.quotation.text
+        if hasattr(answer, "quotation")
+        else checks.cut_personal(answer.text, answer.response.name)
+    )
     shown = answer_form(
         request,
         forms.QuotationForm(posted(request), initial={"text": text}),
@@ -138,7 +144,10 @@ def remove_quotation(request: Request, public_id: str, key: int) -> HttpResponse
 def write_conclusions(request: Request, public_id: str) -> HttpResponse:
     """Write the conclusions and the decision, in private."""
     call = _find_systematised(request, public_id)
-    form, save = forms.ConclusionsForm(posted(request), call=call), partial(actions.write_conclusions, consultation=call)
+    form, save = (
+        forms.ConclusionsForm(posted(request), call=call),
+        partial(actions.write_conclusions, consultation=call),
+    )
     title, done = _("Conclusions and decision"), _("The draft was saved.")
     return answer_form(request, form, save, title=title, lede=call, back=_back_to_results(call), done=done)
 

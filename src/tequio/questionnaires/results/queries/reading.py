@@ -6,6 +6,7 @@ public reads rounded counts (`kit.suppression.round_count`) of a crowd that chan
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from copy import copy
 from dataclasses import dataclass
 from datetime import datetime
@@ -94,10 +95,19 @@ def snapshot_of(questionnaire: Questionnaire) -> Snapshot:
     """Return its stored sums; empty ones where nothing is stored yet."""
     snapshot = Snapshot.objects.filter(questionnaire=questionnaire).first()
     if snapshot is None:
-        secret = salted_hmac("tequio.questionnaires.results", questionnaire.public_id, algorithm="sha256")
-        snapshot = Snapshot(secret=secret.hexdigest())
+        snapshot = Snapshot(secret=_make_secret(questionnaire))
     snapshot.questionnaire = questionnaire
     return snapshot
+
+
+def secrets_of(questionnaires: Sequence[Questionnaire]) -> dict[int, str]:
+    """Return what decides how the counts of some questionnaires are rounded, by their keys; one query."""
+    stored = dict(Snapshot.objects.filter(questionnaire__in=questionnaires).values_list("questionnaire", "secret"))
+    return {one.pk: stored.get(one.pk) or _make_secret(one) for one in questionnaires}
+
+
+def _make_secret(questionnaire: Questionnaire) -> str:
+    return salted_hmac("tequio.questionnaires.results", questionnaire.public_id, algorithm="sha256").hexdigest()
 
 
 def advance_snapshot(snapshot: Snapshot, least: int | None = None) -> Snapshot:
