@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 
 class State(models.TextChoices):
     """What the coordination did with a call."""
 
     DRAFT = "draft", _("Draft")
-    PUBLIC = "public", pgettext_lazy("consultation", "Public")
+    PUBLIC = "public", _("Called in public")
     CLOSED = "closed", _("Closed early")
     CONCLUDED = "concluded", _("Results published")
 
@@ -21,7 +20,7 @@ class Stage(models.TextChoices):
 
     DRAFT = "draft", _("Draft")
     COMING = "coming", _("Opens soon")
-    OPEN = "open", pgettext_lazy("consultation", "Open")
+    OPEN = "open", _("Consultation open")
     CLOSED = "closed", _("Closed, without results")
     CONCLUDED = "concluded", _("Results published")
 

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 
 class State(models.TextChoices):
     """Who reads a ranking."""
 
     DRAFT = "draft", _("Draft")
-    PUBLISHED = "published", pgettext_lazy("ranking", "Published")
-    WITHDRAWN = "withdrawn", pgettext_lazy("ranking", "Withdrawn")
+    PUBLISHED = "published", _("Ranking in force")
+    WITHDRAWN = "withdrawn", _("Ranking withdrawn")
 
 
 class Factor(models.TextChoices):

@@ -144,7 +144,9 @@ def test_what_waits_is_public_and_on_the_desk_until_it_is_answered(world, at, cl
     proposals.submit_proposal(
         consultation=call, title="Más bebederos", text="En las plazas.", actor=world.citizen, at=at
     )
-    contributions.submit_contribution(thing=call.urn, kind="question", text="¿Y luego?", actor=world.citizen, at=at)
+    contributions.submit_contribution(
+        jurisdiction=world.jurisdiction, thing=call.urn, kind="question", text="¿Y luego?", actor=world.citizen, at=at
+    )
     assert not [one for one in duties_of(world.coordination, at) if one.uid.endswith(":conclude")]
 
     with clock.frozen(late):

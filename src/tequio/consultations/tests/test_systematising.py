@@ -160,7 +160,8 @@ def test_a_purge_takes_the_quotations_and_leaves_the_mentions(world, call, at, b
     actions.quote_answer(answer=queries.open_answers(call).first(), text="Faltan pipas", **by)
     before, late = worlds.conclude(world, call, at).results, at + timedelta(days=800)
 
-    keeping.purge_responses(questionnaire=call.questionnaire, actor=SYSTEM, at=late)
+    keeping.announce_purge(questionnaire=call.questionnaire, actor=SYSTEM, at=late - timedelta(days=60))
+    assert keeping.erase_responses(questionnaire=call.questionnaire, actor=SYSTEM, at=late) == 10
     after = actions.publish_results(decision="Otra.", reason="Errata.", **by | {"at": late}).results
 
     assert before["needs"][0]["mentions"] == 10
