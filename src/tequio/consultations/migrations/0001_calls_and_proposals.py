@@ -7,6 +7,7 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
+        ("catalogue", "0003_plans_that_are_withdrawn"),
         ("contributions", "0003_the_matrix"),
         ("gatherings", "0001_meetings_and_lessons"),
         ("people", "0009_who_is_spoken_for"),
@@ -69,7 +70,7 @@ class Migration(migrations.Migration):
                     models.CharField(
                         choices=[
                             ("draft", "Draft"),
-                            ("public", "Public"),
+                            ("public", "Called in public"),
                             ("closed", "Closed early"),
                             ("concluded", "Results published"),
                         ],
@@ -374,10 +375,6 @@ class Migration(migrations.Migration):
             name="Quotation",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                (
-                    "public_id",
-                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
-                ),
                 ("text", models.TextField()),
                 ("is_public", models.BooleanField(default=False)),
                 (
@@ -394,6 +391,88 @@ class Migration(migrations.Migration):
                         on_delete=django.db.models.deletion.CASCADE,
                         related_name="quotations",
                         to="consultations.consultation",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Ranking",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("title", models.CharField(max_length=200)),
+                ("purpose", models.TextField()),
+                ("weights", models.JSONField(default=dict)),
+                (
+                    "state",
+                    models.CharField(
+                        choices=[
+                            ("draft", "Draft"),
+                            ("published", "Ranking in force"),
+                            ("withdrawn", "Ranking withdrawn"),
+                        ],
+                        default="draft",
+                        max_length=10,
+                    ),
+                ),
+                ("published_on", models.DateField(blank=True, null=True)),
+                ("reason", models.TextField(blank=True)),
+                (
+                    "jurisdiction",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="rankings", to="people.jurisdiction"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["-published_on", "-pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Candidate",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("title", models.CharField(max_length=200)),
+                ("need", models.CharField(blank=True, max_length=10)),
+                ("scores", models.JSONField(default=dict)),
+                ("reasons", models.JSONField(default=dict)),
+                ("datasets", models.ManyToManyField(related_name="+", to="catalogue.dataset")),
+                (
+                    "consultation",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="consultations.consultation",
+                    ),
+                ),
+                (
+                    "proposal",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="consultations.proposal",
+                    ),
+                ),
+                (
+                    "ranking",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE,
+                        related_name="candidates",
+                        to="consultations.ranking",
                     ),
                 ),
             ],
