@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 from datetime import datetime
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
@@ -45,7 +46,7 @@ def publish_survey(
     if not has_changes(kept):
         return kept
     kept.save()
-    said = {"institution": institution.urn, "title": hash_text(kept.title)}
+    said: dict[str, Any] = {"institution": institution.urn, "title": hash_text(kept.title)}
     fact = ClaritySurveyPublished(tenant=kept.jurisdiction.urn, subject=kept.urn, is_open=is_open, **said)
     record(fact, actor=actor, at=at)
     return kept

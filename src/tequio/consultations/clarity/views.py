@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from csp.constants import NONE, SELF
 from csp.decorators import csp_replace
@@ -77,7 +78,7 @@ def write_survey(request: Request, public_id: str = "") -> HttpResponse:
 @xframe_options_exempt
 @csp_replace({"frame-ancestors": ["*"], "form-action": [SELF], "script-src": [NONE]})
 @require_http_methods(["GET", "HEAD", "POST"])
-def rate_text(request: Request, public_id: str) -> HttpResponse:
+def rate_text(request: Any, public_id: str) -> HttpResponse:
     """Ask the three questions, alone on a page."""
     survey, form = _find_survey(request, public_id), forms.RatingForm(posted(request))
     is_open = policies.can_rate_clarity(request.actor, survey)
@@ -97,7 +98,8 @@ def _refuse_floods(request: Request, survey: ClaritySurvey) -> None:
     if request.headers.get("Origin", own) != own:
         raise Refused(None, _("This was sent from another page. Check your answers and send them from here."))
     if rate.is_spent(request, f"clarity {survey.public_id}", most=vocab.MOST_PER_HOUR):
-        raise Refused(None, f"{_('Many answers came from your connection.')} {rate.describe_wait(rate.HOUR)}")
+        cause = _("Many answers came from your connection.")
+        raise Refused(None, f"{cause} {rate.describe_wait(rate.HOUR)}")
 
 
 def _draw_sums(survey: ClaritySurvey, name: str, words: type[Rating | Channel]) -> list[Bar]:

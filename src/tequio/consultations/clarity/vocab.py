@@ -32,4 +32,4 @@ class Channel(models.TextChoices):
 NAMES = {Quality.CLEAR: _("Clear language"), Quality.SIMPLE: _("Simple language"), Quality.DIRECT: _("Direct language")}
 FROM_NETWORKS = "redes"  # what `?canal=` says in the link for social networks
 MOST_PER_HOUR = 20  # ratings of one text from one address
-FRAME_HEIGHT = 560
+FRAME_HEIGHT = 460

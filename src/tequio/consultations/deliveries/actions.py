@@ -5,6 +5,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Sequence
 from datetime import date, datetime
+from typing import Any
 
 from django.db import transaction
 from django.db.models import Count
@@ -58,7 +59,11 @@ def publish_programme(
     if not has_changes(kept):
         return kept
     kept.save()
-    said = {"institution": institution.urn, "title": hash_text(kept.title), "support": hash_text(kept.support)}
+    said: dict[str, Any] = {
+        "institution": institution.urn,
+        "title": hash_text(kept.title),
+        "support": hash_text(kept.support),
+    }
     fact = ProgrammePublished(tenant=kept.jurisdiction.urn, subject=kept.urn, closes_on=closes_on, **said)
     record(fact, actor=actor, at=at)
     return kept

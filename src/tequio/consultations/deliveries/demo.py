@@ -25,7 +25,7 @@ def tell_programme(plan: ActionPlan, told: Told, who: Told) -> None:
         **who,
     )
     actions.state_deliveries(programme=programme, folios=[f"M-{n + 1:04}" for n in range(told["deliveries"])], **who)
-    for delivery, outcome in zip(programme.deliveries.all(), Counter(told["answers"]).elements(), strict=False):
+    for delivery, outcome in zip(programme.deliveries.all(), Counter[str](told["answers"]).elements(), strict=False):
         actions.confirm_delivery(delivery=delivery, outcome=outcome, actor=Visitor(), at=who["at"])
 
 

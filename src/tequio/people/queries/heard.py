@@ -181,7 +181,7 @@ def _weigh_side(
             code,
             label,
             told[code],
-            None if (count := told[code]) is None else whole_percent(Fraction(count, max(whole, count, 1))),
+            None if (people := told[code]) is None else whole_percent(Fraction(people, max(whole, 1))),
             whole_percent(Fraction(census[code], population.total)) if population and code in census else None,
         )
         for code, label in labels.items()
