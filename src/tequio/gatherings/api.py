@@ -5,6 +5,7 @@ from __future__ import annotations
 from ninja import Field, Router
 
 from tequio.gatherings.lists import GATHERINGS, LESSONS
+from tequio.gatherings.tables.lists import TABLES
 from tequio.web.api import Paging
 from tequio.web.api.lists import add_list
 
@@ -20,3 +21,4 @@ class OfPlaceCalled(Paging):
 
 for one in (GATHERINGS, LESSONS):
     add_list(router, one, "kind", asks=OfPlaceCalled, place="jurisdiction__slug")
+add_list(router, TABLES, asks=OfPlaceCalled, place="gathering__jurisdiction__slug")

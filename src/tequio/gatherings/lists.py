@@ -212,7 +212,7 @@ GATHERINGS = PublicList(
     search_word="q",
     filters=(Filter("tipo", _("Kind"), Kind.choices, field="kind"),),
     orders=(Order("", ("-on", "-pk")),),
-    beside=(Way(_("What was learned"), "gatherings:lessons"),),
+    beside=(Way(_("What was learned"), "gatherings:lessons"), Way(_("Working tables"), "gatherings:tables")),
     buttons=(Way(_("Write down a gathering"), "gatherings:create", policies.can_manage_gatherings),),
     programs=ForPrograms("gathering", "A meeting or an event that was announced, reported or cancelled."),
     layout=records_only,

@@ -56,6 +56,10 @@ class Gathering(models.Model):
     def get_absolute_url(self) -> str:
         return reverse("gatherings:gathering", args=[self.jurisdiction.slug, self.public_id, self.slug])
 
+    def address(self, name: str) -> str:
+        """Return another of its pages, by the name of the address."""
+        return reverse(name if ":" in name else f"gatherings:{name}", args=[self.jurisdiction.slug, self.public_id])
+
     @property
     def edit_link(self) -> Link:
         """The page where it is changed; its own once it was cancelled."""

@@ -34,6 +34,7 @@ _LISTS = {
     "evidence": (_("pieces of evidence"), _("evidence “%(name)s”")),
     "filled-formats": (_("filled indicator formats"), _("indicator format that “%(name)s” filled")),
     "formats": (_("indicator formats"), _("indicator format “%(name)s”")),
+    "gathering-tables": (_("working tables"), _("working table “%(name)s”")),
     "gatherings": (_("gatherings"), _("gathering “%(name)s”")),
     "holdings": (_("lines of inventories"), _("line of an inventory, “%(name)s”")),
     "indicator-evidence": (_("pieces of evidence of indicators"), _("evidence of an indicator, “%(name)s”")),

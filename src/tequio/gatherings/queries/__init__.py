@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
 from django.db.models import QuerySet
+from django.shortcuts import get_object_or_404
 
 from tequio.gatherings.models import Attendance, Gathering, Lesson
 from tequio.gatherings.vocab import COUNTS, LESSON_HEADINGS, LessonKind, State
@@ -15,7 +17,7 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
-from tequio.people.queries import Officer, institution_and_merged
+from tequio.people.queries import Officer, Request, institution_and_merged
 from tequio.people.vocab import COORDINATION, FACILITATION
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
@@ -23,6 +25,22 @@ from tequio.record.queries import Resolved
 MANAGERS = (COORDINATION, FACILITATION)
 # What a gathering was about, as (words, address): filled by the rooms above.
 concerned: Slot[[Gathering, Actor], list[tuple[str, str]]] = Slot("gatherings.queries.concerned")
+
+
+@dataclass(frozen=True)
+class Panel:
+    """A section that somebody else adds to a page: its template, which reads `told`. The lowest `order` comes first."""
+
+    order: int
+    template: str
+    told: Mapping[str, Any]
+
+
+REPORT = 50  # the order of the report among the panels of a gathering
+# More sections of a gathering's page: filled by this room's subjects and by the rooms above.
+panels: Slot[[Gathering, Actor, datetime], Panel | None] = Slot("gatherings.panels")
+# The counts of a report as the door knows them, by sector and sex, without small numbers.
+door_counts: Slot[[Gathering], Mapping[str, Mapping[str, int]]] = Slot("gatherings.door_counts")
 
 
 @dataclass(frozen=True)
@@ -47,6 +65,25 @@ def gatherings_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Gatherin
     """Return the gatherings of a place that an actor may see."""
     found = Gathering.objects.filter(jurisdiction=jurisdiction).select_related("jurisdiction", "convener")
     return found if manages(actor, jurisdiction.pk) else found.exclude(state=State.DRAFT)
+
+
+def find_gathering(request: Request, public_id: str) -> Gathering:
+    """Return the gathering of an address, if its reader may see it; else raise Http404."""
+    return get_object_or_404(gatherings_of(request.jurisdiction, request.actor), public_id=public_id)
+
+
+def panels_of(gathering: Gathering, actor: Actor, at: datetime) -> dict[str, list[Panel]]:
+    """Return the sections that stand `before` a gathering's report, and `after` it."""
+    found = sorted(filter(None, panels.ask(gathering, actor, at)), key=lambda one: one.order)
+    return {
+        "before": [one for one in found if one.order < REPORT],
+        "after": [one for one in found if one.order >= REPORT],
+    }
+
+
+def offer_counts(gathering: Gathering) -> Mapping[str, Mapping[str, int]]:
+    """Return the counts with which a report that was not written yet begins."""
+    return {} if gathering.is_reported else next(filter(None, door_counts.ask(gathering)), {})
 
 
 def with_details(found: QuerySet[Gathering]) -> QuerySet[Gathering]:

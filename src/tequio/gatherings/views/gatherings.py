@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -25,6 +26,7 @@ from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
 
 PER_PAGE = 20
+_PARTS = ("attendance", "moments", "lessons")
 _TYPES = {"csv": "text/csv; charset=utf-8", "json": "application/json; charset=utf-8"}
 
 
@@ -42,6 +44,7 @@ def gathering(request: Request, public_id: str, slug: str) -> HttpResponse:
         moments=found.moments.all(),
         lessons=queries.group_by_kind(found.lessons.all()),
         about=queries.gathering_topics(found, request.actor),
+        panels=queries.panels_of(found, request.actor, clock.now()),
         may_edit=policies.can_edit_gathering(request.actor, found),
         may_report=policies.can_report_gathering(request.actor, found, clock.now()),
         may_announce=policies.can_announce_gathering(request.actor, found),
@@ -99,27 +102,17 @@ def report(request: Request, public_id: str) -> HttpResponse:
     """Tell what happened."""
     found = _find_gathering(request, public_id)
     require(policies.can_report_gathering(request.actor, found, clock.now()))
-    data = forms.report_data(request.POST)
-    form, tables = forms.ReportForm(data, gathering=found), forms.rows_of(found, data)
+    data, offered = forms.report_data(request.POST), queries.offer_counts(found)
+    form, tables = forms.ReportForm(data, gathering=found), forms.rows_of(found, data, offered)
     if "more" not in request.POST and all(one.is_valid() for one in (form, *tables)):
-        names = ("attendance", "moments", "lessons")
-        told = form.cleaned_data | {name: one.cleaned_data for name, one in zip(names, tables, strict=True)}
+        told = form.cleaned_data | {name: one.cleaned_data for name, one in zip(_PARTS, tables, strict=True)}
         with form.showing_refusals():
             actions.report_gathering(gathering=found, **told, actor=request.actor, at=clock.now())
             messages.success(request, _("Published: everybody can read what happened."))
             return redirect(found)
-    attendance, moments, lessons = tables
-    return page(
-        request,
-        "gatherings/report.html",
-        gathering=found,
-        form=form,
-        tables=tables,
-        attendance=attendance,
-        moments=moments,
-        lessons=lessons,
-        people=queries.headcount(found).total,
-    )
+    people = queries.headcount(found).total + sum(sum(row.values()) for row in offered.values())
+    shown: dict[str, Any] = dict(zip(_PARTS, tables, strict=True), tables=tables, people=people, offered=offered)
+    return page(request, "gatherings/report.html", gathering=found, form=form, **shown)
 
 
 @login_required

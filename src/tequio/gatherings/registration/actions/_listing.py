@@ -1,0 +1,61 @@
+"""What the actions of registration share."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.gatherings.actions._writing import lock_gathering
+from tequio.gatherings.registration import queries
+from tequio.gatherings.registration.models import Registration, Seating
+from tequio.gatherings.registration.vocab import CODE_LENGTH, LONGEST_NAME, LONGEST_NEEDS, MOST_REGISTRATIONS
+from tequio.gatherings.tables.models import Table
+from tequio.gatherings.tables.queries import tables_of
+from tequio.kit import ids
+from tequio.kit.policy import Refused
+from tequio.kit.text import fold, tidy
+from tequio.people.queries import read_profile
+
+
+def lock_seating(seating: Seating) -> Seating:
+    """Lock the gathering, and read its terms anew."""
+    return queries.seating_of(lock_gathering(seating.gathering, None)) or seating
+
+
+def lock_registration(registration: Registration) -> Registration:
+    """Lock the gathering, and read a registration anew. Raises Refused if it is gone."""
+    found = lock_seating(registration.seating).registrations.exclude(name="").filter(pk=registration.pk).first()
+    if found is None:
+        raise Refused(None, _("This registration was cancelled or erased."))
+    return found
+
+
+def describe_person(seating: Seating, values: Mapping[str, Any]) -> Registration:
+    """Return a registration that is not saved yet, with a code of its own."""
+    name, needs = " ".join(tidy(values.get("name", "")).split()), tidy(values.get("needs", ""))
+    if not name:
+        raise Refused("name", _("Write something here."))
+    for field, text, most in (("name", name, LONGEST_NAME), ("needs", needs, LONGEST_NEEDS)):
+        if len(text) > most:
+            raise Refused(field, _("Shorten this to %(most)s characters.") % {"most": most})
+    if seating.registrations.count() >= MOST_REGISTRATIONS:
+        raise Refused(None, _("The list is full, and so is the waiting list."))
+    while seating.registrations.filter(code=(code := ids.public_id()[:CODE_LENGTH])).exists():
+        continue
+    table = take_table(seating, values.get("table"))
+    said = {"name": name, "plain_name": fold(name), "needs": needs, **read_profile(values)}
+    return Registration(seating=seating, code=code, table=table, **said)
+
+
+def take_table(seating: Seating, table: Table | None) -> Table | None:
+    """Return the table that was chosen. Raises Refused unless it is a public one of this gathering."""
+    if table and not tables_of(seating.gathering).filter(pk=table.pk).exists():
+        raise Refused("table", _("Choose a table of this gathering."))
+    return table
+
+
+def name_gathering(seating: Seating) -> dict[str, Any]:
+    """Return what every event of a registration is about."""
+    return {"tenant": seating.gathering.jurisdiction.urn, "subject": seating.gathering.urn}

@@ -1,0 +1,154 @@
+"""Places: offered, asked for, given up and passed on; and the erasure of who had them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date, datetime
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext_lazy as _
+
+from tequio.gatherings.actions._writing import lock_gathering
+from tequio.gatherings.models import Gathering
+from tequio.gatherings.registration import events, policies, queries
+from tequio.gatherings.registration.actions._letters import send_standing, write_link
+from tequio.gatherings.registration.actions._listing import (
+    describe_person,
+    lock_registration,
+    lock_seating,
+    name_gathering,
+)
+from tequio.gatherings.registration.models import Registration, RegistrationLink, Seating
+from tequio.gatherings.registration.vocab import (
+    KEEP_DAYS,
+    MOST_KEEP_DAYS,
+    MOST_OF_ADDRESS,
+    MOST_REGISTRATIONS,
+    Standing,
+)
+from tequio.gatherings.vocab import State
+from tequio.kit.actor import Actor
+from tequio.kit.policy import Refused, require
+from tequio.kit.suppression import LEAST
+from tequio.kit.text import tidy
+from tequio.people.queries import read_profile
+from tequio.record.actions import audit, record
+
+_NOBODY = dict.fromkeys(("name", "plain_name", "email", "language", "needs", "code"), "")
+
+
+@transaction.atomic
+def offer_registration(
+    *, gathering: Gathering, places: int, closes_on: date, keep_days: int = KEEP_DAYS, actor: Actor, at: datetime
+) -> Seating:
+    """Open registration, or change its terms; more places go at once to whoever waits.
+
+    Raises Refused for fewer places than were given, or to keep names longer than people were told.
+    """
+    gathering = lock_gathering(gathering, None)
+    require(policies.can_offer_registration(actor, gathering))
+    seating = queries.seating_of(gathering) or Seating(gathering=gathering)
+    if seating.pk and (seating.places, seating.closes_on, seating.keep_days) == (places, closes_on, keep_days):
+        return seating
+    _check_terms(seating, places, closes_on, keep_days, at)
+    seating.places, seating.closes_on, seating.keep_days = places, closes_on, keep_days
+    seating.save()
+    _move_up(seating, at)
+    terms = events.RegistrationOffered(**name_gathering(seating), places=places, closes_on=closes_on, keep_days=keep_days)
+    record(terms, actor=actor, at=at)
+    return seating
+
+
+@transaction.atomic
+def register_person(
+    *, seating: Seating, values: Mapping[str, Any], language: str = "", actor: Actor, at: datetime
+) -> str | None:
+    """Give somebody a place, or a turn on the waiting list, and return the secret of their private link.
+
+    `values` has name and email and, if they are told, needs, table and a profile. The same name with the same address
+    only gets its mail again, and no secret: anybody could have typed them.
+    """
+    seating = lock_seating(seating)
+    require(policies.can_register(seating, at))
+    person = describe_person(seating, values)
+    person.email, person.language = tidy(values.get("email", "")).lower(), language
+    if not person.email:
+        raise Refused("email", _("Write something here."))
+    sharing = dict(seating.registrations.filter(email=person.email).values_list("plain_name", "pk"))
+    if person.plain_name in sharing:
+        send_standing.enqueue(sharing[person.plain_name], "registered")
+        return None
+    if len(sharing) >= MOST_OF_ADDRESS:
+        raise Refused("email", _("One address registers up to %(most)s people. Use another.") % {"most": MOST_OF_ADDRESS})
+    _move_up(seating, at)
+    person.standing = Standing.PLACED if _count_free(seating) else Standing.WAITING
+    person.save()
+    send_standing.enqueue(person.pk, "registered")
+    trace = events.PersonRegistered(**name_gathering(seating), registration=person.public_id, standing=person.standing)
+    audit(trace, actor=actor, at=at)
+    return write_link(person)
+
+
+@transaction.atomic
+def cancel_registration(*, registration: Registration, has_link: bool = False, actor: Actor, at: datetime) -> None:
+    """Erase a registration and pass its place to the first who waits. Whoever arrived is still counted, nameless."""
+    person = lock_registration(registration)
+    seating = person.seating
+    require(policies.can_cancel_registration(actor, seating, has_link=has_link))
+    if person.has_arrived:
+        person.links.all().delete()
+        seating.registrations.filter(pk=person.pk).update(**_NOBODY)
+    else:
+        person.delete()
+        _move_up(seating, at)
+    audit(events.RegistrationCancelled(**name_gathering(seating), registration=person.public_id), actor=actor, at=at)
+
+
+@transaction.atomic
+def erase_names(*, seating: Seating, actor: Actor, at: datetime) -> None:
+    """Erase names, addresses, needs and links, and all that was said by whoever did not come. The counts stay."""
+    seating = lock_seating(seating)
+    require(policies.can_erase_names(actor, seating, at))
+    RegistrationLink.objects.filter(registration__seating=seating).delete()
+    seating.registrations.update(**_NOBODY)
+    seating.registrations.filter(has_arrived=False).update(table=None, **read_profile({}))
+    seating.erased_at = at
+    seating.save(update_fields=["erased_at"])
+    audit(events.NamesErased(**name_gathering(seating)), actor=actor, at=at)
+
+
+def _check_terms(seating: Seating, places: int, closes_on: date, keep_days: int, at: datetime) -> None:
+    gathering = seating.gathering
+    counts = queries.count_list(seating) if seating.pk else {"placed": 0, "listed": 0}
+    between = _("Write a number from %(least)s to %(most)s.")
+    if seating.erased_at:
+        raise Refused(None, _("The names were erased already."))
+    if not LEAST <= places <= MOST_REGISTRATIONS:  # fewer, once full, would tell a small count of people
+        raise Refused("places", between % {"least": LEAST, "most": MOST_REGISTRATIONS})
+    if places < counts["placed"]:
+        raise Refused("places", _("%(n)s people have a place already: there cannot be fewer.") % {"n": counts["placed"]})
+    if closes_on > gathering.on:
+        raise Refused("closes_on", _("The last day cannot be after the gathering."))
+    if not seating.pk and closes_on < gathering.jurisdiction.day_of(at) <= gathering.on:
+        raise Refused("closes_on", _("That day has passed: nobody could register."))
+    if not 1 <= keep_days <= MOST_KEEP_DAYS:
+        raise Refused("keep_days", between % {"least": 1, "most": MOST_KEEP_DAYS})
+    if counts["listed"] and keep_days > seating.keep_days:
+        told = _("People registered knowing that it is %(n)s days: you can only shorten it.")
+        raise Refused("keep_days", told % {"n": seating.keep_days})
+
+
+def _count_free(seating: Seating) -> int:
+    return max(0, seating.places - seating.registrations.filter(standing=Standing.PLACED).count())
+
+
+def _move_up(seating: Seating, at: datetime) -> None:
+    """Give the free places to the first who wait, and tell them, while the gathering is still to come."""
+    gathering = seating.gathering
+    if gathering.state != State.ANNOUNCED or gathering.on < gathering.jurisdiction.day_of(at):
+        return
+    first = list(queries.waiting_list(seating).values_list("pk", flat=True)[: _count_free(seating)])
+    seating.registrations.filter(pk__in=first).update(standing=Standing.PLACED)
+    for key in first:
+        send_standing.enqueue(key, "moved-up")

@@ -1,0 +1,65 @@
+"""The facts of registration. Only its terms are public; no trace holds what a person typed."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact, Trace
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class RegistrationOffered(Fact):
+    """People may register for a gathering, on these terms from here on."""
+
+    name = "gatherings.registration-offered"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s offered %(places)s places at %(subject)s, with registration until %(closes_on)s.")
+    shown = ()
+
+    places: int
+    closes_on: date
+    keep_days: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class PersonRegistered(Trace):
+    """Somebody got a place, joined the waiting list, or was written down at the door."""
+
+    name = "gatherings.person-registered"
+    sentence = _("Somebody registered for a gathering.")
+
+    registration: str
+    standing: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class RegistrationCancelled(Trace):
+    """A registration was given up or taken off the list, and its personal data are gone."""
+
+    name = "gatherings.registration-cancelled"
+    sentence = _("A registration for a gathering was cancelled.")
+
+    registration: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ArrivalNoted(Trace):
+    """Somebody was checked in at the door, or that was undone."""
+
+    name = "gatherings.arrival-noted"
+    sentence = _("%(actor)s noted an arrival at a gathering, or undid it.")
+
+    registration: str
+    has_arrived: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class NamesErased(Trace):
+    """The names, addresses and needs of whoever registered for a gathering were erased."""
+
+    name = "gatherings.names-erased"
+    sentence = _("%(actor)s erased the names of whoever registered for a gathering.")

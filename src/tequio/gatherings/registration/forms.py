@@ -1,0 +1,108 @@
+"""What is typed to open registration, to register, and at the door."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from tequio.gatherings.models import Gathering
+from tequio.gatherings.registration import queries
+from tequio.gatherings.registration.vocab import KEEP_DAYS, LONGEST_NAME, LONGEST_NEEDS
+from tequio.gatherings.tables.queries import tables_of
+from tequio.people.queries import profile_fields
+from tequio.web.fields import DayInput, NumberField, list_box
+from tequio.web.forms import RefusableForm, ValuesForm
+
+
+class TermsForm(RefusableForm):
+    """How many places, until when, and how long names are kept."""
+
+    places = NumberField(
+        label=_("How many places"), is_whole=True, help_text=_("Whoever comes after them joins the waiting list.")
+    )
+    closes_on = forms.DateField(
+        label=_("Last day to register"),
+        widget=DayInput(),
+        help_text=_("To close an open registration now, choose yesterday."),
+    )
+    keep_days = NumberField(label=_("Days that names are kept after the gathering"), is_whole=True)
+
+    def __init__(self, data: Any = None, *, gathering: Gathering) -> None:
+        if seating := queries.seating_of(gathering):
+            initial = {"places": seating.places, "closes_on": seating.last_day, "keep_days": seating.keep_days}
+        else:
+            initial = {"closes_on": gathering.on, "keep_days": queries.usual_keep_days(gathering.jurisdiction)}
+        super().__init__(data, initial=initial)
+        told = _("Then names, addresses and needs are erased, and the counts stay. The default is %(n)s.")
+        self.fields["keep_days"].help_text = told % {"n": KEEP_DAYS}
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The terms, in whole numbers."""
+        return self.cleaned_data | {name: int(self.cleaned_data[name]) for name in ("places", "keep_days")}
+
+
+class WalkInForm(ValuesForm):
+    """Who somebody is, the table that they want, and what they choose to say of themselves."""
+
+    name = forms.CharField(label=_("Name"), max_length=LONGEST_NAME, widget=forms.TextInput({"autocomplete": "off"}))
+
+    def __init__(self, data: Any = None, *, gathering: Gathering) -> None:
+        super().__init__(data)
+        if (tables := tables_of(gathering)).exists():
+            self.fields["table"] = forms.ModelChoiceField(
+                tables, label=_("Preferred table"), empty_label=_("Any table"), required=False
+            )
+        self.profile = profile_fields(gathering.jurisdiction)
+        self.fields.update(self.profile)
+
+
+class PersonForm(WalkInForm):
+    """What a visitor types to register. Whoever fills `website` is no person."""
+
+    name = forms.CharField(
+        label=_("Your name"),
+        help_text=_("To find you at the door. It is never published."),
+        max_length=LONGEST_NAME,
+        widget=forms.TextInput({"autocomplete": "name"}),
+    )
+    email = forms.EmailField(
+        label=_("Your e-mail"),
+        help_text=_("We send your code there, and tell you if anything changes."),
+        max_length=254,
+        widget=forms.EmailInput({"autocomplete": "email"}),
+    )
+    needs = forms.CharField(
+        label=_("Do you need any support to take part?"),
+        help_text=_("Sign language, a ramp, an interpreter, care of children. Only the organisers read it."),
+        max_length=LONGEST_NEEDS,
+        widget=list_box(2),
+        required=False,
+    )
+    website = forms.CharField(required=False, widget=forms.TextInput({"tabindex": "-1", "autocomplete": "off"}))
+
+    def clean_website(self) -> str:
+        """Refuse what only a program fills in."""
+        if self.cleaned_data["website"]:
+            raise forms.ValidationError(_("Leave the hidden field empty: your browser filled it in."))
+        return ""
+
+    @property
+    def own_fields(self) -> list[forms.BoundField]:
+        """What is kept with the name."""
+        return [self[name] for name in self.fields if name != "website" and name not in self.profile]
+
+    @property
+    def counted_fields(self) -> list[forms.BoundField]:
+        """What is only counted."""
+        return [self[name] for name in self.profile]
+
+
+class ArrivalForm(RefusableForm):
+    """At which table somebody sits."""
+
+    def __init__(self, data: Any, *, gathering: Gathering) -> None:
+        super().__init__(data)
+        self.fields["table"] = forms.ModelChoiceField(tables_of(gathering), required=False)

@@ -1,0 +1,80 @@
+"""The places of a gathering, and who asked for one. Nothing here is public but the terms."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+
+from django.db import models
+
+from tequio.gatherings.models import Gathering
+from tequio.gatherings.registration.vocab import CODE_LENGTH, KEEP_DAYS, LONGEST_NAME, LONGEST_NEEDS, Standing
+from tequio.gatherings.tables.models import Table
+from tequio.kit import ids
+from tequio.people.models import Profile
+
+
+class Seating(models.Model):
+    """The terms on which people register for a gathering: how many places, until when, and how long names are kept."""
+
+    gathering = models.OneToOneField(Gathering, on_delete=models.CASCADE, related_name="seating")
+    places = models.PositiveIntegerField()
+    closes_on = models.DateField()
+    keep_days = models.PositiveSmallIntegerField(default=KEEP_DAYS)
+    erased_at = models.DateTimeField(null=True, blank=True)
+
+    def __str__(self) -> str:
+        return str(self.gathering)
+
+    @property
+    def last_day(self) -> date:
+        """The last day to register; the gathering may have moved before the one that was set."""
+        return min(self.closes_on, self.gathering.on)
+
+    @property
+    def kept_until(self) -> date:
+        """The last day on which names are kept."""
+        return self.gathering.on + timedelta(days=self.keep_days)
+
+
+class Registration(Profile):
+    """One person on the list of a gathering, in the order of their coming. Once erased, it is only counted."""
+
+    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    seating = models.ForeignKey(Seating, on_delete=models.CASCADE, related_name="registrations")
+    standing = models.CharField(max_length=8, choices=Standing.choices)
+    name = models.CharField(max_length=LONGEST_NAME, blank=True)
+    # The name without accents or case, to search and sort.
+    plain_name = models.TextField(blank=True)
+    email = models.EmailField(blank=True)
+    language = models.CharField(max_length=10, blank=True)
+    needs = models.CharField(max_length=LONGEST_NEEDS, blank=True)
+    # What they show at the door. It opens nothing.
+    code = models.CharField(max_length=CODE_LENGTH, blank=True)
+    # The one that they asked for; once they arrive, the one at which they sit.
+    table = models.ForeignKey(Table, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
+    has_arrived = models.BooleanField(default=False)
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [
+            models.UniqueConstraint(fields=["seating", "code"], condition=~models.Q(code=""), name="gatherings_code")
+        ]
+        indexes = [models.Index(fields=["seating", "standing"], name="gatherings_standing")]
+
+    def __str__(self) -> str:
+        return self.public_id
+
+    @property
+    def spoken_code(self) -> str:
+        """Its code as it is printed and read aloud."""
+        return f"{self.code[:3]}-{self.code[3:]}".upper() if self.code else ""
+
+
+class RegistrationLink(models.Model):
+    """A private link to a registration, by the SHA-256 of its secret: each mail brings one of its own."""
+
+    registration = models.ForeignKey(Registration, on_delete=models.CASCADE, related_name="links")
+    token_hash = models.CharField(max_length=64, unique=True)
+
+    def __str__(self) -> str:
+        return str(self.registration)

@@ -1,0 +1,186 @@
+"""The pages of whoever keeps the list: its terms, the door, the list on paper, and erasing it."""
+
+from __future__ import annotations
+
+from functools import partial
+from urllib.parse import urlencode
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.core.paginator import Paginator
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST, require_safe
+
+from tequio.gatherings.queries import find_gathering
+from tequio.gatherings.registration import actions, exports, forms, policies, queries
+from tequio.gatherings.registration.models import Registration, Seating
+from tequio.gatherings.registration.vocab import PER_PAGE
+from tequio.gatherings.tables.queries import tables_of
+from tequio.kit import clock
+from tequio.kit.policy import Refused, require
+from tequio.people.queries import Request
+from tequio.web.downloads import hand_over
+from tequio.web.forms import RefusableForm, posted, showing_refusals
+from tequio.web.page import keep_private, page
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
+
+
+@login_required
+def offer_registration(request: Request, public_id: str) -> HttpResponse:
+    """Open registration, or change its terms."""
+    gathering = find_gathering(request, public_id)
+    require(policies.can_offer_registration(request.actor, gathering))
+    return answer_form(
+        request,
+        forms.TermsForm(posted(request), gathering=gathering),
+        partial(actions.offer_registration, gathering=gathering),
+        title=_("Places and last day"),
+        lede=_("Anybody registers without an account. A place that frees up goes to the first who waits, by mail."),
+        back=Link(gathering, gathering.get_absolute_url()),
+        done=_("It was saved."),
+    )
+
+
+@login_required
+@require_safe
+def show_door(request: Request, public_id: str) -> HttpResponse:
+    """List who registered, to find them by name or code and check them in."""
+    seating, text, narrowed = _find_seating(request, public_id), request.GET.get("q", ""), request.GET.get("ver", "")
+    people = Paginator(queries.search_list(seating, text, narrowed), PER_PAGE).get_page(request.GET.get("page"))
+    answer = page(
+        request,
+        "gatherings/registration/door.html",
+        gathering=seating.gathering,
+        seating=seating,
+        counts=queries.count_list(seating),
+        people=people,
+        text=text,
+        narrowed=narrowed if narrowed in queries.NARROWED else "",
+        tables=list(tables_of(seating.gathering)),
+        may_check_in=policies.can_check_in(request.actor, seating, clock.now()),
+        may_erase=policies.can_erase_names(request.actor, seating, clock.now()),
+    )
+    return keep_private(answer)
+
+
+@login_required
+@require_POST
+def check_in(request: Request, public_id: str, person_id: str) -> HttpResponse:
+    """Note that somebody arrived."""
+    person = _find_person(request, public_id, person_id)
+    form = forms.ArrivalForm(request.POST, gathering=person.seating.gathering)
+    with showing_refusals(request):
+        if not form.is_valid():
+            raise Refused(None, _("Choose a table of this gathering."))
+        if actions.check_in(registration=person, **form.arguments, actor=request.actor, at=clock.now()):
+            messages.success(request, _("The arrival was noted."))
+        else:
+            messages.warning(request, _("This person was checked in already."))
+    return _show_person(person)
+
+
+@login_required
+@require_POST
+def undo_check_in(request: Request, public_id: str, person_id: str) -> HttpResponse:
+    """Take back an arrival."""
+    person = _find_person(request, public_id, person_id)
+    with showing_refusals(request):
+        actions.undo_check_in(registration=person, actor=request.actor, at=clock.now())
+        messages.success(request, _("The arrival was undone."))
+    return _show_person(person)
+
+
+@login_required
+def admit_walk_in(request: Request, public_id: str) -> HttpResponse:
+    """Write down somebody who came without registering."""
+    seating = _find_seating(request, public_id)
+    require(policies.can_check_in(request.actor, seating, clock.now()))
+    is_full = queries.count_list(seating)["arrived"] >= seating.places
+    return answer_form(
+        request,
+        forms.WalkInForm(posted(request), gathering=seating.gathering),
+        partial(actions.admit_walk_in, seating=seating),
+        title=_("Somebody came without registering"),
+        lede=_("Tell them that their name is not published, and that the rest is optional and only counted."),
+        warnings=[Link(_("As many people have arrived as there are places."), "")] if is_full else [],
+        button=_("Check in"),
+        back=_link_door(seating),
+        done=_("The arrival was noted."),
+        then=_show_person,
+    )
+
+
+@login_required
+def remove_person(request: Request, public_id: str, person_id: str) -> HttpResponse:
+    """Take somebody off the list, after asking."""
+    person = _find_person(request, public_id, person_id)
+    answer = answer_form(
+        request,
+        RefusableForm(posted(request)),
+        partial(actions.cancel_registration, registration=person),
+        title=_("Take off the list"),
+        lede=_("Their data are erased, and no mail tells them. A place that frees up goes to the first who waits."),
+        goes=[person.name],
+        button=_("Take off the list"),
+        is_danger=True,
+        back=_link_door(person.seating),
+        done=_("This registration was cancelled or erased."),
+    )
+    return keep_private(answer)
+
+
+@login_required
+@require_safe
+def print_list(request: Request, public_id: str) -> HttpResponse:
+    """Show the whole list for paper. It lies at the door, so it has neither addresses nor needs."""
+    seating = _find_seating(request, public_id)
+    shown = {"gathering": seating.gathering, "seating": seating, "people": queries.search_list(seating)}
+    return keep_private(page(request, "gatherings/registration/list.html", status=200, **shown))
+
+
+@login_required
+@require_safe
+def download_list(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the list as a file."""
+    people = queries.search_list(_find_seating(request, public_id))
+    return hand_over("csv", f"inscripciones-{public_id}", exports.FIELDS, exports.list_records(people), is_open=False)
+
+
+@login_required
+def erase_names(request: Request, public_id: str) -> HttpResponse:
+    """Erase the names before their time, after asking."""
+    seating = _find_seating(request, public_id)
+    require(policies.can_erase_names(request.actor, seating, clock.now()))
+    return answer_form(
+        request,
+        RefusableForm(posted(request)),
+        partial(actions.erase_names, seating=seating),
+        title=_("Erase the names now"),
+        lede=_("Names, addresses and needs do not come back. The counts stay. Destroy your printed lists too."),
+        button=_("Erase the names now"),
+        is_danger=True,
+        back=_link_door(seating),
+    )
+
+
+def _find_seating(request: Request, public_id: str) -> Seating:
+    if (seating := queries.seating_of(find_gathering(request, public_id))) is None:
+        raise Http404
+    require(policies.can_keep_list(request.actor, seating))
+    return seating
+
+
+def _find_person(request: Request, public_id: str, person_id: str) -> Registration:
+    return get_object_or_404(_find_seating(request, public_id).registrations.exclude(name=""), public_id=person_id)
+
+
+def _link_door(seating: Seating) -> Link:
+    return Link(_("List and check-in"), seating.gathering.address("door"))
+
+
+def _show_person(person: Registration) -> HttpResponse:
+    """Go back to the door with this person in sight. No message names them: it would be kept in a cookie."""
+    return redirect(f"{_link_door(person.seating).url}?{urlencode({'q': person.code})}")
