@@ -8,21 +8,27 @@ from datetime import datetime
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from tequio.consultations.cocreation.policies import can_consolidate_tables
+from tequio.consultations.cocreation.queries import documents_begun
 from tequio.contributions import queries as contributed
 from tequio.drafting import policies, queries
 from tequio.drafting.exchange import slots as exchange
 from tequio.drafting.groups import slots as groups
 from tequio.drafting.lists import DOCUMENTS
 from tequio.drafting.margins import slots as margins
+from tequio.gatherings import queries as gatherings
+from tequio.gatherings.models import Gathering
 from tequio.kit import finding
+from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
-from tequio.kit.part import Part, parts
+from tequio.kit.part import Part, leads_on, parts
 from tequio.people import queries as people
 from tequio.people.queries import Ability, Officer
 from tequio.record import queries as record
 from tequio.web import page
+from tequio.web.ways import Link
 
 PART = Part(
     "drafting",
@@ -46,6 +52,7 @@ def fill() -> None:
     people.place_pages.add(lambda: {"drafting:documents_csv", "drafting:documents_json", "drafting:documents_xlsx"})
     record.resolvers.add(queries.resolve_urns)
     contributed.responsible.add(queries.find_authors)
+    gatherings.panels.add(list_consolidated)
     margins.fill()
     groups.fill()
     exchange.fill()
@@ -64,3 +71,15 @@ def list_duties(officer: Officer, at: datetime) -> Sequence[Duty]:
         url = one.address("workbench")
         found.append(Duty(f"{one.urn}:{verb}", str(_("Documents")), what, url, about=one.title, step=_("Work on it")))
     return found
+
+
+def list_consolidated(gathering: Gathering, actor: Actor, at: datetime) -> gatherings.Panel | None:
+    """Name on a gathering's page the documents that were begun with its tables, and offer to begin one."""
+    del at
+    url = gathering.address("drafting:from_tables")
+    if not (gathering.is_public and leads_on(url)):
+        return None
+    found = queries.documents_for(actor, gathering.jurisdiction).filter(public_id__in=documents_begun(gathering))
+    links = [Link(one.title, one.get_absolute_url() if one.is_public else one.address("workbench")) for one in found]
+    told = {"documents": links, "url": url, "may_begin": can_consolidate_tables(actor, gathering)}
+    return gatherings.Panel(70, "drafting/_of_gathering.html", told) if links or told["may_begin"] else None

@@ -9,16 +9,18 @@ from tequio.drafting.exercises import urls as exercises
 from tequio.drafting.groups import urls as groups
 from tequio.drafting.lists import DOCUMENTS
 from tequio.drafting.margins import urls as margins
-from tequio.drafting.views import clarity, documents, issuing, writing
+from tequio.drafting.views import clarity, consolidating, documents, issuing, writing
 from tequio.kit.ids import PUBLIC_ID
 from tequio.web.views.lists import addresses_of
 
 app_name = "drafting"
-_ONE = rf"^(?P<jurisdiction>[-\w]+)/documentos/(?P<public_id>{PUBLIC_ID})"
+_ALL = r"^(?P<jurisdiction>[-\w]+)/documentos"
+_ONE = rf"{_ALL}/(?P<public_id>{PUBLIC_ID})"
 
 urlpatterns: list[URLPattern] = [
     *addresses_of(DOCUMENTS),
     path("<slug:jurisdiction>/documentos/nuevo/", documents.begin_document, name="begin"),
+    re_path(rf"{_ALL}/desde-mesas/(?P<public_id>{PUBLIC_ID})/$", consolidating.begin_from_tables, name="from_tables"),
     re_path(rf"{_ONE}\.json$", documents.download_details, name="details_json"),
     re_path(rf"{_ONE}/mesa/$", documents.show_workbench, name="workbench"),
     re_path(rf"{_ONE}/datos/$", documents.change_details, name="details"),

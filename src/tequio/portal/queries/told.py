@@ -108,7 +108,7 @@ def of_alerts(request: HttpRequest, named: Mapping[str, str]) -> Told:
 
 def of_commitment(request: HttpRequest, named: Mapping[str, str]) -> Told:
     """Tell of a commitment, its plan, its place, the places of whoever shares it, its gatherings and its datasets."""
-    rows = _fetch_rows(_SHARED + _CITED, named["public_id"], named["public_id"])
+    rows = _fetch_rows(_SHARED + _CITED + _ORIGINS, *[named["public_id"]] * 3)
     commitment = record.urn("commitment", named["public_id"])
     kinds = ("plan", "jurisdiction", "gathering", "dataset")
     around = {record.urn(kind, one) for row in rows for kind, one in zip(kinds, row, strict=True) if one}
@@ -153,6 +153,11 @@ _CITED = """
     JOIN tracking_evidence e ON e.milestone_id = m.id JOIN catalogue_distribution f ON f.id = e.cited_id
     JOIN catalogue_version v ON v.id = f.version_id JOIN catalogue_dataset d ON d.id = v.dataset_id
     WHERE c.public_id = %s
+"""
+_ORIGINS = """
+    UNION SELECT NULL, NULL, g.public_id, NULL
+    FROM plans_commitment c JOIN consultations_origin o ON o.commitment_id = c.id
+    JOIN gatherings_gathering g ON g.id = o.gathering_id WHERE c.public_id = %s
 """
 _OF_PLACE = "SELECT id FROM people_institution WHERE jurisdiction_id = %s"
 _WITH_MERGED = """

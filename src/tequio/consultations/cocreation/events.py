@@ -1,0 +1,80 @@
+"""The facts of what gatherings lead to. A link is a public fact once both of its ends are public."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact, Trace
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class OriginLinked(Fact):
+    """A public commitment comes from a gathering, or from one of its tables."""
+
+    name = "consultations.origin-linked"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s said from which gathering %(subject)s comes.")
+    shown = ()
+
+    gathering: str
+    table: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OriginUnlinked(Fact):
+    """It is no longer said that a public commitment comes from a gathering, or from one of its tables."""
+
+    name = "consultations.origin-unlinked"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s took back that %(subject)s comes from a gathering.")
+    shown = ()
+
+    gathering: str
+    table: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class OriginDrafted(Trace):
+    """A commitment that is not public was linked to a gathering, or that was taken back."""
+
+    name = "consultations.origin-drafted"
+    sentence = _("%(actor)s changed from which gatherings a draft comes.")
+
+    gathering: str
+    table: str | None
+    is_linked: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class GatheringAttached(Fact):
+    """A public gathering is part of this public consultation from here on, or of none."""
+
+    name = "consultations.gathering-attached"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s changed which consultation %(subject)s is part of.")
+    shown = ()
+
+    consultation: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AttachmentDrafted(Trace):
+    """A gathering was made part of a consultation, or of none, while one of the two is not public."""
+
+    name = "consultations.attachment-drafted"
+    sentence = _("%(actor)s changed which consultation a gathering is part of.")
+
+    consultation: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class TablesConsolidated(Trace):
+    """A document was begun with what the tables of a gathering say."""
+
+    name = "consultations.tables-consolidated"
+    sentence = _("%(actor)s began a document with the tables of a gathering.")
+
+    document: str
