@@ -23,6 +23,7 @@ from tequio.contributions import actions as contributions
 from tequio.drafting import actions as drafting
 from tequio.gatherings import actions as gatherings
 from tequio.gatherings.models import Gathering
+from tequio.gatherings.tables import actions as working_tables
 from tequio.kit.event import BY_NAME, Fact
 from tequio.notices import actions as notices
 from tequio.people import actions as people
@@ -203,6 +204,9 @@ SAVES: dict[tuple[str, str], Save] = {
     # Gatherings, pledges, plans and commitments that everybody reads.
     ("gatherings.gathering-corrected", "change_gathering"): _change_gathering,
     ("gatherings.gathering-corrected", "report_gathering"): _report_gathering,
+    ("gatherings.table-corrected", "change_table"): lambda world, by: working_tables.change_table(
+        table=world.work_table, values={"theme": " Agua  limpia"}, revision=0, reason=f"Otra razón: {by['at']}", **by
+    ),
     ("gatherings.recommendation-assigned", "assign_recommendation"): lambda world, by: gatherings.assign_recommendation(
         lesson=world.lesson, owner=world.institutions.participation, due_on=AT.date(), **by
     ),

@@ -59,6 +59,7 @@ def test_a_page_behind_a_secret_is_kept_by_nobody_and_told_to_nobody(world: Simp
         reverse("people:invitation", args=[world.token]),
         reverse("people:organisation_link", args=[place, world.organisation_token]),
         reverse("people:answer_message", args=[place, world.relay_token]),
+        reverse("gatherings:ticket", args=[place, world.ticket_token]),
         reverse("drafting:join_group", args=[place, world.group_token]),
     ]
     for address in addresses:

@@ -9,6 +9,7 @@ from typing import Any
 
 from tequio.consultations import actions, queries
 from tequio.consultations.clarity import demo as clarity
+from tequio.consultations.cocreation import demo as cocreation
 from tequio.consultations.deliveries import demo as deliveries
 from tequio.consultations.models import Consultation
 from tequio.consultations.priorities import demo as priorities
@@ -96,6 +97,7 @@ TELLERS = {
     "call_results": tell_results,
     **priorities.TELLERS,
     **clarity.TELLERS,
+    **cocreation.TELLERS,
     **deliveries.TELLERS,
     **proposals.TELLERS,
     **selection.TELLERS,

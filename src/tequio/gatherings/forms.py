@@ -174,8 +174,10 @@ def report_data(data: QueryDict) -> QueryDict | None:
     return data or None
 
 
-def rows_of(gathering: Gathering, data: Any, offered: Mapping[str, Any] | None = None) -> tuple[BaseFormSet[Any], BaseFormSet[Any], BaseFormSet[Any]]:
-    """Return the three tables of a report, filled with what is there or `offered`; a new one offers the usual moments."""
+def rows_of(
+    gathering: Gathering, data: Any, offered: Mapping[str, Any] | None = None
+) -> tuple[BaseFormSet[Any], BaseFormSet[Any], BaseFormSet[Any]]:
+    """Return the three tables of a report, with what is there or `offered`; a new one has the usual moments."""
     counted = {row.sector: {name: getattr(row, name) for name in COUNTS} for row in gathering.attendance.all()}
     counted = counted or dict(offered or {})
     attendance = [{"sector": sector} | counted.get(sector, {}) for sector in Sector.values]

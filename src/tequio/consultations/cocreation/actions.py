@@ -24,7 +24,14 @@ from tequio.record.actions import audit, record
 
 @transaction.atomic
 def draft_from_table(
-    *, table: Table, plan: ActionPlan, template: Template, title: str, author: Institution | None, actor: Actor, at: datetime
+    *,
+    table: Table,
+    plan: ActionPlan,
+    template: Template,
+    title: str,
+    author: Institution | None,
+    actor: Actor,
+    at: datetime,
 ) -> Commitment:
     """Open the draft of a commitment whose text is the wording that a table agreed on, and which cites that table."""
     gathering = _lock_gathering(table.gathering)
@@ -91,7 +98,11 @@ def attach_gathering(*, gathering: Gathering, consultation: Consultation | None,
     if gathering.is_public and (public or (before and before.is_public)):
         record(events.GatheringAttached(**about, consultation=public), actor=actor, at=at)
     else:
-        audit(events.AttachmentDrafted(**about, consultation=consultation.urn if consultation else None), actor=actor, at=at)
+        audit(
+            events.AttachmentDrafted(**about, consultation=consultation.urn if consultation else None),
+            actor=actor,
+            at=at,
+        )
 
 
 @transaction.atomic

@@ -16,7 +16,9 @@ from tequio.plans.policies import AUTHORS
 
 def can_follow_up(actor: Actor, gathering: Gathering) -> Decision:
     """Tie commitments to a public gathering: whoever writes commitments in its place."""
-    if not (isinstance(actor, Officer) and actor.role in AUTHORS and actor.jurisdiction_id == gathering.jurisdiction_id):
+    if not (
+        isinstance(actor, Officer) and actor.role in AUTHORS and actor.jurisdiction_id == gathering.jurisdiction_id
+    ):
         return no(_("Only the coordination and the liaisons of this place can open a commitment."))
     if gathering.state in (State.DRAFT, State.CANCELLED):
         return no(_("Only a gathering that is announced or reported leads to a commitment."))

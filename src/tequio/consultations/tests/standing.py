@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
+from tequio.consultations.cocreation import actions as cocreation
 from tequio.consultations.tests import worlds, worlds_proposals, worlds_sums
 
 
@@ -16,3 +17,6 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.clarity_survey = worlds_sums.rated_survey(world, at)
     world.programme = worlds_sums.confirmed_programme(world, at)
     worlds_proposals.stand(world, at)
+    met = {"gathering": world.forum, "actor": world.coordination, "at": at}
+    world.table_origin = cocreation.link_origin(commitment=world.lab, table=world.work_table, **met)
+    cocreation.attach_gathering(consultation=world.call, **met)

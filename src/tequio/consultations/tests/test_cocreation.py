@@ -63,7 +63,9 @@ def test_a_public_commitment_shows_where_it_comes_from_until_that_is_taken_back(
     assert world.lab.title in client.get(world.table.get_absolute_url()).text
     assert "otras palabras" in client.get(f"/nl/consultas/cocreacion/compromisos/{world.lab.public_id}/").text
     tags.append(client.get(url)["ETag"])
-    gatherings.change_gathering(gathering=world.forum, values={"title": "Foro nuevo"}, revision=0, reason="Errata", **world.by)
+    gatherings.change_gathering(
+        gathering=world.forum, values={"title": "Foro nuevo"}, revision=0, reason="Errata", **world.by
+    )
     assert "Foro nuevo" in client.get(url).text
     assert len({*tags, client.get(url)["ETag"]}) == 3
     actions.unlink_origin(origin=Origin.objects.get(), **world.by)
@@ -83,7 +85,9 @@ def test_only_what_is_public_is_cited_and_what_is_cited_stays(world: Any, at: da
         tables.remove_table(table=private, **world.by)
 
 
-def test_a_gathering_and_its_consultation_lead_to_each_other_once_public(world: Any, client: Client, at: datetime) -> None:
+def test_a_gathering_and_its_consultation_lead_to_each_other_once_public(
+    world: Any, client: Client, at: datetime
+) -> None:
     hidden, call = worlds.draft(world, at, title="Consulta reservada"), worlds.published(world, at)
     staff, url = browser(world.coordination), world.forum.address("consultations:attach_gathering")
 

@@ -45,7 +45,9 @@ def begin_from_tables(request: Request, public_id: str) -> HttpResponse:
         form,
         partial(_begin_with_tables, gathering),
         title=_("Begin a document with the tables"),
-        lede=_("Its text begins with all that the public tables say today. Only its authors see it until it is issued."),
+        lede=_(
+            "Its text begins with all that the public tables say today. Only its authors see it until it is issued."
+        ),
         back=DOCUMENTS.link(request),
         then=lambda made: redirect(made.address("workbench")),
     )

@@ -13,9 +13,7 @@ FIELDS = (
     column("name", "string", "Nombre de la persona", "Name of the person", heading=("Nombre", "Name")),
     column("email", "string", "Su correo", "Their mail address", heading=("Correo", "E-mail")),
     column("code", "string", "Lo que muestra al llegar", "What they show at the door", heading=("Código", "Code")),
-    column(
-        "standing", "string", "Su lugar", "Their place", heading=("Situación", "Standing"), codes=Standing.choices
-    ),
+    column("standing", "string", "Su lugar", "Their place", heading=("Situación", "Standing"), codes=Standing.choices),
     column("table", "string", "Tema de su mesa", "Theme of their table", heading=("Mesa", "Table")),
     column("needs", "string", "Apoyos que pidió", "Support that they asked for", heading=("Apoyos", "Needs")),
     column("arrived", "boolean", "Si llegó", "Whether they arrived", heading=("Llegó", "Arrived")),
@@ -26,4 +24,8 @@ def list_records(people: Iterable[Registration]) -> Iterator[dict[str, Any]]:
     """Yield a record for each person."""
     for one in people:
         said = {name: getattr(one, name) for name in ("name", "email", "standing", "needs")}
-        yield said | {"code": one.spoken_code, "table": one.table.theme if one.table else "", "arrived": one.has_arrived}
+        yield said | {
+            "code": one.spoken_code,
+            "table": one.table.theme if one.table else "",
+            "arrived": one.has_arrived,
+        }

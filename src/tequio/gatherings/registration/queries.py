@@ -79,7 +79,9 @@ def registration_by_token(token: str, place: Jurisdiction) -> Registration | Non
 
 def find_expired(at: datetime) -> list[Seating]:
     """Return the registrations whose names have been kept long enough."""
-    kept = Seating.objects.filter(erased_at=None, gathering__on__lte=at.date()).select_related("gathering__jurisdiction")
+    kept = Seating.objects.filter(erased_at=None, gathering__on__lte=at.date()).select_related(
+        "gathering__jurisdiction"
+    )
     return [one for one in kept if one.kept_until < one.gathering.jurisdiction.day_of(at)]
 
 

@@ -23,7 +23,7 @@ def fill() -> None:
 
 
 def invite_to_register(gathering: Gathering, actor: Actor, at: datetime) -> Panel | None:
-    """Say on a gathering's page whether there are places, never how many are taken; and lead its keepers to the list."""
+    """Say on a gathering's page whether there are places, never how many are taken; lead its keepers to the list."""
     seating, may_offer = queries.seating_of(gathering), policies.can_offer_registration(actor, gathering)
     may_keep = bool(seating and policies.can_keep_list(actor, seating))
     if not (may_offer or may_keep or (seating and gathering.state == State.ANNOUNCED)):

@@ -84,7 +84,7 @@ def publish_table(*, table: Table, actor: Actor, at: datetime) -> Table:
 
 @transaction.atomic
 def remove_table(*, table: Table, actor: Actor, at: datetime) -> None:
-    """Remove a table that has not met; whoever asked for it stays registered. Raises Refused if a commitment cites it."""
+    """Remove a table that has not met; who chose it stays registered. Raises Refused if a commitment cites it."""
     table = _lock_table(table)
     require(policies.can_remove_table(actor, table))
     try:

@@ -10,16 +10,20 @@ from tequio.gatherings.policies import can_edit_gathering
 from tequio.gatherings.queries import REPORT, Panel
 from tequio.gatherings.tables import queries
 from tequio.gatherings.tables.lists import TABLES
+from tequio.gatherings.tables.models import Table
 from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.people import queries as people
 from tequio.web.lists import SHAPES
 
+_HEARD = "gatherings/tables/_heard.html"
+
 
 def fill() -> None:
     """Speak in the slots below."""
     gatherings.panels.add(list_tables, tell_heard)
+    queries.table_panels.add(tell_table_heard)
     people.place_pages.add(lambda: {f"gatherings:tables_{shape}" for shape in SHAPES})
     dictionaries.add(lambda: TABLES.fields)
     open_tables.add(lambda: [TABLES.open_table(part="gatherings")])
@@ -37,4 +41,11 @@ def tell_heard(gathering: Gathering, actor: Actor, at: datetime) -> Panel | None
     """Say on the page of a reported gathering who was heard."""
     del actor, at
     hearing = queries.hear_gathering(gathering)
-    return Panel(REPORT, "gatherings/tables/_heard.html", {"hearing": hearing}) if hearing else None
+    return Panel(REPORT + 30, _HEARD, {"hearing": hearing}) if hearing else None
+
+
+def tell_table_heard(table: Table, actor: Actor) -> Panel | None:
+    """Say on the page of a table who was heard at it."""
+    del actor
+    hearing = queries.hear_table(table)
+    return Panel(REPORT + 30, _HEARD, {"hearing": hearing}) if hearing else None

@@ -7,7 +7,8 @@ from types import SimpleNamespace
 from typing import Any
 
 from tequio.gatherings import actions
-from tequio.gatherings.tests import worlds
+from tequio.gatherings.tables.actions import add_table
+from tequio.gatherings.tests import worlds, worlds_forum
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -19,3 +20,15 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.gathering_announced = actions.announce_gathering(gathering=worlds.session(world, at, **day), **by)
     world.lesson = world.gathering.lessons.filter(kind="recommendation").first()
     actions.assign_recommendation(lesson=world.lesson, owner=world.institutions.culture, due_on=None, **by)
+    _build_forums(world, at)
+
+
+def _build_forums(world: SimpleNamespace, at: datetime) -> None:
+    """Add a forum of today with its tables and its list, and one of yesterday whose names can be erased."""
+    world.forum = met = worlds_forum.forum(world, at)
+    world.work_table = worlds_forum.table(world, met, at, "Agua", inputs="Los aforos", wording="Medir cada pozo.")
+    world.work_table_draft = add_table(gathering=met, values={"theme": "Sin publicar"}, actor=world.coordination, at=at)
+    seating = worlds_forum.offer(world, met, at)
+    world.registered, world.ticket_token = worlds_forum.register(seating, at, 1, table=world.work_table, needs="Rampa")
+    world.forum_past = worlds_forum.forum(world, at, days=-1, title="Foro de ayer")
+    worlds_forum.offer(world, world.forum_past, at)

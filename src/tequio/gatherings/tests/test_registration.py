@@ -60,12 +60,20 @@ def test_a_visitor_registers_gets_a_mail_and_cancels_with_its_link(world: Any, c
     ticket = client.post(world.forum.address("register"), ANA | {"table": water.pk}, follow=True)
 
     person = Registration.objects.get()
-    assert (person.name, person.email, person.sex, person.table) == ("Ána Núñez <b>", "ana@correo.example", "women", water)
+    assert (person.name, person.email, person.sex, person.table) == (
+        "Ána Núñez <b>",
+        "ana@correo.example",
+        "women",
+        water,
+    )
     assert "Tienes lugar" in ticket.text
     assert "Núñez &lt;b&gt;" in ticket.text
     assert "no-store" in ticket["Cache-Control"]
     door = f"http://testserver{world.forum.address('door')}?q={person.code}"
-    assert segno.make(door, error="m", micro=False).svg_data_uri(scale=5, border=2)[-300:].replace("'", "&#x27;") in ticket.text
+    assert (
+        segno.make(door, error="m", micro=False).svg_data_uri(scale=5, border=2)[-300:].replace("'", "&#x27;")
+        in ticket.text
+    )
     letter = read_mail()["ana@correo.example"]
     assert person.spoken_code in letter.body
     [link] = re.findall(r"/nl/encuentros/mi-inscripcion/\S+", letter.body)
@@ -98,7 +106,9 @@ def test_people_who_register_and_cancel_at_once_never_overbook(transactional_db:
     world.seating = offer(world, forum(world, at), at)
     first = [register(world.seating, at, n)[0] for n in range(4)]
     steps: list[Any] = [partial(register, world.seating, at, n) for n in range(4, 16)]
-    steps[5:5] = [partial(actions.cancel_registration, registration=one, actor=world.coordination, at=at) for one in first[:2]]
+    steps[5:5] = [
+        partial(actions.cancel_registration, registration=one, actor=world.coordination, at=at) for one in first[:2]
+    ]
 
     def run(step: Any) -> None:
         try:
@@ -246,7 +256,9 @@ def test_everybody_is_told_of_a_change_and_of_a_cancellation(world: Any, at: dat
     register(world.seating, at, 1)
     read_mail()
 
-    gatherings.change_gathering(gathering=world.forum, values={"venue": "El kiosco"}, revision=0, reason="Llueve.", **world.by)
+    gatherings.change_gathering(
+        gathering=world.forum, values={"venue": "El kiosco"}, revision=0, reason="Llueve.", **world.by
+    )
     assert "El kiosco" in read_mail()["vecina1@nl.example"].body
     gatherings.cancel_gathering(gathering=world.forum, reason="Se inundó.", **world.by)
     letter = read_mail()["vecina1@nl.example"]

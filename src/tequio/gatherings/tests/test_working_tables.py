@@ -48,7 +48,7 @@ def test_a_table_is_private_until_published_and_the_record_cites_its_text(world:
     assert "<li>Uno</li><li>Dos</li>" in client.get(url).text
     assert "Agua <i>" not in client.get(url).text
     fact = record.feed().get(type="gatherings.table-published")
-    assert hashlib.sha256(client.get(f"{url[:-1]}.json").content).hexdigest() in bytes(fact.body).decode()
+    assert hashlib.sha256(client.get(f"{url[:-1]}.json").content).hexdigest() in str(fact.stated)
 
 
 def test_blanks_are_filled_freely_and_what_was_public_changes_with_a_reason(world: Any, at: datetime) -> None:
@@ -102,7 +102,12 @@ def test_a_few_people_at_no_table_do_not_follow_by_subtracting(world: Any, at: d
     seating = offer(world, world.forum, at)
     water, works = (table(world, world.forum, at, theme) for theme in ("Agua", "Obra"))
     said = {"sex": "women", "groups": ["older-persons"]}
-    for at_table, count, more in ((water, 6, said), (water, 6, {"sex": "men"}), (works, 2, said), (None, 6, {"sex": "men"})):
+    for at_table, count, more in (
+        (water, 6, said),
+        (water, 6, {"sex": "men"}),
+        (works, 2, said),
+        (None, 6, {"sex": "men"}),
+    ):
         walk_in(world, seating, at, count, table=at_table, **more)
     walk_in(world, seating, at, 3, table=works, sex="men")
     met = worlds.report(world.forum, world, at)
@@ -126,7 +131,9 @@ def test_without_a_door_the_report_says_who_was_heard_and_stays_as_typed(world: 
 def test_no_hidden_cell_can_be_narrowed_to_fewer_than_six_values() -> None:
     chance, hiding = dice(53), 0
     for _case in range(600):
-        cells = {(r, c): chance.choice([0, 0, 1, 3, 4, 5, 6, 9, 20]) for r in range(chance.randint(1, 6)) for c in range(4)}
+        cells = {
+            (r, c): chance.choice([0, 0, 1, 3, 4, 5, 6, 9, 20]) for r in range(chance.randint(1, 6)) for c in range(4)
+        }
         by_row, by_column = Counter[int](), Counter[int]()
         for (row, column), count in cells.items():
             by_row[row] += count

@@ -55,7 +55,9 @@ def offer_registration(
     seating.places, seating.closes_on, seating.keep_days = places, closes_on, keep_days
     seating.save()
     _move_up(seating, at)
-    terms = events.RegistrationOffered(**name_gathering(seating), places=places, closes_on=closes_on, keep_days=keep_days)
+    terms = events.RegistrationOffered(
+        **name_gathering(seating), places=places, closes_on=closes_on, keep_days=keep_days
+    )
     record(terms, actor=actor, at=at)
     return seating
 
@@ -80,7 +82,9 @@ def register_person(
         send_standing.enqueue(sharing[person.plain_name], "registered")
         return None
     if len(sharing) >= MOST_OF_ADDRESS:
-        raise Refused("email", _("One address registers up to %(most)s people. Use another.") % {"most": MOST_OF_ADDRESS})
+        raise Refused(
+            "email", _("One address registers up to %(most)s people. Use another.") % {"most": MOST_OF_ADDRESS}
+        )
     _move_up(seating, at)
     person.standing = Standing.PLACED if _count_free(seating) else Standing.WAITING
     person.save()
@@ -127,7 +131,9 @@ def _check_terms(seating: Seating, places: int, closes_on: date, keep_days: int,
     if not LEAST <= places <= MOST_REGISTRATIONS:  # fewer, once full, would tell a small count of people
         raise Refused("places", between % {"least": LEAST, "most": MOST_REGISTRATIONS})
     if places < counts["placed"]:
-        raise Refused("places", _("%(n)s people have a place already: there cannot be fewer.") % {"n": counts["placed"]})
+        raise Refused(
+            "places", _("%(n)s people have a place already: there cannot be fewer.") % {"n": counts["placed"]}
+        )
     if closes_on > gathering.on:
         raise Refused("closes_on", _("The last day cannot be after the gathering."))
     if not seating.pk and closes_on < gathering.jurisdiction.day_of(at) <= gathering.on:
