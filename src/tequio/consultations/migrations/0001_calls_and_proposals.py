@@ -9,7 +9,7 @@ class Migration(migrations.Migration):
     dependencies = [
         ("catalogue", "0003_plans_that_are_withdrawn"),
         ("contributions", "0003_the_matrix"),
-        ("gatherings", "0001_meetings_and_lessons"),
+        ("gatherings", "0002_registration_and_tables"),
         ("people", "0009_who_is_spoken_for"),
         ("plans", "0010_a_baseline_that_was_guessed"),
         ("questionnaires", "0002_whole_questionnaires"),
@@ -47,6 +47,19 @@ class Migration(migrations.Migration):
             options={
                 "ordering": ["title", "pk"],
             },
+        ),
+        migrations.CreateModel(
+            name="Consolidation",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("document", models.CharField(max_length=10, unique=True)),
+                (
+                    "gathering",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="+", to="gatherings.gathering"
+                    ),
+                ),
+            ],
         ),
         migrations.CreateModel(
             name="Consultation",
@@ -134,6 +147,24 @@ class Migration(migrations.Migration):
                     "consultation",
                     models.OneToOneField(
                         on_delete=django.db.models.deletion.PROTECT, related_name="+", to="consultations.consultation"
+                    ),
+                ),
+            ],
+        ),
+        migrations.CreateModel(
+            name="Belonging",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "gathering",
+                    models.OneToOneField(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="belonging", to="gatherings.gathering"
+                    ),
+                ),
+                (
+                    "consultation",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="+", to="consultations.consultation"
                     ),
                 ),
             ],
@@ -531,6 +562,51 @@ class Migration(migrations.Migration):
                     ),
                 ),
             ],
+        ),
+        migrations.CreateModel(
+            name="Origin",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                (
+                    "commitment",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE,
+                        related_name="gathering_origins",
+                        to="plans.commitment",
+                    ),
+                ),
+                (
+                    "gathering",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="+", to="gatherings.gathering"
+                    ),
+                ),
+                (
+                    "table",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="gatherings.table",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
+                "constraints": [
+                    models.UniqueConstraint(fields=("commitment", "table"), name="consultations_table_once"),
+                    models.UniqueConstraint(
+                        condition=models.Q(("table", None)),
+                        fields=("commitment", "gathering"),
+                        name="consultations_gathering_once",
+                    ),
+                ],
+            },
         ),
         migrations.CreateModel(
             name="Delivery",
