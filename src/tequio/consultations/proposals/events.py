@@ -27,7 +27,7 @@ class ProposalMade(Fact):
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"origin": dict(Origin.choices)}
     shown = (
         Shown(
-            "proposals",
+            "citizen-proposals",
             key=_ONE,
             is_listed=True,
             says=_NEW | {"consultation": SUBJECT, "merged_with": just(None), "commitment": just(None)},
@@ -49,7 +49,7 @@ class ProposalMerged(Fact):
     name = "consultations.proposal-merged"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s merged “%(proposal)s” with “%(kept)s”.")
-    shown = (Shown("proposals", key=_ONE, says={"merged_with": "kept"}),)
+    shown = (Shown("citizen-proposals", key=_ONE, says={"merged_with": "kept"}),)
 
     proposal: str
     kept: str
@@ -62,7 +62,7 @@ class ProposalSeparated(Fact):
     name = "consultations.proposal-separated"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s undid the merging of “%(proposal)s”.")
-    shown = (Shown("proposals", key=_ONE, says={"merged_with": just(None)}),)
+    shown = (Shown("citizen-proposals", key=_ONE, says={"merged_with": just(None)}),)
 
     proposal: str
 
@@ -74,7 +74,7 @@ class ProposalLinked(Fact):
     name = "consultations.proposal-linked"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s said what became of “%(proposal)s”.")
-    shown = (Shown("proposals", key=_ONE, says={"commitment": "commitment"}),)
+    shown = (Shown("citizen-proposals", key=_ONE, says={"commitment": "commitment"}),)
 
     proposal: str
     commitment: str | None

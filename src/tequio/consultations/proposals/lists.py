@@ -103,9 +103,10 @@ PROPOSALS = PublicList(
     above=(Way(_("Consultations"), "consultations:consultations"),),
     beside=(Way(_("Projects of the civil-society core"), "consultations:projects"),),
     programs=ForPrograms(
-        "proposal",
+        "citizen-proposal",
         "What somebody proposed in a consultation. Its words and its answer are those of its contribution.",
         chain=lambda one: one.consultation.urn,
+        many="citizen-proposals",
         rows=queries.answered_proposals,
     ),
 )

@@ -102,6 +102,15 @@ def count_proposals(consultation: Consultation) -> dict[str, int]:
     )
 
 
+def count_turnouts(calls: Sequence[Consultation]) -> dict[int, list[tuple[str, int]]]:
+    """Count the proposals that everybody reads in some consultations, and the answered ones; one query."""
+    found = Proposal.objects.filter(_SHOWN, consultation__in=calls).order_by().values_list("consultation")
+    return {
+        key: [(_("Proposals"), received), (_("Proposals with an answer"), answered)]
+        for key, received, answered in found.annotate(Count("pk"), Count("contribution__answered_at"))
+    }
+
+
 def count_participants(consultation: Consultation) -> Heard:
     """Count who proposed and who supported; whoever supports several proposals, once."""
     return count_heard(Participant.objects.filter(consultation=consultation))

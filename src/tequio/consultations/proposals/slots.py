@@ -30,6 +30,8 @@ def fill() -> None:
     """Speak in the slots below."""
     record.resolvers.add(queries.resolve_urns)
     calls.page_parts.add(show_in_call)
+    calls.unanswered.add(queries.list_waiting)
+    calls.turnouts.add(queries.count_turnouts)
     contributions.answer_pages.add(find_answer_page)
     contributions.author_pages.add(lead_author)
     jobs.timetables.add(tasks.timetable)

@@ -189,7 +189,7 @@ def test_an_answer_names_the_commitment_that_it_became(db: None, client: Client,
     actions.answer_proposal(ruling="viable", **answer)
 
     assert world.lab.get_absolute_url() in client.get(made.get_absolute_url()).text
-    told = client.get(f"/api/v1/proposals/{made.public_id}").json()
+    told = client.get(f"/api/v1/citizen-proposals/{made.public_id}").json()
     assert (told["commitment"], told["ruling"], told["standing"]) == (world.lab.urn, "viable", "committed")
 
 
@@ -206,7 +206,12 @@ def test_what_is_hidden_or_erased_is_nowhere(world: Any, call: Any, client: Clie
         contributions.erase_contribution(contribution=made.words, token=token, keeps_text=False, actor=STRANGER, at=at)
 
     pages = [one.get_absolute_url() for one in (made, kept, call, committee)]
-    pages += [address("dossier", made), call.address("call_proposals_csv"), "/api/v1/proposals", "/nl/propuestas/"]
+    pages += [
+        address("dossier", made),
+        call.address("call_proposals_csv"),
+        "/api/v1/citizen-proposals",
+        "/nl/propuestas/",
+    ]
     for url in [*pages, f"{call.address('propose')}?que=voces"]:
         answer = client.get(url)
         assert answer.status_code == 200
@@ -233,7 +238,12 @@ def test_supports_stand_still_after_the_last_day_and_their_marks_go(call: Any, a
 
 def test_more_proposals_cost_no_more_queries(world: Any, call: Any, client: Client, at: datetime) -> None:
     kept, _token = propose(call, at)
-    urls = [call.address("call_proposals"), call.get_absolute_url(), kept.get_absolute_url(), "/api/v1/proposals"]
+    urls = [
+        call.address("call_proposals"),
+        call.get_absolute_url(),
+        kept.get_absolute_url(),
+        "/api/v1/citizen-proposals",
+    ]
     costs = []
     for count in (1, 4):
         for _one in range(count):
