@@ -27,6 +27,7 @@ from tequio.questionnaires.vocab import (
     DEGREE_DECIMALS,
     MONEY_DECIMALS,
     MOST_DIGITS,
+    MOST_FIGURES,
     NUMBERS,
     OTHER,
     OTHER_LENGTH,
@@ -116,6 +117,12 @@ def find_lack(question: Question, answer: Answer | None) -> str:
     return ""
 
 
+def check_figures(field: str, value: Decimal) -> None:
+    """Raise Refused beside a field for a number that would not come back from the database as it was written."""
+    if len(value.normalize().as_tuple().digits) > MOST_FIGURES:
+        raise Refused(field, _("Round it: a number has at most %(n)s digits.") % {"n": MOST_FIGURES})
+
+
 def _read_typed(question: Question, typed: str) -> Value:
     kind = question.kind
     if kind == Kind.LOCATION:
@@ -158,6 +165,7 @@ def _read_number(question: Question, typed: str) -> Decimal:
     if value != round(value, decimals):
         said = _("Write it with at most %(n)s decimals.") if decimals else _("Write a whole number, without decimals.")
         raise _refusal(question, said % {"n": decimals})
+    check_figures(question.code, value)
     if question.minimum is not None and value < question.minimum:
         raise _refusal(question, _("Write %(least)s or more.") % {"least": f"{question.minimum.normalize():f}"})
     if question.maximum is not None and value > question.maximum:

@@ -129,6 +129,7 @@ KNOWN_LANGUAGES = {
 USUAL_LANGUAGE = {"code": "es", "name": "Español"}
 LONGEST_TRANSLATION = 4000
 MOST_DIGITS = 14  # before the decimal point
+MOST_FIGURES = 15  # in all: SQLite keeps no more
 MOST_DECIMALS = 4
 MONEY_DECIMALS = 2
 

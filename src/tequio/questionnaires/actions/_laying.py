@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit import ids
 from tequio.kit import text as words
 from tequio.kit.policy import Refused
+from tequio.questionnaires import checks
 from tequio.questionnaires.actions import _conditions, _wording
 from tequio.questionnaires.document import LATER_QUESTION_FIELDS, LATER_SECTION_FIELDS, QUESTION_FIELDS, SECTION_FIELDS
 from tequio.questionnaires.models import Question, Section, Version
@@ -93,6 +94,8 @@ def _check_limits(question: Question) -> None:
         value = getattr(question, name)
         if isinstance(value, str | int):
             setattr(question, name, Decimal(value) if value != "" else None)
+        if isinstance(limit := getattr(question, name), Decimal):
+            checks.check_figures(name, limit)
     least, most = question.minimum, question.maximum
     if least is not None and most is not None and most < least:
         raise Refused("maximum", _("The most cannot be below the least."))

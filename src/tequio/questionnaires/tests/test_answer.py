@@ -67,6 +67,7 @@ def test_each_kind_keeps_its_type(
         ("share", "100.1"),
         ("share", "3.14"),
         ("spent", "1.005"),
+        ("spent", "99999999999999.99"),
         ("is-open", "quizá"),
         ("colour", ["green"]),
         ("colour", ["red", "blue"]),

@@ -178,6 +178,7 @@ def test_coordination_writes_each_kind_and_finds_it_as_it_was_written(
     assert list(write(kind="matrix", rows="< 5\n> 5", options="Sí\nNo").row_labels) == ["5", "5-2"]
     assert refuse(kind="scale", lowest="1", highest="20") == ["highest"]
     assert refuse(kind="scale", points="7 = Todo") == refuse(kind="scale", points="a\nb\nc") == ["points"]
+    assert refuse(kind="number", maximum="99999999999999.9999") == ["maximum"]
     assert refuse(kind="ranking", options="A\nB", places="3") == ["places"]
     assert refuse(kind="matrix", options="A\nB") == refuse(kind="matrix", options="A\nB", rows="x\nx") == ["rows"]
 
