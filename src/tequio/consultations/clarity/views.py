@@ -20,6 +20,7 @@ from tequio.consultations.clarity import actions, forms, policies, queries, voca
 from tequio.consultations.clarity.lists import CLARITY_SURVEYS
 from tequio.consultations.clarity.models import ClaritySurvey
 from tequio.consultations.clarity.vocab import Channel, Quality, Rating
+from tequio.kit import secret
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused, require
 from tequio.people.policies import can_act_in
@@ -84,12 +85,19 @@ def rate_text(request: Any, public_id: str) -> HttpResponse:
     is_open = policies.can_rate_clarity(request.actor, survey)
     if is_open and form.is_valid():
         with form.showing_refusals():
-            _refuse_floods(request, survey)
-            channel = Channel.NETWORKS if request.GET.get("canal") == vocab.FROM_NETWORKS else Channel.WEB
-            actions.rate_clarity(survey=survey, ratings=form.arguments, channel=channel, actor=Visitor(), at=now())
+            _count_once(request, survey, form.arguments)
             return redirect(f"{request.path}?gracias")
-    is_done = "gracias" in request.GET
-    return page(request, "consultations/clarity/rate.html", survey=survey, form=form, is_open=is_open, is_done=is_done)
+    state: dict[str, Any] = {"is_open": is_open, "is_done": "gracias" in request.GET, "sent_once": secret.make()}
+    return page(request, "consultations/clarity/rate.html", survey=survey, form=form, **state)
+
+
+def _count_once(request: Request, survey: ClaritySurvey, ratings: dict[str, str]) -> None:
+    """Count an answer, unless this very form was sent before: by two clicks, or again after a dropped line."""
+    _refuse_floods(request, survey)
+    name = request.POST.get("sent_once", "")[:64]
+    if not (name and rate.is_spent(request, "clarity form", most=1, who=name)):
+        channel = Channel.NETWORKS if request.GET.get("canal") == vocab.FROM_NETWORKS else Channel.WEB
+        actions.rate_clarity(survey=survey, ratings=ratings, channel=channel, actor=Visitor(), at=now())
 
 
 def _refuse_floods(request: Request, survey: ClaritySurvey) -> None:

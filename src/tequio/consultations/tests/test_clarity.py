@@ -23,7 +23,9 @@ def test_a_reader_answers_in_a_frame_without_a_cookie_and_the_channel_is_counted
     form = reader.get(address)
     assert "X-Frame-Options" not in form
     assert "frame-ancestors *" in form["Content-Security-Policy"]
-    assert "Gracias" in reader.post(f"{address}?canal=redes", YES | {"direct": "no"}, follow=True).text
+    said = YES | {"direct": "no", "sent_once": form.context["sent_once"]}
+    for _click in range(2):
+        assert "Gracias" in reader.post(f"{address}?canal=redes", said, follow=True).text
     assert not reader.cookies
     survey.refresh_from_db()
     assert (survey.counts["channel:networks"], survey.counts["direct:no"], survey.readers) == (1, 1, 0)
