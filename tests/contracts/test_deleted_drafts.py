@@ -18,6 +18,7 @@ DRAFTS = (
     ("gatherings:delete", "", "gathering_draft", "gathering"),
     ("questionnaires:delete", "questionnaires:edit", "survey_draft", "questionnaire"),
     ("agreements:delete", "", "pledge_draft", "pledge"),
+    ("diagnostics:delete", "diagnostics:workbench", "diagnosis_draft", "diagnosis"),
     ("drafting:delete", "drafting:workbench", "document_private", "guide"),
     ("catalogue:delete_publication_plan", "", "publication_plan_draft", "publication_plan"),
     ("catalogue:delete", "", "dataset_draft", "dataset"),

@@ -20,6 +20,7 @@ from tequio.catalogue import actions as catalogue
 from tequio.catalogue.inventory import actions as inventory
 from tequio.catalogue.planning import actions as planning
 from tequio.contributions import actions as contributions
+from tequio.diagnostics import actions as diagnostics
 from tequio.drafting import actions as drafting
 from tequio.gatherings import actions as gatherings
 from tequio.gatherings.models import Gathering
@@ -211,6 +212,16 @@ SAVES: dict[tuple[str, str], Save] = {
         lesson=world.lesson, owner=world.institutions.participation, due_on=AT.date(), **by
     ),
     ("agreements.pledge-corrected", "change_pledge"): _change_pledge,
+    ("diagnostics.diagnosis-corrected", "change_diagnosis"): lambda world, by: diagnostics.change_diagnosis(
+        diagnosis=world.diagnosis, values={"title": " Otro título "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("diagnostics.diagnosis-corrected", "save_note"): lambda world, by: diagnostics.save_note(
+        diagnosis=world.diagnosis,
+        note=world.diagnosis.notes.get(),
+        values={"title": " Otro hallazgo "},
+        reason=f"Otra razón: {by['at']}",
+        **by,
+    ),
     ("drafting.document-corrected", "change_details"): lambda world, by: drafting.change_details(
         document=world.guide, values={"title": " Otro  título "}, reason=f"Otra razón: {by['at']}", **by
     ),

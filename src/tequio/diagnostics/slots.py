@@ -2,6 +2,41 @@
 
 from __future__ import annotations
 
+from django.utils.translation import gettext_lazy as _
+
+from tequio.diagnostics import policies, queries, tasks
+from tequio.diagnostics.lists import DIAGNOSES, RECOMMENDATIONS
+from tequio.jobs import queries as jobs
+from tequio.kit import finding
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.kit.part import Part, parts
+from tequio.people import queries as people
+from tequio.people.queries import Ability
+from tequio.questionnaires.queries import owners
+from tequio.record import queries as record
+from tequio.web import page
+
+PART = Part(
+    "diagnostics",
+    _("Diagnoses"),
+    _("Ask the obliged institutions of several jurisdictions, and publish findings and recommendations."),
+    ("diagnosticos", "recomendaciones"),
+    lambda place: place.diagnoses.exists(),
+    needs="questionnaires",
+)
+
 
 def fill() -> None:
     """Speak in the slots of the rooms below."""
+    parts.add(lambda: [PART])
+    record.resolvers.add(queries.resolve_urns)
+    finding.sources.add(queries.findable_diagnoses)
+    dictionaries.add(lambda: [*DIAGNOSES.fields, *RECOMMENDATIONS.fields])
+    open_tables.add(lambda: [one.open_table(part=PART.code) for one in (DIAGNOSES, RECOMMENDATIONS)])
+    page.place_aspects.add(DIAGNOSES.aspect)
+    page.closed_to_crawlers.add(lambda: ["/*/diagnosticos/enlace/"])
+    people.abilities.add(lambda: [Ability(_("Write and publish diagnoses"), policies.can_keep_diagnoses, PART.code)])
+    people.duties.add(queries.list_duties)
+    owners.add(queries.find_owner)
+    jobs.timetables.add(tasks.timetable)

@@ -1,0 +1,13 @@
+"""Diagnoses, for programs; each brings its figures and recommendations."""
+
+from __future__ import annotations
+
+from ninja import Router
+
+from tequio.diagnostics.lists import DIAGNOSES
+from tequio.web.api.lists import add_list
+
+router = Router(tags=["diagnostics"])
+ROUTERS = (router,)
+
+add_list(router, DIAGNOSES)

@@ -1,0 +1,178 @@
+"""A diagnosis as files: its figures, who answered, the links of an area, and the whole as a PDF."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
+from html import escape
+from typing import Any
+
+from django.conf import settings
+from django.utils import translation
+from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from tequio.diagnostics import queries
+from tequio.diagnostics.models import Area, Diagnosis, Recipient
+from tequio.diagnostics.queries import Figure
+from tequio.diagnostics.vocab import NoteKind
+from tequio.paper import typeset, writing
+from tequio.questionnaires.vocab import Channel
+from tequio.web.lists import Code, Column, describe_columns
+from tequio.web.templatetags.tequio import day, percent
+
+_CAVEAT = Column("caveat", gettext_lazy("Before you trust its figures"))
+_WHO = (Column("jurisdiction", gettext_lazy("Jurisdiction")), Column("institution", gettext_lazy("Institution")))
+_ANSWERED = Column("has_answered", gettext_lazy("It answered"), bool)
+FIGURE_FIELDS = describe_columns(
+    (
+        Column("table", gettext_lazy("Table: participation, topics, reasons or annex"), Code),
+        Column("question", gettext_lazy("Question")),
+        Column("label", gettext_lazy("Answer")),
+        Column("count", gettext_lazy("Institutions"), int),
+        Column("of", gettext_lazy("Out of how many"), int),
+        Column("rank", gettext_lazy("Place in the ranking"), int | None),
+        _CAVEAT,
+    )
+)
+RECIPIENT_FIELDS = describe_columns(
+    (
+        *_WHO,
+        _ANSWERED,
+        Column("channel", gettext_lazy("How it answered"), Channel),
+        Column("duplicates", gettext_lazy("Repeated answers that were merged"), int),
+        _CAVEAT,
+    )
+)
+LINK_FIELDS = describe_columns(
+    (*_WHO, _ANSWERED, Column("email", gettext_lazy("Mail address")), Column("link", gettext_lazy("Private link")))
+)
+_BARS_AT_ONCE, _LONGEST_LABEL = 20, 95  # of a picture, which cannot break across pages
+
+
+def list_figures(diagnosis: Diagnosis) -> Iterator[dict[str, Any]]:
+    """Yield each row of each public table; until it is published, only those of who answered."""
+    for table in diagnosis.figures or [queries.tell_participation(diagnosis)]:
+        for row in table["rows"]:
+            counted = {name: row[name] for name in ("label", "count", "of", "rank")}
+            yield {"table": table["role"], "question": table["title"], **counted, "caveat": diagnosis.caveat}
+
+
+def list_recipients(diagnosis: Diagnosis) -> Iterator[dict[str, Any]]:
+    """Yield each institution that was asked, and whether it answered."""
+    asked = Recipient.objects.filter(area__diagnosis=diagnosis, area__activated_on__isnull=False)
+    for one in asked.select_related("area").order_by("area_id", "pk"):
+        yield _name_recipient(one) | {"channel": one.channel, "duplicates": one.duplicates, "caveat": diagnosis.caveat}
+
+
+def list_links(area: Area) -> Iterator[dict[str, Any]]:
+    """Yield each institution of an area with its address and private link, to write letters with."""
+    for one in area.recipients.all():
+        yield _name_recipient(one) | {"email": one.email, "link": queries.write_link(one, area.diagnosis.jurisdiction)}
+
+
+def _name_recipient(one: Recipient) -> dict[str, Any]:
+    return {"jurisdiction": one.area.name, "institution": one.name, "has_answered": one.answered_on is not None}
+
+
+def write_report(diagnosis: Diagnosis) -> bytes:
+    """Return the whole diagnosis as a PDF, in the site's language whoever asks."""
+    with translation.override(settings.LANGUAGE_CODE):
+        place, figures = diagnosis.jurisdiction, queries.count_figures(diagnosis)
+        paper = writing.Paper(
+            title=diagnosis.title,
+            language=translation.to_locale(settings.LANGUAGE_CODE).replace("_", "-"),
+            dated=diagnosis.closes_on.isoformat(),
+            header=" · ".join((place.name, _("Diagnosis") if diagnosis.is_published else _("Draft"))),
+            footer=diagnosis.title,
+            blocks=(*_lay_opening(diagnosis), *_lay_practice(diagnosis, figures), *_lay_ending(diagnosis, figures)),
+            address=f"{settings.BASE_URL}{diagnosis.get_absolute_url()}",
+        )
+        return typeset.pdf(paper)
+
+
+def _lay_opening(diagnosis: Diagnosis) -> Iterator[writing.Block]:
+    yield writing.Paragraph(diagnosis.scope, "lede")
+    period, corrected = _("Period that is studied"), _("This diagnosis was corrected")
+    yield writing.Paragraph(f"{period}: {day(diagnosis.starts_on)} – {day(diagnosis.ends_on)}")
+    if diagnosis.caveat:
+        yield writing.Paragraph(f"{_CAVEAT.heading}: {diagnosis.caveat}", "aside")
+    if diagnosis.reason:
+        yield writing.Paragraph(f"{corrected}: {diagnosis.reason}", "aside")
+    if diagnosis.theory:
+        yield writing.Heading(_("Theoretical part"))
+        yield from (writing.Paragraph(one.strip()) for one in diagnosis.theory.split("\n\n") if one.strip())
+    yield from _lay_notes(diagnosis, NoteKind.SOURCE, _("Sources that were reviewed"))
+
+
+def _lay_practice(diagnosis: Diagnosis, figures: Sequence[Figure]) -> Iterator[writing.Block]:
+    yield writing.Heading(_("Practical part: who answered"))
+    progress, areas = queries.count_progress(diagnosis), list[Any](diagnosis.areas.all())
+    rows = [
+        (one.name, one.comptroller.name, *_say_share(one.answered, one.asked))
+        if one.activated_on
+        else (one.name, one.comptroller.name, _("Not activated"), "–")
+        for one in areas
+    ]
+    rows.append((_("Total"), "", *_say_share(progress.answered, progress.asked)))
+    headings = (_("Jurisdiction"), _("Comptroller's office"), _("Institutions that answered"), _("Response rate"))
+    yield writing.table(headings, rows, (3, 3, 1.5, 1.5))
+    for area, silent in queries.list_silent(diagnosis):
+        yield writing.Heading(": ".join((_("Who has not answered"), area.name)), 2)
+        yield writing.Items(tuple(one.name for one in silent))
+    for role, heading in (("topics", _("What people ask for most")), ("reasons", _("The reasons, in their order"))):
+        for table in figures:
+            if table["role"] == role and table["rows"]:
+                yield writing.Heading(heading)
+                yield writing.Paragraph(table["title"], "note")
+                yield _lay_table(table)
+
+
+def _lay_ending(diagnosis: Diagnosis, figures: Sequence[Figure]) -> Iterator[writing.Block]:
+    yield from _lay_notes(diagnosis, NoteKind.FINDING, _("What was found"))
+    yield from _lay_notes(diagnosis, NoteKind.PRACTICE, _("Good practices"))
+    if recommendations := diagnosis.recommendations.all():
+        yield writing.Heading(_("Recommendations"))
+    for one in recommendations:
+        told = (one.get_order_display(), one.institution.name if one.institution else "", one.get_state_display())
+        yield writing.Heading(one.topic, 2)
+        yield writing.Paragraph(one.text)
+        yield writing.Paragraph(" · ".join(filter(None, told)), "note")
+    yield writing.Heading(_("Annex: charts and their tables"))
+    for table in figures:
+        if rows := table["rows"]:
+            yield writing.Heading(table["title"], 2)
+            yield from (_draw_bars(rows[at : at + _BARS_AT_ONCE]) for at in range(0, len(rows), _BARS_AT_ONCE))
+            yield _lay_table(table)
+
+
+def _lay_notes(diagnosis: Diagnosis, kind: str, heading: str) -> Iterator[writing.Block]:
+    if notes := [one for one in diagnosis.notes.all() if one.kind == kind]:
+        yield writing.Heading(heading)
+        yield writing.Items(tuple("\n".join(filter(None, (one.title, one.text, one.url))) for one in notes), True)
+
+
+def _lay_table(table: Figure) -> writing.Table:
+    rows = ((str(row["rank"] or ""), row["label"], *_say_share(row["count"], row["of"])) for row in table["rows"])
+    return writing.table((_("Place in the ranking"), _("Answer"), _("Institutions"), "%"), rows, (1.2, 6, 1.8, 1))
+
+
+def _say_share(count: int, whole: int) -> tuple[str, str]:
+    said = _("%(some)s of %(all)s") % {"some": count, "all": whole}
+    return said, str(percent(Fraction(count, whole))) if whole else "–"
+
+
+def _draw_bars(rows: Sequence[Figure]) -> writing.Picture:
+    """Draw each row as its share of the whole track, below its label."""
+    marks = []
+    for place, row in enumerate(rows):
+        top, label = place * 28, escape(Truncator(row["label"]).chars(_LONGEST_LABEL))
+        marks.append(
+            f'<text y="{top + 11}">{label}</text><text x="500" y="{top + 11}" text-anchor="end">{row["count"]}</text>'
+            f'<rect y="{top + 15}" width="500" height="7" fill="#e8e2d6"/>'
+            f'<rect y="{top + 15}" width="{500 * row["count"] // (row["of"] or 1)}" height="7" fill="#27357e"/>'
+        )
+    frame = f'viewBox="0 0 500 {len(rows) * 28}" font-family="Source Sans Pro" font-size="10"'
+    alt = "; ".join(f"{row['label']}: {row['count']}" for row in rows)
+    return writing.Picture(f'<svg xmlns="http://www.w3.org/2000/svg" {frame}>{"".join(marks)}</svg>', alt)

@@ -1,0 +1,103 @@
+"""Who may write a diagnosis, activate its form and answer it; and the reason when not."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.diagnostics import queries
+from tequio.diagnostics.models import Area, Diagnosis, Recipient
+from tequio.diagnostics.vocab import State
+from tequio.kit.actor import Actor, System
+from tequio.kit.policy import YES, Decision, no
+from tequio.people.models import Jurisdiction
+from tequio.people.policies import coordinates
+from tequio.people.queries import Officer
+
+_IS_OVER = _("The diagnosis is published: whom it asked and what they answered stays as it is.")
+
+
+def can_keep_diagnoses(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
+    """Write, open, publish and correct: the coordination of the place."""
+    if coordinates(actor, jurisdiction):
+        return YES
+    return no(_("Only the coordination of this place writes its diagnoses."))
+
+
+def can_delete_diagnosis(actor: Actor, diagnosis: Diagnosis) -> Decision:
+    """Delete a draft that was never public."""
+    if diagnosis.is_public:
+        return no(_("It was public and the record tells of it, so it stays."))
+    return can_keep_diagnoses(actor, diagnosis.jurisdiction_id)
+
+
+def can_change_areas(actor: Actor, diagnosis: Diagnosis) -> Decision:
+    """Say in which jurisdictions it asks: coordination, until it is published."""
+    return no(_IS_OVER) if diagnosis.is_published else can_keep_diagnoses(actor, diagnosis.jurisdiction_id)
+
+
+def is_comptroller(actor: Actor, area: Area) -> bool:
+    """Tell whether the actor holds an office of the institution that activates the form in an area."""
+    return isinstance(actor, Officer) and actor.institution_id == area.comptroller.current_id
+
+
+def can_see_area(actor: Actor, area: Area) -> Decision:
+    """See the addresses and private links of an area: its comptroller's office, and coordination."""
+    if coordinates(actor, area.diagnosis.jurisdiction_id) or (area.diagnosis.is_public and is_comptroller(actor, area)):
+        return YES
+    return no(_("Only its comptroller's office and the coordination follow up on this jurisdiction."))
+
+
+def can_keep_recipients(actor: Actor, area: Area) -> Decision:
+    """Add and mend the institutions of an area, until the diagnosis is published."""
+    return can_see_area(actor, area) and (no(_IS_OVER) if area.diagnosis.is_published else YES)
+
+
+def can_activate_area(actor: Actor, area: Area, at: datetime) -> Decision:
+    """Activate the form while it takes answers: the comptroller's office, or coordination by its letter."""
+    return can_see_area(actor, area) and takes_answers(area.diagnosis, at)
+
+
+def can_remind(actor: Actor, area: Area, at: datetime) -> Decision:
+    """Remind those who have not answered: whoever follows up on the area, and the installation."""
+    return (YES if isinstance(actor, System) else can_see_area(actor, area)) and is_asking(area, at)
+
+
+def can_answer(actor: Actor, recipient: Recipient, at: datetime, token: str = "") -> Decision:
+    """Answer for an institution: whoever has its link, and its offices."""
+    return can_see_form(actor, recipient, token) and is_asking(recipient.area, at)
+
+
+def can_see_form(actor: Actor, recipient: Recipient, token: str = "") -> Decision:
+    """See the form of an institution with what it answered: whoever has its link, and its offices."""
+    asked = recipient.institution
+    is_its_office = isinstance(actor, Officer) and asked is not None and actor.institution_id == asked.current_id
+    if is_its_office or (token and queries.recipient_by_token(token) == recipient):
+        return YES
+    return no(_("Only this institution answers its form."))
+
+
+def can_type_paper(actor: Actor, area: Area) -> Decision:
+    """Type in what came on paper, also after the last day: whoever follows up on an area that was activated."""
+    return can_keep_recipients(actor, area) and _is_active(area)
+
+
+def is_asking(area: Area, at: datetime) -> Decision:
+    """Tell whether the institutions of an area can answer now, and if not, why."""
+    return takes_answers(area.diagnosis, at) and _is_active(area)
+
+
+def takes_answers(diagnosis: Diagnosis, at: datetime) -> Decision:
+    """Tell whether a diagnosis is within its time to answer, and if not, why."""
+    if diagnosis.state == State.DRAFT:
+        return no(_("The diagnosis has not been opened yet."))
+    if diagnosis.is_published:
+        return no(_IS_OVER)
+    if diagnosis.jurisdiction.day_of(at) > diagnosis.closes_on:
+        return no(_("The time to answer is over. The coordination can give more days."))
+    return YES if diagnosis.questionnaire.is_open else no(_("This questionnaire takes no answers now."))
+
+
+def _is_active(area: Area) -> Decision:
+    return YES if area.activated_on else no(_("The comptroller's office has not activated the form yet."))

@@ -1,0 +1,34 @@
+"""Reminders that leave by themselves."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from tequio.diagnostics import actions
+from tequio.diagnostics.models import Area
+from tequio.diagnostics.vocab import State
+from tequio.jobs.actions import job
+from tequio.jobs.queries import Appointment
+from tequio.jobs.vocab import daily
+from tequio.kit.actor import SYSTEM
+from tequio.kit.clock import now
+from tequio.kit.part import leads_on
+from tequio.kit.policy import Denied
+
+
+@job()
+def remind_institutions() -> None:
+    """Remind who has not answered a diagnosis, on the working days of its place."""
+    at = now()
+    areas = Area.objects.filter(diagnosis__state=State.ASKING, diagnosis__reminder_days__gt=0)
+    for area in areas.exclude(activated_on=None).select_related("diagnosis__jurisdiction"):
+        place = area.diagnosis.jurisdiction
+        if place.is_working_day(place.day_of(at)) and leads_on(area.get_absolute_url()):
+            with suppress(Denied):  # its time to answer is over
+                actions.remind_recipients(area=area, actor=SYSTEM, at=at)
+
+
+def timetable() -> Sequence[Appointment]:
+    """Say when this room's job recurs."""
+    return [Appointment(remind_institutions, daily("08:10", zone="America/Mexico_City"))]
