@@ -85,9 +85,10 @@ def main() -> int:
     """Flood, count and judge."""
     with tempfile.TemporaryDirectory(prefix="tequio-bench-") as home:
         kept = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "DATABASE_URL"))}
-        environment = {**kept, "TEQUIO_HOME": home, "TEQUIO_LOG": "ERROR", "TEQUIO_PROXIES": "1", **SETTINGS}
+        environment = {**kept, "TEQUIO_HOME": home, "TEQUIO_PROXIES": "1", **SETTINGS}
         survey = _run_step("open", environment)
-        with run_server([sys.executable, "-m", "tequio.config.cli", "serve"], survey, environment) as server:
+        serving = [sys.executable, "-m", "tequio.config.cli", "serve"]
+        with run_server(serving, survey, environment, is_quiet=True) as server:
             outcomes, slowest = _flood(server.port, survey)
         flagged = json.loads(_run_step("count", environment))
     broken = [f"an honest person waited {slowest:.1f} s"] * (slowest > SLOWEST)

@@ -65,6 +65,15 @@ def answer_every_kind(page: Page) -> None:
     page.select_option("[name='ranking.b']", "1")
 
 
+def mend_a_mistake(page: Page) -> None:
+    """What the site cannot take is marked, and stays in its box."""
+    page.fill("[name=date]", "31/02/2024")
+    page.focus("[name=q199]")
+    wait_for(page, "wrong")
+    expect(page.locator("[data-code=date] .not-saved")).to_be_visible()
+    page.fill("[name=date]", "28/02/2024")
+
+
 def test_its_script_is_written_as_old_telephones_read_it() -> None:
     script = (Path(settings.PACKAGE) / "web" / "css" / "answering.js").read_text()
     newer = r"=>|`|\.\.\.|\?\.|\?\?|\b(?:let|const|class|async|await|of|fetch|Promise|Map|Set|dataset)\b"
@@ -120,12 +129,7 @@ def test_two_hundred_questions_are_saved_as_they_go_and_outlive_the_line(visit: 
     assert {"nested", "number0", "ranking0"} <= set(followed)
     assert surveys.read_kept(response)["number1"] == "Se ocultará"
 
-    # What the site can't take is marked, and stays in its box.
-    page.fill("[name=date]", "31/02/2024")
-    page.focus("[name=q199]")
-    wait_for(page, "wrong")
-    expect(page.locator("[data-code=date] .not-saved")).to_be_visible()
-    page.fill("[name=date]", "28/02/2024")
+    mend_a_mistake(page)
     page.click("text=Guardar y enviar")
     page.wait_for_selector("[data-answered]")
 

@@ -102,7 +102,7 @@ class SettingsForm(ValuesForm):
         help_text=_("Sector, sex, municipality and priority groups, all optional: it shows who was heard."),
         required=False,
     )
-    population = forms.ModelChoiceField(
+    population: forms.Field = forms.ModelChoiceField(
         label=_("The population that it speaks for"), queryset=None, required=False, empty_label=_("The place's first")
     )
     shows_results = forms.BooleanField(

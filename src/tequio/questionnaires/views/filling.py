@@ -183,7 +183,9 @@ def _go_on(sitting: Sitting) -> HttpResponse:
     elif go:
         number = sitting.pages.choose(go)
     elif "step.language" not in request.POST:
-        messages.success(request, _("Saved. You can go on later, and send it when it is complete."))
+        said = _("Saved. You can go on later, and send it when it is complete.")
+        keep = _("Keep the address of this page: it is the only way back.")
+        messages.success(request, f"{said} {keep}" if sitting.token else said)
     return redirect(sitting.find_address(number))
 
 
@@ -224,6 +226,7 @@ def _show_page(sitting: Sitting, form: PageForm) -> HttpResponse:
 
 def _show_answers(sitting: Sitting) -> HttpResponse:
     response = sitting.response
-    shown = [one for one in sitting.pages.answers if response.is_submitted or one.question.code in sitting.pages.shown]
+    asked = sitting.pages.asked_codes
+    shown = [one for one in sitting.pages.answers if response.is_submitted or one.question.code in asked]
     answers = [(response.question_text(one.question), one) for one in shown]
     return page(sitting.request, "questionnaires/answered.html", answers=answers, **_describe_response(sitting))

@@ -24,7 +24,7 @@ class Pages:
     answers: Sequence[Answer] = ()
 
     @cached_property
-    def cut(self) -> list[list[Question]]:
+    def by_page(self) -> list[list[Question]]:
         """The questions of each page: a section is only split if it is longer than a page."""
         pages: list[list[Question]] = [[]]
         for section in self.sections:
@@ -38,7 +38,7 @@ class Pages:
         return pages
 
     @cached_property
-    def shown(self) -> set[str]:
+    def asked_codes(self) -> set[str]:
         return queries.codes_asked(self.sections, self.answers)
 
     @cached_property
@@ -49,12 +49,12 @@ class Pages:
 
     @property
     def count(self) -> int:
-        return len(self.cut)
+        return len(self.by_page)
 
     @property
     def fits_whole(self) -> bool:
         """Whether one request can carry all that a browser may send of it."""
-        return sum(_count_fields(one) for page in self.cut for one in page) <= WHOLE_FIELDS
+        return sum(_count_fields(one) for page in self.by_page for one in page) <= WHOLE_FIELDS
 
     def choose(self, word: str) -> int:
         """Return the page that an address names; else the one of the last answer."""
@@ -62,7 +62,7 @@ class Pages:
             return WHOLE
         if word.isascii() and word.isdecimal() and len(word) < 6:
             return min(max(int(word), 1), self.count)
-        answered = {one.question.code for one in self.answers} & self.shown
+        answered = {one.question.code for one in self.answers} & self.asked_codes
         return max((self.number_of(code) for code in answered), default=1)
 
     def write_query(self, number: int) -> str:
@@ -76,8 +76,8 @@ class Pages:
     def list_codes(self, number: int) -> list[str]:
         """Return the questions of a page that apply, or that an answer on this same page may bring in."""
         found: dict[str, None] = {}
-        for one in self.cut[number - 1] if number else [one for page in self.cut for one in page]:
-            if one.code in self.shown or not found.keys().isdisjoint(self.looks_at[one.code]):
+        for one in self.by_page[number - 1] if number else [one for page in self.by_page for one in page]:
+            if one.code in self.asked_codes or not found.keys().isdisjoint(self.looks_at[one.code]):
                 found[one.code] = None
         return list(found)
 
@@ -92,11 +92,11 @@ class Pages:
         """Return the answers that the conditions of some questions look at: those of earlier pages, and their own."""
         here = set(codes)
         watched = {other for code in here for other in self.looks_at[code]}
-        return tell_values(self.answers, (watched - here) & self.shown), tell_values(self.answers, watched & here)
+        return tell_values(self.answers, (watched - here) & self.asked_codes), tell_values(self.answers, watched & here)
 
     @cached_property
     def _numbers(self) -> dict[str, int]:
-        return {one.code: number for number, page in enumerate(self.cut, start=1) for one in page}
+        return {one.code: number for number, page in enumerate(self.by_page, start=1) for one in page}
 
 
 def tell_values(answers: Iterable[Answer], codes: set[str]) -> dict[str, Any]:

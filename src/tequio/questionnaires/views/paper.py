@@ -43,7 +43,7 @@ def type_in(request: Request, public_id: str) -> HttpResponse:
     typed = Response.objects.filter(version__questionnaire=found, channel=Channel.PAPER).only_submitted()
     newest = typed.select_related("version__questionnaire").order_by("-pk")[:_NEWEST]
     sheets = [(one, policies.can_take_back_sheet(request.actor, one, clock.now())) for one in newest]
-    told = {"typed": typed.count(), "newest": sheets, "is_whole": pages.fits_whole}
+    told: dict[str, Any] = {"typed": typed.count(), "newest": sheets, "is_whole": pages.fits_whole}
     return page(request, "questionnaires/paper.html", questionnaire=found, form=form, **told)
 
 
