@@ -11,8 +11,8 @@
    data engine with 100 MB (tables.py), its commands as people type them (typed.py), the catalogue (catalogue.py)
    with its search (datasets.py), its harvests (harvesting.py), its layers (layers.py) and its tiles (tiles.py);
    a matrix of 2,000 and of 20,000 points, its files and its workbook that comes back (matrix.py).
-4. A flood on an open survey, and honest people meanwhile (flood.py);
-   the results and files of a survey with 10,000 and with 100,000 responses (answers.py).
+4. A flood on an open survey, and honest people meanwhile (flood.py).
+5. The results and files of a survey with 10,000 and with 100,000 responses (answers.py).
 
 Ends with 1 if a bound is broken.
 """

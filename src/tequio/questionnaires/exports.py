@@ -7,14 +7,16 @@ import io
 import json
 from array import array
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
+from functools import lru_cache, partial
 from typing import IO, Any
 
-from django.db.models import QuerySet
+from django.db.models import QuerySet, TextField
+from django.db.models.functions import Cast
 from django.utils.translation import gettext as _
 
 from tequio.kit import table
@@ -33,7 +35,7 @@ Record = dict[str, Any]
 Tell = Callable[[int], None]  # is told how many rows are written
 BATCH = 10_000  # cells that are read from the database together
 _MORE = ("channel", "language", "name")
-_ANSWER_COLUMNS = ("response", "question", "file__original__sha256", "text", "number", "flag", "on", "choices", "url")
+_ANSWER_COLUMNS = ("response", "question", "file__original__sha256", "chosen", "text", "number", "flag", "on", "url")
 _TYPES = {
     Kind.YES_NO: "boolean",
     Kind.MULTIPLE: "codes, separated by |",
@@ -110,14 +112,16 @@ def read_records(
 ) -> Iterator[Record]:
     """Yield one row for each response, a few at a time; every column is there, empty where nothing was answered."""
     empty: Record = dict.fromkeys(one.name for one in named)
-    readers = {one.pk: Answer(question=one) for one in questions}
+    read_cells = lru_cache(BATCH)(partial(_read_cells, {one.pk: Answer(question=one) for one in questions}))
     keys, step = array("q", responses.values_list("pk", flat=True).iterator()), max(1, BATCH // len(named))
     for start in range(0, len(keys), step):
-        batch = responses.order_by().filter(pk__in=keys[start : start + step].tolist())
+        batch = responses.order_by().filter(pk__in=keys[start : start + step].tolist())  # but what is erased meanwhile
         rows = {key: empty | row for key, row in _describe_responses(batch, empty)}
-        answers = Answer.objects.filter(response__in=list(rows)).order_by().values_list(*_ANSWER_COLUMNS)
-        for key, question, file, *value in answers:
-            _write_answer(rows[key], readers[question], file, value)
+        answers = (
+            Answer.objects.filter(response__in=list(rows)).order_by().annotate(chosen=Cast("choices", TextField()))
+        )
+        for key, *value in answers.values_list(*_ANSWER_COLUMNS):
+            rows[key].update(read_cells(*value))
         yield from (rows[key] for key in keys[start : start + step] if key in rows)
         if tell:
             tell(min(start + step, len(keys)))
@@ -138,16 +142,15 @@ def _describe_responses(batch: QuerySet[Response], wanted: Record) -> Iterator[t
         yield key, row | {name: value or None for name, value in others if name in wanted}
 
 
-def _write_answer(row: Record, answer: Answer, file: str | None, value: Sequence[Any]) -> None:
-    """Write a value into its row. One `answer` for each question reads them all: an object for each costs too much."""
-    answer.text, answer.number, answer.flag, answer.on, answer.choices, answer.url = value
-    question = answer.question
-    if question.kind == Kind.MATRIX:
-        row.update({f"{question.code}.{line}": option for line, option in answer.cells.items()})
-        return
-    row[question.code] = f"sha256:{file}" if file else answer.answer_value
-    if answer.choices and answer.text:
-        row[f"{question.code}.other"] = answer.text
+def _read_cells(readers: Mapping[int, Answer], question: int, file: str | None, chosen: str, *value: Any) -> Record:
+    """Return the cells of one answer. One object for each question reads them all: one for each costs too much."""
+    answer = readers[question]
+    answer.text, answer.number, answer.flag, answer.on, answer.url = value
+    answer.choices, code = [] if chosen == "[]" else json.loads(chosen), answer.question.code
+    if answer.question.kind == Kind.MATRIX:
+        return {f"{code}.{line}": option for line, option in answer.cells.items()}
+    other = {f"{code}.other": answer.text} if answer.choices and answer.text else {}
+    return {code: f"sha256:{file}" if file else answer.answer_value} | other
 
 
 def write_records(file: IO[bytes], shape: str, named: Sequence[Column], rows: Iterable[Record]) -> None:
