@@ -108,7 +108,7 @@ def test_a_duplicate_is_compared_merged_in_public_and_undone(world: Any, client_
 
     assert counted() == {first, second, other}
     assert Entry.objects.get(type="questionnaires.responses-parted").stated.data == {"count": 1, "total": 0}
-    chosen = client.get(address("duplicates", version), {"r": [first.public_id, other.public_id, "\0"]})
+    chosen = client.get(address("duplicates", version), {"r": [first.public_id, other.public_id, "(x"]})
     assert chosen.context["compared"][0].responses == [first, other]
 
 

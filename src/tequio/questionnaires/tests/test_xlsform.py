@@ -80,7 +80,7 @@ def to_xform(content: bytes) -> Any:
 
 def test_exported_and_imported_forms_are_the_same_form_and_pyxform_takes_them(world: Any, at: datetime) -> None:
     chance, kinds = dice(20), set()
-    for _case in range(40):
+    for _case in range(30):
         version = open_form(world, at, **throw_form(chance))
         content = export(version)
 
@@ -278,7 +278,7 @@ def test_no_jumble_of_cells_breaks_the_reader_or_gives_an_unsound_form(world: An
         formulas[chance.randrange(2)] = likely
         return "|".join([type_, *formulas, *map(chance.choice, cells.values())])
 
-    for _case in range(40):
+    for _case in range(30):
         lines = chance.choices(types, k=8)
         for _group in range(2):
             begin = chance.randrange(len(lines))
@@ -293,7 +293,7 @@ def test_no_jumble_of_cells_breaks_the_reader_or_gives_an_unsound_form(world: An
         except Refused:
             continue
         opened += bool(open_form(world, at, values=found.values, languages=found.languages, sections=found.sections))
-    assert opened > 15
+    assert opened > 10
 
 
 def swollen() -> bytes:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from io import BytesIO
 from itertools import groupby
 
@@ -145,7 +145,7 @@ class _Writer:
                 text = languages.Speaker(self.first, language).say(part, name, code).text
                 is_written = text if language == self.first else languages.Piece(part, name, "", code).read(language)
                 if text := text or code:
-                    line[column + suffix] = _FORMULA.sub(vocab.JOINER, text + (unit if column == "label" else ""))
+                    line[column + suffix] = text + (unit if column == "label" else "")
                     stand_ins += [] if is_written else [f"{column}:{language if language != self.first else ''}"]
         return line | {vocab.OWN_STAND_INS: " ".join(stand_ins)}
 
@@ -197,10 +197,14 @@ def _list_settings(version: Version) -> Line:
     return line
 
 
-def _lay_sheet(name: str, lines: Iterable[Line], *always: str) -> LongSheet:
+def _lay_sheet(name: str, lines: Sequence[Line], *always: str) -> LongSheet:
     """Return a sheet with the columns that hold something: the standard's first, in their usual order."""
     used = dict.fromkeys([*always, *(column for line in lines for column, text in line.items() if text)])
     places = {column: at for at, column in enumerate(_ORDER)}
     heads = sorted(used, key=lambda one: places.get(one.partition("::")[0], len(places)))
     columns = [Column(one, width=44 if one.startswith(("label", "hint", "relevant")) else 22) for one in heads]
-    return LongSheet(name, columns, [[line.get(one) for one in heads] for line in lines])
+    return LongSheet(name, columns, [[_guard_cell(one, line.get(one, "")) for one in heads] for line in lines])
+
+
+def _guard_cell(column: str, text: str) -> str:
+    return text if column == "relevant" else _FORMULA.sub(vocab.JOINER, text)

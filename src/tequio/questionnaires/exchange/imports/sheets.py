@@ -49,7 +49,7 @@ class Row:
     def take(self, column: str) -> str:
         """Return a cell, which is now accounted for."""
         self.taken.add(column)
-        return self.cells.get(column, "")
+        return self.cells.get(column, "").replace(vocab.JOINER, "")
 
     def tell(self, text: str) -> None:
         """Say, once, what becomes of something in this row."""

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold
 from tequio.questionnaires.exchange.imports.sheets import Book, Row, shorten_cell
-from tequio.questionnaires.exchange.vocab import JOINER, OWN_STAND_INS, SURVEY
+from tequio.questionnaires.exchange.vocab import OWN_STAND_INS, SURVEY
 from tequio.questionnaires.languages import tidy_tag
 from tequio.questionnaires.vocab import LONGEST_TRANSLATION, MOST_LANGUAGES, USUAL_LANGUAGE
 
@@ -57,10 +57,13 @@ class Wording:
         found[""] = found.get("") or row.take(column)
         stand_ins, original = row.take(OWN_STAND_INS).split(), found[""]
         words = {
-            language: self._fit_text(row, text, most if not language else LONGEST_TRANSLATION)
+            language: _cut_text(row, text, most if not language else LONGEST_TRANSLATION)
             for language, text in found.items()
             if text and not (f"{column}:{language}" in stand_ins and (text in usual or (language and text == original)))
         }
+        self.book.spend(sum(map(len, words.values())))
+        if any(_REFERENCE.search(text) for name, text in row.cells.items() if name.startswith(column)):
+            row.tell(_("Its words quote another answer with ${…}, which stays as it is written: reword them."))
         if words and not original:
             row.tell(_("It lacks its words in the first language: those of another stand in."))
             words[""] = next(iter(words.values()))[:most]
@@ -72,12 +75,6 @@ class Wording:
         if not words:
             row.tell(_("It has no label: its name stands in."))
         return words or {"": shorten_cell(row.cells.get("name", "")) or str(row.number)}
-
-    def _fit_text(self, row: Row, text: str, most: int) -> str:
-        self.book.spend(len(text))
-        if _REFERENCE.search(text):
-            row.tell(_("Its words quote another answer with ${…}, which stays as it is written: reword them."))
-        return _cut_text(row, text.replace(JOINER, ""), most)
 
     def _read_language(self, heading: str, settings: Row) -> dict[str, str]:
         found = _WITH_CODE.fullmatch(heading)
