@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import PurePath
 
 from django.contrib import messages
+from django.contrib.auth.decorators import login_required
 from django.core.files.uploadedfile import UploadedFile
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -43,6 +44,7 @@ def xlsform(request: Request, public_id: str) -> HttpResponse:
     return redirect(found)
 
 
+@login_required
 def bring_xlsform(request: Request) -> HttpResponse:
     """Read a form and tell what would come of it; only a second step opens its draft."""
     require(policies.can_manage_questionnaires(request.actor, request.jurisdiction))

@@ -6,6 +6,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from tequio.questionnaires.keeping.vocab import Sort
+from tequio.web.fields import NumberField
 from tequio.web.forms import RefusableForm
 
 
@@ -21,7 +22,8 @@ class ReceivedSearch(forms.Form):
 class RepeatedForm(RefusableForm):
     """How often an answer has to be repeated to be merged unseen."""
 
-    least = forms.IntegerField(
+    least = NumberField(
+        is_whole=True,
         label=_("Merge what was sent at least this many times"),
         help_text=_("Two people who share a telephone may answer alike; ten hardly do."),
         min_value=2,

@@ -86,7 +86,7 @@ def find_groups(questionnaire: Questionnaire, signs: Iterable[Sign] = _SIGNS) ->
     """Return the suspected duplicates, the largest groups first. A response stands in one group, by its surest sign."""
     if questionnaire.audience == Audience.ASKED:
         return []
-    doubted = sent_to(questionnaire).filter(merged_into=None, erased_at=None).order_by("submitted_at", "pk")
+    doubted = sent_to(questionnaire).filter(merged_into=None, erased_at=None).order_by("pk")
     doubted = doubted.exclude(institution=None, fingerprint="", name="")
     rows = list(doubted.values_list("pk", "is_distinct", "institution", "fingerprint", "name"))
     groups: list[Group] = []
@@ -155,7 +155,7 @@ def compare_groups(groups: Sequence[Group]) -> list[Comparison]:
     return compared
 
 
-def list_merges(questionnaire: Questionnaire) -> QuerySet[Response, dict[str, Any]]:
+def list_merges(questionnaire: Questionnaire) -> QuerySet[Any, Any]:
     """Return the merges that can be undone, the newest first: `merge_number`, `at`, `count`."""
     merged = sent_to(questionnaire).filter(merged_into__isnull=False, erased_at=None)
     return merged.values("merge_number").annotate(at=Max("merged_at"), count=Count("pk")).order_by("-merge_number")

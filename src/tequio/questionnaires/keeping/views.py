@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from django.contrib import messages
+from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -24,6 +25,7 @@ from tequio.web.page import page
 _PER_PAGE, _GROUPS_PER_PAGE, _MERGES_PER_PAGE = 50, 5, 8
 
 
+@login_required
 def received(request: Request, public_id: str) -> HttpResponse:
     """List what was sent, and say how long it is kept."""
     found = _find_questionnaire(request, public_id)
@@ -44,6 +46,7 @@ def received(request: Request, public_id: str) -> HttpResponse:
     )
 
 
+@login_required
 def duplicates(request: Request, public_id: str) -> HttpResponse:
     """Compare what looks sent twice, or what was chosen in the list; merge at once what is repeated often."""
     found = _find_questionnaire(request, public_id)
@@ -68,6 +71,7 @@ def duplicates(request: Request, public_id: str) -> HttpResponse:
     )
 
 
+@login_required
 @require_POST
 def settle_duplicates(request: Request, public_id: str) -> HttpResponse:
     """Merge the marked responses of a group, or say that they are no duplicates."""
@@ -89,6 +93,7 @@ def settle_duplicates(request: Request, public_id: str) -> HttpResponse:
     return redirect("questionnaires:duplicates", request.jurisdiction.slug, public_id)
 
 
+@login_required
 @require_POST
 def undo_merge(request: Request, public_id: str) -> HttpResponse:
     """Let a whole merge count again, or one response; or doubt again one that was told apart."""

@@ -24,7 +24,7 @@ from tequio.questionnaires.keeping import actions, queries, tasks
 from tequio.questionnaires.models import Answer, Questionnaire, Response, Version
 from tequio.questionnaires.results.queries import results_of
 from tequio.questionnaires.tests import worlds
-from tequio.record.models import Entry
+from tequio.record import queries as record
 
 FLOOD = "Queremos que pongan luz en el parque de la colonia"
 QUESTIONS = [
@@ -53,6 +53,11 @@ def address(name: str, version: Version) -> str:
 
 def counted() -> set[Response]:
     return set(Response.objects.only_submitted())
+
+
+def newest_fact(version: Version) -> tuple[str, Any]:
+    entry = record.entries_of(version.questionnaire.urn)[0]
+    return entry.type, entry.stated.data
 
 
 def night(at: datetime, days: int) -> None:
@@ -100,14 +105,14 @@ def test_a_duplicate_is_compared_merged_in_public_and_undone(world: Any, client_
     assert "<b>Agua" not in compared.text
     assert counted() == {second, other}
     assert results_of(version.questionnaire, world.coordination).counted == 2
-    assert Entry.objects.get(type="questionnaires.responses-merged").stated.data == {"count": 1, "total": 1}
+    assert newest_fact(version) == ("questionnaires.responses-merged", {"count": 1, "total": 1})
     assert "Se fusionó 1 duplicado" in client_of(None).get(version.questionnaire.get_absolute_url()).text
     assert client_of(None).get(f"/api/v1/questionnaires/{version.questionnaire.public_id}").json()["merged"] == 1
 
     client.post(address("undo_merge", version), {"response": first.public_id})
 
     assert counted() == {first, second, other}
-    assert Entry.objects.get(type="questionnaires.responses-parted").stated.data == {"count": 1, "total": 0}
+    assert newest_fact(version) == ("questionnaires.responses-parted", {"count": 1, "total": 0})
     chosen = client.get(address("duplicates", version), {"r": [first.public_id, other.public_id, "(x"]})
     assert chosen.context["compared"][0].responses == [first, other]
 

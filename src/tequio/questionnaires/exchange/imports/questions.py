@@ -172,7 +172,7 @@ class Asker:
                 return self._label_points(asked, points, listed)
             if own != Kind.SINGLE and self._is_yes_no(choices):
                 asked["kind"] = Kind.YES_NO
-        if asked["kind"] == Kind.RANKING and row.cells.get(vocab.OWN_PLACES) in map(str, range(1, count + 1)):
+        if asked["kind"] == Kind.RANKING and row.cells.get(vocab.OWN_PLACES, "") in map(str, range(1, count + 1)):
             asked["maximum"] = row.take(vocab.OWN_PLACES)
         return self.add_options(asked, listed)
 
