@@ -40,7 +40,6 @@ def test_three_comptrollers_ask_and_96_institutions_answer(
     world = places.nuevo_leon(at)
     with clock.frozen(at):
         desk = visit("/nl/diagnosticos/", javascript=False, cookies=sign_in(world.coordination))
-        desk.set_default_timeout(20000)
         open_it(world, desk)
         comptroller = activate_it(world, visit, desk)
         answer_it(visit, comptroller, at)
@@ -57,6 +56,7 @@ def sign_in(officer: Any) -> dict[str, str]:
 
 def follow(page: Any, words: str) -> None:
     """Follow the first link of the page that says some words."""
+    page.set_default_timeout(20000)
     page.locator("main a", has_text=words).first.click()
 
 
@@ -64,7 +64,7 @@ def send(page: Any, **typed: str) -> None:
     """Fill in the form of a page and send it; nothing is refused."""
     for name, value in typed.items():
         page.fill(f"main [name={name}]", value)
-    page.locator("main form[method=post] button[type=submit]").last.click()
+    page.locator("main form[method=post] button[type=submit]").first.click()
     assert page.locator(".error-summary").all_text_contents() == []
 
 
@@ -93,7 +93,7 @@ def activate_it(world: SimpleNamespace, visit: Visit, desk: Any) -> Any:
     """Step 2: each comptroller's office finds it on its desk; one wrote a letter instead."""
     for officer in (world.other_liaison, world.liaison):
         (owed,) = queries.list_duties(officer, clock.now())
-        page = visit("/nl/escritorio/", javascript=False, cookies=sign_in(officer))
+        page = visit("/escritorio/", javascript=False, cookies=sign_in(officer))
         page.locator(f"main a[href='{owed.url}']").first.click()
         follow(page, "Activar el formulario")
         send(page)
@@ -115,6 +115,7 @@ def answer_it(visit: Visit, comptroller: Any, at: datetime) -> None:
     send(page, temas="Viáticos")
     page.check("[name=razones][value=desconocimiento]")
     send(page, temas="SUELDOS\nLo que pidió el vecino de la esquina")
+    comptroller.reload()
     follow(comptroller, "Capturar su papel")
     comptroller.check("[name=razones][value=desconocimiento]")
     send(comptroller, temas="Nómina")

@@ -130,7 +130,7 @@ def _lay_practice(diagnosis: Diagnosis, figures: Sequence[Figure]) -> Iterator[w
 
 
 def _lay_ending(diagnosis: Diagnosis, figures: Sequence[Figure]) -> Iterator[writing.Block]:
-    yield from _lay_notes(diagnosis, NoteKind.FINDING, _("What was found"))
+    yield from _lay_notes(diagnosis, NoteKind.FINDING, _("Its findings"))
     yield from _lay_notes(diagnosis, NoteKind.PRACTICE, _("Good practices"))
     if recommendations := diagnosis.recommendations.all():
         yield writing.Heading(_("Recommendations"))
