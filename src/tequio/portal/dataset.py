@@ -30,6 +30,7 @@ from tequio.catalogue.events.versions import VersionErased, VersionWithdrawn
 from tequio.catalogue.inventory.events import LineWithdrawn
 from tequio.catalogue.planning.events import PublicationPlanWithdrawn
 from tequio.contributions.events import ContributionErased, ContributionHidden
+from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
 from tequio.kit.dataset import PAGE, OpenTable, every_table
 from tequio.kit.dictionary import DICTIONARY_FIELDS, Field, column, explain
@@ -58,7 +59,7 @@ TAKEN_BACK = (
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, LineWithdrawn, OrganisationWithdrawn,
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, VersionErased,
-    VersionWithdrawn,
+    TableRemoved, VersionWithdrawn,
 )  # fmt: skip
 
 _PLACE_FIELDS = (

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from operator import attrgetter
 from typing import Any
 
 from django import forms
@@ -18,6 +19,7 @@ from tequio.people.models import Institution
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
 from tequio.plans import queries as plans
+from tequio.plans.vocab import State
 from tequio.web.forms import RefusableForm
 
 
@@ -35,9 +37,10 @@ class DraftForm(RefusableForm):
             help_text=_("If there is none yet, the coordination opens a plan first."),
             empty_label=choose,
         )
-        self.fields["template"] = forms.ModelChoiceField(
+        self.fields["template"] = field = forms.ModelChoiceField(
             plans.templates(), label=_("Form of the commitment"), empty_label=choose
         )
+        field.label_from_instance = attrgetter("name")  # type: ignore[method-assign,assignment]
         authors = Institution.objects.listed().filter(jurisdiction=place, merged_into=None).order_by("name")
         self.author = actor.office.institution if isinstance(actor, Officer) else None
         if coordinates(actor, place):
@@ -54,8 +57,9 @@ class OriginForm(RefusableForm):
 
     def __init__(self, data: Any, *, gathering: Gathering, actor: Actor, table: str = "") -> None:
         super().__init__(data, initial={"table": table})
+        visible = plans.commitments_of(gathering.jurisdiction, actor)
         self.fields["commitment"] = forms.ModelChoiceField(
-            plans.commitments_of(gathering.jurisdiction, actor),
+            visible if coordinates(actor, gathering.jurisdiction) else visible.exclude(state=State.PUBLISHED),
             label=_("Commitment or axis"),
             empty_label=_("Choose one…"),
         )

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet, Sum
 
 from tequio.consultations.cocreation.models import Consolidation, Origin
 from tequio.consultations.models import Consultation
 from tequio.consultations.queries import consultations_for
-from tequio.gatherings.models import Gathering
+from tequio.gatherings.models import Attendance, Gathering
 from tequio.gatherings.queries import gatherings_of
 from tequio.kit.actor import Actor
 from tequio.kit.prepared import prepared
@@ -46,6 +47,13 @@ def gatherings_in(consultation: Consultation, actor: Actor) -> QuerySet[Gatherin
     """Return the gatherings of a consultation that an actor may see, the earliest first."""
     found = gatherings_of(consultation.jurisdiction, actor).filter(belonging__consultation=consultation)
     return found.order_by("on", "pk")
+
+
+def sum_attendance(calls: Sequence[Consultation]) -> list[tuple[int, int]]:
+    """Return the key of each consultation with reported gatherings, and the sum of their reports' counts."""
+    counted = Attendance.objects.filter(gathering__belonging__consultation__in=calls).order_by()
+    people = Sum(F("women") + F("men") + F("other") + F("unsaid"))
+    return list(counted.values_list("gathering__belonging__consultation").annotate(people=people))
 
 
 def documents_begun(gathering: Gathering) -> QuerySet[Consolidation, Any]:

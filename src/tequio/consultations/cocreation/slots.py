@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from tequio.consultations.cocreation import policies, queries
 from tequio.consultations.models import Consultation
-from tequio.consultations.queries import PagePart, page_parts
+from tequio.consultations.queries import PagePart, page_parts, turnouts
 from tequio.gatherings import queries as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import Panel
@@ -20,6 +20,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
 from tequio.kit.part import keep_used, leads_on
 from tequio.plans.models import Commitment
+from tequio.questionnaires.queries import rules_of
 from tequio.tracking import queries as tracking
 from tequio.web.ways import Link
 
@@ -32,6 +33,8 @@ def fill() -> None:
     tables.table_panels.add(tell_table_outcome)
     tracking.commitment_aspects.add(origin_aspect)
     page_parts.add(list_gatherings)
+    turnouts.add(count_attendance)
+    gatherings.least_counts.add(lambda place: rules_of(place).least)
 
 
 def origin_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
@@ -87,3 +90,8 @@ def list_gatherings(call: Consultation, actor: Actor, at: datetime) -> Sequence[
     del at
     found = [one for one in queries.gatherings_in(call, actor) if leads_on(one.get_absolute_url())]
     return [PagePart("consultations/cocreation/_gatherings.html", {"gatherings": found})] if found else []
+
+
+def count_attendance(calls: Sequence[Consultation]) -> dict[int, list[tuple[str, int]]]:
+    """Say how many people the published reports of each consultation's gatherings count; one query."""
+    return {call: [(_("Attendance at its gatherings"), people)] for call, people in queries.sum_attendance(calls)}

@@ -9,11 +9,12 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from tequio.consultations.cocreation import actions
+from tequio.consultations.cocreation import actions, slots
 from tequio.consultations.cocreation.models import Origin
 from tequio.consultations.tests import worlds
 from tequio.gatherings import actions as gatherings
 from tequio.gatherings.tables import actions as tables
+from tequio.gatherings.tests.worlds import report
 from tequio.gatherings.tests.worlds_forum import browser, forum, table
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
@@ -97,5 +98,7 @@ def test_a_gathering_and_its_consultation_lead_to_each_other_once_public(
     staff.post(url, {"consultation": call.pk})
     assert call.get_absolute_url() in client.get(world.forum.get_absolute_url()).text
     assert world.forum.get_absolute_url() in client.get(call.get_absolute_url()).text
+    report(world.forum, world, at)
+    assert slots.count_attendance([call, hidden]) == {call.pk: [("Asistencia a sus encuentros", 10)]}
     staff.post(url, {"consultation": ""})
     assert world.forum.title not in client.get(call.get_absolute_url()).text

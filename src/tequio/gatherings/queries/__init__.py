@@ -16,6 +16,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.kit.slot import Slot
+from tequio.kit.suppression import LEAST
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, Request, institution_and_merged
 from tequio.people.vocab import COORDINATION, FACILITATION
@@ -41,6 +42,8 @@ REPORT = 50  # the order of the report among the panels of a gathering
 panels: Slot[[Gathering, Actor, datetime], Panel | None] = Slot("gatherings.panels")
 # The counts of a report as the door knows them, by sector and sex, without small numbers.
 door_counts: Slot[[Gathering], Mapping[str, Mapping[str, int]]] = Slot("gatherings.door_counts")
+# The smallest count of people that a place tells, where it chose one: filled by a room above.
+least_counts: Slot[[Jurisdiction], int] = Slot("gatherings.least_counts")
 
 
 @dataclass(frozen=True)
@@ -79,6 +82,11 @@ def panels_of(gathering: Gathering, actor: Actor, at: datetime) -> dict[str, lis
         "before": [one for one in found if one.order < REPORT],
         "after": [one for one in found if one.order >= REPORT],
     }
+
+
+def find_least(place: Jurisdiction) -> int:
+    """Return the smallest count of people that is told in a place."""
+    return max([LEAST, *least_counts.ask(place)])
 
 
 def offer_counts(gathering: Gathering) -> Mapping[str, Mapping[str, int]]:

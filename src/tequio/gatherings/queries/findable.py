@@ -21,7 +21,7 @@ def findable_gatherings() -> Source:
 
 def _read_documents(urns: Iterable[str]) -> Iterator[Document]:
     found = _public_gatherings().filter(public_id__in=[parse(urn).id for urn in urns])
-    return map(_search_document, found.select_related("jurisdiction").prefetch_related("moments", "lessons"))
+    return map(_search_document, found.select_related("jurisdiction").prefetch_related("moments", "lessons", "tables"))
 
 
 def _urns_under(subject: str) -> Iterator[str]:
@@ -40,6 +40,8 @@ def _public_gatherings() -> QuerySet[Gathering]:
 def _search_document(one: Gathering) -> Document:
     place = one.jurisdiction
     said = [one.get_kind_display(), one.purpose, one.venue]
+    for table in one.tables.all():
+        said += [table.theme, table.conclusions, table.proposals, table.wording] if table.is_public else []
     if one.is_reported:
         said += [one.summary]
         said += [f"{moment.title}\n{moment.text}" for moment in one.moments.all()]

@@ -9,6 +9,7 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 
 from tequio.gatherings.models import Gathering
+from tequio.gatherings.queries import find_least
 from tequio.gatherings.queries.hiding import find_hidden_block, pool_small
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import KEEP_DAYS, Standing
@@ -74,7 +75,7 @@ def search_list(seating: Seating, text: str = "", narrowed: str = "") -> QuerySe
 def registration_by_token(token: str, place: Jurisdiction) -> Registration | None:
     """Return the registration that a private link opens."""
     found = Registration.objects.filter(links__token_hash=secret.hash_of(token), seating__gathering__jurisdiction=place)
-    return found.select_related("seating__gathering__jurisdiction", "table").first()
+    return found.exclude(name="").select_related("seating__gathering__jurisdiction", "table").first()
 
 
 def find_expired(at: datetime) -> list[Seating]:
@@ -100,10 +101,11 @@ def count_arrivals(gathering: Gathering) -> dict[int | None, Heard]:
 def count_for_report(gathering: Gathering) -> dict[str, dict[str, int]]:
     """Return who arrived by sector and sex, as a report may publish it."""
     rows = _group_arrivals(gathering, "sector", "sex")
-    return fold_small({(row["sector"], row["sex"] or Sex.UNSAID.value): row["people"] for row in rows})
+    cells = {(row["sector"], row["sex"] or Sex.UNSAID.value): row["people"] for row in rows}
+    return fold_small(cells, find_least(gathering.jurisdiction)) if cells else {}
 
 
-def fold_small(cells: dict[tuple[str, str], int]) -> dict[str, dict[str, int]]:
+def fold_small(cells: dict[tuple[str, str], int], least: int = LEAST) -> dict[str, dict[str, int]]:
     """Count everybody by sector and sex, but under "citizens" or "not said" where a count would betray a few.
 
     What the balance of the same people hides is folded too, so that neither can be subtracted from the other.
@@ -112,15 +114,15 @@ def fold_small(cells: dict[tuple[str, str], int]) -> dict[str, dict[str, int]]:
     for (sector, sex), people in cells.items():
         sectors[sector] += people
         sexes[sex] += people
-    if sectors.total() < LEAST:
+    if sectors.total() < least:
         return {}
     citizens, unsaid = Sector.CITIZENS.value, Sex.UNSAID.value
-    no_sector = pool_small(sectors, begun=["", citizens, *_list_hidden(sectors)])
-    no_sex = pool_small(sexes, begun=[unsaid, *_list_hidden(sexes)])
+    no_sector = pool_small(sectors, begun=["", citizens, *_list_hidden(sectors, least)], least=least)
+    no_sex = pool_small(sexes, begun=[unsaid, *_list_hidden(sexes, least)], least=least)
     pooled = Counter[tuple[str, str]]()
     for (sector, sex), people in sorted(cells.items()):
         pooled[citizens if sector in no_sector else sector, unsaid if sex in no_sex else sex] += people
-    rows, columns = find_hidden_block(pooled)
+    rows, columns = find_hidden_block(pooled, least)
     told: dict[str, dict[str, int]] = {}
     for (sector, sex), people in pooled.items():
         line, name = told.setdefault(sector, {}), unsaid if sector in rows and sex in columns else sex
@@ -128,8 +130,8 @@ def fold_small(cells: dict[tuple[str, str], int]) -> dict[str, dict[str, int]]:
     return told
 
 
-def _list_hidden(counts: Counter[str]) -> list[str]:
-    return [code for code, count in hide_small(counts).items() if count is None]
+def _list_hidden(counts: Counter[str], least: int) -> list[str]:
+    return [code for code, count in hide_small(counts, least).items() if count is None]
 
 
 def _group_arrivals(gathering: Gathering, *columns: str) -> list[dict[str, Any]]:

@@ -206,6 +206,18 @@ def test_the_door_finds_by_name_code_or_qr_and_undoes(world: Any, at: datetime) 
     assert "women" not in file
 
 
+def test_who_came_and_erases_their_name_is_still_counted_but_a_mistake_is_not(world: Any, at: datetime) -> None:
+    came, mistaken = (register(world.seating, at, n)[0] for n in range(2))
+    for one in (came, mistaken):
+        actions.check_in(registration=one, table=None, **world.by)
+
+    actions.cancel_registration(registration=came, has_link=True, actor=worlds.STRANGER, at=at)
+    actions.cancel_registration(registration=mistaken, **world.by)
+
+    assert queries.count_list(world.seating)["arrived"] == 1
+    assert "ecina0" not in dump_database()
+
+
 def test_the_door_is_open_from_the_day_until_the_report(world: Any, at: datetime) -> None:
     person = register(world.seating, at, 1)[0]
     with pytest.raises(Denied, match="día"):

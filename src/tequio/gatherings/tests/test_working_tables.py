@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 from django.test import Client
 
+from tequio.gatherings.queries import least_counts
 from tequio.gatherings.queries.hiding import find_hidden_block, pool_small
 from tequio.gatherings.registration.queries import fold_small
 from tequio.gatherings.tables import actions, queries
@@ -116,6 +117,18 @@ def test_a_few_people_at_no_table_do_not_follow_by_subtracting(world: Any, at: d
     for one in met.tables.all():
         assert read_counts(queries.hear_table(one), "sex")["women"] is None
         assert read_counts(queries.hear_table(one), "groups")["older-persons"] is None
+
+
+def test_a_place_that_raised_the_least_count_is_told_less(world: Any, at: datetime, monkeypatch: Any) -> None:
+    seating = offer(world, world.forum, at)
+    for theme in ("Agua", "Obra"):
+        walk_in(world, seating, at, 6, table=table(world, world.forum, at, theme))
+    first = worlds.report(world.forum, world, at).tables.all()[0]
+    assert queries.hear_table(first) != queries.Hearing("table", None)
+
+    monkeypatch.setattr(least_counts, "_fillers", [lambda _place: 10])
+
+    assert queries.hear_table(first) == queries.Hearing("table", None)
 
 
 def test_without_a_door_the_report_says_who_was_heard_and_stays_as_typed(world: Any, at: datetime) -> None:

@@ -96,11 +96,14 @@ def register_person(
 
 @transaction.atomic
 def cancel_registration(*, registration: Registration, has_link: bool = False, actor: Actor, at: datetime) -> None:
-    """Erase a registration and pass its place to the first who waits. Whoever arrived is still counted, nameless."""
+    """Erase a registration and pass its place to the first who waits.
+
+    Whoever arrived is still counted, nameless, unless the door takes them off while it is open: that was a mistake.
+    """
     person = lock_registration(registration)
     seating = person.seating
     require(policies.can_cancel_registration(actor, seating, has_link=has_link))
-    if person.has_arrived:
+    if person.has_arrived and (has_link or not policies.can_check_in(actor, seating, at)):
         person.links.all().delete()
         seating.registrations.filter(pk=person.pk).update(**_NOBODY)
     else:

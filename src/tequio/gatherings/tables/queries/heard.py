@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 
 from tequio.gatherings.models import Gathering
-from tequio.gatherings.queries import headcount
+from tequio.gatherings.queries import find_least, headcount
 from tequio.gatherings.queries.hiding import find_hidden_block, pool_small
 from tequio.gatherings.tables.models import Table
 from tequio.kit.share import whole_percent
@@ -100,9 +100,10 @@ def _count_crowds(gathering: Gathering) -> Crowds:
 
 
 def _hear_whole(gathering: Gathering, crowds: Crowds) -> Hearing:
+    place, least = gathering.jurisdiction, find_least(gathering.jurisdiction)
     if crowds:
-        return Hearing("door", balance_of(add_heard(*crowds.values()), gathering.jurisdiction))
+        return Hearing("door", balance_of(add_heard(*crowds.values()), place, least=least))
     count = headcount(gathering)
     sexes = {code: people for code, people in count.totals.items() if people and code != Sex.UNSAID}
     counts = {Trait.SECTOR.value: {row.sector: row.total for row in count.rows}, Trait.SEX.value: sexes}
-    return Hearing("report", balance_of({"total": count.total, "counts": counts}, gathering.jurisdiction))
+    return Hearing("report", balance_of({"total": count.total, "counts": counts}, place, least=least))
