@@ -11,12 +11,11 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.registration import actions as registration
 from tequio.gatherings.tables import actions as tables
 from tequio.people.queries import Visitor
-from tequio.plans.models import ActionPlan
 
 Told = Mapping[str, Any]
 
 
-def tell_gathering(plan: ActionPlan, told: Told, who: Told) -> None:
+def tell_gathering(plan: Any, told: Told, who: Told) -> None:
     """Announce a gathering with its tables: on a day, or so many days ahead."""
     place, said = plan.jurisdiction, told["gathering"]
     on = date.fromisoformat(said["on"]) if "on" in said else place.day_of(who["at"]) + timedelta(days=told["in_days"])
@@ -26,7 +25,7 @@ def tell_gathering(plan: ActionPlan, told: Told, who: Told) -> None:
         tables.publish_table(table=tables.add_table(gathering=met, values=one, **who), **who)
 
 
-def tell_registration(plan: ActionPlan, told: Told, who: Told) -> None:
+def tell_registration(plan: Any, told: Told, who: Told) -> None:
     """Open registration, and let invented people register: rows of a table's number, how many, and what they say."""
     met = _find_by_title(plan, told)
     seating = registration.offer_registration(gathering=met, places=told["places"], closes_on=met.on, **who)
@@ -34,7 +33,7 @@ def tell_registration(plan: ActionPlan, told: Told, who: Told) -> None:
         registration.register_person(seating=seating, values=values, actor=Visitor(), at=who["at"])
 
 
-def tell_report(plan: ActionPlan, told: Told, who: Told) -> None:
+def tell_report(plan: Any, told: Told, who: Told) -> None:
     """Report on a gathering: with counts that are typed, or with those of invented people who came to the door."""
     met, attendance = _find_by_title(plan, told), told.get("attendance")
     if attendance is None:
@@ -47,7 +46,7 @@ def tell_report(plan: ActionPlan, told: Told, who: Told) -> None:
     actions.report_gathering(gathering=met, **said, revision=met.revision, **who)
 
 
-def _find_by_title(plan: ActionPlan, told: Told) -> Gathering:
+def _find_by_title(plan: Any, told: Told) -> Gathering:
     return Gathering.objects.get(jurisdiction=plan.jurisdiction, title=told["title"])
 
 

@@ -63,3 +63,11 @@ class NamesErased(Trace):
 
     name = "gatherings.names-erased"
     sentence = _("%(actor)s erased the names of whoever registered for a gathering.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChangeTold(Trace):
+    """Whoever registered was sent a mail, because the gathering was corrected or cancelled."""
+
+    name = "gatherings.change-told"
+    sentence = _("Whoever registered was told that a gathering changed.")

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from tequio.gatherings.events import GatheringCancelled, GatheringCorrected
-from tequio.gatherings.registration.actions._letters import send_standing
+from tequio.gatherings.registration import actions
 from tequio.gatherings.registration.models import Seating
+from tequio.kit.actor import SYSTEM
 from tequio.kit.heard import Heard, Reactions
 from tequio.kit.urn import parse
 
@@ -18,8 +19,7 @@ def tell_registered(heard: Heard) -> None:
     gathering = seating.gathering
     if gathering.is_reported or gathering.on < gathering.jurisdiction.day_of(heard.at):
         return
-    for key in seating.registrations.exclude(email="").values_list("pk", flat=True):
-        send_standing.enqueue(key, "changed")
+    actions.tell_of_change(seating=seating, actor=SYSTEM, at=heard.at)
 
 
 REACTIONS: Reactions = {GatheringCancelled: [tell_registered], GatheringCorrected: [tell_registered]}

@@ -28,7 +28,7 @@ from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 
-ANA = {"name": "  Ána  Núñez <b>", "email": "Ana@Correo.Example", "needs": "=Rampa", "sex": "women"}
+ANA = {"name": "  Ána  Núñez <b>", "email": "ANA@correo.example", "needs": "=Rampa", "sex": "women"}
 
 
 @pytest.fixture

@@ -6,4 +6,5 @@ from tequio.gatherings.registration.actions.places import (
     erase_names,
     offer_registration,
     register_person,
+    tell_of_change,
 )

@@ -113,6 +113,15 @@ def cancel_registration(*, registration: Registration, has_link: bool = False, a
 
 
 @transaction.atomic
+def tell_of_change(*, seating: Seating, actor: Actor, at: datetime) -> None:
+    """Write to everybody on the list how the gathering stands now, and why."""
+    require(policies.can_keep_list(actor, seating))
+    for key in list(seating.registrations.exclude(email="").values_list("pk", flat=True)):
+        send_standing.enqueue(key, "changed")
+    audit(events.ChangeTold(**name_gathering(seating)), actor=actor, at=at)
+
+
+@transaction.atomic
 def erase_names(*, seating: Seating, actor: Actor, at: datetime) -> None:
     """Erase names, addresses, needs and links, and all that was said by whoever did not come. The counts stay."""
     seating = lock_seating(seating)
