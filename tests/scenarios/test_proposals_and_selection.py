@@ -79,7 +79,7 @@ def work_on_it(world: SimpleNamespace, page: Page, site: str, dossier: str) -> N
     sign_in(page, world.coordination, site + world.paper.get_absolute_url())
     page.get_by_role("link", name="Unirla con otra propuesta").click()
     page.fill("[name=kept]", "3")
-    press(page, "Unirlas")
+    press(page, "Unir las propuestas")
     page.get_by_role("link", name=IDEA).click()
     page.get_by_role("link", name="Responder la propuesta").click()
     page.check("[name=ruling][value=viable]")

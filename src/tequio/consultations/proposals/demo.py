@@ -13,7 +13,7 @@ from tequio.people.models import Institution
 from tequio.plans.models import ActionPlan
 
 # What those who support say of themselves, in turns.
-_PROFILES = (
+_PROFILES: tuple[dict[str, str], ...] = (
     {"sector": "citizens", "sex": "women"},
     {"sector": "citizens", "sex": "men"},
     {"sector": "civil-society", "sex": "women"},

@@ -102,8 +102,8 @@ class EnteredForm(ProposalForm):
         initial=Origin.PAPER,
         widget=forms.RadioSelect,
     )
-    gathering = forms.ModelChoiceField(None, label=_("Which gathering"), required=False, to_field_name="public_id")
-    organisation = forms.ModelChoiceField(
+    gathering: Any = forms.ModelChoiceField(None, label=_("Which gathering"), required=False, to_field_name="public_id")
+    organisation: Any = forms.ModelChoiceField(
         None, label=_("Which organisation"), required=False, to_field_name="public_id"
     )
     field_order = ("origin", "gathering", "organisation")

@@ -38,8 +38,6 @@ class Proposal(models.Model):
     # The people who support it or any that is merged into it, each once; none while it is merged itself.
     supports = models.PositiveIntegerField(default=0)
 
-    least = LEAST  # the fewest supports that are told; queries.proposals sets that of its place
-
     class Meta:
         ordering = ["number"]
         constraints = [models.UniqueConstraint(fields=["consultation", "number"], name="consultations_proposal_once")]
@@ -85,6 +83,11 @@ class Proposal(models.Model):
     def text(self) -> str:
         """The rest of it, while everybody reads it."""
         return self.words.text.partition("\n")[2].strip() if self.is_shown else ""
+
+    @property
+    def least(self) -> int:
+        """The fewest supports that are told: by the rule of its place, where queries.proposals read it."""
+        return getattr(self, "ruled_least", LEAST)
 
     @property
     def public_supports(self) -> int | None:

@@ -58,7 +58,7 @@ def proposals() -> QuerySet[Any]:
     )
     ruled = Rules.objects.filter(jurisdiction=OuterRef("consultation__jurisdiction")).values("least")
     least = Coalesce(Subquery(ruled), LEAST, output_field=IntegerField())
-    few = When(supports__gt=0, supports__lt=F("least"), then=Value(1))
+    few = When(supports__gt=0, supports__lt=F("ruled_least"), then=Value(1))
     weight = Case(few, default=F("supports"), output_field=IntegerField())
     found = Proposal.objects.filter(_PUBLIC).select_related(
         "consultation__jurisdiction",
@@ -69,7 +69,7 @@ def proposals() -> QuerySet[Any]:
         "merged_with",
         "merged_into",
     )
-    return found.annotate(standing=standing, least=least).annotate(weight=weight)
+    return found.annotate(standing=standing, ruled_least=least).annotate(weight=weight)
 
 
 def answered_proposals() -> QuerySet[Any]:

@@ -142,7 +142,7 @@ def merge_proposal(request: Request, public_id: str) -> HttpResponse:
         lede=_("“%(title)s” will lead to the other one, and its support will count there. It can be undone.")
         % {"title": proposal},
         links=[Link(f"{one.label}: {one}", one.get_absolute_url()) for one in alike],
-        button=_("Merge them"),
+        button=_("Merge the proposals"),
         back=proposal.edit_link,
         done=_("They are merged. Whoever supported both counts once."),
     )

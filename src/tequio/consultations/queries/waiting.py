@@ -65,5 +65,5 @@ def _find_comments(place: Jurisdiction, call: Consultation | None) -> Iterator[U
         if thing in public and public[thing].url:
             url = thread_url(place, thing, purpose=purpose)
             yield Unanswered(
-                _("Comments without an answer"), public[thing].title, url, place.day_of(oldest), subject, count
+                _("Comments without an answer"), public[thing].title, url, place.day_of(oldest), subject, count, thing
             )

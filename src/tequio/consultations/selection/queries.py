@@ -48,7 +48,8 @@ def sheets_in(consultation: Consultation) -> QuerySet[ScoreSheet]:
 def list_candidates(committee: Committee) -> QuerySet[Any]:
     """Return what a committee weighs, each with how many `scorers` it has: what is documented, shown and not merged."""
     found = proposals.standing_proposals(committee.consultation).filter(dossier__isnull=False)
-    return found.annotate(scorers=Count("sheets")).order_by("number")
+    counted: QuerySet[Any] = found.annotate(scorers=Count("sheets")).order_by("number")
+    return counted
 
 
 def own_marks(actor: Actor, committee: Committee) -> dict[int, list[int]]:
