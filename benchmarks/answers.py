@@ -22,6 +22,7 @@ import tempfile
 import time
 from collections.abc import Callable
 from datetime import date, timedelta
+from importlib import import_module
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -70,13 +71,13 @@ def _measure_apart(size: int) -> dict[str, list[float]]:
         kept = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "DATABASE_URL"))}
         environment = kept | {"TEQUIO_HOME": home, "TEQUIO_LOG": "WARNING", **SETTINGS}
 
-        def run(name: str) -> Any:
+        def run(name: str) -> str:
             command = [sys.executable, "-m", "benchmarks.answers", str(size), name]
             done = subprocess.run(command, cwd=ROOT, env=environment, check=True, stdout=subprocess.PIPE, text=True)
-            return json.loads(done.stdout.splitlines()[-1])
+            return done.stdout
 
         run("fill")
-        return {name: run(name) for name in (*OURS, *PEERS.values())}
+        return {name: json.loads(run(name).splitlines()[-1]) for name in (*OURS, *PEERS.values())}
 
 
 def draw_person(dice: Random) -> dict[str, Any]:
@@ -125,7 +126,7 @@ def fill(size: int) -> None:
 def measure(size: int, name: str) -> list[float]:
     """Say the seconds of one thing, the megabytes by which memory rose, its steps of progress, its processor's time."""
     if name.startswith("pandas"):
-        import pandas  # noqa: F401 - it is loaded before the clock starts, as our code is
+        import_module("pandas")  # before the clock starts, as our code is
     from django.test import Client
 
     from tequio.people.models import Tenure
@@ -180,10 +181,9 @@ def _download(client: Any, address: str, path: Path) -> int:
 
 
 def _read_as_peer() -> Any:
-    import pandas
     from django.db import connection
 
-    return pandas.read_sql(_READ, connection.connection)
+    return import_module("pandas").read_sql(_READ, connection.connection)
 
 
 def _count_as_peer() -> None:
@@ -214,4 +214,7 @@ if __name__ == "__main__":
     if len(sys.argv) == 1:
         sys.exit(main())
     django.setup()
-    print(json.dumps(fill(int(sys.argv[1])) if sys.argv[2] == "fill" else measure(int(sys.argv[1]), sys.argv[2])))
+    if sys.argv[2] == "fill":
+        fill(int(sys.argv[1]))
+    else:
+        print(json.dumps(measure(int(sys.argv[1]), sys.argv[2])))

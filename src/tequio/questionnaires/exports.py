@@ -112,7 +112,7 @@ def read_records(
 ) -> Iterator[Record]:
     """Yield one row for each response, a few at a time; every column is there, empty where nothing was answered."""
     empty: Record = dict.fromkeys(one.name for one in named)
-    read_cells = lru_cache(BATCH)(partial(_read_cells, {one.pk: Answer(question=one) for one in questions}))
+    read_cells = lru_cache(BATCH // 5)(partial(_read_cells, {one.pk: Answer(question=one) for one in questions}))
     keys, step = array("q", responses.values_list("pk", flat=True).iterator()), max(1, BATCH // len(named))
     for start in range(0, len(keys), step):
         batch = responses.order_by().filter(pk__in=keys[start : start + step].tolist())  # but what is erased meanwhile
@@ -160,7 +160,7 @@ def write_records(file: IO[bytes], shape: str, named: Sequence[Column], rows: It
         sheets = [LongSheet(_("Answers"), head, body), LongSheet(_("Dictionary"), meanings, told)]
         write_workbook(file, sheets, notes=[_("Duplicates that were merged are left out.")], notes_name=_("Notes"))
         return
-    text = io.TextIOWrapper(file, encoding="utf-8", newline="")  # type: ignore[type-var]
+    text = io.TextIOWrapper(file, encoding="utf-8", newline="")
     if shape == "csv":
         names, writer = [one.name for one in named], csv.writer(text)
         writer.writerow(names)

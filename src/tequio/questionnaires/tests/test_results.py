@@ -131,7 +131,8 @@ def test_the_public_reads_nothing_of_three_people_in_any_shape(answered: Version
     for text in (page.text, table.text, data.text, api.text, str(list(book.active.values))):
         assert not [one for one in ("Eulalia", "pozo", "25.68", "19.4", "1999", "90–99") if one in text]
     assert "25.65, -100.35" in page.text
-    sexes = {one.code: one.count for one in read(answered, None).balance.sides[0].shares}
+    assert (balance := read(answered, None).balance)
+    sexes = {one.code: one.count for one in balance.sides[0].shares}
     assert (sexes["women"], sexes["other"]) == (25, None)
 
 
@@ -155,7 +156,8 @@ def test_the_public_is_told_of_no_part_of_a_crowd(answered: Version, world: Simp
     part = Response.objects.filter(channel="paper")
 
     assert queries.results_of(answered.questionnaire, None, part) is None
-    assert queries.results_of(answered.questionnaire, world.coordination, part).counted == 12
+    assert (told := queries.results_of(answered.questionnaire, world.coordination, part))
+    assert told.counted == 12
 
 
 def test_institutions_in_office_are_counted_exactly(world: SimpleNamespace, at: datetime) -> None:

@@ -113,7 +113,8 @@ def test_no_reading_of_a_survey_betrays_three_people(
     chance = dice(21)
     for case in range(4):
         people, version = draw_people(chance), survey(world, at, QUESTIONS)
-        asked, readings = version.questionnaire, {}
+        asked = version.questionnaire
+        readings: dict[int, dict[str, int | None]] = {}
         type(asked).objects.filter(pk=asked.pk).update(public_id=f"{case:010}")  # the rounding follows from these two
         settings.SECRET_KEY = f"{chance.random():050}"
         asked.refresh_from_db()

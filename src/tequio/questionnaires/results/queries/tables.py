@@ -76,7 +76,7 @@ def lay_tables(
     for question in questions:
         alike.setdefault(name_question(question), []).append(question)
     editions = len({one.version_id for one in questions})
-    tables = []
+    tables: list[Table] = []
     for name, same in alike.items():
         question, cells = same[0], Counter(counts.get(name, {}))
         table = Table(

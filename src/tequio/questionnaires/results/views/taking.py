@@ -55,14 +55,9 @@ class _Wish:
 @require_safe
 def take_responses(request: Request, public_id: str, form: str) -> HttpResponseBase:
     """Give the answers that whoever asks may read, as CSV, JSON or a workbook with its dictionary."""
-    asked = get_object_or_404(questionnaires_of(request.jurisdiction, request.actor), public_id=public_id)
     may_manage = bool(can_manage_questionnaires(request.actor, request.jurisdiction))
-    questions = queries.published_questions(asked)
-    responses = responses_of(asked, request.actor).only_submitted().filter(erased_at=None)
-    has_names = asked.naming != Naming.ANONYMOUS or not queries.is_of_people(asked)
-    named = exports.columns(questions, with_names=may_manage and has_names)
-    wish = _Wish(asked, form, responses, responses.count(), questions, named)
-    if wish.total * len(named) <= AT_ONCE:
+    wish = _read_wish(request, public_id, form, may_manage=may_manage)
+    if wish.total * len(wish.named) <= AT_ONCE:
         return _send_small(request, wish)
     if form == "csv" and f"{excel.WORD}=xlsx" in request.META["QUERY_STRING"]:
         return redirect("questionnaires:responses", request.jurisdiction.slug, public_id, "xlsx")
@@ -70,6 +65,15 @@ def take_responses(request: Request, public_id: str, form: str) -> HttpResponseB
         return _take_kept(request, wish)
     wish.write(file := TemporaryFile())  # noqa: SIM115 - whoever sends it closes it
     return _send_large(request, wish, file)
+
+
+def _read_wish(request: Request, public_id: str, shape: str, *, may_manage: bool) -> _Wish:
+    asked = get_object_or_404(questionnaires_of(request.jurisdiction, request.actor), public_id=public_id)
+    questions = queries.published_questions(asked)
+    responses = responses_of(asked, request.actor).filter(merged_into=None, erased_at=None)
+    has_names = asked.naming != Naming.ANONYMOUS or not queries.is_of_people(asked)
+    named = exports.columns(questions, with_names=may_manage and has_names)
+    return _Wish(asked, shape, responses, responses.count(), questions, named)
 
 
 def _send_small(request: Request, wish: _Wish) -> HttpResponse:
