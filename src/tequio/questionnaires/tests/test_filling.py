@@ -30,7 +30,6 @@ from tequio.questionnaires.tests.worlds_answering import (
     write_long,
 )
 from tequio.record import queries as record
-from tequio.record.models import Trail
 from tests.chance import dice
 
 pytestmark = pytest.mark.usefixtures("that_day")
@@ -165,7 +164,8 @@ def test_an_officer_who_answers_as_a_person_is_named_nowhere(
     world: SimpleNamespace, at: datetime, client_of: ClientOf
 ) -> None:
     version, client = open_survey(world, at, is_public=True), client_of(world.liaison)
-    before = set(Trail.objects.values_list("pk", flat=True))
+    trail = record.trail_of(version.questionnaire.urn)
+    before = set(trail.values_list("pk", flat=True))
 
     def press(address: str, seen_at: str, **typed: str) -> str:
         typed["sent_once"] = read_hidden(client.get(seen_at), "sent_once")
@@ -177,7 +177,7 @@ def test_an_officer_who_answers_as_a_person_is_named_nowhere(
 
     sent = Response.objects.only_submitted().get()
     assert (sent.office, sent.institution, sent.entered_by, sent.name, sent.sex) == (None, None, None, "", "")
-    actors = list(Trail.objects.exclude(pk__in=before).values_list("actor", flat=True))
+    actors = list(trail.exclude(pk__in=before).values_list("actor", flat=True))
     assert len(set(actors)) == 3
     assert all(":visitor:" in one for one in actors)
     assert "last_form" not in remembered + str([one.get_decoded() for one in Session.objects.all()])
