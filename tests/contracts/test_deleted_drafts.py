@@ -19,6 +19,8 @@ DRAFTS = (
     ("questionnaires:delete", "questionnaires:edit", "survey_draft", "questionnaire"),
     ("agreements:delete", "", "pledge_draft", "pledge"),
     ("diagnostics:delete", "diagnostics:workbench", "diagnosis_draft", "diagnosis"),
+    ("consultations:delete", "", "call_draft", "call"),
+    ("consultations:delete_ranking", "", "ranking_draft", "ranking"),
     ("drafting:delete", "drafting:workbench", "document_private", "guide"),
     ("catalogue:delete_publication_plan", "", "publication_plan_draft", "publication_plan"),
     ("catalogue:delete", "", "dataset_draft", "dataset"),

@@ -19,6 +19,7 @@ from tequio.agreements.models import Pledge
 from tequio.catalogue import actions as catalogue
 from tequio.catalogue.inventory import actions as inventory
 from tequio.catalogue.planning import actions as planning
+from tequio.consultations import actions as consultations
 from tequio.contributions import actions as contributions
 from tequio.diagnostics import actions as diagnostics
 from tequio.drafting import actions as drafting
@@ -221,6 +222,12 @@ SAVES: dict[tuple[str, str], Save] = {
         values={"title": " Otro hallazgo "},
         reason=f"Otra razón: {by['at']}",
         **by,
+    ),
+    ("consultations.call-corrected", "change_consultation"): lambda world, by: consultations.change_consultation(
+        consultation=world.call, values={"title": " Otra  pregunta "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("consultations.results-published", "publish_results"): lambda world, by: consultations.publish_results(
+        consultation=world.call_concluded, decision=" Otra decisión. ", reason=f"Otra razón: {by['at']}", **by
     ),
     ("drafting.document-corrected", "change_details"): lambda world, by: drafting.change_details(
         document=world.guide, values={"title": " Otro  título "}, reason=f"Otra razón: {by['at']}", **by

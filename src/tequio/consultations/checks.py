@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from tequio.kit.text import fold
 from tequio.tables.mexico import names
+from tequio.tables.mexico.name_words import GIVEN
 from tequio.tables.personal import kinds
 from tequio.tables.personal.suspicion import Verdict
 
@@ -29,7 +30,7 @@ def find_personal(text: str, signed: str = "") -> list[str]:
         for match in shape.finditer(text)
         if kind.judge(match[0], _ANYWHERE) >= Verdict.CHECKED
     ]
-    own = {word for word in _WORD.findall(fold(signed)) if len(word) > 3 or word in names.GIVEN}
+    own = {word for word in _WORD.findall(fold(signed)) if len(word) > 3 or word in GIVEN}
     found += [*_find_names(text), *(word for word in _WORD.findall(text) if fold(word) in own)]
     return list(dict.fromkeys(found))
 
@@ -53,7 +54,7 @@ def _find_names(text: str) -> Iterator[str]:
         words = list(_WORD.finditer(text, *run.span()))
         for start, first in enumerate(words):
             before = fold(text[max(first.start() - 40, 0) : first.start()]).rstrip(".")
-            if fold(first[0]) in names.GIVEN:
+            if fold(first[0]) in GIVEN:
                 spans = (text[first.start() : last.end()] for last in reversed(words[start + 1 :]))
                 if not _PLACES.search(before) and (name := next(filter(names.is_name, spans), "")):
                     yield name

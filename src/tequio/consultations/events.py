@@ -13,9 +13,9 @@ from tequio.kit.topic import Topic
 
 TOLD = (
     "title", "purpose", "audience", "channels", "directions", "opens_on", "closes_on", "takes_proposals", "invited",
-    "state", "moves", "results",
+    "state", "moves", "results", "concluded_on",
 )  # fmt: skip
-_TEXT = Text(says={name: name for name in (*TOLD, "questionnaire", "population")})
+_TEXT = Text(says={name: name for name in (*TOLD, "jurisdiction", "questionnaire", "population")})
 
 
 @dataclass(frozen=True, kw_only=True)

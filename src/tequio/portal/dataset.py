@@ -29,6 +29,7 @@ from tequio.catalogue.events.datasets import DatasetWithdrawn
 from tequio.catalogue.events.versions import VersionErased, VersionWithdrawn
 from tequio.catalogue.inventory.events import LineWithdrawn
 from tequio.catalogue.planning.events import PublicationPlanWithdrawn
+from tequio.consultations.priorities.events import RankingWithdrawn
 from tequio.contributions.events import ContributionErased, ContributionHidden
 from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
@@ -58,8 +59,8 @@ LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, LineWithdrawn, OrganisationWithdrawn,
-    PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, VersionErased,
-    TableRemoved, VersionWithdrawn,
+    PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
+    VersionErased, VersionWithdrawn,
 )  # fmt: skip
 
 _PLACE_FIELDS = (

@@ -112,7 +112,7 @@ def publish_consultation(*, consultation: Consultation, actor: Actor, at: dateti
             survey.refresh_from_db()
     call.state = State.PUBLIC
     call.save()
-    dates = {"opens_on": call.opens_on, "closes_on": call.closes_on}
+    dates: dict[str, Any] = {"opens_on": call.opens_on, "closes_on": call.closes_on}
     record(events.CallPublished(**name_call(call), **dates, text=queries.write_text(call)[1]), actor=actor, at=at)
     return call
 

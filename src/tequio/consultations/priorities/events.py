@@ -10,7 +10,7 @@ from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import Shown, Text
 from tequio.kit.topic import Topic
 
-_TEXT = Text(says={name: name for name in ("title", "purpose", "weights", "topics")})
+_TEXT = Text(says={name: name for name in ("jurisdiction", "published_on", "title", "purpose", "weights", "topics")})
 
 
 @dataclass(frozen=True, kw_only=True)

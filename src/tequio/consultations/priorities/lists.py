@@ -34,7 +34,7 @@ RANKINGS = PublicList(
         Column("ranking", _("Permanent name"), Urn, attrgetter("urn"), where=FILES),
         Column("title", _("Title")),
         Column("purpose", _("What it is for"), where=DATA),
-        Column("first", _("First place"), list[str], _name_winners),
+        Column("first", _("First place"), list[str], _name_winners, where=PAGE | FILES),
         Column("published_on", _("Day of publication"), date | None),
         Column("weights", _("How many times the score of each factor is multiplied"), dict[str, int], where=API),
         Column(
@@ -68,7 +68,7 @@ def _factor_columns(factor: str, score: Any, weight: Any, reason: Any) -> tuple[
 
 
 TOPIC_COLUMNS = (
-    Column("rank", _("Place in the ranking"), int, attrgetter("place")),
+    Column("rank", _("Its place, from first to last"), int, attrgetter("place")),
     Column("topic", _("Topic"), value=attrgetter("topic.title")),
     Column("points", _("Points"), int, meaning=_("Product of the scores, each raised to its weight")),
     *_factor_columns(Factor.FEASIBILITY.value, _("Feasibility"), _("Weight of feasibility"), _("Why that feasibility")),

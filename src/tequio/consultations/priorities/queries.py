@@ -21,6 +21,7 @@ from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.vocab import State as CallState
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
+from tequio.kit.event import json_value
 from tequio.kit.finding import Document, Source
 from tequio.kit.text import fold
 from tequio.kit.urn import parse
@@ -135,7 +136,9 @@ def write_text(ranking: Ranking) -> tuple[str, str]:
     """Return the public text of a ranking as canonical JSON, and its SHA-256 in hex: what its fact cites."""
     told = {"type": "ranking", "id": ranking.urn, "jurisdiction": ranking.jurisdiction.urn}
     said = {"title": ranking.title, "purpose": ranking.purpose, "weights": ranking.weights}
-    return encode_document(told | said | {"topics": describe_topics(ranking)})
+    return encode_document(
+        told | said | {"published_on": json_value(ranking.published_on), "topics": describe_topics(ranking)}
+    )
 
 
 def cite_dataset(dataset: Dataset) -> list[Citation]:

@@ -19,7 +19,6 @@ from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.queries import duties_of
 from tequio.questionnaires.tests import worlds as surveys
-from tequio.record.models import Entry
 
 
 @pytest.fixture
@@ -55,7 +54,7 @@ def test_an_extension_is_a_public_fact_and_opens_it_again(world, at, client):
     call = actions.extend_consultation(closes_on=last + timedelta(days=9), reason="Faltan hojas.", **extend)
 
     assert worlds.answer(world, call, late).is_submitted
-    said = Entry.objects.get(type="consultations.call-extended").stated.data
+    (said,) = worlds.read_facts("call-extended")
     assert (said["closed_on"], said["closes_on"]) == (last.isoformat(), call.closes_on.isoformat())
     assert said["text"] == sha256(client.get(call.get_absolute_url()[:-1] + ".json").content).hexdigest()
     with clock.frozen(late):

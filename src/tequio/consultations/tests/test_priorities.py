@@ -21,7 +21,6 @@ from tequio.consultations.priorities.vocab import Factor
 from tequio.consultations.proposals import actions as proposals
 from tequio.consultations.tests import worlds
 from tequio.kit.policy import Denied, Refused
-from tequio.record.models import Entry
 
 GOOD = dict.fromkeys(Factor.values, (4, "Porque sí se puede."))
 
@@ -102,10 +101,7 @@ def test_a_published_ranking_is_frozen_cited_and_read_by_the_lab(world, at, by, 
     (winner,) = queries.find_winners(world.jurisdiction)
     assert (winner.topic, winner.points, winner.public_datasets) == (topic, 256, [dataset])
     text, shown = client.get(ranking.get_absolute_url()[:-1] + ".json"), client.get(ranking.get_absolute_url()).text
-    assert (
-        Entry.objects.get(type="consultations.ranking-published").stated.data["text"]
-        == sha256(text.content).hexdigest()
-    )
+    assert worlds.read_facts("ranking-published")[0]["text"] == sha256(text.content).hexdigest()
     assert client.get(f"/api/v1/rankings/{ranking.public_id}").json()["topics"] == text.json()["topics"]
     assert "Palabras ajenas" not in text.text + shown
     for one in (" \N{MULTIPLICATION SIGN} ".join("4444"), dataset.get_absolute_url(), proposal.get_absolute_url()):

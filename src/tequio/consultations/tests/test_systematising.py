@@ -14,7 +14,6 @@ from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied, Refused
 from tequio.questionnaires.keeping import actions as keeping
 from tequio.questionnaires.results.queries import results_of
-from tequio.record.models import Entry, Trail
 
 
 @pytest.fixture
@@ -129,7 +128,7 @@ def test_a_quotation_is_faithful_and_private_until_it_is_published(world, call, 
     assert is_read() == [False, False]
     actions.publish_results(reason="Faltaba una cita.", **by)
     assert is_read() == [True, True]
-    kept = [*(one.stated.data for one in Entry.objects.all()), *Trail.objects.values(), queries.write_text(call)]
+    kept = [worlds.read_facts(), queries.write_text(call)]
     assert "las tardes" not in json.dumps(kept, default=str)
     actions.remove_quotation(quotation=quotation, actor=world.coordination, at=at)
     assert is_read() == [False, False]
@@ -137,10 +136,10 @@ def test_a_quotation_is_faithful_and_private_until_it_is_published(world, call, 
 
 def test_results_stay_as_published_until_they_are_corrected_with_a_reason(world, call, at, by, client, that_day):
     call = worlds.conclude(world, call, at)
-    facts = Entry.objects.count()
+    facts = worlds.read_facts()
     actions.publish_results(reason="Nada cambia.", **by)
     actions.write_conclusions(conclusions="Falta agua.", decision="Mejor el transporte.", **by)
-    assert Entry.objects.count() == facts
+    assert worlds.read_facts() == facts
     assert "Mejor el transporte." not in client.get(call.get_absolute_url()).text
     for more in ({}, {"decision": " ", "reason": "Sin decisión."}):
         with pytest.raises(Refused):

@@ -6,6 +6,7 @@ call = worlds.draft(world, at, title="…")
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from types import SimpleNamespace
@@ -20,6 +21,7 @@ from tequio.people.tests.worlds import STRANGER
 from tequio.questionnaires import actions as questionnaires
 from tequio.questionnaires.actions import Given
 from tequio.questionnaires.models import Response, Version
+from tequio.record import queries as record
 
 _TOPICS = [{"code": code, "label": code.capitalize()} for code in ("agua", "transporte", "cultura")]
 SECTIONS = [
@@ -95,6 +97,12 @@ def ranking(world: SimpleNamespace, at: datetime, topics: Mapping[str, Sequence[
         scores = {factor: (score, f"Razón de {factor}.") for factor, score in zip(Factor.values, given, strict=False)}
         priorities.save_topic(ranking=made, title=title, scores=scores, **by)
     return made
+
+
+def read_facts(kind: str = "") -> list[dict[str, Any]]:
+    """Return what the public facts say; only those of one kind of this room, if it is named."""
+    found = (one for one in record.feed() if not kind or one.type == f"consultations.{kind}")
+    return [json.loads(bytes(one.entry))["data"] for one in found]
 
 
 def stand_results(world: SimpleNamespace, at: datetime) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -52,15 +53,13 @@ def code_answers(request: Request, public_id: str) -> HttpResponse:
     needs = list(call.needs.filter(mechanism=Mechanism.CODED))
     search = forms.AnswerSearch(request.GET, call=call, needs=needs)
     page_obj = Paginator(search.find_keys(queries.open_answers(call)), CODED_AT_ONCE).get_page(request.GET.get("page"))
-    sent = [int(one) for one in request.POST.getlist("answer")[:CODED_AT_ONCE] if one.isdecimal() and len(one) < 19]
-    answers = _read_answers(call, sent if request.method == "POST" else page_obj)
-    form = forms.CodingForm(posted(request), answers=answers, needs=needs)
+    form = forms.CodingForm(posted(request), answers=_read_answers(request, call, page_obj), needs=needs)
     if form.is_valid():
         with form.showing_refusals():
             count = actions.code_answers(consultation=call, **form.arguments, actor=request.actor, at=now())
             messages.success(request, _("Answers marked as read: %(n)s.") % {"n": count})
             return redirect(request.get_full_path())
-    told = {"search": search, "page_obj": page_obj, "progress": queries.count_read(call)}
+    told: dict[str, Any] = {"search": search, "page_obj": page_obj, "progress": queries.count_read(call)}
     return keep_private(page(request, "consultations/coding.html", call=call, form=form, **told))
 
 
@@ -183,6 +182,9 @@ def _back_to_results(call: Consultation) -> Link:
     return Link(_("Work on its results"), call.address("workbench"))
 
 
-def _read_answers(call: Consultation, keys: Iterable[int]) -> list[Answer]:
+def _read_answers(request: Request, call: Consultation, keys: Iterable[int]) -> list[Answer]:
+    """Return the answers of a page; once it is sent, those that it showed, whatever others have read meanwhile."""
+    if request.method == "POST":
+        keys = [int(one) for one in request.POST.getlist("answer")[:CODED_AT_ONCE] if one.isdecimal() and len(one) < 19]
     found = queries.open_answers(call).filter(pk__in=list(keys))
     return list(found.select_related("question", "reading", "quotation").prefetch_related("reading__needs"))
