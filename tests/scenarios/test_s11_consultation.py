@@ -26,6 +26,7 @@ from tequio.people.models import Leader
 from tequio.people.tests import worlds as people
 from tequio.questionnaires.keeping.actions import merge_responses
 from tequio.questionnaires.tests import worlds as surveys
+from tequio.record.models import Trail
 from tests.browser import LOOKS, Visit, axe, overflow
 
 pytest_plugins = ("tests.browser", "tests.flush")
@@ -57,6 +58,7 @@ def test_a_consultation_is_systematised_and_its_ranking_chooses_the_pilot(live_s
         rank(staff)
         read_what_came_of_it(call, visit)
     assert [one.topic.title for one in find_winners(world.jurisdiction)] == ["Agua"]
+    assert "no avisan" not in str(list(Trail.objects.values()))
 
 
 def fill(page: Any, **typed: str) -> None:
