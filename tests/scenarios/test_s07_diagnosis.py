@@ -133,6 +133,7 @@ def _read_cookies(page: Any) -> dict[str, str]:
 
 def publish_it(page: Any) -> None:
     """Step 4: two wordings are one topic, and what names somebody gets no name."""
+    page.reload()
     follow(page, "Agrupar los temas")
     page.get_by_label("Nómina").fill("Sueldos")
     send(page)
