@@ -36,6 +36,7 @@ from tequio.web.views.lists import download_list, show_list
 from tequio.web.ways import Link
 
 COOKIE = "apoyos"  # a random name of a browser that supported something without an account
+_YEAR = 365 * rate.DAY
 _PROPOSE = "consultations/proposals/propose.html"
 
 
@@ -76,7 +77,7 @@ def show_proposal(request: Request, public_id: str) -> HttpResponse:
 
 def propose(request: Request, public_id: str) -> HttpResponse:
     """Ask what is proposed, show what is like it, and take the proposal."""
-    call, title = _find_call(request, public_id), tidy(request.GET.get("que", ""))[:LONGEST_TITLE]
+    call, title = _find_call(request, public_id), _read_title(request)
     form, rules = _choose_form(request, call, title), contributions.rules_of(request.jurisdiction)
     allowed = policies.can_propose(request.actor, call, now())
     told: dict[str, Any] = {"consultation": call, "title": title, "rules": rules, "allowed": allowed}
@@ -88,8 +89,7 @@ def propose(request: Request, public_id: str) -> HttpResponse:
         with form.showing_refusals():
             _made, token = actions.submit_proposal(consultation=call, **form.arguments, actor=request.actor, at=now())
             return redirect(reverse("contributions:follow_up", args=[token]) + "?nuevo=1")
-    alike = [(one, say_support(one)) for one in queries.find_alike(call, title)] if title else []
-    return page(request, _PROPOSE, form=form, alike=alike, **told)
+    return page(request, _PROPOSE, form=form, alike=_list_alike(call, title), **told)
 
 
 @login_required
@@ -114,8 +114,7 @@ def support_proposal(request: Request, public_id: str, is_given: bool) -> HttpRe
     form = forms.SupportForm(request.POST, place=place)
     if not form.is_valid():
         return _draw_proposal(request, proposal, form)
-    counted = f"supports {proposal.merged_into_id or proposal.pk}"
-    if is_given and rate.is_spent(request, f"proposal {counted}", most=contributions.rules_of(place).most_per_hour):
+    if is_given and _is_flooded(request, proposal):
         return rate.answer_too_many(request)
     fresh = "" if _name_person(request) else secret.make()
     said = {"supporter": _name_person(request) or [f"browser {fresh}"], "is_given": is_given, **form.arguments}
@@ -123,8 +122,7 @@ def support_proposal(request: Request, public_id: str, is_given: bool) -> HttpRe
     messages.success(request, _("Your support counts.") if is_given else _("You took back your support."))
     answer = redirect(proposal)
     if fresh and is_given:
-        year, is_secure = 365 * rate.DAY, settings.SESSION_COOKIE_SECURE
-        answer.set_cookie(COOKIE, fresh, year, secure=is_secure, httponly=True, samesite="Lax")
+        answer.set_cookie(COOKIE, fresh, _YEAR, secure=settings.SESSION_COOKIE_SECURE, httponly=True, samesite="Lax")
     return answer
 
 
@@ -194,12 +192,32 @@ def _draw_proposal(request: Request, proposal: Proposal, form: forms.SupportForm
         ways=[one for answer in queries.proposal_pages.ask(proposal, actor) for one in answer],
         talk_url=thread_url(request.jurisdiction, proposal.urn),
         may_support=policies.can_support_proposal(actor, lead, now(), is_given=not is_mine),
-        may_answer=policies.can_answer_proposal(actor, proposal),
-        may_merge=policies.can_merge_proposal(actor, proposal),
-        may_separate=proposal.merged_into_id and policies.can_separate_proposal(actor, proposal),
-        may_moderate=can_moderate(actor, said),
+        **_offer_verbs(request, proposal),
         mark=record.about(call.urn),
     )
+
+
+def _offer_verbs(request: Request, proposal: Proposal) -> dict[str, Any]:
+    return {
+        "may_answer": policies.can_answer_proposal(request.actor, proposal),
+        "may_merge": policies.can_merge_proposal(request.actor, proposal),
+        "may_separate": proposal.merged_into_id and policies.can_separate_proposal(request.actor, proposal),
+        "may_moderate": can_moderate(request.actor, proposal.words),
+    }
+
+
+def _is_flooded(request: Request, proposal: Proposal) -> bool:
+    """Count one more support from this connection, and tell whether it is too many for this hour."""
+    most = contributions.rules_of(request.jurisdiction).most_per_hour
+    return rate.is_spent(request, f"proposal supports {proposal.merged_into_id or proposal.pk}", most=most)
+
+
+def _read_title(request: Request) -> str:
+    return tidy(request.GET.get("que", ""))[:LONGEST_TITLE]
+
+
+def _list_alike(call: Consultation, title: str) -> list[tuple[Proposal, Any]]:
+    return [(one, say_support(one)) for one in queries.find_alike(call, title)] if title else []
 
 
 def _choose_form(request: Request, call: Consultation, title: str) -> forms.ProposalForm:
