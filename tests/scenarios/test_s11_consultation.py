@@ -145,7 +145,7 @@ def rank(page: Any) -> None:
         fill(page, feasibility="4", feasibility_reason="Hay equipo.", data=data, data_reason="Hay registros.")
     page.click("text=Publicar la priorización")
     fill(page)
-    assert "4 × 5 × 5 × 4 = 400 puntos" in " ".join(page.locator("main").inner_text().split())  # noqa: RUF001
+    assert "4 × 5 × 5 × 4 = 400 puntos" in " ".join(page.locator("main").inner_text().split())
 
 
 def read_what_came_of_it(call: Consultation, visit: Visit) -> None:

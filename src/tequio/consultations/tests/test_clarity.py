@@ -48,7 +48,9 @@ def test_one_more_answer_changes_nothing_public_and_three_who_say_no_are_not_tol
     survey = rated_survey(world, at, readers=40)
 
     def read():
-        return client.get(reverse("consultations:clarity_surveys_csv", args=["nl"])).text, queries.all_surveys().get().told
+        return client.get(
+            reverse("consultations:clarity_surveys_csv", args=["nl"])
+        ).text, queries.all_surveys().get().told
 
     before = read()
     assert "Gaceta" in before[0]

@@ -167,8 +167,7 @@ def _describe_draft(version: Version) -> dict[str, Any]:
     say = quote_questions(sections).describe
     return {
         "sections": [
-            (part, say(part.shown_if), [(one, say(one.shown_if)) for one in part.questions.all()])
-            for part in sections
+            (part, say(part.shown_if), [(one, say(one.shown_if)) for one in part.questions.all()]) for part in sections
         ],
         "later_languages": [
             (one, languages.count_lacking(version, sections, one["code"])) for one in version.languages[1:]
