@@ -178,7 +178,7 @@ def test_pages_in_two_languages_say_the_same(english: str, spanish: str) -> None
 def test_what_the_manual_quotes_stands_on_a_page() -> None:
     told = [*SRC.rglob("*.po"), *(SRC / "plans" / "data").glob("*.json")]
     said = "".join(path.read_text(encoding="utf-8") for path in told).replace('"\n"', "").casefold()
-    manuals = page("manual.md") + page("datos-abiertos.md") + page("borradores.md")
+    manuals = page("manual.md") + page("datos-abiertos.md") + page("borradores.md") + page("consultas.md")
     quoted = {" ".join(one.split()) for one in re.findall("«([^»]+)»", manuals)}
 
     assert quoted

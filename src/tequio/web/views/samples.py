@@ -27,6 +27,7 @@ STATES = {
 }
 AT = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)
 
+BARS = make_bars([("Agua", 1240), ("Transporte público de noche", 615), ("Parques", None)], 2000)
 HARD_TEXT = (
     "El plan fue aprobado en mayo. Cada institución dirá qué datos va a abrir y en qué fecha, a fin de que cualquier "
     "persona pueda usarlos. La cocreación sigue en junio, con mesas en cada región."
@@ -131,7 +132,7 @@ def gallery() -> dict[str, Any]:
     bad.is_valid()
     return {
         "looms": {"whole": DATA_LAB, "card": BEINGS, "long": [weave_row("Una fila muy larga", "kkcpn" * 8)]},
-        "bars": make_bars([("Agua", 1240), ("Transporte público de noche", 615), ("Parques", None)], 2000),
+        "bars": BARS,
         "hard_text": HARD_TEXT,
         "good_form": SampleForm(),
         "shown_bad": {"form": bad},  # not the page's own form: the page itself is a success
