@@ -39,6 +39,7 @@ def tell_call(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any])
     values = {name: told[name] for name in ("title", "purpose", "audience", "channels", "directions", "invited")} | {
         "questionnaire": asking.open_questionnaire(jurisdiction=place, values=settings, sections=sections, **who),
         "population": place.populations.first(),
+        "takes_proposals": told.get("takes_proposals", False),
         "opens_on": place.day_of(who["at"]),
         "closes_on": place.day_of(who["at"]) + timedelta(days=told["days"]),
     }

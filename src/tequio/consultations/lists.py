@@ -112,12 +112,12 @@ def say_channels(turnout: Turnout) -> list[str]:
     if turnout.responses:
         for label, count in ((_("On the site"), turnout.on_site), (_("On paper"), turnout.on_paper)):
             lines.append(f"{label}: {_say_about(count)}")
-    few = _("few or none")
+    few = _("not shown")
     return lines + [f"{label}: {few if count is None else format(count, ',')}" for label, count in turnout.others]
 
 
 def _say_about(count: int | None) -> Any:
-    return _("about %(n)s") % {"n": f"{count:,}"} if count else _("few or none")
+    return f"≈{count:,}" if count else _("not shown")
 
 
 _ROUNDED = _("Rounded; empty where they are too few to tell")

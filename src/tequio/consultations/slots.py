@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import date, datetime
 
 from django.utils.translation import gettext_lazy as _
 
@@ -15,12 +15,15 @@ from tequio.consultations.lists import CONSULTATIONS, NEED_COLUMNS, QUOTATION_CO
 from tequio.consultations.priorities import slots as priorities
 from tequio.consultations.proposals import slots as proposals
 from tequio.consultations.selection import slots as selection
+from tequio.consultations.vocab import State
 from tequio.kit import finding
+from tequio.kit.aspect import Invitation
 from tequio.kit.dataset import OpenTable, open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
 from tequio.kit.part import Part, parts
 from tequio.people import queries as people
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import Ability, Officer
 from tequio.questionnaires.queries import owners
 from tequio.record import queries as record
@@ -49,6 +52,7 @@ def fill() -> None:
     dictionaries.add(lambda: describe_columns(QUOTATION_COLUMNS, "citas.csv"))
     open_tables.add(lambda: [CONSULTATIONS.open_table(part=PART.code), _describe_needs()])
     page.place_aspects.add(CONSULTATIONS.aspect, UNANSWERED.aspect)
+    page.place_invitations.add(list_open_calls)
     people.abilities.add(lambda: [ABILITY])
     people.duties.add(list_results_owed)
     people.place_pages.add(lambda: {f"consultations:consultations_{shape}" for shape in ("csv", "json", "xlsx")})
@@ -58,6 +62,12 @@ def fill() -> None:
     proposals.fill()
     clarity.fill()
     deliveries.fill()
+
+
+def list_open_calls(place: Jurisdiction, on: date) -> list[Invitation]:
+    """Invite to the calls that are open on a day."""
+    found = place.consultations.filter(state=State.PUBLIC, opens_on__lte=on, closes_on__gte=on)
+    return [Invitation(_("Open consultation"), one.title, one.get_absolute_url(), one.closes_on) for one in found]
 
 
 def list_results_owed(officer: Officer, at: datetime) -> Sequence[Duty]:

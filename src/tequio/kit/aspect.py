@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
 
@@ -14,3 +15,13 @@ class Aspect:
     sentence: Any
     url: str
     is_urgent: bool = False
+
+
+@dataclass(frozen=True)
+class Invitation:
+    """Something in which anybody can take part today: `what` it is, in a word or two, and its last day."""
+
+    what: Any
+    title: str
+    url: str
+    closes_on: date

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import date
 from typing import Any
 
 from django.conf import settings
@@ -14,7 +15,7 @@ from django.template.loader import render_to_string
 from django.template.loaders import cached
 from django.utils.translation import gettext as _
 
-from tequio.kit.aspect import Aspect
+from tequio.kit.aspect import Aspect, Invitation
 from tequio.kit.slot import Slot
 from tequio.web import clarity, head
 
@@ -27,6 +28,9 @@ footer: Slot[[HttpRequest], list[tuple[Any, str]]] = Slot("web.footer")
 # Filled by the rooms: given a jurisdiction, each answers the way to what it keeps there. The front page of the place
 # shows them, and the desk of its coordination.
 place_aspects: Slot[[Any], Aspect] = Slot("web.place_aspects")
+
+# Filled by the rooms: given a jurisdiction and its day, each answers, in one query, what is open to anybody there.
+place_invitations: Slot[[Any, date], list[Invitation]] = Slot("web.place_invitations")
 
 # Filled by the rooms: each answers patterns of addresses (RFC 9309) that no crawler should walk.
 closed_to_crawlers: Slot[[], list[str]] = Slot("web.closed_to_crawlers")

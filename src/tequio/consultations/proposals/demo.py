@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import date
+from datetime import timedelta
 from typing import Any
 
 from tequio.consultations import actions as calls
@@ -23,10 +23,9 @@ _PROFILES: tuple[dict[str, str], ...] = (
 
 
 def tell_call(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:
-    """Publish a consultation that takes proposals."""
-    values = {**told, "takes_proposals": True} | {
-        day: date.fromisoformat(told[day]) for day in ("opens_on", "closes_on")
-    }
+    """Publish a consultation that takes proposals, from the day of its line and for so many more."""
+    first = plan.jurisdiction.day_of(who["at"])
+    values = {**told, "takes_proposals": True, "opens_on": first, "closes_on": first + timedelta(days=told["days"])}
     draft = calls.draft_consultation(jurisdiction=plan.jurisdiction, values=values, **who)
     calls.publish_consultation(consultation=draft, **who)
 

@@ -175,3 +175,13 @@ def test_the_lists_cost_the_same_however_many_calls(world, at, client):
         worlds.answer(world, worlds.asking(world, at), at)
 
     assert count_queries() == few
+
+
+def test_the_front_page_invites_to_a_call_only_on_its_days(world, at, client):
+    call = worlds.published(world, at, opens_on=world.jurisdiction.day_of(at) + timedelta(days=1))
+    worlds.draft(world, at, title="Todavía privada")
+    for days, is_open in ((0, False), (1, True), (30, True), (31, False)):
+        with clock.frozen(at + timedelta(days=days)):
+            page = client.get(f"/{world.jurisdiction.slug}/").text
+        assert (call.get_absolute_url() in page, "Participa hoy" in page) == (is_open, is_open)
+        assert "Todavía privada" not in page

@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
+
+from django.utils.translation import gettext as _
 
 from tequio.gatherings import queries as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import Panel
 from tequio.gatherings.registration import policies, queries, tasks
+from tequio.gatherings.registration.models import Seating
 from tequio.gatherings.tables import queries as tables
 from tequio.gatherings.vocab import State
 from tequio.jobs import queries as jobs
 from tequio.kit.actor import Actor
+from tequio.kit.aspect import Invitation
+from tequio.people.models import Jurisdiction
+from tequio.web import page
 
 
 def fill() -> None:
@@ -20,6 +26,15 @@ def fill() -> None:
     gatherings.door_counts.add(queries.count_for_report)
     tables.arrivals.add(queries.count_arrivals)
     jobs.timetables.add(tasks.timetable)
+    page.place_invitations.add(list_open_registrations)
+
+
+def list_open_registrations(place: Jurisdiction, on: date) -> list[Invitation]:
+    """Invite to the gatherings that take registrations on a day."""
+    coming = {"gathering__jurisdiction": place, "gathering__state": State.ANNOUNCED, "gathering__on__gte": on}
+    found = Seating.objects.filter(**coming, closes_on__gte=on).select_related("gathering__jurisdiction")
+    what = _("Open registration for a gathering")
+    return [Invitation(what, one.gathering.title, one.gathering.get_absolute_url(), one.last_day) for one in found]
 
 
 def invite_to_register(gathering: Gathering, actor: Actor, at: datetime) -> Panel | None:

@@ -276,3 +276,10 @@ def test_everybody_is_told_of_a_change_and_of_a_cancellation(world: Any, at: dat
     letter = read_mail()["vecina1@nl.example"]
     assert "Se inundó." in letter.body
     assert "Tienes lugar" not in letter.subject + letter.body
+
+
+def test_the_front_page_invites_to_register_until_the_last_day(world: Any, at: datetime) -> None:
+    left = world.seating.last_day - world.jurisdiction.day_of(at)
+    for later, is_open in ((timedelta(), True), (left, True), (left + timedelta(days=1), False)):
+        with clock.frozen(at + later):
+            assert ("Inscripción abierta" in Client().get("/nl/").text) is is_open

@@ -11,18 +11,22 @@ from tequio.kit.part import keep_used
 from tequio.people.queries import Request
 from tequio.portal import queries
 from tequio.portal.queries.place import front_of
-from tequio.web.page import page, place_aspects, sharing
+from tequio.web.page import page, place_aspects, place_invitations, sharing
+
+_INVITATIONS = 4  # those that close first; the lists of their rooms have the rest
 
 
 def place(request: Request) -> HttpResponse:
     """Show whether a place keeps its word: its commitments, the most delayed first; what moved; how to take part."""
     here, at = request.jurisdiction, clock.now()
     front = front_of(here, at=at)
+    invitations = keep_used(one for answer in place_invitations.ask(here, here.day_of(at)) for one in answer)
     return page(
         request,
         "portal/place.html",
         front=front,
         reviews=queries.open_reviews(here, here.day_of(at)),
+        invitations=sorted(invitations, key=lambda one: one.closes_on)[:_INVITATIONS],
         moved=front.moved,
         aspects=keep_used(place_aspects.ask(here)),
         description=f"{here.name}. {front.score.sentence}" if front.score.count else "",
