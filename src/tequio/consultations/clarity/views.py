@@ -77,9 +77,9 @@ def write_survey(request: Request, public_id: str = "") -> HttpResponse:
 
 @csrf_exempt  # a frame has no cookies, and needs none: who is signed in plays no part
 @xframe_options_exempt
-@csp_replace({"frame-ancestors": ["*"], "form-action": [SELF], "script-src": [NONE]})
+@csp_replace({"frame-ancestors": ["*"], "form-action": [SELF], "script-src": [NONE]})  # type: ignore[arg-type]
 @require_http_methods(["GET", "HEAD", "POST"])
-def rate_text(request: Any, public_id: str) -> HttpResponse:
+def rate_text(request: Request, public_id: str) -> HttpResponse:
     """Ask the three questions, alone on a page."""
     survey, form = _find_survey(request, public_id), forms.RatingForm(posted(request))
     is_open = policies.can_rate_clarity(request.actor, survey)

@@ -177,12 +177,14 @@ def _take_contributions(
     for row in (one for one in rows if one.key not in before):
         said = row.cells
         passage = choices.passages.find(said["passage"]) if "passage" in said else None
+        words: dict[str, Any] = {one: said.get(one, "") for one in ("text", "source", "name", "email")}
         with _taking_whole(workbook, row), _naming_cell(row, "text", {one: one for one in said}):
             contributions.enter_contribution(
                 thing=thread.thing,
                 jurisdiction=thread.jurisdiction,
-                **{one: said.get(one, "") for one in ("text", "source", "name", "email")},
-                **{one: read_code(one, said[one]) for one in ("kind", "channel")},
+                **words,
+                kind=read_code("kind", said["kind"]),
+                channel=read_code("channel", said["channel"]),
                 passage=passage.urn if passage else "",
                 said_on=read_day(said.get("said_on", "")),
                 voice=queries.find_voice(thread, said.get("email", "")),
