@@ -34,8 +34,8 @@ def tell_call(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any])
     """Write a questionnaire and the call that asks with it, and publish both."""
     place = plan.jurisdiction
     settings = {"title": told["title"], "purpose": told["purpose"], "audience": "anybody", "asks_profile": True}
-    settings |= {"shows_results": True, "retention_days": MOST_RETENTION}
-    sections = [{"title": told["title"], "questions": told["questions"]}]
+    settings |= {"shows_results": True, "retention_days": told.get("retention_days", MOST_RETENTION)}
+    sections = [{"title": "Lo que opinas", "questions": told["questions"]}]
     values = {name: told[name] for name in ("title", "purpose", "audience", "channels", "directions", "invited")} | {
         "questionnaire": asking.open_questionnaire(jurisdiction=place, values=settings, sections=sections, **who),
         "population": place.populations.first(),

@@ -283,3 +283,14 @@ def test_the_front_page_invites_to_register_until_the_last_day(world: Any, at: d
     for later, is_open in ((timedelta(), True), (left, True), (left + timedelta(days=1), False)):
         with clock.frozen(at + later):
             assert ("Inscripción abierta" in Client().get("/nl/").text) is is_open
+
+
+def test_whoever_waits_is_handed_no_code_for_the_door(world: Any, at: datetime) -> None:
+    for number in range(world.seating.places):
+        register(world.seating, at, number)
+    page = Client().post(world.forum.address("register"), ANA, follow=True).text
+    code, letter = Registration.objects.last().spoken_code, read_mail()["ana@correo.example"].body
+
+    assert "Todavía no tienes lugar" in page
+    assert "lista de espera" in letter
+    assert code not in page + letter

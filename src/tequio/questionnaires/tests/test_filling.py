@@ -153,11 +153,13 @@ def test_changing_the_language_loses_nothing(world: SimpleNamespace, at: datetim
     asked = {"code": "wish", "kind": "short", "text": "¿Qué falta?", "translations": {"en": {"text": "What lacks?"}}}
     spoken = [{"code": "es", "name": "Español"}, {"code": "en", "name": "English"}]
     link = begin(client, open_survey(world, at, [{"title": "Todo", "questions": [asked]}], spoken), language="en")
-    assert "What lacks?" in client.get(link).content.decode()
+    english = client.get(link).text
+    assert ("What lacks?" in english, "Save and send" in english, "Guardar y enviar" in english) == (True, True, False)
 
     text = client.post(link, {"wish": "Árboles", "step.language": "es"}, follow=True).content.decode()
 
     assert ("¿Qué falta?" in text, 'value="Árboles"' in text, Response.objects.get().language) == (True, True, "es")
+    assert "Guardar y enviar" in text
 
 
 def test_an_officer_who_answers_as_a_person_is_named_nowhere(

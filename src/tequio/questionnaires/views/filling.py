@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -10,6 +11,7 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.files import queries as files
@@ -110,6 +112,19 @@ class Sitting:
 
 def serve_response(request: Request, response: Response, token: str) -> HttpResponse:
     """Show a page of a response, or take what was typed in it."""
+    with translation.override(_choose_language(response, token)):
+        return _serve_page(request, response, token)
+
+
+def _choose_language(response: Response, token: str) -> str | None:
+    """Return the language of buttons and instructions: that of the questions, where the site speaks it."""
+    if token and not response.is_on_paper and len(response.version.languages) > 1:
+        with suppress(LookupError):
+            return translation.get_supported_language_variant(response.language)
+    return translation.get_language()
+
+
+def _serve_page(request: Request, response: Response, token: str) -> HttpResponse:
     pages = Pages(queries.sections_of(response.version), queries.answers_of(response))
     # A form that names no page holds every question.
     is_whole = request.method == "POST" and "pagina" not in request.GET
