@@ -162,17 +162,38 @@ def list_gates(sections: Iterable[Section]) -> list[tuple[str, Tree]]:
     ]
 
 
-def find_next(
-    gates: Sequence[tuple[str, Tree]], start: int, known: Mapping[str, Any], failed: Tree | None = None
-) -> int:
-    """Return where a pen goes on: the first place from `start` that some answers, or a failed condition, leave open."""
-    known = dict(known)
-    for place in range(start, len(gates)):
-        code, tree = gates[place]
-        if failed not in (tree, *tree.get("all", ())) and judge(tree, known) is not False:
-            return place
-        known[code] = None
-    return len(gates)
+class Route:
+    """The way of a pen through some gates. Two ways that meet, knowing the same of what is to come, are walked once."""
+
+    def __init__(self, gates: Sequence[tuple[str, Tree]]) -> None:
+        self.gates = gates
+        # The last place that looks at each question, and the last that needs each condition.
+        self._last_look = {leaf["code"]: place for place, (_code, tree) in enumerate(gates) for leaf in leaves(tree)}
+        self._last_need = {repr(one): place for place, (_code, tree) in enumerate(gates) for one in _list_needs(tree)}
+        self._ends: dict[tuple[int, str, str], int] = {}
+
+    def find_next(self, start: int, known: Mapping[str, Any], failed: Tree | None = None) -> int:
+        """Return the first place from `start` that some answers, or a failed condition, leave open."""
+        known, name, place, passed = dict(known), repr(failed), start, []
+        while place < len(self.gates):
+            if len(known) <= MOST_RULES:  # more would cost more to compare than to walk
+                known = {code: value for code, value in known.items() if self._last_look.get(code, -1) >= place}
+                state = (place, repr(known), name if self._last_need.get(name, -1) >= place else "")
+                if state in self._ends:
+                    place = self._ends[state]
+                    break
+                passed.append(state)
+            code, tree = self.gates[place]
+            if failed not in _list_needs(tree) and judge(tree, known) is not False:
+                break
+            known[code] = None
+            place += 1
+        self._ends |= dict.fromkeys(passed, place)
+        return place
+
+
+def _list_needs(tree: Tree) -> tuple[Tree, ...]:
+    return (tree, *tree.get("all", ()))
 
 
 class _Written(str):

@@ -23,6 +23,7 @@ class Guide:
     def __init__(self, sections: Sequence[Section] = (), speaker: Speaker | None = None) -> None:
         self.speaker = speaker or Speaker()
         self.gates = conditions.list_gates(sections)
+        self.route = conditions.Route(self.gates)
         self.numbers = {code: number for number, (code, _tree) in enumerate(self.gates, start=1)}
         questions = {one.code: one for section in sections for one in section.questions.all()}
         self.teller = Teller(questions, lambda one: _("question %(n)s") % {"n": self.numbers[one.code]}, self.speaker)
@@ -32,7 +33,7 @@ class Guide:
         condition = self.teller.describe(part.shown_if)
         if not condition:
             return ""
-        place = conditions.find_next(self.gates, self.numbers[first.code] - 1, {}, part.shown_if)
+        place = self.route.find_next(self.numbers[first.code] - 1, {}, part.shown_if)
         if place == len(self.gates):
             return fill_sentence(_("Only if %(condition)s. If not, go to the end."), condition=condition)
         return fill_sentence(
@@ -44,7 +45,7 @@ class Guide:
         if question.kind not in (Kind.SINGLE, Kind.YES_NO):
             return ""
         following = self.numbers[question.code]
-        place = conditions.find_next(self.gates, following, {question.code: option})
+        place = self.route.find_next(following, {question.code: option})
         if place == following:
             return ""
         return _("Go to the end") if place == len(self.gates) else _("Go to question %(n)s") % {"n": place + 1}

@@ -11,6 +11,7 @@ from decimal import Decimal
 from random import Random
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from django.http import QueryDict
@@ -158,21 +159,35 @@ def test_no_move_changes_what_is_asked_and_no_pen_skips_what_applies(world: Simp
                 refused += 1
         sections = queries.sections_of(version)
         gates = conditions.list_gates(sections)
+        route = conditions.Route(gates)
         for _answers in range(30):
             values = {code: chance.choice([*KINDS[kind][1], ({}, None)])[1] for code, kind in kinds.items()}
             applies = keep_what_applies(needs, values)
             assert conditions.shown_codes(sections, values) == set(applies)
             for place, (code, tree) in enumerate(gates):
                 if code not in applies:
-                    passed = gates[place : conditions.find_next(gates, place, {}, tree)]
+                    passed = gates[place : route.find_next(place, {}, tree)]
                 elif kinds[code] in ("single", "yes-no"):
-                    passed = gates[place + 1 : conditions.find_next(gates, place + 1, {code: applies[code]})]
+                    passed = gates[place + 1 : route.find_next(place + 1, {code: applies[code]})]
                 else:
                     continue
                 skipped += len(passed)
                 assert not set(dict(passed)) & set(applies)
     assert refused > 5
     assert skipped > 100
+
+
+@pytest.mark.parametrize("looks_at", [lambda number: number - 1, lambda _number: 0], ids=["the last", "the first"])
+def test_a_pen_judges_each_gate_of_a_long_chain_a_few_times(
+    monkeypatch: pytest.MonkeyPatch, looks_at: Callable[[int], int]
+) -> None:
+    gates = [(f"q{n}", rule(f"q{looks_at(n)}", "is", "yes") if n else {}) for n in range(500)]
+    route, places = conditions.Route([*gates, ("last", {})]), Mock(wraps=conditions._list_needs)
+    monkeypatch.setattr(conditions, "_list_needs", places)
+    assert {route.find_next(n, {}, gates[n][1]) for n in range(1, 500)} == {500}
+    assert [route.find_next(n + 1, {f"q{n}": "yes"}) for n in range(500)] == list(range(1, 501))
+    assert route.find_next(1, {"q0": "no"}) == 500
+    assert places.call_count < 5 * 500
 
 
 @pytest.mark.parametrize(
