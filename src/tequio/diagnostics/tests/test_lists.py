@@ -25,6 +25,12 @@ NAME = CLEAN[0].name
         f"Nombre,Correo\n{NAME},ut@nl.example\n911 Nuevo León,",
         f"\tNombre\tSujeto obligado\tCorreo\n1\tAlguien\t{NAME}\tmailto:ut@nl.example\n2\t\t911 Nuevo León\t",
         f"1\t{NAME}\t81 0000 0000\tut@nl.example\n2\t911 Nuevo León",
+        f"| {NAME} | ut@nl.example |\n|---|---|\n| 911 Nuevo León | |",
+        'Institución\tCorreo\n"Secretaría de Movilidad,\nAgua y Obras"\tut@nl.example\n911 Nuevo León',
+        f"Clave\tDependencia o entidad\tCorreo de contacto\nA1\t{NAME}\tut@nl.example\nA2\t911 Nuevo León",
+        f"Padrón 2023\nDependencia\n{NAME} ut@nl.example\nDependencia\n911 Nuevo León\nTotal: 2",
+        f"No\tOrganismo\tCorreo\n1\t{NAME}\tut@nl.example\tUT@nl.example\n2\t911 Nuevo León\n3\t\t\n\tTotal\t2",
+        f"{NAME}\tDependencia\tut@nl.example\n911 Nuevo León\tOrganismo",
     ],
 )
 def test_a_list_reads_the_same_however_it_was_copied(pasted: str) -> None:
@@ -43,6 +49,8 @@ def test_a_list_reads_the_same_however_it_was_copied(pasted: str) -> None:
 def test_what_cannot_be_read_is_refused_by_its_line(line: str, why: str) -> None:
     with pytest.raises(Refused, match=f"Renglón 3: .*{why}"):
         read_list(f"Archivo\n\n{line}")
+    with pytest.raises(Refused, match=f"Renglón 3: .*{why}"):
+        read_list(f'"Archivo\nGeneral"\n{line}')
 
 
 @tries(100)
