@@ -48,7 +48,7 @@ RECIPIENT_FIELDS = describe_columns(
 LINK_FIELDS = describe_columns(
     (*_WHO, _ANSWERED, Column("email", gettext_lazy("Mail address")), Column("link", gettext_lazy("Private link")))
 )
-_BARS_AT_ONCE, _LONGEST_LABEL = 20, 95  # of a picture, which cannot break across pages
+_BARS_AT_ONCE, _LONGEST_LABEL = 20, 88  # of a picture, which cannot break across pages
 
 
 def list_figures(diagnosis: Diagnosis) -> Iterator[dict[str, Any]]:
@@ -118,9 +118,6 @@ def _lay_practice(diagnosis: Diagnosis, figures: Sequence[Figure]) -> Iterator[w
     rows.append((_("Total"), "", *_say_share(progress.answered, progress.asked)))
     headings = (_("Jurisdiction"), _("Comptroller's office"), _("Institutions that answered"), _("Response rate"))
     yield writing.table(headings, rows, (3, 3, 1.5, 1.5))
-    for area, silent in queries.list_silent(diagnosis):
-        yield writing.Heading(": ".join((_("Who has not answered"), area.name)), 2)
-        yield writing.Items(tuple(one.name for one in silent))
     for role, heading in (("topics", _("What people ask for most")), ("reasons", _("The reasons, in their order"))):
         for table in figures:
             if table["role"] == role and table["rows"]:
@@ -135,7 +132,8 @@ def _lay_ending(diagnosis: Diagnosis, figures: Sequence[Figure]) -> Iterator[wri
     if recommendations := diagnosis.recommendations.all():
         yield writing.Heading(_("Recommendations"))
     for one in recommendations:
-        told = (one.get_order_display(), one.institution.name if one.institution else "", one.get_state_display())
+        addressee = ": ".join((_("Addressed to"), one.get_order_display()))
+        told = (one.get_state_display(), addressee, one.institution.name if one.institution else "")
         yield writing.Heading(one.topic, 2)
         yield writing.Paragraph(one.text)
         yield writing.Paragraph(" · ".join(filter(None, told)), "note")
@@ -145,6 +143,11 @@ def _lay_ending(diagnosis: Diagnosis, figures: Sequence[Figure]) -> Iterator[wri
             yield writing.Heading(table["title"], 2)
             yield from (_draw_bars(rows[at : at + _BARS_AT_ONCE]) for at in range(0, len(rows), _BARS_AT_ONCE))
             yield _lay_table(table)
+    if lists := list(queries.list_silent(diagnosis)):  # last: they may fill many pages
+        yield writing.Heading(_("Who has not answered"))
+    for area, silent in lists:
+        yield writing.Heading(area.name, 2)
+        yield writing.Items(tuple(one.name for one in silent))
 
 
 def _lay_notes(diagnosis: Diagnosis, kind: str, heading: str) -> Iterator[writing.Block]:
@@ -155,7 +158,8 @@ def _lay_notes(diagnosis: Diagnosis, kind: str, heading: str) -> Iterator[writin
 
 def _lay_table(table: Figure) -> writing.Table:
     rows = ((str(row["rank"] or ""), row["label"], *_say_share(row["count"], row["of"])) for row in table["rows"])
-    return writing.table((_("Place in the ranking"), _("Answer"), _("Institutions"), "%"), rows, (1.2, 6, 1.8, 1))
+    what = _("Jurisdiction") if table["role"] == "participation" else _("Answer")
+    return writing.table((_("Place in the ranking"), what, _("Institutions"), "%"), rows, (1.2, 6, 1.8, 1))
 
 
 def _say_share(count: int, whole: int) -> tuple[str, str]:
@@ -168,8 +172,9 @@ def _draw_bars(rows: Sequence[Figure]) -> writing.Picture:
     marks = []
     for place, row in enumerate(rows):
         top, label = place * 28, escape(Truncator(row["label"]).chars(_LONGEST_LABEL))
+        said = escape(_say_share(row["count"], row["of"])[0])  # the tracks are alike, their wholes need not be
         marks.append(
-            f'<text y="{top + 11}">{label}</text><text x="500" y="{top + 11}" text-anchor="end">{row["count"]}</text>'
+            f'<text y="{top + 11}">{label}</text><text x="500" y="{top + 11}" text-anchor="end">{said}</text>'
             f'<rect y="{top + 15}" width="500" height="7" fill="#e8e2d6"/>'
             f'<rect y="{top + 15}" width="{500 * row["count"] // (row["of"] or 1)}" height="7" fill="#27357e"/>'
         )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import json
+import re
 from datetime import datetime
 from hashlib import sha256
 from io import BytesIO
@@ -125,6 +126,10 @@ def test_a_correction_needs_its_reason_and_the_record_cites_the_new_text(
     assert "Un tema nombraba a una persona." in Client().get(published.get_absolute_url()).text
 
 
+def list_headings(outline: Any) -> list[Any]:
+    return [(one.title, list_headings(one.children)) for one in outline]
+
+
 def test_the_figures_outlive_the_answers_and_the_pdf_has_its_charts(
     world: SimpleNamespace, answered: Diagnosis, at: datetime
 ) -> None:
@@ -139,6 +144,8 @@ def test_the_figures_outlive_the_answers_and_the_pdf_has_its_charts(
     paper = Client().get(reverse("diagnostics:report", args=["nl", published.public_id]))
     with pikepdf.open(BytesIO(paper.content)) as pdf:
         charts = [str(one.Alt) for one in pdf.objects if isinstance(one, pikepdf.Dictionary) and "/Alt" in one]
+        with pdf.open_outline() as outline:
+            assert re.search("Anexo.*Quiénes no han respondido", str(list_headings(outline.root)))
     assert "Estado: 3" in charts
     assert any(one.startswith("Sueldos <b> & ") for one in charts)
 
