@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import datetime, timedelta
 from types import SimpleNamespace
 
@@ -19,7 +20,7 @@ from tequio.jobs import worker
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people import actions as people
-from tequio.questionnaires.actions import Given
+from tequio.questionnaires.actions import Given, add_language
 from tequio.questionnaires.models import Response
 
 ANSWER = {"temas": "Sueldos", "practica": "nunca", "send": "1"}
@@ -165,3 +166,23 @@ def test_pages_cost_the_same_with_ten_times_the_institutions(world: SimpleNamesp
     actions.add_recipients(area=area, pasted="\n".join(f"Museo {n}" for n in range(960)), **world.by)
     worlds.answer(area.recipients.all()[1], at, "Agua\nLuz")
     assert count_queries() == few
+
+
+def test_its_form_follows_conditions_and_another_language_loses_and_sends_nothing(
+    world: SimpleNamespace, at: datetime
+) -> None:
+    made = worlds.draft(world, at)
+    add_language(version=made.questionnaire.versions.get(), code="nah", name="Náhuatl", **world.by)
+    actions.open_diagnosis(diagnosis=made, **world.by)
+    asked = actions.activate_area(area=made.areas.get(), actor=world.liaison, at=at).recipients.earliest("pk")
+    client, link = Client(), link_of(asked)
+
+    assert re.search(r"answering\S*\.js.*<form[^>]* data-answering", client.get(link).text, re.DOTALL)
+    for typed in (ANSWER, ANSWER | {"practica": ""}):
+        shown = client.post(f"{link}?lengua=nah", typed | {"step.language": "nah"}, follow=True).text
+        assert "Sueldos</textarea>" in shown
+        assert re.search(r'lang="nah"\s+aria-current', shown)
+        assert 'id="errors"' not in shown
+    assert not Response.objects.exists()
+    client.post(f"{link}?lengua=nah", ANSWER)
+    assert Response.objects.get().language == "nah"

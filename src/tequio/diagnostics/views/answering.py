@@ -26,6 +26,7 @@ from tequio.web.views.forms import keep_for_later
 
 _MOST_IN_AN_HOUR = 20  # tries of one institution
 _TEMPLATE = "diagnostics/answer.html"
+_TO_LANGUAGE = "step.language"  # the button that shows what was typed in another language, and sends nothing
 
 
 def answer_by_link(request: Request, token: str) -> HttpResponse:
@@ -61,7 +62,7 @@ def _serve_form(
     is_paper, diagnosis = channel == Channel.PAPER, recipient.area.diagnosis
     form = _build_form(request, recipient, is_paper=is_paper)
     context: dict[str, Any] = {"recipient": recipient, "diagnosis": diagnosis, "may": may, "is_paper": is_paper}
-    if form.is_valid():
+    if form.is_valid() and _TO_LANGUAGE not in request.POST:
         if not may:
             form.add_error(None, may.reason)
         elif rate.is_spent(request, "diagnosis", most=_MOST_IN_AN_HOUR, who=recipient.public_id):
@@ -84,8 +85,12 @@ def _build_form(request: Request, recipient: Recipient, *, is_paper: bool) -> An
     if version is None:
         raise Http404
     language = next((one["code"] for one in version.languages if one["code"] == request.GET.get("lengua")), "")
+    typed = posted(request)
+    if _TO_LANGUAGE in request.POST:
+        typed = request.POST.copy()
+        typed.pop("send", None)
     form = AnswerForm(
-        posted(request),
+        typed,
         sections=sections_of(version),
         answers=answers_of(recipient.response) if recipient.response and not is_paper else (),
         bindings={"institution": recipient.name},
