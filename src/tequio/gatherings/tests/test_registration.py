@@ -192,7 +192,13 @@ def test_the_door_finds_by_name_code_or_qr_and_undoes(world: Any, at: datetime) 
     for typed in ("nunez ANA", "OLA-BCD", "oia bcd", f"https://nl.example{door}?q=01abcd", "ana@correo.example"):
         assert list(staff.get(door, {"q": typed}).context["people"]) == [ana], typed
     assert not staff.get(door, {"q": "%"}).context["people"]
-    assert "Se anotó" in staff.post(f"{door}{ana.public_id}/", {"table": water.pk}, follow=True).text
+    whole, found = staff.get(door).text, staff.get(door, {"q": "ana"}).text
+    assert whole.index("sin-inscripcion/") < whole.index(ana.public_id)
+    assert found.index(ana.public_id) < found.index("sin-inscripcion/")
+    assert "autofocus" not in found
+    noted = staff.post(f"{door}{ana.public_id}/", {"table": water.pk}, follow=True).text
+    assert "Se anotó" in noted
+    assert "autofocus" in noted
     assert "ya estaba" in staff.post(f"{door}{ana.public_id}/", follow=True).text
     staff.post(world.forum.address("walk_in"), {"name": "De paso", "sector": "media"})
     crowds = queries.count_arrivals(world.forum)

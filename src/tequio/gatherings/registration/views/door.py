@@ -58,6 +58,7 @@ def show_door(request: Request, public_id: str) -> HttpResponse:
         counts=queries.count_list(seating),
         people=people,
         text=text,
+        is_next=not text or all(one.has_arrived for one in people),  # nobody in sight waits to be checked in
         narrowed=narrowed if narrowed in queries.NARROWED else "",
         tables=list(tables_of(seating.gathering)),
         may_check_in=policies.can_check_in(request.actor, seating, clock.now()),
