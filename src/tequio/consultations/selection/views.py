@@ -39,6 +39,7 @@ def show_committee(request: Request, public_id: str) -> HttpResponse:
     """Show who selects and by what; the dossiers while it works, and then its ruling."""
     committee, actor = _find_committee(request, public_id), request.actor
     call, ruling, total = committee.consultation, committee.ruling, sum(one["weight"] for one in committee.criteria)
+    mine = queries.own_marks(actor, committee)
     return page(
         request,
         "consultations/selection/committee.html",
@@ -49,8 +50,8 @@ def show_committee(request: Request, public_id: str) -> HttpResponse:
         best=BEST_MARK,
         ruled_on=date.fromisoformat(ruling["on"]) if ruling else None,
         ranking=queries.name_ranking(committee, ruling["ranking"]) if ruling else (),
-        candidates=() if ruling else queries.list_candidates(committee),
-        mine=queries.own_marks(actor, committee),
+        candidates=() if ruling else sorted(queries.list_candidates(committee), key=lambda one: one.pk in mine),
+        mine=mine,
         may_seat=policies.can_seat_committee(actor, call, committee),
         may_rule=policies.can_publish_ruling(actor, committee, now()),
         mark=record.about(call.urn),

@@ -170,3 +170,9 @@ def test_scores_are_private_until_a_ruling_that_the_record_cites(
         score(sitting.first, world.monitoring, at, 0, 0)
     with pytest.raises(Denied):
         actions.publish_ruling(committee=committee, reasons="Otra.", actor=world.coordination, at=at)
+
+
+def test_what_an_office_has_yet_to_score_comes_first(sitting: Any, world: Any, client_of: Any, at: datetime) -> None:
+    score(sitting.first, world.monitoring, at, 4, 3)
+    shown = client_of(world.monitoring).get(address("committee", sitting.committee)).context["candidates"]
+    assert shown == [sitting.second, sitting.first]
