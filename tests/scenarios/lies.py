@@ -10,6 +10,7 @@ from datetime import date, timedelta
 from typing import Any, NamedTuple
 
 from tequio.contributions.models import Moderation, Point
+from tequio.diagnostics.models import Recipient
 from tequio.gatherings.models import Attendance
 from tequio.plans.models import Baseline, KeyAction, Party, Resource
 from tequio.questionnaires.models import Question
@@ -287,4 +288,30 @@ DOCUMENTS = (
         field="points",
     ),
 )
-NAMED = (*PLACES, *PLANS, *PROGRESS, *DOCUMENTS, *VOICES)
+ASKING = (
+    Lie("a call closed sooner", lambda w: edit(w.call, closes_on=w.at.date()), "text"),
+    Lie("a call had other results", lambda w: edit(w.call_concluded, results={"responses": 900}), "text"),
+    Lie("a ranking is another", lambda w: edit(w.ranking, title="Otro orden"), "text"),
+    Lie("a proposal says something else", lambda w: edit(w.offered_paper.words, text="Nada"), "undisclosed", "text"),
+    Lie(
+        "a proposal was merged in silence", lambda w: edit(w.offered_paper, merged_with=w.offered), field="merged_with"
+    ),
+    Lie("a committee selects more", lambda w: edit(w.committee, places=9), "text"),
+    Lie(
+        "readers rated another text", lambda w: edit(w.clarity_survey, address="https://otro.example"), field="address"
+    ),
+    Lie("another delivered it", lambda w: edit(w.programme, institution=w.unused), field="institution"),
+    Lie(
+        "an answer stopped counting in silence",
+        lambda w: edit(w.counted_answer, w.counted_survey.urn, merged_into=w.paper_sheet),
+        field="merged",
+    ),
+    Lie(
+        "all answered a diagnosis",
+        lambda w: edit(
+            one(Recipient, area__diagnosis=w.diagnosis, answered_on=None), w.diagnosis.urn, answered_on=w.at.date()
+        ),
+        field="answered",
+    ),
+)
+NAMED = (*PLACES, *PLANS, *PROGRESS, *DOCUMENTS, *VOICES, *ASKING)

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
 from types import SimpleNamespace
@@ -25,16 +25,26 @@ from tequio.catalogue.models import Version
 from tequio.catalogue.queries import copies
 from tequio.catalogue.tests import worlds as catalogue
 from tequio.catalogue.tests import worlds_shelf as shelves
+from tequio.consultations import actions as consulting
+from tequio.consultations.clarity import actions as rating
+from tequio.consultations.priorities import actions as ranking
+from tequio.consultations.proposals import actions as proposing
+from tequio.consultations.tests import worlds as calls
 from tequio.contributions import actions as speaking
 from tequio.contributions.tests import worlds as voices
+from tequio.diagnostics.tests import worlds as diagnoses
 from tequio.files.models import Blob
 from tequio.gatherings import actions as meeting
 from tequio.kit import ids
+from tequio.kit.actor import SYSTEM
 from tequio.people import actions as people
 from tequio.plans import actions as drafting
 from tequio.plans.tests import worlds as plans
 from tequio.questionnaires import actions as asking
+from tequio.questionnaires.keeping import actions as keeping
+from tequio.questionnaires.models import Response
 from tequio.questionnaires.tests import worlds as surveys
+from tequio.questionnaires.tests import worlds_results as sums
 from tequio.record import guard
 from tequio.tracking import actions as following
 from tequio.tracking import queries
@@ -151,6 +161,8 @@ def build(at: datetime) -> SimpleNamespace:
     _speak(world, at)
     _count(world, at)
     _report(world, at)
+    _consult(world, at)
+    _keep_answers(world, at)
     shelves.take_back(world, at)
     _open_data(world, at)
     by = {"actor": world.coordination, "at": at}
@@ -175,6 +187,34 @@ def _open_data(world: SimpleNamespace, at: datetime) -> None:
     world.need_withdrawn = inventory.withdraw_line(
         line=world.repository_need, reason="Ya hay sala.", actor=world.coordination, at=at
     )
+
+
+def _consult(world: SimpleNamespace, at: datetime) -> None:
+    """Extend a call, undo a merging, withdraw a ranking, correct a survey; answer a diagnosis again."""
+    by: dict[str, Any] = {"actor": world.coordination, "at": at}
+    later = world.call.closes_on + timedelta(days=5)
+    world.call = consulting.extend_consultation(consultation=world.call, closes_on=later, reason="Llovió.", **by)
+    proposing.separate_proposal(proposal=world.offered_twin, **by)
+    ranked = ranking.publish_ranking(ranking=calls.ranking(world, at, {"Aire": (5, 2, 5), "Luz": (1, 1, 1)}), **by)
+    world.ranking_withdrawn = ranking.withdraw_ranking(ranking=ranked, reason="Faltó un tema.", **by)
+    said = {"institution": world.clarity_survey.institution, "title": "La gaceta", "address": "https://gaceta.example"}
+    rating.publish_survey(survey=world.clarity_survey, **said, actor=world.liaison, at=at)
+    diagnoses.answer(world.recipient_answered, at)
+
+
+def _keep_answers(world: SimpleNamespace, at: datetime) -> None:
+    """Merge duplicates and undo a part of that; then erase the answers, ask anew and close."""
+    by: dict[str, Any] = {"actor": world.coordination, "at": at}
+    world.counted_answer = Response.objects.filter(version__questionnaire=world.counted_survey).first()
+    version = sums.survey(world, at, retention_days=30)
+    asked = version.questionnaire
+    kept, *others = sums.crowd(version, at - timedelta(days=90), [{"need": "bus"}] * 3)
+    keeping.merge_responses(kept=kept, others=others, **by)
+    keeping.part_responses(questionnaire=asked, responses=others[:1], **by)
+    keeping.announce_purge(questionnaire=asked, actor=SYSTEM, at=at - timedelta(days=30))
+    assert keeping.erase_responses(questionnaire=asked, actor=SYSTEM, at=at) == 3
+    asking.publish_version(version=asking.draft_version(questionnaire=asked, **by), **by)
+    asking.close_questionnaire(questionnaire=asked, **by)
 
 
 def _speak(world: SimpleNamespace, at: datetime) -> None:

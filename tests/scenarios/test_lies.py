@@ -16,8 +16,10 @@ from django.utils import translation
 
 from tequio.config.api import root
 from tequio.kit import clock
+from tequio.kit.tongue import Phrase
 from tequio.record import keeper
 from tequio.replay.monitor import Asked, watch
+from tequio.replay.words import name_place
 from tests.chance import IS_SOAK, dice
 from tests.contracts.test_shown import every, facts, lists
 from tests.house.sources import nobody
@@ -97,6 +99,10 @@ def test_the_page_that_says_what_is_proven_owns_up_to_exactly_what_is_unseen(lan
     with translation.override(language):
         expected = {translation.gettext(lie.sentence) for lie in UNSEEN}
     assert said == expected
+
+
+def test_a_report_calls_every_list_in_words() -> None:
+    nobody(place for place in lists() if not isinstance(name_place(place), Phrase))
 
 
 def test_whatever_the_interface_says_is_held_or_owned_up_to() -> None:

@@ -12,7 +12,9 @@ from typing import Any, NamedTuple
 from tequio.catalogue.inventory.models import Support
 from tequio.catalogue.reading.exports.rows import provide_file
 from tequio.catalogue.usage.models import Reuse, UseDay
+from tequio.consultations.models import Quotation
 from tequio.drafting.groups.models import FocusGroup
+from tequio.gatherings.registration.models import Seating
 from tequio.kit.reach import Outcome
 from tequio.plans.models import PublicReview, Template, Term
 from tequio.portal import tally
@@ -68,6 +70,11 @@ _VOICES = (
     "Questions and comments: on which page they stand and of which draft they speak; signatures, sources and quoted "
     "words that the site leaves out; files handed in with them; and comments that came in a document."
 )
+_TAKING_PART = (
+    "Taking part: how many people answered, supported or came, who they were and the sums of what they said, until a "
+    "published text holds them; who answered a diagnosis, by jurisdiction; quotations; the terms of a registration; "
+    "to which consultation or commitment a gathering belongs; and why a ranking was withdrawn."
+)
 _GROUPS = "Focus groups: what their reports say of their day, their participants and their conclusions."
 _DIRECTORIES = (
     "Directories: posts, offices, organisations, their names included, and whom a network approached; of "
@@ -121,6 +128,14 @@ UNSEEN = (
     Unseen("a name was left out", lambda w: edit(w.signed, name=""), _VOICES),
     Unseen("quoted words were left out", lambda w: edit(w.quoting, quote=""), _VOICES),
     Unseen("a comment is of another draft", lambda w: edit(w.quoting.remark, draft=first_draft(w)), _VOICES),
+    Unseen("more readers rated a text", lambda w: edit(w.clarity_survey, told={"readers": 900}), _TAKING_PART),
+    Unseen("every delivery arrived", lambda w: edit(w.programme, told={"whole": 900}), _TAKING_PART),
+    Unseen("more people support a proposal", lambda w: edit(w.offered, supports=900), _TAKING_PART),
+    Unseen("one more institution answered", lambda w: edit(w.recipient, answered_on=w.at.date()), _TAKING_PART),
+    Unseen("somebody said something else", lambda w: edit(one(Quotation), text="Todo va bien"), _TAKING_PART),
+    Unseen("a forum had more places", lambda w: edit(one(Seating), places=900), _TAKING_PART),
+    Unseen("a commitment comes from no table", lambda w: drop(w.table_origin), _TAKING_PART),
+    Unseen("a ranking went for another reason", lambda w: edit(w.ranking_withdrawn, reason="Nada."), _TAKING_PART),
     Unseen("more people came to a group", lambda w: edit(one(FocusGroup), participants=[["Prensa", 90]]), _GROUPS),
     Unseen(
         "something was published again for another reason",
@@ -163,9 +178,11 @@ _DERIVED = "It follows from what facts tell."
 UNHELD = {
     "approaches": {"happened_on role state organisation": _DIRECTORIES, "jurisdiction": _DERIVED},
     "assessments": {"references source_on source_url": _SOURCES},
+    "citizen-proposals": {"answer answer_by proposed_on ruling standing text title": _DERIVED},  # its contribution's
     "contributions": {"purpose": _VOICES, "waited_days disclosures": _DERIVED},
     "dataset-versions": {"jurisdiction": _DERIVED},
     "datasets": {"csv_url is_open jurisdiction parquet_url rows": _DERIVED},
+    "diagnoses": {"participation": _TAKING_PART},
     "documents": {"details_url jurisdiction": _DERIVED},
     "drafts": {"jurisdiction text_url": _DERIVED},
     "evaluations": {"criteria document_url": _DERIVED},
@@ -184,9 +201,11 @@ UNHELD = {
     "periods": {"closes_on name opens_on": _PERIODS, "snapshot_url": _DERIVED},
     "pledges": {"jurisdiction progress stated": _DERIVED},
     "posts": {"ends_on institution jurisdiction level starts_on title unit": _DIRECTORIES},
+    "programmes": {"answered disputed none partly whole": _TAKING_PART},
     "proposals": {"answer reference state": _SOURCES},
     "publication-plans": {"jurisdiction kept_in_time kept_late overdue pending": _DERIVED},
     "questionnaires": {"audience is_public purpose title": _QUESTIONNAIRES},
+    "ratings": {"clear direct readers simple": _TAKING_PART},
     "response-times": {"answered in_time median_days overdue received waiting": _DERIVED},
     "responses": {"answers": _DERIVED},
     "reviews": {"opens_on": _DERIVED},

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text
+from tequio.kit.shown import Shown, Text, tenant
 from tequio.kit.topic import Topic
 
 _ASKED = ("title", "scope", "starts_on", "ends_on", "closes_on", "caveat", "state", "areas")
@@ -68,7 +68,7 @@ class DiagnosisOpened(Fact):
     name = "diagnostics.diagnosis-opened"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s opened a diagnosis that asks %(recipients)s institutions.")
-    shown = (Shown("diagnoses", is_listed=True, text=_TEXT),)
+    shown = (Shown("diagnoses", is_listed=True, says={"jurisdiction": tenant}, text=_TEXT),)
 
     recipients: int
     text: str
@@ -95,7 +95,7 @@ class DiagnosisPublished(Fact):
     name = "diagnostics.diagnosis-published"
     topic = Topic.ASSESSMENTS
     sentence = _("%(actor)s published a diagnosis: %(answered)s of %(asked)s institutions answered.")
-    shown = (Shown("diagnoses", text=_TEXT),)
+    shown = (Shown("diagnoses", says={"asked": "asked", "answered": "answered"}, text=_TEXT),)
 
     asked: int
     answered: int

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import SUBJECT, Shown, at, just, tenant
+from tequio.kit.shown import SUBJECT, Plus, Shown, at, just, tenant
 from tequio.kit.topic import Topic
 
 
@@ -59,7 +59,12 @@ class VersionPublished(Fact):
             "questionnaires",
             is_listed=True,
             under="",
-            says={"versions.number={number}.sha256": "text", "state": just("open"), "jurisdiction": tenant},
+            says={
+                "versions.number={number}.sha256": "text",
+                "state": just("open"),
+                "jurisdiction": tenant,
+                "merged": Plus(0),  # none, until a fact tells of one
+            },
             cites={"versions.number={number}.document": "text"},
         ),
     )

@@ -23,10 +23,14 @@ _LISTS = {
     "assessments": (_("assessments"), _("assessment of “%(name)s”")),
     "attributes": (_("attributes of open data"), _("attribute “%(name)s”")),
     "changes": (_("changes of status"), _("change of status of “%(name)s”")),
+    "citizen-proposals": (_("proposals of citizens"), _("proposal “%(name)s”")),
     "commitments": (_("commitments"), _("commitment “%(name)s”")),
+    "committees": (_("selection committees"), _("selection committee of “%(name)s”")),
+    "consultations": (_("consultations"), _("consultation “%(name)s”")),
     "contributions": (_("questions and comments"), _("question or comment “%(name)s”")),
     "dataset-versions": (_("versions of datasets"), _("version of the dataset “%(name)s”")),
     "datasets": (_("datasets"), _("dataset “%(name)s”")),
+    "diagnoses": (_("diagnoses"), _("diagnosis “%(name)s”")),
     "documents": (_("documents"), _("document “%(name)s”")),
     "drafts": (_("drafts of documents"), _("draft of “%(name)s”")),
     "entries": (_("entries of the record"), _("entry “%(name)s”")),
@@ -51,10 +55,14 @@ _LISTS = {
     "phases": (_("phases of strategies"), _("phase “%(name)s”")),
     "plans": (_("plans"), _("plan “%(name)s”")),
     "pledges": (_("pledges"), _("pledge of “%(name)s”")),
+    "populations": (_("populations"), _("population “%(name)s”")),
     "posts": (_("posts"), _("post “%(name)s”")),
+    "programmes": (_("programmes of support"), _("programme of support “%(name)s”")),
     "proposals": (_("proposed dates"), _("dates proposed for “%(name)s”")),
     "publication-plans": (_("publication plans"), _("publication plan of “%(name)s”")),
     "questionnaires": (_("questionnaires"), _("questionnaire “%(name)s”")),
+    "rankings": (_("rankings of topics"), _("ranking of topics “%(name)s”")),
+    "ratings": (_("surveys of plain language"), _("survey of plain language “%(name)s”")),
     "response-times": (_("response times"), _("response times of “%(name)s”")),
     "responses": (_("answered questionnaires"), _("questionnaire that “%(name)s” answered")),
     "reviews": (_("public reviews"), _("public review of “%(name)s”")),
@@ -71,12 +79,14 @@ _FIELDS = {
     "all_late": _("how many commitments are late"),
     "aliases": _("other names"),
     "answer_by": _("last day to answer"),
+    "answered": _("how many answered"),
     "answered_at": _("day of the answer"),
     "answers": _("answers"),
     "approved_at": _("day of approval"),
     "approved_by": _("who approved it"),
     "approved_in": _("session that approved it"),
     "approved_on": _("day of approval"),
+    "asked": _("how many were asked"),
     "at": _("date"),
     "attendance": _("attendance"),
     "authors": _("who writes it"),
@@ -90,6 +100,7 @@ _FIELDS = {
     "closes_on": _("last day"),
     "commitment": _("commitment"),
     "completion": _("degree of completion"),
+    "deliveries": _("deliveries stated"),
     "description": _("description"),
     "document": _("text"),
     "drafts": _("published versions"),
@@ -119,6 +130,8 @@ _FIELDS = {
     "kind": _("kind"),
     "lede": _("summary"),
     "means": _("means of verification"),
+    "merged": _("duplicates that were merged"),
+    "merged_with": _("proposal that it was merged with"),
     "milestones": _("milestones"),
     "missed_on": _("date that it missed"),
     "name": _("name"),
@@ -208,8 +221,11 @@ _CODES = {
     "": _("nothing"),
     "—": _("nothing"),
 }
-_OWN_NAMES = ("title", "text", "name")
-_ABOUT = ("milestone", "contribution", "thing", "institution", "commitment", "dataset", "network", "jurisdiction")
+_OWN_NAMES = ("title", "text", "name", "theme")
+_ABOUT = (
+    "milestone", "contribution", "thing", "institution", "commitment", "dataset", "network", "consultation",
+    "jurisdiction",
+)  # fmt: skip
 
 
 def name_place(place: str) -> str:

@@ -46,7 +46,11 @@ def publish_survey(
     if not has_changes(kept):
         return kept
     kept.save()
-    said: dict[str, Any] = {"institution": institution.urn, "title": hash_text(kept.title)}
+    said: dict[str, Any] = {
+        "institution": institution.urn,
+        "title": hash_text(kept.title),
+        "address": address and hash_text(address),
+    }
     fact = ClaritySurveyPublished(tenant=kept.jurisdiction.urn, subject=kept.urn, is_open=is_open, **said)
     record(fact, actor=actor, at=at)
     return kept

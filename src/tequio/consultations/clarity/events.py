@@ -7,21 +7,29 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown
+from tequio.kit.shown import Shown, tenant
 from tequio.kit.topic import Topic
 
 
 @dataclass(frozen=True, kw_only=True)
 class ClaritySurveyPublished(Fact):
-    """A survey is public, says something else, closed or opened again. `title` is a SHA-256."""
+    """A survey is public, says something else, closed or opened again. `title` and any `address` are SHA-256."""
 
     name = "consultations.clarity-survey-published"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s published or changed a survey of plain language of %(institution)s.")
-    shown = (Shown("ratings", is_listed=True, says={"is_open": "is_open"}, cites={"title": "title"}),)
+    shown = (
+        Shown(
+            "ratings",
+            is_listed=True,
+            says={"is_open": "is_open", "institution": "institution", "jurisdiction": tenant},
+            cites={"title": "title", "address": "address"},
+        ),
+    )
 
     institution: str
     title: str
+    address: str
     is_open: bool
 
 

@@ -8,7 +8,7 @@ from datetime import date
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown
+from tequio.kit.shown import Shown, tenant
 from tequio.kit.topic import Topic
 
 
@@ -23,7 +23,7 @@ class ProgrammePublished(Fact):
         Shown(
             "programmes",
             is_listed=True,
-            says={"closes_on": "closes_on"},
+            says={"closes_on": "closes_on", "institution": "institution", "jurisdiction": tenant},
             cites={"title": "title", "support": "support"},
         ),
     )

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.proposals.vocab import Origin
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import SUBJECT, Shown, Source, just
+from tequio.kit.shown import SUBJECT, Shown, Source, just, tenant
 from tequio.kit.topic import Topic
 
 _ONE = {"urn": "proposal"}
@@ -30,7 +30,8 @@ class ProposalMade(Fact):
             "citizen-proposals",
             key=_ONE,
             is_listed=True,
-            says=_NEW | {"consultation": SUBJECT, "merged_with": just(None), "commitment": just(None)},
+            says=_NEW
+            | {"consultation": SUBJECT, "jurisdiction": tenant, "merged_with": just(None), "commitment": just(None)},
         ),
     )
 

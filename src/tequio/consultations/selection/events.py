@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text
+from tequio.kit.shown import Shown, Text, tenant
 from tequio.kit.topic import Topic
 
 _TEXT = Text(says={name: name for name in ("consultation", "seats", "criteria", "places", "ruling")})
-_SHOWN = (Shown("committees", key={"urn": "committee"}, is_listed=True, text=_TEXT),)
+_SHOWN = (Shown("committees", key={"urn": "committee"}, is_listed=True, says={"jurisdiction": tenant}, text=_TEXT),)
 
 
 @dataclass(frozen=True, kw_only=True)

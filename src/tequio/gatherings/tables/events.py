@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.tables.vocab import TEXTS
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text
+from tequio.kit.shown import Shown, Text, tenant
 from tequio.kit.topic import Topic
 
 _TABLE = {"urn": "table"}
@@ -42,7 +42,7 @@ class TablePublished(Fact):
     name = "gatherings.table-published"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s published working table %(number)s of %(subject)s.")
-    shown = (Shown("gathering-tables", key=_TABLE, is_listed=True, text=_TEXT),)
+    shown = (Shown("gathering-tables", key=_TABLE, is_listed=True, says={"jurisdiction": tenant}, text=_TEXT),)
 
     table: str
     number: int

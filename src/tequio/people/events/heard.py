@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
-from tequio.kit.shown import Shown
+from tequio.kit.shown import Shown, tenant
 from tequio.kit.topic import Topic
 
 
@@ -23,7 +23,7 @@ class PopulationPublished(Fact):
             "populations",
             key={"urn": "population"},
             is_listed=True,
-            says={"total": "total"},
+            says={"total": "total", "jurisdiction": tenant},
             cites={"name": "title", "source": "source", "counts": "counts"},
         ),
     )
