@@ -52,11 +52,12 @@ class FilledRow:
     answers: list[tuple[str, Answer | None]]
     pieces: list[FormatEvidence]
     is_waiting: bool = False  # whether a piece stands that its reader may not see before it is accepted
+    is_asked: bool = True  # a condition may leave it out
 
     @property
     def is_unproven(self) -> bool:
         """Whether nothing that stands proves it."""
-        return not self.is_waiting and not any(one.is_standing for one in self.pieces)
+        return self.is_asked and not self.is_waiting and not any(one.is_standing for one in self.pieces)
 
 
 @dataclass(frozen=True)

@@ -18,7 +18,7 @@ from tequio.kit.actor import Actor
 from tequio.people.models import Office, User
 from tequio.people.queries import Officer
 from tequio.questionnaires import queries as questionnaires
-from tequio.questionnaires.models import Section
+from tequio.questionnaires.models import Answer, Section
 from tequio.questionnaires.vocab import ResponseState
 from tequio.tracking.formats.models import FilledFormat, FormatEvidence
 from tequio.tracking.formats.queries.formats import FilledRow, filled_visible_to
@@ -57,14 +57,17 @@ def indicator_rows(one: FilledFormat, actor: Actor) -> list[FilledRow]:
     shown = [piece.pk for found in pieces.values() for piece in found]
     unseen = FormatEvidence.objects.standing().filter(filled=one).exclude(pk__in=shown)
     waiting = set(unseen.values_list("indicator", flat=True))
+    sections = questionnaires.sections_of(one.response.version)
+    asked_parts = _keep_asked(sections, answers.values())
     return [
         FilledRow(
             section,
             [(one.response.question_text(asked), answers.get(asked.pk)) for asked in section.questions.all()],
             pieces[section.code],
             is_waiting=section.code in waiting,
+            is_asked=section in asked_parts,
         )
-        for section in questionnaires.sections_of(one.response.version)
+        for section in sections
     ]
 
 
@@ -77,6 +80,11 @@ def missing_of(filled_formats: Sequence[FilledFormat]) -> list[Missing]:
     """Return the formats that nobody sent and, of the others, the indicators that nothing proves."""
     versions: dict[int, list[Section]] = {}
     proven = {(one.filled_id, one.indicator) for one in pieces_of_formats(filled_formats) if one.is_standing}
+    answers: dict[int, list[Answer]] = defaultdict(list)
+    for (response, _code), answer in questionnaires.answers_by_response(
+        one.response_id for one in filled_formats
+    ).items():
+        answers[response].append(answer)
     found: list[Missing] = []
     for one in filled_formats:
         if not one.response.is_submitted:
@@ -85,8 +93,16 @@ def missing_of(filled_formats: Sequence[FilledFormat]) -> list[Missing]:
         version = one.response.version
         if version.pk not in versions:
             versions[version.pk] = questionnaires.sections_of(version)
-        found += [Missing(one, part) for part in versions[version.pk] if (one.pk, part.code) not in proven]
+        asked = _keep_asked(versions[version.pk], answers[one.response_id])
+        found += [Missing(one, part) for part in asked if (one.pk, part.code) not in proven]
     return found
+
+
+def _keep_asked(sections: Sequence[Section], answers: Iterable[Answer]) -> list[Section]:
+    """Leave out the indicators of which conditions hide every question: nobody owes their evidence."""
+    shown = questionnaires.codes_asked(sections, answers)
+    codes = [{one.code for one in part.questions.all()} for part in sections]
+    return [part for part, own in zip(sections, codes, strict=True) if not own or own & shown]
 
 
 def indicator_evidence_visible_to(actor: Actor) -> QuerySet[FormatEvidence]:
