@@ -24,7 +24,7 @@ from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import InstitutionNames
 from tequio.web.fields import DayInput
-from tequio.web.forms import RefusableForm, reason_field
+from tequio.web.forms import RefusableForm, TrappedForm, reason_field
 
 MOST_PROBLEMS = 20
 _CHOOSE = _("Choose one…")
@@ -181,7 +181,7 @@ class SheetForm(RefusableForm):
         return {"rows": self.sheet.rows}
 
 
-class WantForm(RefusableForm):
+class WantForm(TrappedForm):
     """Which data somebody wants. It asks for no name; whoever fills `website` is no person."""
 
     title = forms.CharField(label=_("Which data do you need?"), max_length=LONGEST_WANT)
@@ -201,27 +201,10 @@ class WantForm(RefusableForm):
         help_text=_("Only to send you the answer. It is never shown, and it is deleted some days after the answer."),
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
-    website = forms.CharField(required=False, widget=forms.TextInput(attrs={"tabindex": "-1", "autocomplete": "off"}))
 
     def __init__(self, data: Any, *, place: Jurisdiction, title: str) -> None:
         super().__init__(data, initial={"title": title})
         self.fields["institution"].queryset = _institutions_of(place)  # type: ignore[attr-defined]
-
-    def clean_website(self) -> str:
-        """Refuse what only a program fills in."""
-        if self.cleaned_data["website"]:
-            raise forms.ValidationError(_("Leave the hidden field empty: your browser filled it in."))
-        return ""
-
-    @property
-    def fields_to_fill(self) -> list[Any]:
-        """The fields that people fill in."""
-        return [one for one in self if one.name != "website"]
-
-    @property
-    def arguments(self) -> dict[str, Any]:
-        """What was written, without the trap."""
-        return {one.name: self.cleaned_data[one.name] for one in self.fields_to_fill}
 
 
 class AddressForm(RefusableForm):

@@ -15,24 +15,16 @@ from tequio.files.vocab import ACCEPT
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import profile_fields
 from tequio.web.fields import FilesField, NumberField, SeveralFiles
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import RefusableForm, TrappedForm
 
 
-class SupportForm(RefusableForm):
+class SupportForm(TrappedForm):
     """What somebody may tell of themselves, and a trap: whoever fills `website` is no person."""
-
-    website = forms.CharField(required=False, widget=forms.TextInput(attrs={"tabindex": "-1", "autocomplete": "off"}))
 
     def __init__(self, data: Any, files: Any = None, *, place: Jurisdiction, **kwargs: Any) -> None:
         super().__init__(data, files, **kwargs)
         self.traits = profile_fields(place)
         self.fields |= self.traits
-
-    def clean_website(self) -> str:
-        """Refuse what only a program fills in."""
-        if self.cleaned_data["website"]:
-            raise forms.ValidationError(_("Leave the hidden field empty: your browser filled it in."))
-        return ""
 
     @property
     def arguments(self) -> dict[str, Any]:

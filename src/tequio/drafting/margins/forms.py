@@ -9,10 +9,10 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.contributions.vocab import LONGEST_NAME, LONGEST_TEXT, Kind
 from tequio.drafting.vocab import LONGEST_PARAGRAPH
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import TrappedForm
 
 
-class CommentForm(RefusableForm):
+class CommentForm(TrappedForm):
     """A comment on a paragraph or on the whole. Whoever fills `website` is no person."""
 
     quote = forms.CharField(
@@ -48,25 +48,13 @@ class CommentForm(RefusableForm):
     )
     # The number of the draft that was read: another may be issued while somebody writes.
     draft = forms.CharField(required=False, widget=forms.HiddenInput)
-    website = forms.CharField(required=False, widget=forms.TextInput(attrs={"tabindex": "-1", "autocomplete": "off"}))
 
     def __init__(self, *args: Any, has_passage: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if not has_passage:
             del self.fields["quote"]
 
-    def clean_website(self) -> str:
-        """Refuse what only a program fills in."""
-        if self.cleaned_data["website"]:
-            raise forms.ValidationError(_("Leave the hidden field empty: your browser filled it in."))
-        return ""
-
     @property
     def arguments(self) -> dict[str, Any]:
         """Return what was written."""
         return {name: value for name, value in self.cleaned_data.items() if name not in ("website", "draft")}
-
-    @property
-    def fields_to_fill(self) -> list[Any]:
-        """Return the fields but the trap."""
-        return [self[name] for name in self.fields if name != "website"]

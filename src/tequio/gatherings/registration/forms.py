@@ -13,7 +13,7 @@ from tequio.gatherings.registration.vocab import KEEP_DAYS, LONGEST_NAME, LONGES
 from tequio.gatherings.tables.queries import tables_of
 from tequio.people.queries import profile_fields
 from tequio.web.fields import DayInput, NumberField, list_box
-from tequio.web.forms import RefusableForm, ValuesForm
+from tequio.web.forms import RefusableForm, TrappedForm, ValuesForm
 
 
 class TermsForm(RefusableForm):
@@ -59,7 +59,7 @@ class WalkInForm(ValuesForm):
         self.fields.update(self.profile)
 
 
-class PersonForm(WalkInForm):
+class PersonForm(WalkInForm, TrappedForm):
     """What a visitor types to register. Whoever fills `website` is no person."""
 
     name = forms.CharField(
@@ -81,13 +81,6 @@ class PersonForm(WalkInForm):
         widget=list_box(2),
         required=False,
     )
-    website = forms.CharField(required=False, widget=forms.TextInput({"tabindex": "-1", "autocomplete": "off"}))
-
-    def clean_website(self) -> str:
-        """Refuse what only a program fills in."""
-        if self.cleaned_data["website"]:
-            raise forms.ValidationError(_("Leave the hidden field empty: your browser filled it in."))
-        return ""
 
     @property
     def own_fields(self) -> list[forms.BoundField]:
