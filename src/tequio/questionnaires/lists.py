@@ -10,7 +10,6 @@ from django.db.models import Prefetch, QuerySet
 from django.utils.translation import gettext_lazy as _
 from ninja import Field, Schema
 
-from tequio.kit.suppression import LEAST
 from tequio.questionnaires import policies, queries
 from tequio.questionnaires.models import Questionnaire, Version
 from tequio.questionnaires.vocab import Audience, State
@@ -29,7 +28,7 @@ class VersionOut(Schema):
 
 
 def _all_questionnaires() -> QuerySet[Questionnaire]:
-    return queries.with_counts(Questionnaire.objects.select_related("jurisdiction"))
+    return queries.with_least(queries.with_counts(Questionnaire.objects.select_related("jurisdiction")))
 
 
 def _public_questionnaires() -> QuerySet[Questionnaire]:
@@ -43,7 +42,7 @@ def _with_versions() -> QuerySet[Questionnaire]:
 
 def _tell_received(one: Any) -> int | None:
     """Say how many answered, unless they are a few people."""
-    return None if one.audience == Audience.ANYBODY and 0 < one.received < LEAST else int(one.received)
+    return None if one.audience == Audience.ANYBODY and 0 < one.received < one.ruled_least else int(one.received)
 
 
 def _describe_versions(one: Questionnaire) -> list[VersionOut]:

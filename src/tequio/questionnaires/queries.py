@@ -9,11 +9,13 @@ from datetime import date
 from itertools import groupby
 from typing import Any
 
-from django.db.models import Count, Prefetch, Q, QuerySet
+from django.db.models import Count, IntegerField, OuterRef, Prefetch, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 
 from tequio.kit import secret, urn
 from tequio.kit.actor import Actor
 from tequio.kit.slot import Slot
+from tequio.kit.suppression import LEAST
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.people.vocab import COORDINATION
@@ -47,6 +49,12 @@ def owner_of(questionnaire: Questionnaire) -> Owner | None:
 def rules_of(jurisdiction: Jurisdiction) -> Rules:
     """Return how a place takes answers."""
     return Rules.objects.filter(jurisdiction=jurisdiction).first() or Rules(jurisdiction=jurisdiction)
+
+
+def with_least(found: QuerySet[Any], place: str = "jurisdiction") -> QuerySet[Any]:
+    """Add to some rows, as `ruled_least`, the smallest count of people that their place tells; no further query."""
+    ruled = Rules.objects.filter(jurisdiction=OuterRef(place)).values("least")
+    return found.annotate(ruled_least=Coalesce(Subquery(ruled), LEAST, output_field=IntegerField()))
 
 
 def questionnaires_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Questionnaire]:

@@ -18,10 +18,10 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
-from tequio.kit.suppression import LEAST
 from tequio.kit.text import tidy
 from tequio.people.models import Institution
 from tequio.people.policies import can_act_for
+from tequio.questionnaires.queries import rules_of
 from tequio.record.actions import audit, record
 
 
@@ -73,7 +73,7 @@ def rate_clarity(
     counts.update(f"{quality}:{ratings[quality]}" for quality in Quality.values)
     counts[f"plain:{quarter}"] += all(ratings[quality] == Rating.YES for quality in Quality.values)
     survey.counts = dict(counts)
-    if counts["readers"] % LEAST == 0:
+    if counts["readers"] - survey.readers >= rules_of(survey.jurisdiction).least:
         survey.told = survey.counts
     survey.save()
     audit(ClarityRated(tenant=survey.jurisdiction.urn, subject=survey.urn), actor=actor, at=at)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from fractions import Fraction
+from typing import Any
 
 from django.db.models import QuerySet
 
@@ -13,6 +14,7 @@ from tequio.consultations.clarity.vocab import Quality, Rating
 from tequio.kit.share import whole_percent
 from tequio.kit.suppression import round_count
 from tequio.kit.urn import parse
+from tequio.questionnaires.queries import with_least
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.web.counters import hash_text
@@ -28,14 +30,14 @@ class Quarter:
     percent: int | None
 
 
-def all_surveys() -> QuerySet[ClaritySurvey]:
+def all_surveys() -> QuerySet[Any]:
     """Return every survey: each is public from its first day."""
-    return ClaritySurvey.objects.select_related("jurisdiction", "institution__jurisdiction")
+    return with_least(ClaritySurvey.objects.select_related("jurisdiction", "institution__jurisdiction"))
 
 
-def tell_count(survey: ClaritySurvey, name: str) -> int | None:
-    """Return one of its sums as it may be told: rounded, and None if it is small."""
-    return round_count(survey.told.get(name, 0), hash_text(survey.urn), name)
+def tell_count(survey: Any, name: str) -> int | None:
+    """Return a sum of one of `all_surveys()` as it may be told: rounded, and None if it is small."""
+    return round_count(survey.told.get(name, 0), hash_text(survey.urn), name, survey.ruled_least)
 
 
 def tell_indicator(survey: ClaritySurvey, quality: Quality) -> int | None:

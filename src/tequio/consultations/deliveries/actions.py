@@ -25,10 +25,10 @@ from tequio.kit.canonical import hash_text
 from tequio.kit.ids import CROCKFORD
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
-from tequio.kit.suppression import LEAST
 from tequio.kit.text import tidy
 from tequio.people.models import Institution
 from tequio.people.policies import can_act_for
+from tequio.questionnaires.queries import rules_of
 from tequio.record.actions import audit, record
 
 
@@ -49,7 +49,7 @@ def publish_programme(
     require(policies.can_keep_programme(actor, kept) and can_act_for(actor, institution))
     if closes_on != kept.closes_on and closes_on < institution.jurisdiction.day_of(at):
         raise Refused("closes_on", _("Choose today or a later day."))
-    if programme and kept.told and kept_days > kept.kept_days:
+    if programme and (kept.told or kept.untold) and kept_days > kept.kept_days:
         raise Refused("kept_days", _("People answered under this promise: it can only be shortened."))
     kept.jurisdiction, kept.institution = institution.jurisdiction, institution
     kept.title, kept.support, kept.closes_on, kept.kept_days = tidy(title), tidy(support), closes_on, kept_days
@@ -113,7 +113,8 @@ def confirm_delivery(
         DeliveryComment.objects.create(programme=programme, outcome=outcome, text=comment, folio=folio)
     delivery.save()
     programme.untold += delivery.outcome != before
-    if programme.untold >= LEAST:  # by steps, so that whoever reads before and after learns no single answer
+    least = rules_of(programme.jurisdiction).least
+    if programme.untold >= least:  # by steps, so that whoever reads before and after learns no single answer
         counted = programme.deliveries.exclude(outcome="").order_by().values_list("outcome").annotate(Count("pk"))
         programme.told, programme.untold = dict(counted), 0
     programme.save()

@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from tequio.consultations.deliveries.vocab import CODE_LENGTH, KEPT_DAYS, LONGEST_FOLIO, Outcome
 from tequio.kit import ids
+from tequio.kit.suppression import LEAST
 from tequio.people.models import Institution, Jurisdiction
 from tequio.record import queries as record
 from tequio.web.ways import Link
@@ -54,8 +55,9 @@ class Programme(models.Model):
 
     @property
     def answered(self) -> int:
-        """Of how many deliveries everybody is told the answer."""
-        return sum(self.told.values())
+        """Of how many deliveries everybody is told the answer, in whole steps: one may have moved the sums twice."""
+        least: int = getattr(self, "ruled_least", LEAST)
+        return int(sum(self.told.values())) // least * least
 
     @property
     def erased_on(self) -> date:

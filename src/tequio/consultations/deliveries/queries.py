@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import Any
 
 from django.db.models import QuerySet
 
@@ -11,6 +12,7 @@ from tequio.consultations.deliveries.vocab import Outcome
 from tequio.kit.suppression import round_count
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
+from tequio.questionnaires.queries import with_least
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.web.counters import hash_text
@@ -18,14 +20,14 @@ from tequio.web.counters import hash_text
 _MISREAD = str.maketrans("oil", "011")  # as Crockford's base32 reads them
 
 
-def all_programmes() -> QuerySet[Programme]:
+def all_programmes() -> QuerySet[Any]:
     """Return every programme: each is public from its first day."""
-    return Programme.objects.select_related("jurisdiction", "institution__jurisdiction")
+    return with_least(Programme.objects.select_related("jurisdiction", "institution__jurisdiction"))
 
 
-def tell_outcome(programme: Programme, outcome: Outcome) -> int | None:
+def tell_outcome(programme: Any, outcome: Outcome) -> int | None:
     """Return how many deliveries had an outcome, as everybody may know, its institution too: rounded, None if few."""
-    return round_count(programme.told.get(outcome, 0), hash_text(programme.urn), outcome)
+    return round_count(programme.told.get(outcome, 0), hash_text(programme.urn), outcome, programme.ruled_least)
 
 
 def delivery_by_code(place: Jurisdiction, typed: str) -> Delivery | None:

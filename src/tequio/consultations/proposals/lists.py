@@ -36,8 +36,9 @@ def say_support(proposal: Proposal) -> Any:
     """Say how many support a proposal, as far as that is told."""
     if proposal.merged_into:
         return _("They count in proposal %(n)s") % {"n": proposal.merged_into.number}
-    told = proposal.public_supports
-    return _("Fewer than %(least)s") % {"least": proposal.least} if told is None else str(told)
+    if (told := proposal.public_supports) is None:
+        return _("Fewer than %(least)s") % {"least": proposal.least}
+    return _("%(n)s or more") % {"n": f"{told:,}"} if told else "0"
 
 
 def _show_standing(proposal: Any) -> list[Any]:
@@ -78,7 +79,7 @@ PROPOSALS = PublicList(
             int | None,
             lambda one: one.public_supports,
             say_support,
-            _("People who support it; empty where they are too few to tell, or count in another proposal"),
+            _("At least so many support it; empty where they are too few to tell, or count in another proposal"),
             PAGE | FILES,
         ),
         Column("merged_with", _("Merged with (urn)"), str | None, partial(_read_urn, "merged_with"), where=DATA),

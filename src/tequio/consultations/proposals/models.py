@@ -91,8 +91,9 @@ class Proposal(models.Model):
 
     @property
     def public_supports(self) -> int | None:
-        """Its support, unless it is of too few people to tell, or counts in another one."""
-        return None if self.merged_into_id or 0 < self.supports < self.least else self.supports
+        """Its support in whole steps, lest a merging tell the other's; None of a few, or if it counts in another."""
+        is_untold = self.merged_into_id or 0 < self.supports < self.least
+        return None if is_untold else self.supports // self.least * self.least
 
 
 class Participant(Profile):

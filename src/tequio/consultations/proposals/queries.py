@@ -6,8 +6,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from typing import Any
 
-from django.db.models import Case, Count, F, IntegerField, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
-from django.db.models.functions import Coalesce
+from django.db.models import Case, Count, F, IntegerField, Prefetch, Q, QuerySet, Value, When
 from django.utils.translation import gettext as _
 
 from tequio.consultations import vocab
@@ -23,12 +22,12 @@ from tequio.gatherings.models import Gathering
 from tequio.kit import words
 from tequio.kit.actor import Actor
 from tequio.kit.slot import Slot
-from tequio.kit.suppression import LEAST
+from tequio.kit.suppression import round_count
 from tequio.people.models import Institution, Jurisdiction, Tenure
-from tequio.people.queries import Heard, count_heard
+from tequio.people.queries import Balance, Heard, balance_of, count_heard
 from tequio.people.vocab import CIVIL_SOCIETY
 from tequio.plans.models import Commitment
-from tequio.questionnaires.models import Rules
+from tequio.questionnaires.queries import rules_of, with_least
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.web.counters import hash_text
@@ -49,17 +48,15 @@ def calls_for_proposals() -> QuerySet[Consultation]:
 def proposals() -> QuerySet[Any]:
     """Return the proposals of public consultations, each with its `standing` and the `weight` that orders it.
 
-    Supports too few to be told weigh the same, so that the order tells nothing of them either.
+    Supports that are told alike weigh the same, so that the order tells no more than their figures.
     """
     standing = Case(
         When(commitment__isnull=False, then=Value(Standing.COMMITTED.value)),
         When(contribution__answered_at__isnull=False, then=Value(Standing.ANSWERED.value)),
         default=Value(Standing.WAITING.value),
     )
-    ruled = Rules.objects.filter(jurisdiction=OuterRef("consultation__jurisdiction")).values("least")
-    least = Coalesce(Subquery(ruled), LEAST, output_field=IntegerField())
     few = When(supports__gt=0, supports__lt=F("ruled_least"), then=Value(1))
-    weight = Case(few, default=F("supports"), output_field=IntegerField())
+    weight = Case(few, default=F("supports") / F("ruled_least") * F("ruled_least"), output_field=IntegerField())
     found = Proposal.objects.filter(_PUBLIC).select_related(
         "consultation__jurisdiction",
         "contribution",
@@ -69,7 +66,7 @@ def proposals() -> QuerySet[Any]:
         "merged_with",
         "merged_into",
     )
-    return found.annotate(standing=standing, ruled_least=least).annotate(weight=weight)
+    return with_least(found, "consultation__jurisdiction").annotate(standing=standing, weight=weight)
 
 
 def answered_proposals() -> QuerySet[Any]:
@@ -114,6 +111,20 @@ def count_turnouts(calls: Sequence[Consultation]) -> dict[int, list[tuple[str, i
 def count_participants(consultation: Consultation) -> Heard:
     """Count who proposed and who supported; whoever supports several proposals, once."""
     return count_heard(Participant.objects.filter(consultation=consultation))
+
+
+def weigh_participants(consultation: Consultation) -> Balance:
+    """Return who was heard, in whole steps and rounded: else one more proposal would tell who its author is."""
+    least, people = rules_of(consultation.jurisdiction).least, Participant.objects.filter(consultation=consultation)
+    first = people.order_by("pk").values("pk")[: people.count() // least * least or 1]  # of one, nothing is told
+    heard, secret = count_heard(people.filter(pk__in=first)), hash_text(consultation.urn)
+    return balance_of(
+        heard,
+        consultation.jurisdiction,
+        consultation.population,
+        least=least,
+        tell=lambda cell, count: round_count(count, secret, cell, least),
+    )
 
 
 def support_keys(consultation: Consultation, supporter: Sequence[str]) -> list[str]:

@@ -18,8 +18,6 @@ from tequio.jobs import queries as jobs
 from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
-from tequio.people.queries import balance_of
-from tequio.questionnaires.queries import rules_of
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
@@ -44,11 +42,10 @@ def show_in_call(call: Consultation, actor: Actor, at: datetime) -> list[PagePar
     counted = queries.count_proposals(call)
     if not (call.is_public and (call.takes_proposals or counted["received"])):
         return []
-    heard, least = queries.count_participants(call), rules_of(call.jurisdiction).least
     told = {
         "counted": counted,
         "rows": [(one, say_support(one)) for one in queries.standing_proposals(call)[:_ON_PAGE]],
-        "balance": balance_of(heard, call.jurisdiction, call.population, least=least),
+        "balance": queries.weigh_participants(call),
     }
     way = [PagePart("consultations/proposals/_way.html", where="way")] if policies.can_propose(actor, call, at) else []
     return [*way, PagePart("consultations/proposals/_in_call.html", told)]

@@ -49,6 +49,7 @@ def test_a_second_answer_contests_the_first_and_the_same_one_counts_once(world, 
     assert queries.all_programmes().get().answered == 0
     client.post(CONFIRM, {"delivery": first.code, "outcome": "none"})
     assert queries.all_programmes().get().told == {"whole": 3, "disputed": 1}
+    assert queries.all_programmes().get().answered == 0  # four people
 
 
 def test_three_who_received_nothing_are_not_told(world, at, client):
