@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -12,7 +11,6 @@ from typing import Any
 
 import pytest
 import segno
-from django.apps import apps
 from django.core import mail
 from django.db import connection
 from django.test import Client
@@ -27,6 +25,7 @@ from tequio.gatherings.tests.worlds_forum import browser, forum, offer, register
 from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
+from tests.dumping import dump_database
 
 ANA = {"name": "  Ána  Núñez <b>", "email": "ANA@correo.example", "needs": "=Rampa", "sex": "women"}
 
@@ -48,10 +47,6 @@ def read_mail() -> dict[str, Any]:
 
 def standings(world: Any) -> list[str]:
     return list(world.seating.registrations.values_list("standing", flat=True))
-
-
-def dump_database() -> str:
-    return json.dumps([list(one._base_manager.values()) for one in apps.get_models()], default=str, ensure_ascii=False)
 
 
 def test_a_visitor_registers_gets_a_mail_and_cancels_with_its_link(world: Any, client: Client, at: datetime) -> None:
