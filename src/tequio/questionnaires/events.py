@@ -88,7 +88,7 @@ class QuestionnaireClosed(Fact):
 
 @dataclass(frozen=True, kw_only=True)
 class SurveyClosed(Fact):
-    """A questionnaire that people answer takes no more answers. How many they were is not said: they may be few."""
+    """A questionnaire takes no more answers, and too few people gave one for QuestionnaireClosed to count them."""
 
     name = "questionnaires.survey-closed"
     topic = Topic.PARTICIPATION

@@ -114,7 +114,7 @@ def close_questionnaire(*, questionnaire: Questionnaire, actor: Actor, at: datet
     questionnaire.save()
     sent = Response.objects.filter(version__questionnaire=questionnaire).only_submitted()
     place = questionnaire.jurisdiction.urn
-    if questionnaire.audience == Audience.ANYBODY or sent.filter(institution__isnull=True).exists():
+    if 0 < sent.filter(institution__isnull=True).count() < queries.rules_of(questionnaire.jurisdiction).least:
         record(SurveyClosed(tenant=place, subject=questionnaire.urn), actor=actor, at=at)
     else:
         record(QuestionnaireClosed(tenant=place, subject=questionnaire.urn, responses=sent.count()), actor=actor, at=at)

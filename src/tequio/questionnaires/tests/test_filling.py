@@ -295,6 +295,19 @@ def test_a_whole_response_that_lacks_something_leaves_nothing(world: SimpleNames
     assert (refused.value.field, Response.objects.count()) == ("often", 0)
 
 
+@pytest.mark.parametrize("people", [0, 5])
+def test_closing_a_survey_states_the_released_fact_unless_it_would_count_a_few(
+    world: SimpleNamespace, at: datetime, people: int
+) -> None:
+    version = open_survey(world, at)
+    for _person in range(people):
+        type_sheet(version, world, at, park="no")
+
+    actions.close_questionnaire(questionnaire=version.questionnaire, actor=world.coordination, at=at)
+
+    assert record.entries_of(version.questionnaire.urn)[0].type == "questionnaires.questionnaire-closed"
+
+
 def test_closing_a_survey_does_not_tell_how_few_answered(world: SimpleNamespace, at: datetime) -> None:
     version = open_survey(world, at)
     type_sheet(version, world, at, park="no")
