@@ -190,7 +190,8 @@ def _go_on(sitting: Sitting) -> HttpResponse:
         if lacking := sitting.list_lacking():
             return redirect(sitting.find_review(lacking[0][0]))
         actions.submit_response(origin=guards.name_origin(request, sitting.response), **sitting.by)
-        messages.success(request, _("Sent. It stays as it is from now on."))
+        said = _("Sent. It stays as it is from now on.")
+        messages.success(request, _("Thank you. Your answers were sent, and they count.") if sitting.token else said)
         return redirect(request.path)
     go = request.POST.get("step.go", "")
     if go in ("next", "back"):
