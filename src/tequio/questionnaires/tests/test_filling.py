@@ -160,6 +160,7 @@ def test_changing_the_language_loses_nothing(world: SimpleNamespace, at: datetim
 
     assert ("¿Qué falta?" in text, 'value="Árboles"' in text, Response.objects.get().language) == (True, True, "es")
     assert "Guardar y enviar" in text
+    assert "Se borran 2 años después" in text
 
 
 def test_an_officer_who_answers_as_a_person_is_named_nowhere(

@@ -135,6 +135,12 @@ def status_word(code: str) -> str:
     return str(WORDS.get(code, code))
 
 
+@register.filter
+def whole_years(days: int) -> int:
+    """Return how many years some days make; 0 where that is no whole number."""
+    return 0 if days % 365 else days // 365
+
+
 @register.filter(expects_localtime=True)
 def day(value: date | str | None) -> str:
     """Write a day (or what a file says of it: yyyy-mm-dd) as dd/mm/yyyy."""
