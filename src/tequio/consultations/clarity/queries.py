@@ -30,7 +30,7 @@ class Quarter:
     percent: int | None
 
 
-def all_surveys() -> QuerySet[Any]:
+def all_surveys() -> QuerySet[ClaritySurvey]:
     """Return every survey: each is public from its first day."""
     return with_least(ClaritySurvey.objects.select_related("jurisdiction", "institution__jurisdiction"))
 

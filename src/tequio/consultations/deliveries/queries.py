@@ -20,7 +20,7 @@ from tequio.web.counters import hash_text
 _MISREAD = str.maketrans("oil", "011")  # as Crockford's base32 reads them
 
 
-def all_programmes() -> QuerySet[Any]:
+def all_programmes() -> QuerySet[Programme]:
     """Return every programme: each is public from its first day."""
     return with_least(Programme.objects.select_related("jurisdiction", "institution__jurisdiction"))
 

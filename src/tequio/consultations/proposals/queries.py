@@ -66,7 +66,8 @@ def proposals() -> QuerySet[Any]:
         "merged_with",
         "merged_into",
     )
-    return with_least(found, "consultation__jurisdiction").annotate(standing=standing, weight=weight)
+    weighed: QuerySet[Any] = with_least(found, "consultation__jurisdiction").annotate(standing=standing, weight=weight)
+    return weighed
 
 
 def answered_proposals() -> QuerySet[Any]:
