@@ -9,7 +9,7 @@ from tequio.consultations.clarity.models import ClaritySurvey
 from tequio.consultations.clarity.vocab import NAMES, Quality
 from tequio.people.policies import can_act_in
 from tequio.web.lists import API, DATA, FILES, PAGE, Column, Filter, ForPrograms, Order, PublicList, Urn
-from tequio.web.ways import Way
+from tequio.web.ways import Link, Way
 
 
 def _indicator_column(quality: Quality) -> Column:
@@ -33,7 +33,13 @@ CLARITY_SURVEYS = PublicList(
     columns=(
         Column("survey", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
         Column("title", _("Document or site that readers rate")),
-        Column("institution", _("Institution"), value=lambda one: one.institution.name, where=PAGE | FILES),
+        Column(
+            "institution",
+            _("Institution"),
+            value=lambda one: one.institution.name,
+            cell=lambda one: Link(one.institution.name, one.institution.name_url),
+            where=PAGE | FILES,
+        ),
         Column("institution", _("Institution (urn)"), value=lambda one: one.institution.urn, where=API),
         Column("address", _("Where it is read"), where=DATA),
         Column("readers", _("Answers counted"), int),

@@ -10,7 +10,7 @@ from tequio.consultations.deliveries import queries
 from tequio.consultations.deliveries.vocab import Outcome
 from tequio.people.policies import can_act_in
 from tequio.web.lists import API, DATA, FILES, PAGE, Column, ForPrograms, Order, PublicList, Urn
-from tequio.web.ways import Way
+from tequio.web.ways import Link, Way
 
 
 def _outcome_column(outcome: Outcome) -> Column:
@@ -36,7 +36,13 @@ PROGRAMMES = PublicList(
     columns=(
         Column("programme", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
         Column("title", _("Programme and round")),
-        Column("institution", _("Institution"), value=lambda one: one.institution.name, where=PAGE | FILES),
+        Column(
+            "institution",
+            _("Institution"),
+            value=lambda one: one.institution.name,
+            cell=lambda one: Link(one.institution.name, one.institution.name_url),
+            where=PAGE | FILES,
+        ),
         Column("institution", _("Institution (urn)"), value=lambda one: one.institution.urn, where=API),
         Column("support", _("What each person should have received"), where=DATA),
         Column("deliveries", _("Deliveries stated"), int, lambda one: one.deliveries_stated),

@@ -38,7 +38,6 @@ def show_ranking(request: Request, public_id: str, slug: str) -> HttpResponse:
         request,
         "consultations/priorities/ranking.html",
         ranking=ranking,
-        description=ranking.purpose,
         rows=[(one, proposals.get(one.topic.proposal.urn) if one.topic.proposal else None) for one in standings],
         winners=[one for one in standings if one.place == 1],
         bars=make_bars((f"{one.place}. {one.topic}", one.points) for one in standings if one.place),

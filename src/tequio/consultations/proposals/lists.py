@@ -53,6 +53,10 @@ def _show_consultation(proposal: Proposal) -> Link:
     return Link(proposal.consultation.title, proposal.consultation.get_absolute_url())
 
 
+def _link_organisation(proposal: Proposal) -> Link | str:
+    return Link(proposal.organisation.name, proposal.organisation.name_url) if proposal.organisation else ""
+
+
 PROPOSALS = PublicList(
     name="proposals",
     route="propuestas",
@@ -121,9 +125,7 @@ PROJECTS = replace(
     empty=_("The projects that the core brings to the secretariat in a consultation will be here, with their answers."),
     rows=lambda: queries.shown_proposals().filter(origin=Origin.CORE),
     columns=[
-        Column("author", _("Organisation"), value=lambda one: getattr(one.organisation, "name", ""), where=PAGE)
-        if one.name == "origin"
-        else one
+        Column("author", _("Organisation"), cell=_link_organisation, where=PAGE) if one.name == "origin" else one
         for one in PROPOSALS.columns
     ],
     filters=PROPOSALS.filters[:1],

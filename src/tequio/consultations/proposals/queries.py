@@ -60,7 +60,7 @@ def proposals() -> QuerySet[Any]:
     found = Proposal.objects.filter(_PUBLIC).select_related(
         "consultation__jurisdiction",
         "contribution",
-        "organisation",
+        "organisation__jurisdiction",
         "gathering__jurisdiction",
         "commitment__plan__jurisdiction",
         "merged_with",

@@ -112,7 +112,7 @@ def _tell_call(call: Consultation, at: datetime) -> dict[str, Any]:
     """Return what its page and its report both say."""
     today = call.jurisdiction.day_of(at)
     stage = call.stage_on(today)
-    told = {"call": call, "description": call.purpose, "stage": stage, "days_left": (call.closes_on - today).days}
+    told = {"call": call, "stage": stage, "days_left": (call.closes_on - today).days}
     if not call.is_public:
         return told
     (turnout,), sums = queries.count_turnouts([call]), queries.read_public_sums(call)

@@ -123,13 +123,9 @@ def choose_parts(*, jurisdiction: Jurisdiction, used: Iterable[str], actor: Acto
     changed = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
     require(policies.can_change_jurisdiction(actor, changed))
     chosen, known = set(used), {one.code: one for one in every_part()}
-    for one in known.values():
-        if one.needs and one.code in chosen and one.needs not in chosen:
-            raise Refused(
-                "used",
-                _("“%(part)s” needs “%(other)s”: switch both on, or both off.")
-                % {"part": one.name, "other": known[one.needs].name},
-            )
+    if lacking := [one for one in known.values() if one.needs and one.code in chosen and one.needs not in chosen]:
+        said = _("“%(part)s” needs “%(other)s”: switch both on, or both off.")
+        raise Refused("used", " ".join(said % {"part": one.name, "other": known[one.needs].name} for one in lacking))
     changed.unused_parts = sorted(known.keys() - chosen)
     if not has_changes(changed):
         return changed
