@@ -18,6 +18,7 @@ from django.db import close_old_connections, connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from hypothesis import HealthCheck
+from ninja.openapi.schema import OpenAPISchema
 
 from tequio.config.api import root
 from tequio.config.wsgi import application
@@ -74,6 +75,21 @@ def test_the_schema_is_the_frozen_one() -> None:
         SNAPSHOT.write_text(said, encoding="utf-8")
 
     assert said == SNAPSHOT.read_text(encoding="utf-8")
+
+
+def test_no_two_kinds_of_answers_share_a_name(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The later one would silently stand for both."""
+    named: dict[str, set[str]] = {}
+
+    def note(_schema: OpenAPISchema, definitions: dict[str, Any]) -> None:
+        for name, one in definitions.items():
+            named.setdefault(name, set()).add(json.dumps(one, sort_keys=True, default=str))
+
+    monkeypatch.setattr(OpenAPISchema, "add_schema_definitions", note)
+    root.get_openapi_schema()
+
+    assert len(named) > 50
+    assert [name for name, meanings in named.items() if len(meanings) > 1] == []
 
 
 def test_every_operation_declares_what_it_refuses() -> None:

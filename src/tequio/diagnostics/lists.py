@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.diagnostics import policies, queries, vocab
 from tequio.diagnostics.models import Diagnosis, Recommendation
-from tequio.diagnostics.vocab import State, Uptake
+from tequio.diagnostics.vocab import DiagnosisState, Uptake
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Link, Way
 
@@ -47,7 +47,7 @@ DIAGNOSES = PublicList(
         Column("scope", _("What it studies, and where"), where=DATA),
         Column("starts_on", _("First day of the period that is studied"), date, where=DATA),
         Column("ends_on", _("Last day of the period that is studied"), date, where=DATA),
-        Column("state", _("How it stands"), State),
+        Column("state", _("How it stands"), DiagnosisState),
         Column("closes_on", _("Last day to answer"), date),
         Column("progress", _("Institutions that answered"), cell=_say_progress, where=PAGE),
         Column("asked", _("Institutions asked"), int, lambda one: queries.count_progress(one).asked, where=DATA),
@@ -75,7 +75,9 @@ DIAGNOSES = PublicList(
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("title", "scope"),
-    filters=(Filter("state", _("How it stands"), [one for one in State.choices if one[0] != State.DRAFT]),),
+    filters=(
+        Filter("state", _("How it stands"), [one for one in DiagnosisState.choices if one[0] != DiagnosisState.DRAFT]),
+    ),
     orders=(Order(_("The newest first"), ("-ends_on", "title")), Order(_("By title"), ("title",), "title")),
     beside=(Way(_("Recommendations"), "diagnostics:recommendations"),),
     buttons=(Way(_("Begin a diagnosis"), "diagnostics:draft", policies.can_keep_diagnoses),),

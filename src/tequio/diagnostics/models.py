@@ -6,7 +6,7 @@ from django.db import models
 from django.urls import reverse
 from django.utils.text import slugify
 
-from tequio.diagnostics.vocab import BADGES, LONGEST_LINE, REMINDER_DAYS, NoteKind, Order, State, Uptake
+from tequio.diagnostics.vocab import BADGES, LONGEST_LINE, REMINDER_DAYS, DiagnosisState, NoteKind, Order, Uptake
 from tequio.kit import ids
 from tequio.people.models import Institution, Jurisdiction
 from tequio.questionnaires.models import Questionnaire, Response
@@ -38,7 +38,7 @@ class Diagnosis(models.Model):
     topic_names = models.JSONField(default=dict, blank=True)
     # Its tables as they stood when it was published: they outlive the answers.
     figures = models.JSONField(default=list, blank=True)
-    state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
+    state = models.CharField(max_length=10, choices=DiagnosisState.choices, default=DiagnosisState.DRAFT)
     # Why it was last corrected: public.
     reason = models.TextField(blank=True)
     # Counts the changes of its own words, so that nobody undoes one without seeing it.
@@ -67,11 +67,11 @@ class Diagnosis(models.Model):
 
     @property
     def is_public(self) -> bool:
-        return self.state != State.DRAFT
+        return self.state != DiagnosisState.DRAFT
 
     @property
     def is_published(self) -> bool:
-        return self.state == State.PUBLISHED
+        return self.state == DiagnosisState.PUBLISHED
 
 
 class Area(models.Model):

@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.diagnostics import queries
 from tequio.diagnostics.models import Area, Diagnosis, Recipient
-from tequio.diagnostics.vocab import State
+from tequio.diagnostics.vocab import DiagnosisState
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
@@ -90,7 +90,7 @@ def is_asking(area: Area, at: datetime) -> Decision:
 
 def takes_answers(diagnosis: Diagnosis, at: datetime) -> Decision:
     """Tell whether a diagnosis is within its time to answer, and if not, why."""
-    if diagnosis.state == State.DRAFT:
+    if diagnosis.state == DiagnosisState.DRAFT:
         return no(_("The diagnosis has not been opened yet."))
     if diagnosis.is_published:
         return no(_IS_OVER)

@@ -7,7 +7,7 @@ from contextlib import suppress
 
 from tequio.diagnostics import actions
 from tequio.diagnostics.models import Area
-from tequio.diagnostics.vocab import State
+from tequio.diagnostics.vocab import DiagnosisState
 from tequio.jobs.actions import job
 from tequio.jobs.queries import Appointment
 from tequio.jobs.vocab import daily
@@ -21,7 +21,7 @@ from tequio.kit.policy import Denied
 def remind_institutions() -> None:
     """Remind who has not answered a diagnosis, on the working days of its place."""
     at = now()
-    areas = Area.objects.filter(diagnosis__state=State.ASKING, diagnosis__reminder_days__gt=0)
+    areas = Area.objects.filter(diagnosis__state=DiagnosisState.ASKING, diagnosis__reminder_days__gt=0)
     for area in areas.exclude(activated_on=None).select_related("diagnosis__jurisdiction"):
         place = area.diagnosis.jurisdiction
         if place.is_working_day(place.day_of(at)) and leads_on(area.get_absolute_url()):

@@ -9,7 +9,7 @@ from django.utils.translation import pgettext_lazy
 from tequio.questionnaires.vocab import CHOICES, TEXTS, Kind
 
 
-class State(models.TextChoices):
+class DiagnosisState(models.TextChoices):
     """How far a diagnosis is. While it asks, everybody sees who has answered; what it found waits for the end."""
 
     DRAFT = "draft", _("Draft")

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.consultations.models import Consultation
 from tequio.consultations.proposals import queries
 from tequio.consultations.proposals.models import Proposal
-from tequio.consultations.proposals.vocab import Origin, Standing
+from tequio.consultations.proposals.vocab import Origin, ProposalStanding
 from tequio.contributions.vocab import RULING_WORDS, Kind, Ruling
 from tequio.kit.clock import now
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
@@ -44,9 +44,9 @@ def say_support(proposal: Proposal) -> Any:
 def _show_standing(proposal: Any) -> list[Any]:
     if not proposal.words.is_answered:
         is_late = proposal.words.is_overdue(proposal.consultation.jurisdiction.day_of(now()))
-        return [Badge(_("Late answer"), "late") if is_late else Badge(Standing.WAITING.label, "draft")]
+        return [Badge(_("Late answer"), "late") if is_late else Badge(ProposalStanding.WAITING.label, "draft")]
     ruled = RULING_WORDS[Kind.PROPOSAL][Ruling(_read_ruling("ruling", proposal) or Ruling.ANSWERED)]
-    return [ruled, Badge(Standing.COMMITTED.label, "done") if proposal.commitment_id else None]
+    return [ruled, Badge(ProposalStanding.COMMITTED.label, "done") if proposal.commitment_id else None]
 
 
 def _show_consultation(proposal: Proposal) -> Link:
@@ -87,7 +87,7 @@ PROPOSALS = PublicList(
             PAGE | FILES,
         ),
         Column("merged_with", _("Merged with (urn)"), str | None, partial(_read_urn, "merged_with"), where=DATA),
-        Column("standing", _("Answer"), Standing, cell=_show_standing),
+        Column("standing", _("Answer"), ProposalStanding, cell=_show_standing),
         Column("answer_by", _("Last day to answer in time"), date | None, lambda one: one.words.due_on, where=DATA),
         Column("ruling", _("What is decided"), Ruling | str, partial(_read_ruling, "ruling"), where=DATA),
         Column("answer", _("The answer and its reasons"), str, partial(_read_ruling, "text"), where=DATA),
@@ -97,7 +97,7 @@ PROPOSALS = PublicList(
     url=lambda one: one.get_absolute_url(),
     searched=("contribution__text", "organisation__name"),
     filters=(
-        Filter("standing", _("Answer"), Standing.choices),
+        Filter("standing", _("Answer"), ProposalStanding.choices),
         Filter("origin", _("Where it comes from"), Origin.choices),
     ),
     orders=(

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from tequio.consultations import vocab
 from tequio.consultations.models import Consultation
 from tequio.consultations.proposals.models import Participant, Proposal, Support
-from tequio.consultations.proposals.vocab import KEY_DAYS, MOST_ALIKE, Origin, Standing
+from tequio.consultations.proposals.vocab import KEY_DAYS, MOST_ALIKE, Origin, ProposalStanding
 from tequio.consultations.queries import Unanswered, public_consultations
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import Answer, Contribution
@@ -51,9 +51,9 @@ def proposals() -> QuerySet[Any]:
     Supports that are told alike weigh the same, so that the order tells no more than their figures.
     """
     standing = Case(
-        When(commitment__isnull=False, then=Value(Standing.COMMITTED.value)),
-        When(contribution__answered_at__isnull=False, then=Value(Standing.ANSWERED.value)),
-        default=Value(Standing.WAITING.value),
+        When(commitment__isnull=False, then=Value(ProposalStanding.COMMITTED.value)),
+        When(contribution__answered_at__isnull=False, then=Value(ProposalStanding.ANSWERED.value)),
+        default=Value(ProposalStanding.WAITING.value),
     )
     few = When(supports__gt=0, supports__lt=F("ruled_least"), then=Value(1))
     weight = Case(few, default=F("supports") / F("ruled_least") * F("ruled_least"), output_field=IntegerField())

@@ -27,7 +27,7 @@ CHANNELS = {
 }
 
 
-class Standing(models.TextChoices):
+class ProposalStanding(models.TextChoices):
     """How far a proposal has come."""
 
     WAITING = "waiting", _("Without an answer")

@@ -14,7 +14,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.diagnostics import events, policies, queries
 from tequio.diagnostics.actions._stating import _lock_diagnosis, _name_subject, _state_change, _take_words
 from tequio.diagnostics.models import Diagnosis, Recipient
-from tequio.diagnostics.vocab import REASON_KINDS, TOPIC_KINDS, State
+from tequio.diagnostics.vocab import REASON_KINDS, TOPIC_KINDS, DiagnosisState
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
@@ -111,7 +111,7 @@ def open_diagnosis(*, diagnosis: Diagnosis, actor: Actor, at: datetime) -> Diagn
     questionnaires.change_questionnaire(questionnaire=form, values=_PRIVATE_FORM, actor=actor, at=at)
     if draft := version_in_draft(form):
         questionnaires.publish_version(version=draft, actor=actor, at=at)
-    diagnosis.state = State.ASKING
+    diagnosis.state = DiagnosisState.ASKING
     diagnosis.save()
     asked, text = Recipient.objects.filter(area__diagnosis=diagnosis).count(), queries.write_text(diagnosis)[1]
     record(events.DiagnosisOpened(**_name_subject(diagnosis), recipients=asked, text=text), actor=actor, at=at)
@@ -134,7 +134,7 @@ def publish_diagnosis(*, diagnosis: Diagnosis, actor: Actor, at: datetime) -> Di
         raise Refused(None, _("No institution has answered yet."))
     if any(one.name is None for one in queries.list_wordings(diagnosis)):
         raise Refused(None, _("Some topics have not been read yet: group them first."))
-    diagnosis.figures, diagnosis.state = queries.count_figures(whole), State.PUBLISHED
+    diagnosis.figures, diagnosis.state = queries.count_figures(whole), DiagnosisState.PUBLISHED
     diagnosis.save()
     Recipient.objects.filter(area__diagnosis=diagnosis).update(email="")
     if diagnosis.questionnaire.is_open:

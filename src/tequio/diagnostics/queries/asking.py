@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.diagnostics.models import Area, Diagnosis, Recipient
-from tequio.diagnostics.vocab import State
+from tequio.diagnostics.vocab import DiagnosisState
 from tequio.kit.actor import Actor
 from tequio.kit.duty import Duty
 from tequio.kit.text import fold
@@ -32,7 +32,7 @@ def areas_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Area]:
     """Return the areas of the diagnoses of a place that an actor may know of."""
     found = Area.objects.filter(diagnosis__jurisdiction=jurisdiction)
     found = found.select_related("diagnosis__jurisdiction", "diagnosis__questionnaire", "comptroller")
-    return found if coordinates(actor, jurisdiction) else found.exclude(diagnosis__state=State.DRAFT)
+    return found if coordinates(actor, jurisdiction) else found.exclude(diagnosis__state=DiagnosisState.DRAFT)
 
 
 def recipients() -> QuerySet[Recipient]:
@@ -103,7 +103,7 @@ def _make_signer(recipient: Recipient) -> signing.Signer:
 def list_duties(officer: Officer, at: datetime) -> list[Duty]:
     """Say what an office owes the diagnoses that ask: to activate, to answer, to follow up, to publish. One query."""
     own, waits = institution_and_merged(officer.institution_id), Q(recipients__answered_on=None)
-    areas = Area.objects.filter(diagnosis__state=State.ASKING).annotate(
+    areas = Area.objects.filter(diagnosis__state=DiagnosisState.ASKING).annotate(
         waiting=Count("recipients", filter=waits),
         owed=Min("recipients__public_id", filter=waits & Q(recipients__institution__in=own)),
     )

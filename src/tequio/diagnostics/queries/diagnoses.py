@@ -9,7 +9,7 @@ from django.db.models import Count, Prefetch, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.diagnostics.models import Area, Diagnosis, Recommendation
-from tequio.diagnostics.vocab import State
+from tequio.diagnostics.vocab import DiagnosisState
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.finding import Document, Source
@@ -39,7 +39,7 @@ def diagnoses() -> QuerySet[Diagnosis]:
 
 def public_diagnoses() -> QuerySet[Diagnosis]:
     """Return those that ask or were published."""
-    return diagnoses().exclude(state=State.DRAFT)
+    return diagnoses().exclude(state=DiagnosisState.DRAFT)
 
 
 def diagnoses_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Diagnosis]:
@@ -49,7 +49,7 @@ def diagnoses_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Diagnosi
 
 def published_recommendations() -> QuerySet[Recommendation]:
     """Return what published diagnoses recommend."""
-    found = Recommendation.objects.filter(diagnosis__state=State.PUBLISHED)
+    found = Recommendation.objects.filter(diagnosis__state=DiagnosisState.PUBLISHED)
     return found.select_related("diagnosis__jurisdiction", *_ADDRESSEE)
 
 
@@ -105,14 +105,16 @@ def findable_diagnoses() -> Source:
         kinds={"diagnosis": (_("Diagnoses"), 6)},
         read=_read_diagnoses,
         under=lambda subject: iter([subject] if parse(subject).kind == "diagnosis" else []),
-        every=lambda: (one.urn for one in Diagnosis.objects.exclude(state=State.DRAFT).order_by("pk").iterator()),
+        every=lambda: (
+            one.urn for one in Diagnosis.objects.exclude(state=DiagnosisState.DRAFT).order_by("pk").iterator()
+        ),
     )
 
 
 def _diagnoses_by_urn(urns: Iterable[str]) -> QuerySet[Diagnosis]:
     prefix = record.urn("diagnosis", "")
     found = Diagnosis.objects.filter(public_id__in=[one.removeprefix(prefix) for one in urns if one.startswith(prefix)])
-    return found.exclude(state=State.DRAFT).select_related("jurisdiction")
+    return found.exclude(state=DiagnosisState.DRAFT).select_related("jurisdiction")
 
 
 def _read_diagnoses(urns: Iterable[str]) -> Iterator[Document]:
