@@ -86,7 +86,7 @@ def test_no_two_kinds_of_answers_share_a_name(monkeypatch: pytest.MonkeyPatch) -
             named.setdefault(name, set()).add(json.dumps(one, sort_keys=True, default=str))
 
     monkeypatch.setattr(OpenAPISchema, "add_schema_definitions", note)
-    root.get_openapi_schema()
+    OpenAPISchema(root, "/api/v1/")  # made anew: the site remembers its own
 
     assert len(named) > 50
     assert [name for name, meanings in named.items() if len(meanings) > 1] == []
