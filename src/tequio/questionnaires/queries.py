@@ -54,7 +54,8 @@ def rules_of(jurisdiction: Jurisdiction) -> Rules:
 def with_least(found: QuerySet[Any], place: str = "jurisdiction") -> QuerySet[Any]:
     """Add to some rows, as `ruled_least`, the smallest count of people that their place tells; no further query."""
     ruled = Rules.objects.filter(jurisdiction=OuterRef(place)).values("least")
-    return found.annotate(ruled_least=Coalesce(Subquery(ruled), LEAST, output_field=IntegerField()))
+    told: QuerySet[Any] = found.annotate(ruled_least=Coalesce(Subquery(ruled), LEAST, output_field=IntegerField()))
+    return told
 
 
 def questionnaires_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Questionnaire]:

@@ -24,6 +24,9 @@ def _read_urn(name: str, proposal: Proposal) -> str | None:
     return found.urn if found else None
 
 
+_RULINGS = _("The code of the decision, as in the file of contributions; empty while it waits")
+
+
 def _read_ruling(name: str, proposal: Proposal) -> str:
     return getattr(queries.answer_of(proposal), name, "")
 
@@ -89,7 +92,7 @@ PROPOSALS = PublicList(
         Column("merged_with", _("Merged with (urn)"), str | None, partial(_read_urn, "merged_with"), where=DATA),
         Column("standing", _("Answer"), ProposalStanding, cell=_show_standing),
         Column("answer_by", _("Last day to answer in time"), date | None, lambda one: one.words.due_on, where=DATA),
-        Column("ruling", _("What is decided"), Ruling | str, partial(_read_ruling, "ruling"), where=DATA),
+        Column("ruling", _("What is decided"), str, partial(_read_ruling, "ruling"), meaning=_RULINGS, where=DATA),
         Column("answer", _("The answer and its reasons"), str, partial(_read_ruling, "text"), where=DATA),
         Column("commitment", _("Commitment it became (urn)"), str | None, partial(_read_urn, "commitment"), where=DATA),
         Column("contribution", _("Contribution (urn)"), Urn, partial(_read_urn, "contribution"), where=API),

@@ -119,7 +119,7 @@ def _list_area_duties(area: Any, officer: Officer, at: datetime) -> Iterator[Dut
 
     def owe(verb: str, what: str, url: str, step: str, *, has_end: bool = True) -> Duty:
         due = diagnosis.closes_on if has_end else None
-        return Duty(f"{diagnosis.urn}#{verb}", "diagnosis", what, url, due, about=diagnosis.title, step=step)
+        return Duty(f"{diagnosis.urn}#{verb}", str(_("Diagnoses")), what, url, due, about=diagnosis.title, step=step)
 
     if place.day_of(at) > diagnosis.closes_on:
         if coordinates(officer, place):
