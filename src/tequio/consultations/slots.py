@@ -34,7 +34,15 @@ PART = Part(
     "consultations",
     CONSULTATIONS.title,
     _("Ask everybody, publish what came of it, and rank what to do first."),
-    (CONSULTATIONS.route, "propuestas", "proyectos-del-nucleo", "comites", "prioridades"),
+    (
+        CONSULTATIONS.route,
+        "propuestas",
+        "proyectos-del-nucleo",
+        "comites",
+        "prioridades",
+        "tasas-de-respuesta",
+        "sin-respuesta",
+    ),
     lambda place: place.consultations.exists() or place.rankings.exists(),
     needs="questionnaires",
 )

@@ -22,6 +22,7 @@ from tequio.consultations.selection.models import Committee
 from tequio.consultations.selection.vocab import BEST_MARK
 from tequio.contributions import queries as contributions
 from tequio.kit.clock import now
+from tequio.kit.part import leads_on
 from tequio.kit.policy import require
 from tequio.kit.share import whole_percent
 from tequio.people.queries import Officer, Request
@@ -164,6 +165,8 @@ def _draw_dossier(
 def _take_dossier(request: Request, committee: Committee, proposal: Proposal, token: str) -> HttpResponse:
     require(policies.can_file_dossier(request.actor, committee, proposal, token))
     url = reverse("consultations:dossier", args=[committee.consultation.jurisdiction.slug, proposal.public_id])
+    if not leads_on(url):
+        url = reverse("contributions:follow_up", args=[token])
     return answer_form(
         request,
         forms.DossierForm(posted(request), committee=committee, said=dict(queries.read_dossier(committee, proposal))),
