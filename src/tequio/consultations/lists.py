@@ -15,6 +15,7 @@ from tequio.consultations.models import Consultation
 from tequio.consultations.queries import Turnout, Unanswered
 from tequio.consultations.vocab import BADGES, Mechanism, State
 from tequio.kit import clock, dataset
+from tequio.kit.part import leads_on
 from tequio.kit.share import whole_percent
 from tequio.kit.text import matches_search
 from tequio.people.models import Jurisdiction
@@ -174,7 +175,7 @@ UNANSWERED = PublicList(
         Column("since", _("Waiting since"), date),
         Column("url", _("Page"), Address, where=FILES),
     ),
-    url=attrgetter("url"),
+    url=lambda one: one.url if leads_on(one.url) else "",
     above=(_TO_CALLS,),
     beside=(_TO_TURNOUT,),
 )

@@ -42,8 +42,12 @@ PART = Part(
         "prioridades",
         "tasas-de-respuesta",
         "sin-respuesta",
+        "encuestas-de-lenguaje",
+        "entregas",
     ),
-    lambda place: place.consultations.exists() or place.rankings.exists(),
+    lambda place: any(
+        rows.exists() for rows in (place.consultations, place.rankings, place.clarity_surveys, place.programmes)
+    ),
     needs="questionnaires",
 )
 ABILITY = Ability(_("Call consultations, and publish their results"), policies.can_keep_consultations, PART.code)

@@ -12,7 +12,6 @@ from django.utils.translation import gettext as _
 
 from tequio.consultations.models import Consultation
 from tequio.contributions.models import Contribution, thread_url
-from tequio.kit.part import keep_used
 from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
 from tequio.record import queries as record
@@ -44,7 +43,7 @@ def list_unanswered(place: Jurisdiction, at: datetime, call: Consultation | None
     told = {one.thing for one in found}
     found += [one for one in _find_comments(place, call) if one.thing not in told]
     found += _find_silent_calls(place, place.day_of(at), call)
-    return sorted(keep_used(found), key=lambda one: (one.since, one.title))
+    return sorted(found, key=lambda one: (one.since, one.title))
 
 
 def _find_silent_calls(place: Jurisdiction, today: date, call: Consultation | None) -> Iterator[Unanswered]:
@@ -62,7 +61,7 @@ def _find_comments(place: Jurisdiction, call: Consultation | None) -> Iterator[U
     rows = list(named.annotate(Count("pk"), Min("submitted_at")))
     public = record.resolve(row[0] for row in rows) if rows else {}
     for thing, purpose, subject, count, oldest in rows:
-        if thing in public and public[thing].url:
+        if thing in public:
             url = thread_url(place, thing, purpose=purpose)
             yield Unanswered(
                 _("Comments without an answer"), public[thing].title, url, place.day_of(oldest), subject, count, thing

@@ -66,7 +66,8 @@ def offer_dossier(contribution: Contribution, token: str) -> list[Link]:
     proposal = proposals.proposal_of(contribution)
     committee = queries.committee_of(proposal.consultation) if proposal else None
     if proposal and committee and policies.can_file_dossier(Visitor(), committee, proposal, token):
-        return [Link(_("Document it for the committee"), reverse("consultations:write_own_dossier", args=[token]))]
+        url = reverse("consultations:write_own_dossier", args=[committee.consultation.jurisdiction.slug, token])
+        return [Link(_("Document it for the committee"), url)]
     return []
 
 

@@ -10,7 +10,11 @@ from tequio.kit.ids import PUBLIC_ID
 _PLACE, _ID = r"^(?P<jurisdiction>[-\w]+)", rf"(?P<public_id>{PUBLIC_ID})"
 
 urlpatterns: list[URLPattern] = [
-    path("aportes/<str:token>/expediente/", views.write_own_dossier, name="write_own_dossier"),
+    path(
+        "<slug:jurisdiction>/propuestas/enlace/<str:token>/expediente/",
+        views.write_own_dossier,
+        name="write_own_dossier",
+    ),
     re_path(rf"{_PLACE}/consultas/{_ID}/comite/$", views.seat_committee, name="seat_committee"),
     re_path(rf"{_PLACE}/comites/{_ID}/$", views.show_committee, name="committee"),
     re_path(rf"{_PLACE}/comites/{_ID}\.json$", views.download_committee, name="committee_text"),

@@ -68,7 +68,7 @@ def test_criteria_are_read_as_they_were_written() -> None:
 
 
 def test_the_author_documents_with_the_private_link_alone(sitting: Any, world: Any, client_of: Any) -> None:
-    url, client = reverse("consultations:write_own_dossier", args=[sitting.token]), client_of(None)
+    url, client = reverse("consultations:write_own_dossier", args=["nl", sitting.token]), client_of(None)
     assert url in client.get(reverse("contributions:follow_up", args=[sitting.token])).text
     typed = {"seen": client.get(url).context["form"]["seen"].value(), "c1": "Para toda la colonia."}
     assert client.post(url, typed).status_code == 422
