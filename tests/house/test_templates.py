@@ -23,6 +23,11 @@ REFUSED = {
     ),
     "runs rows into each other, without a space": re.compile(r"\{%\s*for\b[^%]*%\}[·,;][^\n]*\{%\s*endfor"),
     "writes a time with microseconds, not by `instant`": re.compile(r"""<time\b[^>]*\|date:["']c["']"""),
+    # 1234 is printed as 1,234, which no view and no browser reads back.
+    "prints a number for a machine without `stringformat`": re.compile(
+        r'\b(?:value|min|max|maxlength|start|id|for|href)="[^"]*'
+        r"\{\{ [\w.]*(?:\bpk|number|count|index|rank|longest|length) \}\}"
+    ),
     "loads what every page has": re.compile(r"\{%\s*load\s+(?:tequio|partials)\b"),
 }
 POSTED = re.compile(r'<form\b[^>]*method="post".*?</form>', re.DOTALL)
@@ -87,6 +92,7 @@ def test_every_form_has_the_name_by_which_it_is_done_once() -> None:
         ("<script>go()</script>", "has an inline script"),
         ('<img src="https://example.org/x.png">', "asks a third party"),
         ("<time datetime=\"{{ at|date:'c' }}\">", "writes a time with microseconds, not by `instant`"),
+        ('<button value="{{ one.pk }}">', "prints a number for a machine without `stringformat`"),
         ("{% widthratio a b 100 %}", "does arithmetic"),
         ("{% for a in b %}· {{ a }}{% endfor %}", "runs rows into each other, without a space"),
         (

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from datetime import timedelta
 
 import pytest
@@ -13,6 +14,7 @@ from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied, Refused
 from tequio.questionnaires.keeping import actions as keeping
+from tequio.questionnaires.models import Answer
 from tequio.questionnaires.results.queries import results_of
 
 
@@ -46,6 +48,17 @@ def test_a_mention_is_a_person_and_a_merged_duplicate_is_none(world, call, at, b
     keeping.merge_responses(kept=kept, others=[twice], actor=world.coordination, at=at)
 
     assert count_exactly(world, call) == {"Más agua": 2, "Agua": 1, "Cultura": 1, "Transporte": 0}
+
+
+def test_the_thousandth_answer_is_sorted_like_the_first(world, call, at, client_of, that_day):
+    worlds.answer(world, call, at, text="Agua")
+    Answer.objects.filter(pk=queries.open_answers(call).get().pk).update(id=1_234_567)
+    client, url = client_of(world.coordination), call.address("code")
+
+    shown = re.findall(r'name="answer" value="([^"]*)"', client.get(url).text)
+    client.post(url, {"answer": shown, "new-1234567": "Agua"})
+
+    assert count_exactly(world, call) == {"Agua": 1}
 
 
 def test_two_who_sort_the_same_page_undo_nothing_of_each_other(world, call, at, by, client_of, that_day):

@@ -283,7 +283,9 @@ def test_an_account_follows_with_a_button_and_its_data_say_so(world, client_of: 
     morning_round(at)
 
     assert smtp.mails[-1]["To"] == world.citizen.user.email
-    browser.post(reverse("notices:mine"), {"stop": str(Follow.objects.get().pk)})
+    Follow.objects.update(id=1_234_567)
+    [button] = re.findall(r'name="stop" value="([^"]*)"', browser.get(reverse("notices:mine")).text)
+    browser.post(reverse("notices:mine"), {"stop": button})
     assert not Follow.objects.exists()
 
 
