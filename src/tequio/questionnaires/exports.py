@@ -127,6 +127,15 @@ def read_records(
             tell(min(start + step, len(keys)))
 
 
+def records(responses: Iterable[Response], named: Sequence[Column]) -> list[Record]:
+    """Return the rows of a few responses at once, whichever versions they answer."""
+    given = list(responses)
+    asked = Question.objects.filter(version__in={one.version_id for one in given})
+    found = Response.objects.filter(pk__in=[one.pk for one in given])
+    rows = {row["response"]: row for row in read_records(found, asked, [Column("response", "urn", ""), *named])}
+    return [{one.name: rows[response.urn][one.name] for one in named} for response in given]
+
+
 def _describe_responses(batch: QuerySet[Response], wanted: Record) -> Iterator[tuple[int, Record]]:
     said = ("public_id", "version__number", "institution__name", "institution__public_id", "submitted_at", "sha256")
     for key, own, number, institution, its, at, sha256, *more in batch.values_list("pk", *said, *_MORE):

@@ -24,6 +24,7 @@ from django.utils import translation
 log = logging.getLogger("tequio.web")
 
 KEPT_SECONDS, FAILED_SECONDS, MOST_FILES = 900, 30, 20
+MATRICES = "matrices"  # the shelf of whoever names none
 Writer = Callable[[IO[bytes], Callable[[int], None]], None]  # is given a file, and whom to tell how many rows it has
 
 
@@ -31,9 +32,9 @@ Writer = Callable[[IO[bytes], Callable[[int], None]], None]  # is given a file, 
 class Copy:
     """A file, whether it exists or not. Those on one shelf share their mark."""
 
-    shelf: str
     taken_back: str
     name: str
+    shelf: str = MATRICES
 
     def find_path(self, ending: str) -> Path:
         """Return where the file stands, or what is kept beside it."""
@@ -65,7 +66,7 @@ class Copy:
         return _is_young(self.find_path("failed"), FAILED_SECONDS)
 
 
-def take_turn(shelf: str, *, is_office: bool) -> IO[bytes] | None:
+def take_turn(shelf: str = MATRICES, *, is_office: bool) -> IO[bytes] | None:
     """Take the turn to write, which ends when it is closed; None while somebody else has it."""
     find_shelf(shelf).mkdir(parents=True, exist_ok=True)
     turn = (find_shelf(shelf) / ("offices.lock" if is_office else "visitors.lock")).open("wb")
@@ -82,7 +83,7 @@ def begin_copy(copy: Copy, write: Writer, turn: IO[bytes]) -> None:
         count.close()
         turn.close()
         return
-    sweep_copies(copy.shelf, copy.taken_back)
+    sweep_copies(copy.taken_back, copy.shelf)
     Thread(target=_write_copy, args=(copy, write, turn, count, translation.get_language()), daemon=True).start()
 
 
@@ -106,7 +107,7 @@ def _write_copy(copy: Copy, write: Writer, turn: IO[bytes], count: IO[bytes], la
             copy.find_path("count").unlink(missing_ok=True)
 
 
-def sweep_copies(shelf: str, taken_back: str) -> None:
+def sweep_copies(taken_back: str, shelf: str = MATRICES) -> None:
     """Delete what nobody gets any more, even while it is being written, and the oldest of too many."""
     whole = []
     for path in find_shelf(shelf).glob("*-*"):

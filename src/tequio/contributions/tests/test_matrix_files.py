@@ -23,7 +23,7 @@ from tequio.contributions.tests import worlds
 from tequio.contributions.tests import worlds_workbooks as sheets
 from tequio.contributions.workbooks import exports
 from tequio.contributions.workbooks.views import taking
-from tequio.contributions.workbooks.vocab import AT_ONCE, SHELF
+from tequio.contributions.workbooks.vocab import AT_ONCE
 from tequio.jobs import worker
 from tequio.kit import clock
 from tequio.paper import typeset
@@ -183,7 +183,7 @@ def test_a_kept_file_never_outlives_what_is_taken_back(world, writers, tmp_path:
     else:
         actions.erase_copies(event_id=one.fact, names=["text"], actor=world.coordination, at=at)
 
-    with keeper.take_turn(SHELF, is_office=False):  # nobody writes, so nobody sweeps
+    with keeper.take_turn(is_office=False):  # nobody writes, so nobody sweeps
         assert follow(client, ready).status_code == 202
     assert kept.exists()
     worker.drain()
@@ -206,7 +206,7 @@ def test_strangers_write_one_at_a_time_and_not_for_ever_and_offices_have_their_o
     writers.pop()()
 
     assert sheets.enter().get(url, {"order": "group"}).status_code == 429
-    assert len(list(keeper.find_shelf(SHELF).glob("*.whole"))) == 2
+    assert len(list(keeper.find_shelf(keeper.MATRICES).glob("*.whole"))) == 2
 
 
 def test_a_program_is_told_when_to_ask_again_and_a_failure_is_said(world, writers, monkeypatch) -> None:
@@ -218,4 +218,4 @@ def test_a_program_is_told_when_to_ask_again_and_a_failure_is_said(world, writer
 
     failed = sheets.enter().get(answer.redirect_chain[-1][0])
     assert (failed.status_code, "Refresh" in failed, writers) == (503, False, [])
-    assert [one.suffix for one in keeper.find_shelf(SHELF).glob("*-*")] == [".failed"]
+    assert [one.suffix for one in keeper.find_shelf(keeper.MATRICES).glob("*-*")] == [".failed"]

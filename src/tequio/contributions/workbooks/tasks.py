@@ -9,7 +9,7 @@ from django.db import connection
 
 from tequio.contributions.workbooks import actions, queries
 from tequio.contributions.workbooks.models import Workbook
-from tequio.contributions.workbooks.vocab import KEPT_FOR, SHELF, TURNS_AT_ONCE, TURNS_OF_JOB
+from tequio.contributions.workbooks.vocab import KEPT_FOR, TURNS_AT_ONCE, TURNS_OF_JOB
 from tequio.jobs.actions import job
 from tequio.jobs.queries import Appointment
 from tequio.jobs.vocab import every
@@ -45,7 +45,7 @@ def continue_workbook(workbook: str) -> None:
 @job()
 def sweep_workbooks() -> None:
     """Forget old workbooks and files, and take up again the work that a crash cut short."""
-    keeper.sweep_copies(SHELF, queries.mark_taken_back())
+    keeper.sweep_copies(queries.mark_taken_back())
     for one in queries.workbooks():
         if (one.confirmed_at or one.brought_at) + KEPT_FOR < now():
             actions.discard_workbook(workbook=one, actor=SYSTEM, at=now())

@@ -131,5 +131,3 @@ NEW = (
     ),
 )  # fmt: skip
 HEADINGS = {Cargo.ANSWERS: MATRIX, Cargo.CONTRIBUTIONS: NEW}
-
-SHELF = "matrices"  # where large files are kept (web/keeper.py)

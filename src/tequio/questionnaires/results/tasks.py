@@ -26,7 +26,7 @@ def renew_results() -> None:
             actions.store_snapshot(snapshot=new, actor=SYSTEM, at=now())
     kept = [folder.name for folder in keeper.find_shelf(SHELF).glob("*")]
     for asked in Questionnaire.objects.filter(public_id__in=kept):
-        keeper.sweep_copies(f"{SHELF}/{asked.public_id}", str(queries.snapshot_of(asked).revision))
+        keeper.sweep_copies(str(queries.snapshot_of(asked).revision), f"{SHELF}/{asked.public_id}")
 
 
 def timetable() -> Sequence[Appointment]:

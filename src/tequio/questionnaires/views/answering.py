@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.http import Http404, HttpResponse
 from django.middleware.csrf import rotate_token
 from django.shortcuts import get_object_or_404, redirect
@@ -12,6 +14,7 @@ from tequio.kit import clock
 from tequio.kit.policy import Denied
 from tequio.people.queries import Officer, Request
 from tequio.questionnaires import actions, policies, queries
+from tequio.questionnaires.forms import AnswerForm
 from tequio.questionnaires.models import Response, Version
 from tequio.questionnaires.views import guards
 from tequio.questionnaires.views.asked import questionnaire_of
@@ -101,3 +104,18 @@ def answer_by_link(request: Request, token: str) -> HttpResponse:
         raise Http404
     keep_out_of_session(request)
     return keep_private(serve_response(request, found, token))
+
+
+def save_or_send(request: Request, response: Response, form: AnswerForm, token: str = "") -> str:
+    """Keep what is right of a whole form, and send it if that was asked; return what to say, empty if it is wrong."""
+    by: dict[str, Any] = {"response": response, "token": token, "actor": request.actor, "at": clock.now()}
+    with form.showing_refusals():
+        actions.save_answers(given=form.valid_answers(), **by)
+        if form.errors:
+            form.error_title = _("What is right was saved. Mend what is marked: nothing that you wrote is lost.")
+            return ""
+        if "send" not in request.POST:
+            return _("Saved. You can go on later, and send it when it is complete.")
+        actions.submit_response(**by)
+        return _("Sent. It stays as it is from now on.")
+    return ""

@@ -18,7 +18,7 @@ from django.views.decorators.http import require_safe
 from tequio.contributions.matrix import queries as matrix
 from tequio.contributions.models import Thread
 from tequio.contributions.workbooks import exports, queries
-from tequio.contributions.workbooks.vocab import AT_ONCE, MOST_LARGE, MOST_PRINTED, SHELF
+from tequio.contributions.workbooks.vocab import AT_ONCE, MOST_LARGE, MOST_PRINTED
 from tequio.kit import clock, urn
 from tequio.kit.build import identify_build
 from tequio.people.queries import Officer, Request
@@ -77,7 +77,7 @@ def _take_large(request: Request, extract: exports.Extract, shape: str) -> HttpR
     if copy.has_failed:
         raise Unavailable(_("The file could not be written"), _("Try again in a minute, or filter the matrix first."))
     is_office = isinstance(request.actor, Officer)
-    if not copy.is_whole and copy.count_written() is None and (turn := keeper.take_turn(SHELF, is_office=is_office)):
+    if not copy.is_whole and copy.count_written() is None and (turn := keeper.take_turn(is_office=is_office)):
         if _is_spent(request):
             turn.close()
             return answer_too_many(request)
@@ -95,12 +95,12 @@ def _choose_copy(request: Request, extract: exports.Extract, shape: str) -> tupl
     whose = request.actor.institution_id if extract.filters.mine and isinstance(request.actor, Officer) else ""
     wish = _hash_words(extract.thread.public_id, shape, get_language(), extract.filters.as_query(), whose)
     if re.fullmatch("[0-9a-f]{24}", state := request.GET.get(_COPY, "")):
-        copy = keeper.Copy(SHELF, taken_back, wish + state)
+        copy = keeper.Copy(taken_back, wish + state)
         if copy.count_written() is not None or copy.is_whole or copy.has_failed:
             return copy, state
     moved = (record.newest_entries(tenant=place.urn), record.newest_trace(tenant=place.urn))
     state = _hash_words(identify_build(), extract.day, *moved)
-    return keeper.Copy(SHELF, taken_back, wish + state), state
+    return keeper.Copy(taken_back, wish + state), state
 
 
 def _hash_words(*words: object) -> str:

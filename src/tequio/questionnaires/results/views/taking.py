@@ -116,8 +116,8 @@ def _choose_copy(request: Request, wish: _Wish) -> tuple[keeper.Copy, str]:
     shelf, revision = f"{SHELF}/{wish.asked.public_id}", str(queries.snapshot_of(wish.asked).revision)
     name = f"{wish.shape}{get_language()}"
     if re.fullmatch("[0-9a-f]{24}", state := request.GET.get(_COPY, "")):
-        copy = keeper.Copy(shelf, revision, name + state)
+        copy = keeper.Copy(revision, name + state, shelf)
         if copy.count_written() is not None or copy.is_whole or copy.has_failed:
             return copy, state
     state = sha256(repr((identify_build(), wish.total, wish.named)).encode()).hexdigest()[:24]
-    return keeper.Copy(shelf, revision, name + state), state
+    return keeper.Copy(revision, name + state, shelf), state
