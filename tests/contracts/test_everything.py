@@ -85,17 +85,18 @@ def test_it_holds_what_each_room_published(world: SimpleNamespace) -> None:
     assert {one["title"] for one in rows(files, "compromisos")} == {one.title for one in published}
     assert [one["evidence"] for one in rows(files, "evidencias")] == [world.accepted.public_id]
     for name in ("hitos", "cambios", "cortes", "evaluaciones", "indicadores", "preguntas", "encuentros",
-                 "cartas-compromiso", "organizaciones", "aliados", "acercamientos"):  # fmt: skip
+                 "cartas-compromiso", "organizaciones", "aliados", "acercamientos", "temas", "dictamen"):  # fmt: skip
         assert rows(files, name), name
 
 
 def test_a_file_that_the_dictionary_knows_is_among_its_tables() -> None:
     known = {field.where.partition(".")[0] for answer in dictionaries.ask() for field in answer}
-    otherwise = {"corte", "informe"}  # as cortes and evaluaciones
+    otherwise = {"corte", "informe", "necesidades"}  # as cortes, evaluaciones and necesidades-consultadas
     # What follows from the tables that are there, and the addresses that enlaces has.
     derived = {"alertas", "responsables", "ogp", "compromisos-por-grupo", "atrasados", "pasos-atrasados", "entregables"}
-    derived |= {"datos/atrasados", "inventario-por-institucion", "anexo"}
-    moving = {"datos/uso"}  # it changes without any fact, so the file that is kept would be stale
+    derived |= {"datos/atrasados", "inventario-por-institucion", "anexo", "proyectos-del-nucleo", "sin-respuesta"}
+    # They change without any fact, so the file that is kept would be stale, or hold words that were erased.
+    moving = {"datos/uso", "tasas-de-respuesta", "cuestionarios/*/resultados", "citas"}
 
     assert known - otherwise - derived - moving <= {one.name for one in every_table()}
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import date
+from collections.abc import Iterator
+from datetime import date, datetime
 from functools import partial
 from operator import attrgetter
 from typing import Any
@@ -13,7 +14,9 @@ from tequio.consultations.priorities import policies, queries
 from tequio.consultations.priorities.models import Ranking
 from tequio.consultations.priorities.queries import Standing
 from tequio.consultations.priorities.vocab import Factor, State
-from tequio.web.lists import API, DATA, FILES, PAGE, Column, ForPrograms, Order, PublicList, Urn
+from tequio.kit import dataset
+from tequio.people.models import Jurisdiction
+from tequio.web.lists import API, DATA, FILES, PAGE, Column, ForPrograms, Order, PublicList, Urn, describe_columns
 from tequio.web.ways import Way
 
 
@@ -78,3 +81,15 @@ TOPIC_COLUMNS = (
     Column("proposal", _("Proposal (urn)"), Urn, lambda one: getattr(one.topic.proposal, "urn", "")),
     Column("datasets", _("Datasets (urn)"), list[str], lambda one: [cited.urn for cited in one.topic.datasets.all()]),
 )
+_RANKED = (Column("ranking", _("Ranking (urn)"), Urn, attrgetter("topic.ranking.urn")), *TOPIC_COLUMNS)
+
+
+def _read_topics(place: Jurisdiction, _at: datetime) -> Iterator[dict[str, Any]]:
+    for ranking in queries.published_rankings().filter(jurisdiction=place):
+        for standing in queries.rank_topics(ranking):
+            yield {one.name: one.read_value(standing) for one in _RANKED} | {dataset.PAGE: ranking.get_absolute_url()}
+
+
+def describe_topics(part: str) -> dataset.OpenTable:
+    """Return the topics of every published ranking, for the download of everything."""
+    return dataset.OpenTable("temas", _("The topics of each ranking"), describe_columns(_RANKED), _read_topics, part)

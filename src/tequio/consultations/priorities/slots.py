@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.queries.citing import citers
 from tequio.consultations.models import Consultation
 from tequio.consultations.priorities import policies, queries
-from tequio.consultations.priorities.lists import RANKINGS, TOPIC_COLUMNS
+from tequio.consultations.priorities.lists import RANKINGS, TOPIC_COLUMNS, describe_topics
 from tequio.consultations.queries import PagePart, page_parts
 from tequio.kit import finding
 from tequio.kit.actor import Actor
@@ -32,7 +32,7 @@ def fill() -> None:
     citers.add(queries.cite_dataset)
     finding.sources.add(queries.findable_rankings)
     dictionaries.add(lambda: RANKINGS.fields, lambda: describe_columns(TOPIC_COLUMNS, "temas.csv"))
-    open_tables.add(lambda: [RANKINGS.open_table(part=_PART)])
+    open_tables.add(lambda: [RANKINGS.open_table(part=_PART), describe_topics(_PART)])
     page.place_aspects.add(RANKINGS.aspect)
     people.abilities.add(lambda: [_ABILITY])
     people.place_pages.add(lambda: {f"consultations:rankings_{shape}" for shape in SHAPES})

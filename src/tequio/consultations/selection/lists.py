@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from datetime import datetime
 from decimal import Decimal
 from operator import itemgetter
 from typing import Any
@@ -9,7 +11,9 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.selection import queries
-from tequio.web.lists import Column, ForPrograms, PublicList, Urn
+from tequio.kit.dataset import PAGE, OpenTable
+from tequio.people.models import Jurisdiction
+from tequio.web.lists import Column, ForPrograms, PublicList, Urn, describe_columns
 
 
 def _tell_field(name: str, heading: Any, kind: Any) -> Column:
@@ -42,3 +46,16 @@ RANKING = (
     Column("sheets", _("Offices that scored it"), int, itemgetter("sheets")),
     Column("is_selected", _("It is selected"), bool, itemgetter("is_selected")),
 )
+_RULED = (Column("consultation", _("Consultation (urn)"), Urn, itemgetter("consultation")), *RANKING)
+
+
+def _read_rulings(place: Jurisdiction, _at: datetime) -> Iterator[dict[str, Any]]:
+    for committee in queries.committees().filter(consultation__jurisdiction=place):
+        of = {"consultation": committee.consultation.urn}
+        for row in queries.name_ranking(committee, committee.ruling.get("ranking", ())):
+            yield {one.name: one.read_value(row | of) for one in _RULED} | {PAGE: committee.get_absolute_url()}
+
+
+def describe_rulings(part: str) -> OpenTable:
+    """Return what every committee ruled, for the download of everything."""
+    return OpenTable("dictamen", _("What selection committees ruled"), describe_columns(_RULED), _read_rulings, part)

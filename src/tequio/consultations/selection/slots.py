@@ -15,10 +15,11 @@ from tequio.consultations.proposals import queries as proposals
 from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.queries import PagePart
 from tequio.consultations.selection import actions, policies, queries
-from tequio.consultations.selection.lists import RANKING
+from tequio.consultations.selection.lists import RANKING, describe_rulings
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import Contribution
 from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
 from tequio.people import queries as people
@@ -37,6 +38,7 @@ def fill() -> None:
     contributions.erasers.add(erase_dossier)
     people.duties.add(list_scores_owed)
     dictionaries.add(lambda: describe_columns(RANKING, "dictamen.csv"))
+    open_tables.add(lambda: [describe_rulings("consultations")])
 
 
 def show_committee(call: Consultation, actor: Actor, _at: datetime) -> list[PagePart]:
