@@ -105,7 +105,7 @@ def test_a_leftover_planted_in_a_branch_of_a_mail_is_found() -> None:
     with translation.override(SPANISH):
         said = list(sentences_of(engines["django"].from_string(mail).template))  # type: ignore[attr-defined]
 
-    assert find_leftovers(said, SPANISH, Written()) == ["nobody, this in “Nobody translated this”"]
+    assert find_leftovers(said, SPANISH, Written()) == ["nobody, this, translated in “Nobody translated this”"]
 
 
 def test_the_irm_is_found_where_its_meaning_lacks() -> None:

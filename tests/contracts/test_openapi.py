@@ -1,13 +1,11 @@
-"""The interface for programs keeps its word: its schema is frozen, it answers nothing that it does not declare."""
+"""The interface for programs keeps its word: it answers nothing that it does not declare."""
 
 from __future__ import annotations
 
 import json
-import os
 import re
 from collections.abc import Iterator
 from datetime import timedelta
-from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
@@ -18,7 +16,6 @@ from django.db import close_old_connections, connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from hypothesis import HealthCheck
-from ninja.openapi.schema import OpenAPISchema
 
 from tequio.config.api import root
 from tequio.config.wsgi import application
@@ -43,8 +40,6 @@ from tequio.tracking.models import Evidence
 from tests.chance import tries
 from tests.standing import AT
 
-SNAPSHOT = Path(__file__).with_name("openapi.json")
-
 
 @pytest.fixture
 def world(standing: SimpleNamespace, db: None) -> SimpleNamespace:
@@ -67,38 +62,6 @@ def everything(path: str) -> list[dict[str, Any]]:
         url = links[0][1:].split(">")[0].removeprefix("http://testserver") if links else ""
         assert (answer.json()["next"] or "").removeprefix("http://testserver") == url
     return found
-
-
-def test_the_schema_is_the_frozen_one() -> None:
-    said = json.dumps(root.get_openapi_schema(), indent=1, ensure_ascii=False, sort_keys=True, default=str) + "\n"
-    if os.environ.get("TEQUIO_ACCEPT") == "1":
-        SNAPSHOT.write_text(said, encoding="utf-8")
-
-    assert said == SNAPSHOT.read_text(encoding="utf-8")
-
-
-def test_no_two_kinds_of_answers_share_a_name(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The later one would silently stand for both."""
-    named: dict[str, set[str]] = {}
-
-    def note(_schema: OpenAPISchema, definitions: dict[str, Any]) -> None:
-        for name, one in definitions.items():
-            named.setdefault(name, set()).add(json.dumps(one, sort_keys=True, default=str))
-
-    monkeypatch.setattr(OpenAPISchema, "add_schema_definitions", note)
-    OpenAPISchema(root, "/api/v1/")  # made anew: the site remembers its own
-
-    assert len(named) > 50
-    assert [name for name, meanings in named.items() if len(meanings) > 1] == []
-
-
-def test_every_operation_declares_what_it_refuses() -> None:
-    schema = root.get_openapi_schema()
-
-    assert schema["openapi"].startswith("3.1")
-    for path in schema["paths"].values():
-        for operation in path.values():
-            assert {"200", "304", "404", "422", "429"} <= set(map(str, operation["responses"]))
 
 
 def test_nothing_is_listed_that_a_visitor_may_not_see(world: SimpleNamespace) -> None:

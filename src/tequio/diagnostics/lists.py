@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
-from django.utils.translation import gettext as say
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from tequio.diagnostics import policies, queries, vocab
@@ -24,7 +24,7 @@ def _tell_part(name: str, heading: Any, kind: Any = _Rows) -> Column:
 
 def _say_progress(diagnosis: Diagnosis) -> str:
     progress = queries.count_progress(diagnosis)
-    return say("%(some)s of %(all)s") % {"some": progress.answered, "all": progress.asked}
+    return gettext("%(some)s of %(all)s") % {"some": progress.answered, "all": progress.asked}
 
 
 def _name_addressee(one: Recommendation) -> list[Any]:
