@@ -199,7 +199,9 @@ def _code_lines(typed: str, old: Mapping[str, str]) -> list[dict[str, str]]:
     for line in lines:
         if line not in codes:
             stem, taken = slugify(line)[:40] or "o", {OTHER, *codes.values()}
-            codes[line] = next(code for code in chain([stem], (f"{stem}-{n}" for n in count(2))) if code not in taken)
+            twins = [code for label, code in codes.items() if label.casefold().split() == line.casefold().split()]
+            free = (code for code in chain([stem], (f"{stem}-{n}" for n in count(2))) if code not in taken)
+            codes[line] = next(chain(twins, free))  # two with one code are refused
     return [{"code": codes[line], "label": line} for line in lines]
 
 

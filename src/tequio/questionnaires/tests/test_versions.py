@@ -86,6 +86,9 @@ def test_coordination_adds_moves_and_removes_without_javascript(
     assert section.questions.order_by("order").first() == new
     changed = browser.post(to("edit_question", new.pk), added | {"options": "Una"})
     assert changed.status_code == 422
+    twice = browser.post(to("edit_question", new.pk), added | {"options": "Una\nDos\nUNA"})
+    assert "Dos opciones dicen lo mismo" in twice.text
+    assert browser.post(to("edit_question", new.pk), added | {"options": "<5\n>5"}).status_code == 302
     assert browser.get(to("remove", "pregunta", new.pk)).status_code == 200
     assert browser.post(to("remove", "pregunta", new.pk)).status_code == 302
     assert not Question.objects.filter(pk=new.pk).exists()
