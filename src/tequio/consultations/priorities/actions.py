@@ -171,10 +171,8 @@ def publish_ranking(*, ranking: Ranking, actor: Actor, at: datetime) -> Ranking:
     if ranking.is_public:
         return ranking
     topics = list(ranking.candidates.all())
-    if len(topics) < 2:
-        raise Refused(None, _("A ranking compares at least two topics: add another one."))
-    if lacking := next((one for one in topics if not one.is_scored), None):
-        raise Refused(None, _("“%(name)s” lacks a score: give it all three, or remove it.") % {"name": lacking})
+    if lacking := queries.say_what_lacks(topics):
+        raise Refused(None, lacking)
     ranking.state, ranking.published_on = State.PUBLISHED, ranking.jurisdiction.day_of(at)
     ranking.save()
     text = queries.write_text(ranking)[1]

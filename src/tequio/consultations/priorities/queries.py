@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from django.db.models import Prefetch, QuerySet
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue import vocab as catalogue
@@ -84,6 +85,15 @@ def rank_topics(ranking: Ranking) -> list[Standing]:
     rows = sorted(zip(scored, points, give_places(points), strict=True), key=lambda row: row[2])
     ranked = [Standing(topic, count, place, points.count(count) > 1) for topic, count, place in rows]
     return ranked + [Standing(one) for one in topics if not one.is_scored]
+
+
+def say_what_lacks(topics: Sequence[Candidate]) -> str:
+    """Say why a ranking of these topics cannot be published yet; empty if it can."""
+    if len(topics) < 2:
+        return gettext("A ranking compares at least two topics: add another one.")
+    if lacking := next((one for one in topics if not one.is_scored), None):
+        return gettext("“%(name)s” lacks a score: give it all three, or remove it.") % {"name": lacking}
+    return ""
 
 
 def find_winners(jurisdiction: Jurisdiction, ranking: Ranking | None = None) -> list[Standing]:

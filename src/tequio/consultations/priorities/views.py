@@ -45,6 +45,7 @@ def show_ranking(request: Request, public_id: str, slug: str) -> HttpResponse:
         most=BEST ** sum(ranking.weights.values()),
         may_keep=policies.can_keep_rankings(request.actor, request.jurisdiction),
         may_change=policies.can_change_ranking(request.actor, ranking),
+        lacking=queries.say_what_lacks([one.topic for one in standings]),
         mark=record.about(ranking.urn) if ranking.is_public else None,
     )
 

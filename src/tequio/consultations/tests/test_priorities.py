@@ -122,6 +122,18 @@ def test_a_published_ranking_is_frozen_cited_and_read_by_the_lab(world, at, by, 
         actions.change_ranking(ranking=ranking, title="Otro", purpose="Otro.", weights={}, **by)
 
 
+def test_a_draft_says_what_it_lacks_instead_of_offering_to_publish(world, at, by, client_of):
+    ranking, client = worlds.ranking(world, at, {"Aire": (2, 2, 2)}), client_of(world.coordination)
+    alone = client.get(ranking.get_absolute_url()).text
+    actions.save_topic(ranking=ranking, title="Luz", scores=GOOD, **by)
+    whole = client.get(ranking.get_absolute_url()).text
+
+    assert [("dos temas" in one, "Publicar la priorización" in one) for one in (alone, whole)] == [
+        (True, False),
+        (False, True),
+    ]
+
+
 def test_a_mistake_is_withdrawn_and_begun_again_from_a_copy(world, at, by, client):
     ranking = actions.publish_ranking(ranking=worlds.ranking(world, at, {"Aire": (2, 2, 2), "Luz": (4, 1, 2)}), **by)
     assert [one.topic.title for one in queries.find_winners(world.jurisdiction)] == ["Aire", "Luz"]
