@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.text import slugify
 
 from tequio.consultations.vocab import LONGEST_TITLE, Channel, Mechanism, Stage, State
-from tequio.kit import ids
+from tequio.kit import ids, secret
 from tequio.people.models import Jurisdiction, Population
 from tequio.questionnaires.models import Answer, Questionnaire
 from tequio.record import queries as record
@@ -32,6 +32,7 @@ class Consultation(models.Model):
     """A call (R139: convocatoria, consulta pública). Its days are whole days of its place, the last one too."""
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    salt = models.CharField(max_length=43, default=secret.make, editable=False)  # decides how its counts are rounded
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="consultations")
     title = models.CharField(max_length=LONGEST_TITLE)
     purpose = models.TextField()

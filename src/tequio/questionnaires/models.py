@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files.models import File
-from tequio.kit import ids
+from tequio.kit import ids, secret
 from tequio.kit.suppression import LEAST
 from tequio.people.models import Institution, Jurisdiction, Office, Population, Profile
 from tequio.questionnaires.vocab import (
@@ -56,6 +56,7 @@ class Questionnaire(models.Model):
     """A set of questions that a team invents. What is asked stands in its versions."""
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    salt = models.CharField(max_length=43, default=secret.make, editable=False)  # decides how its counts are rounded
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="questionnaires")
     title = models.CharField(_("title"), max_length=200)
     purpose = models.TextField(_("what it is for"), blank=True)

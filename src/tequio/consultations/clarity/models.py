@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.db import models
 from django.urls import reverse
 
-from tequio.kit import ids
+from tequio.kit import ids, secret
 from tequio.people.models import Institution, Jurisdiction
 from tequio.record import queries as record
 from tequio.web.ways import Link
@@ -15,6 +15,7 @@ class ClaritySurvey(models.Model):
     """The three questions about one document or site."""
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    salt = models.CharField(max_length=43, default=secret.make, editable=False)  # decides how its counts are rounded
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="clarity_surveys")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="+")
     title = models.CharField(max_length=160)

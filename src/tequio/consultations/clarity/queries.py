@@ -17,7 +17,6 @@ from tequio.kit.urn import parse
 from tequio.questionnaires.queries import with_least
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
-from tequio.web.counters import hash_text
 
 
 @dataclass(frozen=True)
@@ -37,7 +36,7 @@ def all_surveys() -> QuerySet[ClaritySurvey]:
 
 def tell_count(survey: Any, name: str) -> int | None:
     """Return a sum of one of `all_surveys()` as it may be told: rounded, and None if it is small."""
-    return round_count(survey.told.get(name, 0), hash_text(survey.urn), name, survey.ruled_least)
+    return round_count(survey.told.get(name, 0), survey.salt, name, survey.ruled_least)
 
 
 def tell_indicator(survey: ClaritySurvey, quality: Quality) -> int | None:

@@ -8,7 +8,7 @@ from django.db import models
 from django.urls import reverse
 
 from tequio.consultations.deliveries.vocab import CODE_LENGTH, KEPT_DAYS, LONGEST_FOLIO, Outcome
-from tequio.kit import ids
+from tequio.kit import ids, secret
 from tequio.kit.suppression import LEAST
 from tequio.people.models import Institution, Jurisdiction
 from tequio.record import queries as record
@@ -19,6 +19,7 @@ class Programme(models.Model):
     """A round of support that an institution says it delivered."""
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    salt = models.CharField(max_length=43, default=secret.make, editable=False)  # decides how its counts are rounded
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="programmes")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="+")
     title = models.CharField(max_length=160)

@@ -15,7 +15,6 @@ from tequio.people.models import Jurisdiction
 from tequio.questionnaires.queries import with_least
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
-from tequio.web.counters import hash_text
 
 _MISREAD = str.maketrans("oil", "011")  # as Crockford's base32 reads them
 
@@ -27,7 +26,7 @@ def all_programmes() -> QuerySet[Programme]:
 
 def tell_outcome(programme: Any, outcome: Outcome) -> int | None:
     """Return how many deliveries had an outcome, as everybody may know, its institution too: rounded, None if few."""
-    return round_count(programme.told.get(outcome, 0), hash_text(programme.urn), outcome, programme.ruled_least)
+    return round_count(programme.told.get(outcome, 0), programme.salt, outcome, programme.ruled_least)
 
 
 def delivery_by_code(place: Jurisdiction, typed: str) -> Delivery | None:

@@ -1,5 +1,6 @@
 import django.db.models.deletion
 import tequio.kit.ids
+import tequio.kit.secret
 from django.db import migrations, models
 
 
@@ -24,6 +25,7 @@ class Migration(migrations.Migration):
                     "public_id",
                     models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
                 ),
+                ("salt", models.CharField(default=tequio.kit.secret.make, editable=False, max_length=43)),
                 ("title", models.CharField(max_length=160)),
                 ("address", models.URLField(blank=True, max_length=500)),
                 ("is_open", models.BooleanField(default=True)),
@@ -69,6 +71,7 @@ class Migration(migrations.Migration):
                     "public_id",
                     models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
                 ),
+                ("salt", models.CharField(default=tequio.kit.secret.make, editable=False, max_length=43)),
                 ("title", models.CharField(max_length=200)),
                 ("purpose", models.TextField()),
                 ("audience", models.CharField(max_length=200)),
@@ -237,6 +240,7 @@ class Migration(migrations.Migration):
                     "public_id",
                     models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
                 ),
+                ("salt", models.CharField(default=tequio.kit.secret.make, editable=False, max_length=43)),
                 ("title", models.CharField(max_length=160)),
                 ("support", models.CharField(max_length=300)),
                 ("closes_on", models.DateField()),

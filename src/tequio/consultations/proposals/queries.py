@@ -118,13 +118,13 @@ def weigh_participants(consultation: Consultation) -> Balance:
     """Return who was heard, in whole steps and rounded: else one more proposal would tell who its author is."""
     least, people = rules_of(consultation.jurisdiction).least, Participant.objects.filter(consultation=consultation)
     first = people.order_by("pk").values("pk")[: people.count() // least * least or 1]  # of one, nothing is told
-    heard, secret = count_heard(people.filter(pk__in=first)), hash_text(consultation.urn)
+    heard = count_heard(people.filter(pk__in=first))
     return balance_of(
         heard,
         consultation.jurisdiction,
         consultation.population,
         least=least,
-        tell=lambda cell, count: round_count(count, secret, cell, least),
+        tell=lambda cell, count: round_count(count, consultation.salt, cell, least),
     )
 
 

@@ -56,7 +56,7 @@ def write_results(call: Consultation) -> dict[str, Any]:
     told = read_public_sums(call)
     # An option is rounded already, exactly as the results of its questionnaire tell it.
     chosen, coded = _count_options(told), _count_coded(call)
-    secret = sums.secrets_of([call.questionnaire])[call.questionnaire.pk] if call.questionnaire else call.public_id
+    secret = sums.secret_of(call.questionnaire) if call.questionnaire else call.salt
     is_purged = _select_responses(call).filter(erased_at__isnull=False).exists()
     before = {one["id"]: one["mentions"] for one in call.results.get("needs", ())} if is_purged else {}
     needs, least = [], rules_of(call.jurisdiction).least

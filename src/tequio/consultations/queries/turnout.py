@@ -61,7 +61,7 @@ def count_turnouts(calls: Sequence[Consultation]) -> list[Turnout]:
     asked = [one.questionnaire for one in calls if one.questionnaire and not one.is_concluded]
     sent = Response.objects.filter(version__questionnaire__in=asked).only_submitted().order_by()
     rows = sent.values_list("version__questionnaire").annotate(Count("pk"), n=Count("pk", Q(channel=Channel.PAPER)))
-    counts, secrets = {key: (total, paper) for key, total, paper in rows}, sums.secrets_of(asked)
+    counts = {key: (total, paper) for key, total, paper in rows}
     others, found = turnouts.ask(calls), []
     least = rules_of(calls[0].jurisdiction).least if calls else LEAST
     for call in calls:
@@ -72,7 +72,7 @@ def count_turnouts(calls: Sequence[Consultation]) -> list[Turnout]:
         total, paper = counts.get(survey.pk, (0, 0))
         told = count_in_steps(total, least) if survey.is_open else total
         # Rounded as the questionnaire's own results round it: two roundings of one crowd would tell more than one.
-        on_paper = min(round_count(paper, secrets[survey.pk], "paper", least) or 0, told // least * least)
+        on_paper = min(round_count(paper, sums.secret_of(survey), "paper", least) or 0, told // least * least)
         found.append(Turnout(call, told if told >= least else None, on_paper or None, survey.is_open, more, least))
     return found
 

@@ -1,4 +1,5 @@
 import django.db.models.deletion
+import tequio.kit.secret
 from django.db import migrations, models
 
 
@@ -52,6 +53,11 @@ class Migration(migrations.Migration):
             model_name="questionnaire",
             name="retention_days",
             field=models.PositiveIntegerField(blank=True, null=True),
+        ),
+        migrations.AddField(
+            model_name="questionnaire",
+            name="salt",
+            field=models.CharField(default=tequio.kit.secret.make, editable=False, max_length=43),
         ),
         migrations.AddField(
             model_name="questionnaire",
@@ -212,7 +218,6 @@ class Migration(migrations.Migration):
             name="Snapshot",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("secret", models.CharField(max_length=64)),
                 ("erased", models.JSONField(blank=True, default=dict)),
                 ("shown", models.JSONField(blank=True, default=dict)),
                 ("through_at", models.DateTimeField(blank=True, null=True)),

@@ -11,8 +11,6 @@ class Snapshot(models.Model):
     """Exact counts, never a word that somebody wrote nor two answers together. Nobody outside reads them unrounded."""
 
     questionnaire = models.OneToOneField(Questionnaire, on_delete=models.CASCADE, related_name="+")
-    # Decides how its counts are rounded; it stays when the site's key changes, or two roundings could be compared.
-    secret = models.CharField(max_length=64)
     # Of the responses that were erased.
     erased = models.JSONField(default=dict, blank=True)
     # Of the responses that the public is told of: those erased, and the others up to one instant and key.

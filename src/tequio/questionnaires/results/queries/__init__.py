@@ -12,7 +12,7 @@ from tequio.questionnaires.results.queries.reading import (
     is_of_people,
     is_told,
     results_of,
-    secrets_of,
+    secret_of,
     snapshot_of,
 )
 from tequio.questionnaires.results.queries.tables import Table

@@ -6,14 +6,12 @@ public reads rounded counts (`kit.suppression.round_count`) of a crowd that chan
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from copy import copy
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 
 from django.db.models import Count, Q, QuerySet
-from django.utils.crypto import salted_hmac
 
 from tequio.kit.actor import Actor, System
 from tequio.kit.suppression import count_in_steps, round_count
@@ -81,7 +79,7 @@ def results_of(
         counts = count_responses(questionnaire, standing_responses(questionnaire).filter(pk__in=responses.values("pk")))
     else:
         counts = _count_all(snapshot) if is_exact else advance_snapshot(snapshot, least).shown
-    tell: Teller = _tell_exactly if is_exact else partial(_tell_rounded, snapshot.secret, least)
+    tell: Teller = _tell_exactly if is_exact else partial(_tell_rounded, secret_of(questionnaire), least)
     heard, balance = add_heard(*filter(None, [counts.get("heard")])), None
     if questionnaire.asks_profile and heard["total"]:
         rounding = None if is_exact else tell
@@ -93,21 +91,14 @@ def results_of(
 
 def snapshot_of(questionnaire: Questionnaire) -> Snapshot:
     """Return its stored sums; empty ones where nothing is stored yet."""
-    snapshot = Snapshot.objects.filter(questionnaire=questionnaire).first()
-    if snapshot is None:
-        snapshot = Snapshot(secret=_make_secret(questionnaire))
+    snapshot = Snapshot.objects.filter(questionnaire=questionnaire).first() or Snapshot()
     snapshot.questionnaire = questionnaire
     return snapshot
 
 
-def secrets_of(questionnaires: Sequence[Questionnaire]) -> dict[int, str]:
-    """Return what decides how the counts of some questionnaires are rounded, by their keys; one query."""
-    stored = dict(Snapshot.objects.filter(questionnaire__in=questionnaires).values_list("questionnaire", "secret"))
-    return {one.pk: stored.get(one.pk) or _make_secret(one) for one in questionnaires}
-
-
-def _make_secret(questionnaire: Questionnaire) -> str:
-    return salted_hmac("tequio.questionnaires.results", questionnaire.public_id, algorithm="sha256").hexdigest()
+def secret_of(questionnaire: Questionnaire) -> str:
+    """Return what decides how its counts are rounded. Those that one migration found share their salt."""
+    return f"{questionnaire.salt} {questionnaire.public_id}"
 
 
 def advance_snapshot(snapshot: Snapshot, least: int | None = None) -> Snapshot:
