@@ -97,8 +97,8 @@ def snapshot_of(questionnaire: Questionnaire) -> Snapshot:
 
 
 def secret_of(questionnaire: Questionnaire) -> str:
-    """Return what decides how its counts are rounded. Those that one migration found share their salt."""
-    return f"{questionnaire.salt} {questionnaire.public_id}"
+    """Return what decides how its counts are rounded."""
+    return questionnaire.salt
 
 
 def advance_snapshot(snapshot: Snapshot, least: int | None = None) -> Snapshot:
