@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import unicodedata
 from base64 import b64encode
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from functools import cache
 from io import BytesIO
@@ -49,13 +49,18 @@ def _count_pages(made: bytes) -> int:
 
 
 def _compile(paper: Paper) -> bytes:
-    data = json.dumps(_paper_data(paper), ensure_ascii=False)
+    return fill_template(_TEMPLATE, _paper_data(paper))
+
+
+def fill_template(template: Path, paper: Mapping[str, Any]) -> bytes:
+    """Return the PDF of a Typst template; `sys.inputs.paper` is its data as JSON, with the house's `notice`."""
+    data = json.dumps({**paper, "notice": read_notice()}, ensure_ascii=False)
     try:
-        return _run_typst(data)
+        return _run_typst(template, data)
     except typst.TypstError as error:
         if "could not be displayed" not in str(error):
             raise
-    return _run_typst(_spell_missing(data))
+    return _run_typst(template, _spell_missing(data))
 
 
 def _spell_missing(text: str) -> str:
@@ -70,9 +75,9 @@ def _is_shapeless(letter: str) -> bool:
     return unicodedata.category(letter) == "Cf" or unicodedata.name(letter, "").startswith("VARIATION SELECTOR")
 
 
-def _run_typst(data: str) -> bytes:
+def _run_typst(template: Path, data: str) -> bytes:
     compiler = typst.Compiler(
-        input=_TEMPLATE.read_bytes(),
+        input=template.read_bytes(),
         font_paths=_find_fonts(),
         sys_inputs={"paper": data},
     )
@@ -91,7 +96,6 @@ def _paper_data(paper: Paper) -> dict[str, Any]:
     return {
         "title": paper.title,
         "language": paper.language.split("-")[0],
-        "notice": read_notice(),
         "header": paper.header,
         "footer": paper.footer,
         "dated": paper.dated,
