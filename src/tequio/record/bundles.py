@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from itertools import islice
@@ -18,7 +18,7 @@ from tequio.record.queries.beside import PublicFile, copies, disclosable
 from tequio.tlog import bundle, checkpoint, merkle, proof
 from tequio.tlog import snapshot as listing
 from tequio.tlog.bundle import File, Piece
-from tequio.tlog.note import Note
+from tequio.tlog.note import Malformed, Note
 from tequio.tlog.snapshot import Place, place_of
 from tequio.tlog.tiles import CHECKPOINT, Reader
 
@@ -86,6 +86,14 @@ def of_entries(entries: QuerySet[Entry]) -> Iterator[tuple[str, File]] | None:
         evidence=_evidence(held),
         texts=_texts(tree, len(held)),
     )
+
+
+def of_subjects(subjects: Collection[str]) -> Iterable[tuple[str, File]]:
+    """Return the files of a bundle of all that is published of some subjects; none where nothing can be proven."""
+    try:
+        return of_entries(Entry.objects.filter(subject__in=subjects)) or ()
+    except Malformed:
+        return ()
 
 
 def _make_pieces(tree: Tree, rows: Sequence[Entry]) -> Iterator[Piece]:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from tequio.jobs import queries as jobs
-from tequio.record import queries, tasks
+from tequio.record import bundles, queries, tasks
+from tequio.record.queries.beside import bundlers
 from tequio.web.api import lists
 
 
@@ -11,3 +12,4 @@ def fill() -> None:
     """Speak in the slots of the rooms below."""
     jobs.chores.add(tasks.deliver)
     lists.newest_entries.add(queries.newest_of)
+    bundlers.add(bundles.of_subjects)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, BinaryIO
@@ -33,6 +33,9 @@ copies: Slot[[Collection[str]], Mapping[str, PublicFile]] = Slot("record.copies"
 returned: Slot[[str, dict[str, Any]], None] = Slot("record.returned")
 # What whoever asks may do with an entry that keeps personal values apart: words and an address.
 offered: Slot[[Actor, Entry], list[tuple[str, str]]] = Slot("record.offered")
+# Filled by the record itself, for a room that packs its own proof: the files of the offline bundle of some subjects,
+# each with its path; none while nothing of them is published.
+bundlers: Slot[[Collection[str]], Iterable[tuple[str, bytes | BinaryIO]]] = Slot("record.bundlers")
 
 
 @dataclass(frozen=True)
