@@ -20,6 +20,7 @@ FLOORS = (
     "catalogue",
     "gatherings",
     "questionnaires",
+    "formalities",
     "plans",
     "tracking",
     "consultations",

@@ -40,6 +40,8 @@ class Gathering(models.Model):
     convener = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     summary = models.TextField(_("what happened"), blank=True)
     links = models.TextField(_("photographs, recordings and documents"), blank=True)
+    # Whether it deals with how the plan is carried out: the Partnership's requirement 5.1.
+    on_implementation = models.BooleanField(default=False)
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     # Why it was cancelled or last corrected: public.
     reason = models.TextField(blank=True)

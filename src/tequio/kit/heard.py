@@ -26,3 +26,8 @@ class Heard:
 Reaction = Callable[[Heard], None]
 # What a room does after which facts and traces. A class stands for all of its kind: `Fact` for every public fact.
 Reactions = Mapping[type[Event], Sequence[Reaction]]
+
+
+def join_reactions(*tables: Reactions) -> Reactions:
+    """Sum up what several subjects do, also after one and the same fact."""
+    return {event: [each for one in tables for each in one.get(event, ())] for table in tables for event in table}

@@ -1,0 +1,8 @@
+"""What this room publishes, for programs."""
+
+from __future__ import annotations
+
+from ninja import Router
+
+router = Router(tags=["formalities"])
+ROUTERS = (router,)

@@ -1,0 +1,111 @@
+import django.db.models.deletion
+import tequio.kit.ids
+from django.db import migrations, models
+
+
+class Migration(migrations.Migration):
+    initial = True
+
+    dependencies = [
+        ("files", "0003_cleaned_copies"),
+        ("people", "0009_who_is_spoken_for"),
+    ]
+
+    operations = [
+        migrations.CreateModel(
+            name="Instrument",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("about", models.CharField(max_length=160)),
+                ("title", models.CharField(max_length=500)),
+                ("frozen_at", models.DateTimeField()),
+                ("completed_at", models.DateTimeField(blank=True, null=True)),
+                ("voided_at", models.DateTimeField(blank=True, null=True)),
+                (
+                    "jurisdiction",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="instruments",
+                        to="people.jurisdiction",
+                    ),
+                ),
+                (
+                    "pdf",
+                    models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name="+", to="files.blob"),
+                ),
+            ],
+        ),
+        migrations.CreateModel(
+            name="Letter",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                (
+                    "direction",
+                    models.CharField(choices=[("in", "Came in"), ("out", "Went out")], default="in", max_length=3),
+                ),
+                ("number", models.CharField(blank=True, max_length=120, verbose_name="number")),
+                ("number_key", models.CharField(blank=True, max_length=120)),
+                ("subject", models.CharField(max_length=500, verbose_name="subject")),
+                ("dated_on", models.DateField(verbose_name="date of the letter")),
+                ("is_public", models.BooleanField(default=False)),
+                (
+                    "jurisdiction",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="letters", to="people.jurisdiction"
+                    ),
+                ),
+                (
+                    "scan",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="files.file",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["-dated_on", "-pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Signatory",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("order", models.PositiveSmallIntegerField()),
+                ("title", models.CharField(max_length=250)),
+                ("institution", models.CharField(blank=True, max_length=250)),
+                ("name", models.CharField(blank=True, max_length=200)),
+                (
+                    "instrument",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE,
+                        related_name="signatories",
+                        to="formalities.instrument",
+                    ),
+                ),
+                (
+                    "office",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="people.office",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["order"],
+            },
+        ),
+    ]

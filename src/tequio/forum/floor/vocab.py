@@ -1,0 +1,71 @@
+"""The words of what happens in a session (R072–R075)."""
+
+from __future__ import annotations
+
+from django.db import models
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+
+class StepKind(models.TextChoices):
+    """What the secretary notes."""
+
+    ARRIVAL = "arrival", _("Arrival")
+    DEPARTURE = "departure", _("Departure")
+    RECUSAL = "recusal", _("Recusal")
+    OPENING = "opening", _("Quorum is declared")
+    NOT_HELD = "not-held", _("There is no quorum")
+    ITEM = "item", _("Point of the agenda")
+    SUSPENSION = "suspension", _("The session is suspended")
+    RESUMPTION = "resumption", _("The session is resumed")
+    INTERVENTION = "intervention", _("Intervention")
+    VOTING = "voting", _("A vote is opened")
+    RESULT = "result", _("Result of a vote")
+    AGREEMENT = "agreement", pgettext_lazy("session", "Agreement")
+    ACCREDITATION = "accreditation", _("Accreditation of a substitute")
+    CORRECTION = "correction", _("An agreement is corrected")
+    STRIKE = "strike", _("A note is struck out")
+    CLOSING = "closing", _("The session is closed")
+
+
+class VoteMethod(models.TextChoices):
+    """How a vote is taken."""
+
+    UNANIMITY = "unanimity", _("By unanimity")
+    ROLL_CALL = "roll-call", _("Seat by seat")
+    TOTALS = "totals", _("By show of hands")
+    SECRET = "secret", _("By secret ballot")
+
+
+class VotePurpose(models.TextChoices):
+    """What follows from a vote that approves."""
+
+    MATTER = "matter", _("A matter")
+    AGENDA = "agenda", _("The agenda")
+    ACT = "act", _("An act")
+
+
+class Ballot(models.TextChoices):
+    """What a seat says."""
+
+    YES = "yes", _("In favour")
+    NO = "no", _("Against")
+    ABSTAIN = "abstain", _("Abstention")
+
+
+class VoteResult(models.TextChoices):
+    """How a vote ended."""
+
+    APPROVED = "approved", pgettext_lazy("vote", "Approved")
+    REJECTED = "rejected", pgettext_lazy("vote", "Not approved")
+
+
+class AgreementKind(models.TextChoices):
+    """R074: an informative one has no vote."""
+
+    DECISION = "decision", pgettext_lazy("agreement", "Decision")
+    INFORMATIVE = "informative", pgettext_lazy("agreement", "Informative")
+
+
+LONGEST_KEY = 64
+MOST_STEPS = 5000

@@ -1,0 +1,7 @@
+"""How the demo tells agreements."""
+
+from __future__ import annotations
+
+from typing import Any
+
+TELLERS: dict[str, Any] = {}

@@ -1,0 +1,755 @@
+import django.db.models.deletion
+import tequio.kit.ids
+from django.db import migrations, models
+
+
+class Migration(migrations.Migration):
+    initial = True
+
+    dependencies = [
+        ("files", "0003_cleaned_copies"),
+        ("formalities", "0001_letters_and_signatures"),
+        ("people", "0009_who_is_spoken_for"),
+    ]
+
+    operations = [
+        migrations.CreateModel(
+            name="Body",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                (
+                    "kind",
+                    models.CharField(
+                        choices=[
+                            ("secretariat", "Technical secretariat"),
+                            ("coalition", "Coalition"),
+                            ("committee", "Coordinating committee"),
+                            ("working-group", "Working group"),
+                            ("commission", "Working commission"),
+                            ("monitoring", "Monitoring body"),
+                            ("jury", "Jury"),
+                            ("core", "Civil-society core"),
+                            ("national", "National coordination space"),
+                        ],
+                        max_length=16,
+                        verbose_name="kind",
+                    ),
+                ),
+                ("name", models.CharField(max_length=250, verbose_name="name")),
+                ("short_name", models.CharField(blank=True, max_length=60, verbose_name="short name")),
+                ("purpose", models.TextField(blank=True, verbose_name="what for")),
+                ("is_public", models.BooleanField(default=False)),
+                (
+                    "quorum",
+                    models.CharField(
+                        choices=[
+                            ("any", "Whoever is present"),
+                            ("third", "At least a third of the seats"),
+                            ("half", "At least half of the seats"),
+                            ("majority", "More than half of the seats"),
+                            ("two-thirds", "At least two thirds of the seats"),
+                            ("three-quarters", "At least three quarters of the seats"),
+                            ("all", "All the seats"),
+                        ],
+                        default="majority",
+                        max_length=16,
+                    ),
+                ),
+                (
+                    "second_quorum",
+                    models.CharField(
+                        choices=[
+                            ("any", "Whoever is present"),
+                            ("third", "At least a third of the seats"),
+                            ("half", "At least half of the seats"),
+                            ("majority", "More than half of the seats"),
+                            ("two-thirds", "At least two thirds of the seats"),
+                            ("three-quarters", "At least three quarters of the seats"),
+                            ("all", "All the seats"),
+                        ],
+                        default="third",
+                        max_length=16,
+                    ),
+                ),
+                (
+                    "majority",
+                    models.CharField(
+                        choices=[
+                            ("simple", "More votes in favour than against"),
+                            ("present", "More than half of those present who may vote"),
+                            ("two-thirds", "At least two thirds of those present who may vote"),
+                            ("seats", "More than half of all the seats that have a vote"),
+                            ("unanimity", "All those present who may vote"),
+                        ],
+                        default="present",
+                        max_length=16,
+                    ),
+                ),
+                (
+                    "tie",
+                    models.CharField(
+                        choices=[
+                            ("fails", "A tie does not approve"),
+                            ("casting", "Whoever presides has the casting vote"),
+                        ],
+                        default="fails",
+                        max_length=16,
+                    ),
+                ),
+                ("remote_counts", models.BooleanField(default=True)),
+                ("recused_counts", models.BooleanField(default=True)),
+                ("notice_days", models.PositiveSmallIntegerField(default=5)),
+                ("urgent_notice_days", models.PositiveSmallIntegerField(default=2)),
+                ("second_notice_days", models.PositiveSmallIntegerField(default=1)),
+                ("notice_in_working_days", models.BooleanField(default=True)),
+                ("most_absences", models.PositiveSmallIntegerField(default=3)),
+                (
+                    "jurisdiction",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="bodies", to="people.jurisdiction"
+                    ),
+                ),
+                (
+                    "secretary",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="people.office",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["name", "pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Item",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("order", models.PositiveSmallIntegerField()),
+                (
+                    "kind",
+                    models.CharField(
+                        choices=[
+                            ("roll", "Roll call and declaration of quorum"),
+                            ("proposals", "Proposal of general matters"),
+                            ("agenda", "Reading and approval of the agenda"),
+                            ("specific", "Specific matters"),
+                            ("general", "General matters"),
+                            ("act", "Reading, approval and signature of the act"),
+                            ("other", "Other"),
+                        ],
+                        default="other",
+                        max_length=10,
+                    ),
+                ),
+                ("text", models.TextField(verbose_name="what")),
+                ("presenter", models.CharField(blank=True, max_length=250, verbose_name="who presents it")),
+                ("matter", models.CharField(blank=True, db_index=True, max_length=160)),
+                (
+                    "parent",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.CASCADE,
+                        related_name="children",
+                        to="forum.item",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["order", "pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Seat",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("order", models.PositiveSmallIntegerField(default=0)),
+                ("label", models.CharField(max_length=250, verbose_name="seat")),
+                (
+                    "sector",
+                    models.CharField(
+                        choices=[
+                            ("government", "Government"),
+                            ("autonomous", "Autonomous body"),
+                            ("oversight", "Oversight body for transparency"),
+                            ("civil-society", "Civil society"),
+                            ("academia", "Academia"),
+                            ("private", "Private sector"),
+                            ("citizens", "Citizens"),
+                            ("students", "Students"),
+                            ("international", "International"),
+                            ("media", "Media"),
+                        ],
+                        max_length=16,
+                        verbose_name="sector",
+                    ),
+                ),
+                ("presides", models.BooleanField(default=False)),
+                ("facilitates", models.BooleanField(default=False)),
+                ("counts", models.BooleanField(default=True)),
+                ("has_vote", models.BooleanField(default=True)),
+                ("starts_on", models.DateField(blank=True, null=True, verbose_name="from")),
+                ("ends_on", models.DateField(blank=True, null=True, verbose_name="until")),
+                (
+                    "body",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="seats", to="forum.body"
+                    ),
+                ),
+                (
+                    "institution",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="people.institution",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["order", "pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Holder",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                (
+                    "capacity",
+                    models.CharField(
+                        choices=[
+                            ("titular", "Titular"),
+                            ("substitute", "Substitute"),
+                            ("facilitation", "Facilitation"),
+                            ("guest", "Guest"),
+                            ("presenter", "Presenter"),
+                        ],
+                        max_length=12,
+                    ),
+                ),
+                ("title", models.CharField(max_length=250, verbose_name="post")),
+                ("name", models.CharField(blank=True, max_length=200, verbose_name="name")),
+                (
+                    "sex",
+                    models.CharField(
+                        choices=[
+                            ("women", "Women"),
+                            ("men", "Men"),
+                            ("other", "Another identity"),
+                            ("unsaid", "Not said"),
+                        ],
+                        default="unsaid",
+                        max_length=8,
+                        verbose_name="sex",
+                    ),
+                ),
+                ("email", models.EmailField(blank=True, max_length=254, verbose_name="e-mail")),
+                ("since", models.DateTimeField(blank=True, null=True)),
+                ("ended_at", models.DateTimeField(blank=True, null=True)),
+                ("term_ends_on", models.DateField(blank=True, null=True)),
+                (
+                    "letter",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="formalities.letter",
+                    ),
+                ),
+                (
+                    "office",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="people.office",
+                    ),
+                ),
+                (
+                    "seat",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="holders", to="forum.seat"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Session",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                (
+                    "kind",
+                    models.CharField(
+                        choices=[("ordinary", "Ordinary"), ("extraordinary", "Extraordinary")],
+                        default="ordinary",
+                        max_length=16,
+                        verbose_name="kind",
+                    ),
+                ),
+                ("number", models.PositiveSmallIntegerField(verbose_name="number")),
+                ("objective", models.TextField(blank=True, verbose_name="what for")),
+                ("starts_at", models.DateTimeField()),
+                (
+                    "mode",
+                    models.CharField(
+                        choices=[("in-person", "In person"), ("remote", "Remote"), ("both", "In person and remote")],
+                        default="in-person",
+                        max_length=10,
+                    ),
+                ),
+                ("venue", models.CharField(blank=True, max_length=500, verbose_name="place")),
+                ("on_implementation", models.BooleanField(default=True)),
+                ("is_retold", models.BooleanField(default=False)),
+                (
+                    "state",
+                    models.CharField(
+                        choices=[
+                            ("draft", "Draft"),
+                            ("called", "Called"),
+                            ("cancelled", "Cancelled"),
+                            ("not-held", "Not held, for lack of quorum"),
+                            ("open", "In session"),
+                            ("suspended", "Suspended"),
+                            ("closed", "Held"),
+                        ],
+                        default="draft",
+                        max_length=10,
+                    ),
+                ),
+                ("called_at", models.DateTimeField(blank=True, null=True)),
+                ("steps", models.PositiveIntegerField(default=0)),
+                ("procedure", models.JSONField(blank=True, default=dict)),
+                ("opened_at", models.DateTimeField(blank=True, null=True)),
+                ("agenda_approved_at", models.DateTimeField(blank=True, null=True)),
+                ("closed_at", models.DateTimeField(blank=True, null=True)),
+                ("sealed_at", models.DateTimeField(blank=True, null=True)),
+                (
+                    "body",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="sessions", to="forum.body"
+                    ),
+                ),
+                (
+                    "first_call",
+                    models.OneToOneField(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="second_call",
+                        to="forum.session",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["-starts_at", "-pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Paper",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("title", models.CharField(max_length=250, verbose_name="title")),
+                ("url", models.CharField(blank=True, max_length=500)),
+                (
+                    "file",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="files.file",
+                    ),
+                ),
+                (
+                    "item",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.SET_NULL,
+                        related_name="papers",
+                        to="forum.item",
+                    ),
+                ),
+                (
+                    "letter",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="formalities.letter",
+                    ),
+                ),
+                (
+                    "session",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="papers", to="forum.session"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
+            },
+        ),
+        migrations.AddField(
+            model_name="item",
+            name="session",
+            field=models.ForeignKey(
+                on_delete=django.db.models.deletion.CASCADE, related_name="items", to="forum.session"
+            ),
+        ),
+        migrations.CreateModel(
+            name="Attendee",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("key", models.CharField(max_length=64)),
+                ("seat", models.CharField(blank=True, max_length=10)),
+                (
+                    "capacity",
+                    models.CharField(
+                        choices=[
+                            ("titular", "Titular"),
+                            ("substitute", "Substitute"),
+                            ("facilitation", "Facilitation"),
+                            ("guest", "Guest"),
+                            ("presenter", "Presenter"),
+                        ],
+                        max_length=12,
+                    ),
+                ),
+                ("title", models.CharField(max_length=250, verbose_name="post")),
+                ("name", models.CharField(blank=True, max_length=200, verbose_name="name")),
+                ("institution", models.CharField(blank=True, max_length=250, verbose_name="institution")),
+                (
+                    "holder",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="forum.holder",
+                    ),
+                ),
+                (
+                    "session",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="attendees", to="forum.session"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Agreement",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("key", models.CharField(max_length=64)),
+                ("number", models.PositiveSmallIntegerField()),
+                (
+                    "kind",
+                    models.CharField(
+                        choices=[("decision", "Decision"), ("informative", "Informative")],
+                        max_length=12,
+                        verbose_name="kind",
+                    ),
+                ),
+                ("text", models.TextField(verbose_name="what was agreed")),
+                ("due_on", models.DateField(blank=True, null=True, verbose_name="due")),
+                ("observations_until", models.DateField(blank=True, null=True, verbose_name="observations until")),
+                ("is_struck", models.BooleanField(default=False)),
+                ("cites", models.ManyToManyField(blank=True, related_name="cited_by", to="forum.agreement")),
+                (
+                    "responsible",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="people.institution",
+                    ),
+                ),
+                (
+                    "item",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="agreements",
+                        to="forum.item",
+                    ),
+                ),
+                ("papers", models.ManyToManyField(blank=True, related_name="agreements", to="forum.paper")),
+                (
+                    "session",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="agreements", to="forum.session"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["number", "pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Vote",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("key", models.CharField(max_length=64)),
+                ("question", models.TextField(verbose_name="what is voted")),
+                (
+                    "purpose",
+                    models.CharField(
+                        choices=[("matter", "A matter"), ("agenda", "The agenda"), ("act", "An act")],
+                        default="matter",
+                        max_length=8,
+                    ),
+                ),
+                (
+                    "method",
+                    models.CharField(
+                        choices=[
+                            ("unanimity", "By unanimity"),
+                            ("roll-call", "Seat by seat"),
+                            ("totals", "By show of hands"),
+                            ("secret", "By secret ballot"),
+                        ],
+                        max_length=10,
+                    ),
+                ),
+                (
+                    "result",
+                    models.CharField(
+                        blank=True, choices=[("approved", "Approved"), ("rejected", "Not approved")], max_length=8
+                    ),
+                ),
+                ("yes", models.PositiveSmallIntegerField(default=0)),
+                ("no", models.PositiveSmallIntegerField(default=0)),
+                ("abstain", models.PositiveSmallIntegerField(default=0)),
+                ("casting", models.CharField(blank=True, max_length=8)),
+                ("ballots", models.JSONField(blank=True, default=dict)),
+                ("frozen", models.JSONField(blank=True, default=dict)),
+                ("closed_at", models.DateTimeField(blank=True, null=True)),
+                ("is_struck", models.BooleanField(default=False)),
+                (
+                    "item",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="votes",
+                        to="forum.item",
+                    ),
+                ),
+                (
+                    "session",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="votes", to="forum.session"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Step",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("number", models.PositiveIntegerField()),
+                ("key", models.CharField(max_length=64)),
+                (
+                    "kind",
+                    models.CharField(
+                        choices=[
+                            ("arrival", "Arrival"),
+                            ("departure", "Departure"),
+                            ("recusal", "Recusal"),
+                            ("opening", "Quorum is declared"),
+                            ("not-held", "There is no quorum"),
+                            ("item", "Point of the agenda"),
+                            ("suspension", "The session is suspended"),
+                            ("resumption", "The session is resumed"),
+                            ("intervention", "Intervention"),
+                            ("voting", "A vote is opened"),
+                            ("result", "Result of a vote"),
+                            ("agreement", "Agreement"),
+                            ("accreditation", "Accreditation of a substitute"),
+                            ("correction", "An agreement is corrected"),
+                            ("strike", "A note is struck out"),
+                            ("closing", "The session is closed"),
+                        ],
+                        max_length=14,
+                    ),
+                ),
+                ("when", models.DateTimeField()),
+                ("noted_at", models.DateTimeField()),
+                ("text", models.TextField(blank=True)),
+                ("about", models.CharField(blank=True, db_index=True, max_length=160)),
+                ("is_remote", models.BooleanField(default=False)),
+                ("is_accredited", models.BooleanField(default=False)),
+                ("resumes_at", models.DateTimeField(blank=True, null=True)),
+                ("frozen", models.JSONField(blank=True, default=dict)),
+                ("is_struck", models.BooleanField(default=False)),
+                (
+                    "agreement",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="steps",
+                        to="forum.agreement",
+                    ),
+                ),
+                (
+                    "attendee",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="steps",
+                        to="forum.attendee",
+                    ),
+                ),
+                (
+                    "holder",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="forum.holder",
+                    ),
+                ),
+                (
+                    "item",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="forum.item",
+                    ),
+                ),
+                (
+                    "session",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="log", to="forum.session"
+                    ),
+                ),
+                (
+                    "strikes",
+                    models.OneToOneField(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="forum.step",
+                    ),
+                ),
+                (
+                    "vote",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="steps",
+                        to="forum.vote",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["number"],
+            },
+        ),
+        migrations.AddField(
+            model_name="agreement",
+            name="vote",
+            field=models.ForeignKey(
+                blank=True,
+                null=True,
+                on_delete=django.db.models.deletion.PROTECT,
+                related_name="agreements",
+                to="forum.vote",
+            ),
+        ),
+        migrations.AddIndex(
+            model_name="session",
+            index=models.Index(fields=["body", "-starts_at"], name="forum_sessions_of_body"),
+        ),
+        migrations.AddConstraint(
+            model_name="attendee",
+            constraint=models.UniqueConstraint(fields=("session", "key"), name="forum_attendee_keyed_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="attendee",
+            constraint=models.UniqueConstraint(fields=("session", "holder"), name="forum_holder_attends_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="vote",
+            constraint=models.UniqueConstraint(fields=("session", "key"), name="forum_vote_keyed_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="step",
+            constraint=models.UniqueConstraint(fields=("session", "number"), name="forum_step_numbered_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="step",
+            constraint=models.UniqueConstraint(fields=("session", "key"), name="forum_step_keyed_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="agreement",
+            constraint=models.UniqueConstraint(fields=("session", "key"), name="forum_agreement_keyed_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="agreement",
+            constraint=models.UniqueConstraint(
+                condition=models.Q(("is_struck", False)),
+                fields=("session", "number"),
+                name="forum_agreement_numbered_once",
+            ),
+        ),
+    ]

@@ -1,0 +1,135 @@
+"""Bodies, their seats, and who sits in them."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from django.db import models
+from django.urls import reverse
+from django.utils.text import slugify
+from django.utils.translation import gettext_lazy as _
+
+from tequio.formalities.correspondence.models import Letter
+from tequio.forum.vocab import LONGEST_TITLE, BodyKind, Capacity, Majority, Threshold, Tie
+from tequio.kit import ids
+from tequio.people.models import Institution, Jurisdiction, Office
+from tequio.people.vocab import Sector, Sex
+from tequio.record import queries as record
+
+
+class Body(models.Model):
+    """People of several institutions who decide together (R069), with the procedure by which they do."""
+
+    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="bodies")
+    kind = models.CharField(_("kind"), max_length=16, choices=BodyKind.choices)
+    name = models.CharField(_("name"), max_length=LONGEST_TITLE)
+    short_name = models.CharField(_("short name"), max_length=60, blank=True)
+    purpose = models.TextField(_("what for"), blank=True)
+    secretary = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    is_public = models.BooleanField(default=False)
+
+    quorum = models.CharField(max_length=16, choices=Threshold.choices, default=Threshold.MAJORITY)
+    second_quorum = models.CharField(max_length=16, choices=Threshold.choices, default=Threshold.THIRD)
+    majority = models.CharField(max_length=16, choices=Majority.choices, default=Majority.PRESENT)
+    tie = models.CharField(max_length=16, choices=Tie.choices, default=Tie.FAILS)
+    # Whether somebody who takes part from afar counts and votes; whether a recused seat still makes quorum.
+    remote_counts = models.BooleanField(default=True)
+    recused_counts = models.BooleanField(default=True)
+    # Days between the call and an ordinary session, an extraordinary one, and one on second call.
+    notice_days = models.PositiveSmallIntegerField(default=5)
+    urgent_notice_days = models.PositiveSmallIntegerField(default=2)
+    second_notice_days = models.PositiveSmallIntegerField(default=1)
+    notice_in_working_days = models.BooleanField(default=True)
+    # R080: after so many absences in a row a seat is told; 0: never.
+    most_absences = models.PositiveSmallIntegerField(default=3)
+
+    class Meta:
+        ordering = ["name", "pk"]
+
+    def __str__(self) -> str:
+        return self.short_name or self.name
+
+    def get_absolute_url(self) -> str:
+        return reverse("forum:body", args=[self.jurisdiction.slug, self.public_id, self.slug])
+
+    def address(self, name: str) -> str:
+        """Return another of its pages, by the name of the address."""
+        return reverse(f"forum:{name}", args=[self.jurisdiction.slug, self.public_id])
+
+    @property
+    def slug(self) -> str:
+        return slugify(self.name)[:60].strip("-") or "organo"
+
+    @property
+    def urn(self) -> str:
+        return record.urn("body", self.public_id)
+
+
+class Seat(models.Model):
+    """One presence and one vote, whoever fills it (R072). It is part of the body between its two days."""
+
+    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    body = models.ForeignKey(Body, on_delete=models.CASCADE, related_name="seats")
+    order = models.PositiveSmallIntegerField(default=0)
+    label = models.CharField(_("seat"), max_length=LONGEST_TITLE)
+    institution = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    sector = models.CharField(_("sector"), max_length=16, choices=Sector.choices)
+    presides = models.BooleanField(default=False)
+    facilitates = models.BooleanField(default=False)
+    counts = models.BooleanField(default=True)
+    has_vote = models.BooleanField(default=True)
+    starts_on = models.DateField(_("from"), null=True, blank=True)
+    ends_on = models.DateField(_("until"), null=True, blank=True)
+
+    class Meta:
+        ordering = ["order", "pk"]
+
+    def __str__(self) -> str:
+        return self.label
+
+    @property
+    def urn(self) -> str:
+        return record.urn("seat", self.public_id)
+
+
+class Holder(models.Model):
+    """Who sits in a seat, as titular or substitute (R079, R086).
+
+    A substitute who was named has no `since` until the body takes note. `ended_at` is when somebody else took the
+    place, or the nomination was withdrawn; `term_ends_on` the last day of the term.
+    """
+
+    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    seat = models.ForeignKey(Seat, on_delete=models.CASCADE, related_name="holders")
+    capacity = models.CharField(max_length=12, choices=Capacity.choices)
+    title = models.CharField(_("post"), max_length=LONGEST_TITLE)
+    name = models.CharField(_("name"), max_length=200, blank=True)
+    sex = models.CharField(_("sex"), max_length=8, choices=Sex.choices, default=Sex.UNSAID)
+    office = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    email = models.EmailField(_("e-mail"), blank=True)
+    letter = models.ForeignKey(Letter, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    since = models.DateTimeField(null=True, blank=True)
+    ended_at = models.DateTimeField(null=True, blank=True)
+    term_ends_on = models.DateField(null=True, blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.title
+
+    @property
+    def urn(self) -> str:
+        return record.urn("holder", self.public_id)
+
+    @property
+    def is_waiting(self) -> bool:
+        """Whether the body has still to take note of it."""
+        return self.since is None and self.ended_at is None
+
+    def sits_at(self, at: datetime, place: Jurisdiction) -> bool:
+        """Tell whether it fills the seat at an instant."""
+        if self.since is None or at < self.since or (self.ended_at is not None and self.ended_at <= at):
+            return False
+        return self.term_ends_on is None or place.day_of(at) <= self.term_ends_on
