@@ -13,7 +13,18 @@ from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering, Lesson
-from tequio.gatherings.vocab import COUNTS, LONGEST_LINE, LONGEST_TITLE, MOMENTS, MOST_PEOPLE, Kind, LessonKind
+from tequio.gatherings.vocab import (
+    COUNTS,
+    LONGEST_LINE,
+    LONGEST_TITLE,
+    MINUTE,
+    MOMENTS,
+    MOST_PEOPLE,
+    REPORT_NAMES,
+    Kind,
+    LessonKind,
+    Presence,
+)
 from tequio.kit.when import when
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.vocab import Sector
@@ -32,9 +43,17 @@ class GatheringForm(RefusableForm):
     title = forms.CharField(label=_("Title"), max_length=LONGEST_TITLE)
     on = WhenField(label=_("Day"), help_text=_("As 14/12/2023; or as 12/2023 where only the month is known."))
     hours = forms.CharField(label=_("Hours"), max_length=60, required=False, help_text=_("As 10:00 to 12:00."))
+    presence = forms.ChoiceField(
+        label=_("How people take part"),
+        choices=[("", _("As the place and the address say")), *Presence.choices],
+        required=False,
+    )
     venue = forms.CharField(label=_("Place"), max_length=LONGEST_LINE, required=False)
     url = forms.URLField(
         label=_("Address to take part from afar"), assume_scheme="https", max_length=500, required=False
+    )
+    region = forms.CharField(
+        label=_("Region"), max_length=LONGEST_TITLE, required=False, help_text=_("If it is the meeting of a region.")
     )
     accessibility = forms.CharField(
         label=_("Accessibility of the place"),
@@ -44,13 +63,19 @@ class GatheringForm(RefusableForm):
     )
     purpose = forms.CharField(label=_("What for"), required=False, widget=_LONG)
     convener = forms.ModelChoiceField(Institution.objects.none(), label=_("Who calls it"), required=False)
+    on_implementation = forms.BooleanField(
+        label=_("It is about how the action plan is being carried out"),
+        required=False,
+        help_text=_("Once it is reported with civil society present, it counts for the minimum requirements."),
+    )
 
     def __init__(
         self, *args: Any, jurisdiction: Jurisdiction, gathering: Gathering | None = None, **kwargs: Any
     ) -> None:
         if gathering is not None:
             names = ("kind", "title", "hours", "venue", "url", "accessibility", "purpose", "convener")
-            kwargs["initial"] = {name: getattr(gathering, name) for name in names} | {
+            more = ("presence", "region", "on_implementation")
+            kwargs["initial"] = {name: getattr(gathering, name) for name in (*names, *more)} | {
                 "on": when(gathering.on, gathering.precision)
             }
         super().__init__(*args, **kwargs)
@@ -82,6 +107,21 @@ class ReportForm(RefusableForm):
     """What happened, as a whole."""
 
     summary = forms.CharField(label=_("What happened"), required=False, widget=forms.Textarea(attrs={"rows": 6}))
+    parties = forms.CharField(
+        label=_("Who met"),
+        required=False,
+        widget=list_box(3),
+        help_text=_("One body, institution or organisation on each line; no persons."),
+    )
+    decisions = forms.CharField(
+        label=_("What was decided"), required=False, widget=_LONG, help_text=_("One decision on each line.")
+    )
+    practices = forms.CharField(
+        label=_("Practices that were shared"),
+        required=False,
+        widget=_LONG,
+        help_text=_("One on each line, with the institution that told of it."),
+    )
     links = forms.CharField(
         label=_("Photographs, recordings and documents"),
         required=False,
@@ -90,11 +130,22 @@ class ReportForm(RefusableForm):
     )
 
     def __init__(self, *args: Any, gathering: Gathering, **kwargs: Any) -> None:
-        kwargs["initial"] = {"summary": gathering.summary, "links": gathering.links}
+        kwargs["initial"] = {name: getattr(gathering, name) for name in ("summary", "links", *MINUTE)}
         super().__init__(*args, **kwargs)
+        if gathering.kind == Kind.DIALOGUE:
+            self.fields["summary"].label = gathering.report_name
+        elif not gathering.practices:
+            del self.fields["practices"]
         self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=gathering.revision)
         if gathering.is_reported:
             self.fields["reason"] = reason_field()
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """What was written, with the lists of the minute together."""
+        said = self.cleaned_data
+        minute = {name: said[name] for name in MINUTE if name in said}
+        return {name: value for name, value in said.items() if name not in minute} | {"minute": minute}
 
 
 class AttendanceForm(forms.Form):
@@ -126,6 +177,24 @@ class LessonRowForm(forms.Form):
     kind = forms.ChoiceField(label=_("What it is"), choices=LessonKind.choices, required=False)
     text = forms.CharField(label=_("What"), required=False, widget=forms.Textarea(attrs={"rows": 2}))
     addressee = forms.CharField(label=_("For whom"), max_length=LONGEST_TITLE, required=False)
+
+
+class TaskRowForm(forms.Form):
+    """Something that an institution took upon itself."""
+
+    text = forms.CharField(label=_("What has to be done"), widget=forms.Textarea(attrs={"rows": 2}))
+    owner = forms.ChoiceField(label=_("Who has to see to it"))
+    due_on = forms.DateField(label=_("By when"), required=False, widget=forms.DateInput(attrs={"type": "date"}))
+
+    def __init__(self, *args: Any, owners: Mapping[str, Institution], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.owners = owners
+        field: Any = self.fields["owner"]
+        field.choices = [("", "—"), *((key, one.name) for key, one in owners.items())]
+
+    def clean_owner(self) -> Institution:
+        """Return the institution that was chosen."""
+        return self.owners[self.cleaned_data["owner"]]
 
 
 class LessonForm(ValuesForm):
@@ -165,6 +234,7 @@ class SettleForm(RefusableForm):
 Attendances = formset_factory(AttendanceForm, extra=0, max_num=len(Sector.values), validate_max=True)
 Moments = formset_factory(MomentForm, extra=2, max_num=40)
 Lessons = formset_factory(LessonRowForm, extra=MORE_LINES, max_num=MOST_LINES)
+Tasks = formset_factory(TaskRowForm, extra=3, max_num=MOST_LINES)
 
 
 def report_data(data: QueryDict) -> QueryDict | None:
@@ -193,3 +263,11 @@ def rows_of(
         Moments(data, initial=moments, prefix="momentos"),
         Lessons(data, initial=lessons, prefix="lecciones"),
     )
+
+
+def task_rows(gathering: Gathering, data: Any) -> list[BaseFormSet[Any]]:
+    """Return the table for new tasks, if a gathering is of a kind that has them and the page that was sent had it."""
+    if gathering.kind not in REPORT_NAMES or (data and "tareas-TOTAL_FORMS" not in data):
+        return []
+    listed = Institution.objects.listed().filter(jurisdiction=gathering.jurisdiction_id).order_by("name")
+    return [Tasks(data, prefix="tareas", form_kwargs={"owners": {str(one.pk): one for one in listed}})]

@@ -208,7 +208,7 @@ GATHERINGS = PublicList(
         Column("url", _("Page"), Address, value=Gathering.get_absolute_url, where=FILES),
     ),
     url=Gathering.get_absolute_url,
-    searched=("title", "venue"),
+    searched=("title", "venue", "region", "parties", "decisions", "practices"),
     search_word="q",
     filters=(Filter("tipo", _("Kind"), Kind.choices, field="kind"),),
     orders=(Order("", ("-on", "-pk")),),

@@ -10,7 +10,17 @@ from django.urls import reverse
 from django.utils.text import Truncator, slugify
 from django.utils.translation import gettext_lazy as _
 
-from tequio.gatherings.vocab import COUNTS, LONGEST_LINE, LONGEST_TITLE, Kind, LessonKind, State
+from tequio.gatherings.vocab import (
+    COUNTS,
+    LONGEST_LINE,
+    LONGEST_TITLE,
+    MINUTE,
+    REPORT_NAMES,
+    Kind,
+    LessonKind,
+    Presence,
+    State,
+)
 from tequio.kit import ids, month
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.vocab import Sector
@@ -35,10 +45,17 @@ class Gathering(models.Model):
     hours = models.CharField(_("hours"), max_length=60, blank=True)
     venue = models.CharField(_("place"), max_length=LONGEST_LINE, blank=True)
     url = models.URLField(_("address to take part from afar"), max_length=500, blank=True)
+    # Where it is not said, the place and the address tell.
+    presence = models.CharField(_("how people take part"), max_length=10, choices=Presence.choices, blank=True)
+    region = models.CharField(_("region"), max_length=LONGEST_TITLE, blank=True)
     accessibility = models.CharField(_("accessibility of the place"), max_length=LONGEST_LINE, blank=True)
     purpose = models.TextField(_("what for"), blank=True)
     convener = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     summary = models.TextField(_("what happened"), blank=True)
+    # Each of these three holds one thing on each line.
+    parties = models.TextField(_("who met"), blank=True)
+    decisions = models.TextField(_("what was decided"), blank=True)
+    practices = models.TextField(_("practices that were shared"), blank=True)
     links = models.TextField(_("photographs, recordings and documents"), blank=True)
     # Whether it deals with how the plan is carried out: the Partnership's requirement 5.1.
     on_implementation = models.BooleanField(default=False)
@@ -88,6 +105,25 @@ class Gathering(models.Model):
     def addresses(self) -> list[str]:
         """The links, one by one."""
         return [line.strip() for line in self.links.splitlines() if line.strip()]
+
+    @property
+    def minute(self) -> dict[str, list[str]]:
+        """Who met, what was decided and which practices were shared, one by one; without what was not said."""
+        return {name: said.splitlines() for name in MINUTE if (said := getattr(self, name))}
+
+    @property
+    def report_name(self) -> str:
+        """What its report is called."""
+        return str(REPORT_NAMES.get(Kind(self.kind), _("Report of the gathering")))
+
+    @property
+    def how_to_attend(self) -> Presence | None:
+        """Whether people take part in person, from afar or both, if anything tells."""
+        if self.presence:
+            return Presence(self.presence)
+        if self.url:
+            return Presence.BOTH if self.venue else Presence.REMOTE
+        return Presence.IN_PERSON if self.venue else None
 
 
 class Attendance(models.Model):

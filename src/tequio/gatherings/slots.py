@@ -9,12 +9,16 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from tequio.contributions import queries as contributions
 from tequio.gatherings import queries
 from tequio.gatherings.lists import GATHERINGS, LESSONS
+from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries.findable import findable_gatherings
 from tequio.gatherings.registration import slots as registration
 from tequio.gatherings.tables import slots as tables
+from tequio.gatherings.vocab import REPORT_NAMES, State
 from tequio.kit import finding
+from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
@@ -45,6 +49,8 @@ def fill() -> None:
     page.place_aspects.add(GATHERINGS.aspect, LESSONS.aspect)
     record.resolvers.add(queries.resolve_urns)
     people.duties.add(duties)
+    contributions.responsible.add(queries.find_conveners)
+    queries.panels.add(invite_comments)
     people.place_pages.add(lambda: PLACE_PAGES)
     finding.sources.add(findable_gatherings)
     dictionaries.add(lambda: [*GATHERINGS.fields, *LESSONS.fields])
@@ -53,13 +59,29 @@ def fill() -> None:
     tables.fill()
 
 
+def invite_comments(gathering: Gathering, actor: Actor, at: datetime) -> queries.Panel | None:
+    """Lead whoever cannot come, or could not, to where comments are taken and answered (C09); one query."""
+    del actor
+    if gathering.state not in (State.ANNOUNCED, State.REPORTED):
+        return None
+    place = gathering.jurisdiction
+    count, waiting = contributions.count_talk(gathering.urn)
+    told = {
+        "url": reverse("contributions:thread", args=[place.slug, "gathering", gathering.public_id]),
+        "count": count,
+        "waiting": waiting,
+        "is_past": gathering.is_reported or (gathering.precision == "day" and gathering.on < place.day_of(at)),
+    }
+    return queries.Panel(queries.REPORT + 40, "gatherings/_comments.html", told)
+
+
 def duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     """Say which recommendations an officer's institution has to see to, and by when."""
     del at
     return [
         Duty(
             uid=f"{one.urn}:settle",
-            kind=_("Recommendation"),
+            kind=_("Task") if one.gathering and one.gathering.kind in REPORT_NAMES else _("Recommendation"),
             what=one.short,
             url=reverse("gatherings:settle", args=[one.jurisdiction.slug, one.public_id]),
             due=one.due_on,

@@ -13,6 +13,7 @@ class Kind(models.TextChoices):
     MEETING = "meeting", _("Working meeting")
     TABLE = "table", _("Co-creation table")  # R053
     FORUM = "forum", _("Participation forum")  # R054
+    DIALOGUE = "dialogue", _("Dialogue forum")  # R064
     FUTURE = "future", _("Future workshop")  # R055
     FOCUS_GROUP = "focus-group", _("Focus group")  # R058
     WORKSHOP = "workshop", _("Workshop")
@@ -27,6 +28,14 @@ class State(models.TextChoices):
     ANNOUNCED = "announced", _("Announced")
     REPORTED = "reported", _("Reported")
     CANCELLED = "cancelled", _("Cancelled")
+
+
+class Presence(models.TextChoices):
+    """How people take part (C09)."""
+
+    IN_PERSON = "in-person", _("In person")
+    REMOTE = "remote", _("From afar")
+    BOTH = "both", _("In person and from afar")
 
 
 class LessonKind(models.TextChoices):
@@ -46,6 +55,11 @@ LESSON_HEADINGS = {
     LessonKind.RECOMMENDATION: _("Recommendations"),
 }
 
+# What the report of a kind of gathering is called, where it has a name of its own (R064, R082).
+REPORT_NAMES = {Kind.MEETING: _("Minute of the meeting"), Kind.DIALOGUE: _("Rapporteur's report")}
+
+# The lists of a report, as its text names them.
+MINUTE = ("parties", "decisions", "practices")
 # The counts of one line of participants, as people.vocab.Sex names them.
 COUNTS = ("women", "men", "other", "unsaid")
 # The four moments of an accountability session (002-OGP): a default that each session may change.

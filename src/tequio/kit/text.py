@@ -6,6 +6,7 @@ import re
 import unicodedata
 from typing import Literal
 
+_BULLET = re.compile(r"^(?:[-–•·*]|\d{1,2}(?:\.-|[.)]))(?:\s+|$)")
 _RUNS = re.compile(r"\d+|\D+")
 # Controls, which neither XML nor PostgreSQL takes, and marks that make a text read in another order than it is written.
 _UNSEEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
@@ -35,6 +36,12 @@ def _cut_heap(found: re.Match[str]) -> str:
 def tidy(text: str) -> str:
     """Return the text in NFC with one kind of line break, no blank edges and nothing that cannot be seen."""
     return normalize("NFC", visible(text).replace("\r\n", "\n").replace("\r", "\n")).strip()
+
+
+def split_points(text: str) -> list[str]:
+    """Return the points of a list with one on each line, without the bullets or numbers that they were pasted with."""
+    lines = (_BULLET.sub("", line.strip()) for line in tidy(text).splitlines())
+    return [line for line in lines if line]
 
 
 def visible(text: str) -> str:

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings import events, queries
 from tequio.gatherings.models import Gathering
-from tequio.gatherings.vocab import Kind
+from tequio.gatherings.vocab import Kind, Presence
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
 from tequio.kit.text import tidy
@@ -26,6 +26,9 @@ COLUMNS = (
     "accessibility",
     "purpose",
     "convener",
+    "presence",
+    "region",
+    "on_implementation",
 )
 
 
@@ -48,6 +51,8 @@ def fill_gathering(gathering: Gathering, values: Mapping[str, Any]) -> None:
         raise Refused("title", _("Write a title."))
     if gathering.kind not in Kind.values:
         raise Refused("kind", _("Choose what people met for."))
+    if gathering.presence not in ("", *Presence.values):
+        raise Refused("presence", _("Choose how people take part."))
     if gathering.convener and gathering.convener.jurisdiction_id != gathering.jurisdiction_id:
         raise Refused("convener", _("Choose an institution of this place."))
 

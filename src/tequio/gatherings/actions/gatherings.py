@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.gatherings import events, policies, queries
 from tequio.gatherings.actions._writing import correction_event, fill_gathering, lock_gathering
 from tequio.gatherings.models import Gathering
-from tequio.gatherings.vocab import State
+from tequio.gatherings.vocab import Presence, State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
@@ -127,3 +127,7 @@ def cancel_gathering(*, gathering: Gathering, reason: str, actor: Actor, at: dat
 def _check_place(gathering: Gathering) -> None:
     if not (gathering.venue or gathering.url):
         raise Refused("venue", _("Say where it is, or at what address people take part from afar."))
+    if gathering.presence in (Presence.REMOTE, Presence.BOTH) and not gathering.url:
+        raise Refused("url", _("Say at what address people take part from afar."))
+    if gathering.presence in (Presence.IN_PERSON, Presence.BOTH) and not gathering.venue:
+        raise Refused("venue", _("Say where people take part in person."))

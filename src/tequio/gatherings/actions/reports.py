@@ -11,12 +11,13 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings import events, policies, queries
 from tequio.gatherings.actions._writing import correction_event, lock_gathering
+from tequio.gatherings.actions.lessons import assign_recommendation
 from tequio.gatherings.models import Attendance, Gathering, Lesson, Moment
-from tequio.gatherings.vocab import COUNTS, MOST_PEOPLE, LessonKind, State
+from tequio.gatherings.vocab import COUNTS, MINUTE, MOST_PEOPLE, LessonKind, State
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
-from tequio.kit.text import tidy
+from tequio.kit.text import split_points, tidy
 from tequio.people.vocab import Sector
 from tequio.record.actions import record
 
@@ -30,6 +31,8 @@ def report_gathering(
     moments: Sequence[Mapping[str, str]],
     lessons: Sequence[Mapping[str, Any]],
     links: str = "",
+    minute: Mapping[str, str] | None = None,
+    tasks: Sequence[Mapping[str, Any]] = (),
     revision: int,
     reason: str = "",
     actor: Actor,
@@ -38,7 +41,9 @@ def report_gathering(
     """Publish what happened, or correct it with a reason. A reason alone changes nothing.
 
     `attendance` has a sector and its counts in each row; `lessons` that bring their `pk` stay what they were, with
-    whoever has to see to them. Raises Refused for the future, without participants, or if somebody else saved since.
+    whoever has to see to them. `minute` has parties, decisions and practices, one on each line; what it leaves out
+    stays. Each of `tasks` (text, owner, due_on) becomes one more recommendation, given to its owner.
+    Raises Refused for the future, without participants, or if somebody else saved since.
     """
     gathering = lock_gathering(gathering, revision)
     require(policies.can_edit_gathering(actor, gathering))
@@ -49,7 +54,9 @@ def report_gathering(
     gathering.state = State.REPORTED
     _keep_attendance(gathering, attendance)
     _keep_moments(gathering, moments)
+    _keep_minute(gathering, minute or {})
     _keep_lessons(gathering, lessons)
+    given = _add_tasks(gathering, tasks)
     if was_reported:
         if queries.gathering_document(gathering) == before:
             return gathering
@@ -57,10 +64,15 @@ def report_gathering(
     gathering.revision += 1
     gathering.changed_at = at
     gathering.save()
-    if was_reported:
-        record(correction_event(gathering, gathering.reason), actor=actor, at=at)
-        return gathering
-    fact = events.GatheringReported(
+    fact = correction_event(gathering, gathering.reason) if was_reported else _report_event(gathering)
+    record(fact, actor=actor, at=at)
+    for lesson, task in given:
+        assign_recommendation(lesson=lesson, owner=task["owner"], due_on=task.get("due_on"), actor=actor, at=at)
+    return gathering
+
+
+def _report_event(gathering: Gathering) -> events.GatheringReported:
+    return events.GatheringReported(
         tenant=gathering.jurisdiction.urn,
         subject=gathering.urn,
         kind=gathering.kind,
@@ -69,8 +81,25 @@ def report_gathering(
         lessons=gathering.lessons.count(),
         text=queries.write_text(gathering)[1],
     )
-    record(fact, actor=actor, at=at)
-    return gathering
+
+
+def _keep_minute(gathering: Gathering, minute: Mapping[str, str]) -> None:
+    for name in minute.keys() & MINUTE:
+        setattr(gathering, name, "\n".join(split_points(minute[name])))
+
+
+def _add_tasks(gathering: Gathering, rows: Sequence[Mapping[str, Any]]) -> list[tuple[Lesson, Mapping[str, Any]]]:
+    """Write down each task after the lessons, and return it with its row."""
+    written = [row for row in rows if tidy(row.get("text", ""))]
+    made = []
+    for order, row in enumerate(written, start=gathering.lessons.count() + 1):
+        if not row.get("owner"):
+            raise Refused(None, _("Say who has to see to each task."))
+        lesson = Lesson(gathering=gathering, jurisdiction=gathering.jurisdiction, order=order, said_on=gathering.on)
+        lesson.kind, lesson.text = LessonKind.RECOMMENDATION, tidy(row["text"])
+        lesson.save()
+        made.append((lesson, row))
+    return made
 
 
 def _keep_attendance(gathering: Gathering, rows: Sequence[Mapping[str, Any]]) -> None:

@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 from django.shortcuts import get_object_or_404
 
 from tequio.gatherings.models import Attendance, Gathering, Lesson
-from tequio.gatherings.vocab import COUNTS, LESSON_HEADINGS, LessonKind, State
+from tequio.gatherings.vocab import COUNTS, LESSON_HEADINGS, REPORT_NAMES, LessonKind, State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
@@ -134,6 +134,21 @@ def group_by_kind(lessons: Iterable[Lesson]) -> list[tuple[Any, list[Lesson]]]:
     return [(LESSON_HEADINGS[LessonKind(kind)], found[kind]) for kind in LessonKind.values if kind in found]
 
 
+def split_tasks(gathering: Gathering) -> tuple[list[Lesson], list[Lesson]]:
+    """Return the tasks of a meeting or a dialogue (its recommendations with an owner), and the other lessons."""
+    lessons = list(gathering.lessons.all())
+    tasks = [one for one in lessons if one.owner_id and gathering.kind in REPORT_NAMES]
+    return tasks, [one for one in lessons if one not in tasks]
+
+
+def find_conveners(urns: Iterable[str]) -> dict[str, frozenset[int]]:
+    """Say which institution answers what is said about some gatherings: the one that called each."""
+    prefix = record.urn("gathering", "")
+    wanted = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
+    found = Gathering.objects.filter(public_id__in=wanted).select_related("convener") if wanted else ()
+    return {one.urn: frozenset({one.convener.current_id}) for one in found if one.convener}
+
+
 def gathering_document(gathering: Gathering) -> dict[str, Any]:
     """Return the public text of a gathering: what its facts cite.
 
@@ -155,8 +170,10 @@ def gathering_document(gathering: Gathering) -> dict[str, Any]:
         "convener": gathering.convener.urn if gathering.convener else None,
         "state": State.ANNOUNCED if gathering.state == State.CANCELLED else gathering.state,
     }
+    # Left out where empty: a text that was cited before these existed keeps its bytes.
+    told |= {name: said for name in ("presence", "region", "on_implementation") if (said := getattr(gathering, name))}
     if gathering.is_reported:
-        told |= {
+        told |= gathering.minute | {
             "summary": gathering.summary,
             "links": gathering.addresses,
             "attendance": [

@@ -39,11 +39,11 @@ def _public_gatherings() -> QuerySet[Gathering]:
 
 def _search_document(one: Gathering) -> Document:
     place = one.jurisdiction
-    said = [one.get_kind_display(), one.purpose, one.venue]
+    said = [one.get_kind_display(), one.purpose, one.venue, one.region]
     for table in one.tables.all():
         said += [table.theme, table.conclusions, table.proposals, table.wording] if table.is_public else []
     if one.is_reported:
-        said += [one.summary]
+        said += [one.summary, one.parties, one.decisions, one.practices]
         said += [f"{moment.title}\n{moment.text}" for moment in one.moments.all()]
         said += [lesson.text for lesson in one.lessons.all()]
     text = "\n".join(words for words in said if words)

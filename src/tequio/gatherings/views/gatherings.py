@@ -12,7 +12,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from tequio.gatherings import actions, forms, policies, queries
+from tequio.gatherings import actions, exports, forms, policies, queries
 from tequio.gatherings.lists import GATHERINGS
 from tequio.gatherings.models import Gathering
 from tequio.kit import clock
@@ -26,7 +26,7 @@ from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
 
 PER_PAGE = 20
-_PARTS = ("attendance", "moments", "lessons")
+_PARTS = ("attendance", "moments", "lessons", "tasks")
 _TYPES = {"csv": "text/csv; charset=utf-8", "json": "application/json; charset=utf-8"}
 
 
@@ -36,13 +36,15 @@ def gathering(request: Request, public_id: str, slug: str) -> HttpResponse:
     found = _find_gathering(request, public_id)
     if slug != found.slug:
         return redirect(found, permanent=True)
+    tasks, lessons = queries.split_tasks(found)
     return page(
         request,
         "gatherings/gathering.html",
         gathering=found,
         count=queries.headcount(found),
         moments=found.moments.all(),
-        lessons=queries.group_by_kind(found.lessons.all()),
+        tasks=tasks,
+        lessons=queries.group_by_kind(lessons),
         about=queries.gathering_topics(found, request.actor),
         panels=queries.panels_of(found, request.actor, clock.now()),
         may_edit=policies.can_edit_gathering(request.actor, found),
@@ -61,6 +63,15 @@ def text(request: Request, public_id: str, slug: str) -> HttpResponse:
     if not found.is_public:
         raise Http404
     return answer_file("json", found.slug, queries.write_text(found)[0])
+
+
+@require_safe
+def download_report(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the minute or the report of a gathering as a PDF."""
+    found = _find_gathering(request, public_id)
+    if not found.is_reported:
+        raise Http404
+    return answer_file("pdf", found.slug, exports.write_report(found))
 
 
 @login_required
@@ -103,15 +114,16 @@ def report(request: Request, public_id: str) -> HttpResponse:
     found = _find_gathering(request, public_id)
     require(policies.can_report_gathering(request.actor, found, clock.now()))
     data, offered = forms.report_data(request.POST), queries.offer_counts(found)
-    form, tables = forms.ReportForm(data, gathering=found), forms.rows_of(found, data, offered)
+    form = forms.ReportForm(data, gathering=found)
+    tables = (*forms.rows_of(found, data, offered), *forms.task_rows(found, data))
     if "more" not in request.POST and all(one.is_valid() for one in (form, *tables)):
-        told = form.cleaned_data | {name: one.cleaned_data for name, one in zip(_PARTS, tables, strict=True)}
+        told = form.arguments | {name: one.cleaned_data for name, one in zip(_PARTS, tables, strict=False)}
         with form.showing_refusals():
             actions.report_gathering(gathering=found, **told, actor=request.actor, at=clock.now())
             messages.success(request, _("Published: everybody can read what happened."))
             return redirect(found)
     people = queries.headcount(found).total + sum(sum(row.values()) for row in offered.values())
-    shown: dict[str, Any] = dict(zip(_PARTS, tables, strict=True), tables=tables, people=people, offered=offered)
+    shown: dict[str, Any] = dict(zip(_PARTS, tables, strict=False), tables=tables, people=people, offered=offered)
     return page(request, "gatherings/report.html", gathering=found, form=form, **shown)
 
 
