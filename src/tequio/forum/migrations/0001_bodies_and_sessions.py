@@ -9,6 +9,7 @@ class Migration(migrations.Migration):
     dependencies = [
         ("files", "0003_cleaned_copies"),
         ("formalities", "0001_letters_and_signatures"),
+        ("gatherings", "0003_minutes_and_dialogues"),
         ("people", "0009_who_is_spoken_for"),
     ]
 
@@ -172,6 +173,95 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name="Reform",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("title", models.CharField(max_length=250)),
+                ("considerations", models.TextField(blank=True)),
+                (
+                    "state",
+                    models.CharField(
+                        choices=[
+                            ("study", "Under study"),
+                            ("presented", "Presented to the body"),
+                            ("concluded", "Concluded"),
+                            ("dropped", "Given up"),
+                        ],
+                        default="study",
+                        max_length=10,
+                    ),
+                ),
+                ("is_public", models.BooleanField(default=False)),
+                ("revision", models.PositiveIntegerField(default=0)),
+                ("changed_on", models.DateField()),
+                (
+                    "body",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="reforms", to="forum.body"
+                    ),
+                ),
+                ("meetings", models.ManyToManyField(blank=True, related_name="reforms", to="gatherings.gathering")),
+            ],
+            options={
+                "ordering": ["-pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="ReformTopic",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("number", models.PositiveSmallIntegerField()),
+                ("text", models.TextField()),
+                ("proposal", models.TextField(blank=True)),
+                (
+                    "state",
+                    models.CharField(
+                        choices=[
+                            ("open", "To be discussed"),
+                            ("taken", "It goes into the rules"),
+                            ("set-aside", "Set aside"),
+                        ],
+                        default="open",
+                        max_length=10,
+                    ),
+                ),
+                (
+                    "reform",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="topics", to="forum.reform"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["number"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Rotation",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("months", models.PositiveSmallIntegerField(default=6)),
+                ("duties", models.TextField(blank=True)),
+                ("reason", models.TextField(blank=True)),
+                ("revision", models.PositiveIntegerField(default=0)),
+                ("changed_at", models.DateTimeField()),
+                (
+                    "body",
+                    models.OneToOneField(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="rotation", to="forum.body"
+                    ),
+                ),
+            ],
+        ),
+        migrations.CreateModel(
             name="Seat",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
@@ -292,6 +382,36 @@ class Migration(migrations.Migration):
                     "seat",
                     models.ForeignKey(
                         on_delete=django.db.models.deletion.CASCADE, related_name="holders", to="forum.seat"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="ContactPoint",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("role", models.CharField(max_length=250)),
+                (
+                    "channel",
+                    models.CharField(
+                        choices=[("email", "E-mail"), ("phone", "Telephone"), ("other", "Another way")], max_length=8
+                    ),
+                ),
+                ("value", models.CharField(max_length=254)),
+                ("starts_on", models.DateField()),
+                ("ends_on", models.DateField(blank=True, null=True)),
+                ("is_public", models.BooleanField(default=False)),
+                (
+                    "seat",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="contact_points", to="forum.seat"
                     ),
                 ),
             ],
@@ -531,6 +651,30 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name="Turn",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("number", models.PositiveSmallIntegerField()),
+                ("starts_on", models.DateField()),
+                ("ends_on", models.DateField()),
+                (
+                    "rotation",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="turns", to="forum.rotation"
+                    ),
+                ),
+                (
+                    "seat",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="turns", to="forum.seat"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["number"],
+            },
+        ),
+        migrations.CreateModel(
             name="Vote",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
@@ -716,6 +860,95 @@ class Migration(migrations.Migration):
                 to="forum.vote",
             ),
         ),
+        migrations.CreateModel(
+            name="Charter",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("number", models.PositiveSmallIntegerField()),
+                ("title", models.CharField(max_length=250)),
+                ("clauses", models.TextField(blank=True)),
+                ("changes", models.TextField(blank=True)),
+                (
+                    "state",
+                    models.CharField(
+                        choices=[
+                            ("draft", "Draft"),
+                            ("proposed", "Waiting for approval"),
+                            ("enacted", "Approved"),
+                            ("withdrawn", "Withdrawn"),
+                        ],
+                        default="draft",
+                        max_length=10,
+                    ),
+                ),
+                ("dated_on", models.DateField()),
+                ("basis", models.CharField(blank=True, max_length=500)),
+                ("in_force_on", models.DateField(blank=True, null=True)),
+                ("reason", models.TextField(blank=True)),
+                ("revision", models.PositiveIntegerField(default=0)),
+                (
+                    "agreement",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="forum.agreement",
+                    ),
+                ),
+                (
+                    "body",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="charters", to="forum.body"
+                    ),
+                ),
+                (
+                    "file",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="files.file",
+                    ),
+                ),
+                (
+                    "instrument",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="formalities.instrument",
+                    ),
+                ),
+                (
+                    "reform",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="charters",
+                        to="forum.reform",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["-number"],
+                "constraints": [
+                    models.UniqueConstraint(fields=("body", "number"), name="forum_charter_numbered_once"),
+                    models.UniqueConstraint(
+                        condition=models.Q(("state__in", ("draft", "proposed"))),
+                        fields=("body",),
+                        name="forum_one_charter_under_way",
+                    ),
+                ],
+            },
+        ),
         migrations.AddIndex(
             model_name="session",
             index=models.Index(fields=["body", "-starts_at"], name="forum_sessions_of_body"),
@@ -727,6 +960,16 @@ class Migration(migrations.Migration):
         migrations.AddConstraint(
             model_name="attendee",
             constraint=models.UniqueConstraint(fields=("session", "holder"), name="forum_holder_attends_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="turn",
+            constraint=models.UniqueConstraint(fields=("rotation", "number"), name="forum_turn_numbered_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="turn",
+            constraint=models.CheckConstraint(
+                condition=models.Q(("starts_on__lte", models.F("ends_on"))), name="forum_turn_ends_after_its_start"
+            ),
         ),
         migrations.AddConstraint(
             model_name="vote",

@@ -2,6 +2,7 @@
 
 from tequio.kit.dictionary import Field, dictionaries
 from tequio.plans.checks import unanswered
+from tequio.plans.difference import Piece, compare_words
 from tequio.plans.queries.belonging import urns_within
 from tequio.plans.queries.brought import BroughtQuestion, imported_formats
 from tequio.plans.queries.duties import writing_duties
