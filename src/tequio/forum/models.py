@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
 from django.db import models
 from django.urls import reverse
@@ -10,11 +10,13 @@ from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.formalities.correspondence.models import Letter
-from tequio.forum.vocab import LONGEST_TITLE, BodyKind, Capacity, Majority, Threshold, Tie
+from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE, BodyKind, Capacity, HolderState, Majority, Threshold, Tie
 from tequio.kit import ids
 from tequio.people.models import Institution, Jurisdiction, Office
 from tequio.people.vocab import Sector, Sex
+from tequio.plans.models import Commitment
 from tequio.record import queries as record
+from tequio.web.ways import Link
 
 
 class Body(models.Model):
@@ -27,7 +29,19 @@ class Body(models.Model):
     short_name = models.CharField(_("short name"), max_length=60, blank=True)
     purpose = models.TextField(_("what for"), blank=True)
     secretary = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # R063: the body that a commission works for, its axis, and its tasks, one on each line.
+    parent = models.ForeignKey("self", on_delete=models.PROTECT, null=True, blank=True, related_name="commissions")
+    commitment = models.ForeignKey(Commitment, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    tasks = models.TextField(blank=True)
+    # R083: the bodies that meet in a national space.
+    joined = models.ManyToManyField("self", symmetrical=False, blank=True, related_name="spaces")
+    founded_on = models.DateField(null=True, blank=True)
+    dissolved_on = models.DateField(null=True, blank=True)
     is_public = models.BooleanField(default=False)
+    # Why it changed since it is public: [{on, of, reason}]; `of` is the label of a seat, or empty.
+    changes = models.JSONField(default=list, blank=True)
+    # Counts the changes of its words and its procedure, so that nobody undoes one without seeing it.
+    revision = models.PositiveIntegerField(default=0)
 
     quorum = models.CharField(max_length=16, choices=Threshold.choices, default=Threshold.MAJORITY)
     second_quorum = models.CharField(max_length=16, choices=Threshold.choices, default=Threshold.THIRD)
@@ -43,6 +57,11 @@ class Body(models.Model):
     notice_in_working_days = models.BooleanField(default=True)
     # R080: after so many absences in a row a seat is told; 0: never.
     most_absences = models.PositiveSmallIntegerField(default=3)
+    after_absences = models.CharField(max_length=LONGEST_LINE, blank=True)
+    # R079: how long a term lasts, and how often it is renewed; empty: without a limit.
+    term_months = models.PositiveSmallIntegerField(null=True, blank=True)
+    most_renewals = models.PositiveSmallIntegerField(null=True, blank=True)
+    renewal_conditions = models.CharField(max_length=LONGEST_LINE, blank=True)
 
     class Meta:
         ordering = ["name", "pk"]
@@ -51,7 +70,8 @@ class Body(models.Model):
         return self.short_name or self.name
 
     def get_absolute_url(self) -> str:
-        return reverse("forum:body", args=[self.jurisdiction.slug, self.public_id, self.slug])
+        name = "forum:commission" if self.parent_id else "forum:body"
+        return reverse(name, args=[self.jurisdiction.slug, self.public_id, self.slug])
 
     def address(self, name: str) -> str:
         """Return another of its pages, by the name of the address."""
@@ -88,6 +108,22 @@ class Seat(models.Model):
     def __str__(self) -> str:
         return self.label
 
+    def get_absolute_url(self) -> str:
+        return self.address("seat")
+
+    def address(self, name: str) -> str:
+        """Return one of its pages, by the name of the address; needs its body and place at hand."""
+        return reverse(f"forum:{name}", args=[self.body.jurisdiction.slug, self.public_id])
+
+    def stands_on(self, day: date) -> bool:
+        """Tell whether it is part of its body on a day."""
+        return (self.starts_on or day) <= day <= (self.ends_on or day)
+
+    @property
+    def edit_link(self) -> Link:
+        """Its page."""
+        return Link(f"{self.body}: {self.label}", self.get_absolute_url())
+
     @property
     def urn(self) -> str:
         return record.urn("seat", self.public_id)
@@ -112,16 +148,50 @@ class Holder(models.Model):
     since = models.DateTimeField(null=True, blank=True)
     ended_at = models.DateTimeField(null=True, blank=True)
     term_ends_on = models.DateField(null=True, blank=True)
+    # How it was named, as the letter says: it may be one that is not registered here.
+    letter_number = models.CharField(max_length=120, blank=True)
+    named_on = models.DateField(null=True, blank=True)
+    named_by = models.CharField(max_length=LONGEST_TITLE, blank=True)
+    basis = models.CharField(max_length=LONGEST_LINE, blank=True)
+    reason = models.CharField(max_length=LONGEST_LINE, blank=True)
+    # Whose place it took; and why it ended, if nobody took its own.
+    replaces = models.ForeignKey("self", on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
+    end_reason = models.TextField(blank=True)
+    # Each renewal of its term: [{on, before, until, reason}].
+    renewals = models.JSONField(default=list, blank=True)
 
     class Meta:
         ordering = ["pk"]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["seat", "capacity"],
+                condition=models.Q(since__isnull=False, ended_at=None),
+                name="forum_seat_held_once",
+            ),
+            models.UniqueConstraint(
+                fields=["seat"], condition=models.Q(since=None, ended_at=None), name="forum_seat_awaited_once"
+            ),
+        ]
 
     def __str__(self) -> str:
         return self.title
 
+    def get_absolute_url(self) -> str:
+        return self.seat.get_absolute_url()
+
     @property
     def urn(self) -> str:
         return record.urn("holder", self.public_id)
+
+    def address(self, name: str) -> str:
+        """Return one of its pages, by the name of the address; needs its seat, body and place at hand."""
+        return reverse(f"forum:{name}", args=[self.seat.body.jurisdiction.slug, self.public_id])
+
+    @property
+    def state(self) -> HolderState:
+        if self.since is None:
+            return HolderState.WITHDRAWN if self.ended_at else HolderState.WAITING
+        return HolderState.ENDED if self.ended_at else HolderState.ACCREDITED
 
     @property
     def is_waiting(self) -> bool:

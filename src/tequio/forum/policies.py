@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from django.utils.translation import gettext_lazy as _
 
 from tequio.forum import queries
-from tequio.forum.models import Body
+from tequio.forum.models import Body, Seat
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
+from tequio.people.models import Jurisdiction
 
 
 def can_keep_body(actor: Actor, body: Body) -> Decision:
@@ -15,3 +18,31 @@ def can_keep_body(actor: Actor, body: Body) -> Decision:
     if isinstance(actor, System) or queries.keeps(actor, body):
         return YES
     return no(_("Only the secretary of this body, its presidency and the coordination can do that."))
+
+
+def can_found_body(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
+    """Write down a new body: coordination and facilitation of the place."""
+    if isinstance(actor, System) or queries.keeps_place(actor, jurisdiction.pk):
+        return YES
+    return no(_("Only coordination and facilitation of this place write down a new body."))
+
+
+def can_change_body(actor: Actor, body: Body) -> Decision:
+    """Change it, its seats or its procedure: whoever keeps it, until it is dissolved."""
+    if body.dissolved_on:
+        return no(_("This body was dissolved: what it did stays as it is."))
+    return can_keep_body(actor, body)
+
+
+def can_delete_draft(actor: Actor, body: Body) -> Decision:
+    """Delete a body that was never public, or one of its seats."""
+    if body.is_public:
+        return no(_("It was public and the record tells of it, so it stays."))
+    return can_keep_body(actor, body)
+
+
+def can_name_substitute(actor: Actor, seat: Seat, at: datetime) -> Decision:
+    """Name a substitute, or take that back: the titular of the seat, and whoever keeps the body."""
+    if not seat.body.dissolved_on and queries.holds_seat(actor, seat, at):
+        return YES
+    return can_change_body(actor, seat.body)

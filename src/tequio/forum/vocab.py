@@ -63,6 +63,24 @@ class Tie(models.TextChoices):
     CASTING = "casting", _("Whoever presides has the casting vote")
 
 
+class HolderState(models.TextChoices):
+    """Where somebody stands in the chain of a seat (R086), as the record tells it: a term may have run out since."""
+
+    WAITING = "waiting", _("Waits for the body to take note")
+    ACCREDITED = "accredited", pgettext_lazy("holder", "Accredited")
+    ENDED = "ended", pgettext_lazy("holder", "Left the seat")
+    WITHDRAWN = "withdrawn", _("Nomination without effect")
+
+
+# The columns of a body that say how it decides, and how long its members stay.
+PROCEDURE = (
+    *("quorum", "second_quorum", "remote_counts", "recused_counts", "majority", "tie"),
+    *("notice_days", "urgent_notice_days", "second_notice_days", "notice_in_working_days"),
+    *("most_absences", "after_absences", "term_months", "most_renewals", "renewal_conditions"),
+)
+MOST_SEATS = 200
+MOST_DAYS, MOST_MONTHS = 90, 120  # of a notice; of a term
+TERM_WARNING_DAYS = 60  # R079: so long before a term ends, it stands on the desk
 LONGEST_TITLE, LONGEST_LINE, LONGEST_TEXT = 250, 500, 20_000
 # The roles that keep every body of their place.
 KEEPERS = ("coordination", "facilitation")

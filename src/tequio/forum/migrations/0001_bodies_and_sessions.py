@@ -11,6 +11,7 @@ class Migration(migrations.Migration):
         ("formalities", "0001_letters_and_signatures"),
         ("gatherings", "0003_minutes_and_dialogues"),
         ("people", "0009_who_is_spoken_for"),
+        ("plans", "0010_a_baseline_that_was_guessed"),
     ]
 
     operations = [
@@ -43,7 +44,12 @@ class Migration(migrations.Migration):
                 ("name", models.CharField(max_length=250, verbose_name="name")),
                 ("short_name", models.CharField(blank=True, max_length=60, verbose_name="short name")),
                 ("purpose", models.TextField(blank=True, verbose_name="what for")),
+                ("tasks", models.TextField(blank=True)),
+                ("founded_on", models.DateField(blank=True, null=True)),
+                ("dissolved_on", models.DateField(blank=True, null=True)),
                 ("is_public", models.BooleanField(default=False)),
+                ("changes", models.JSONField(blank=True, default=list)),
+                ("revision", models.PositiveIntegerField(default=0)),
                 (
                     "quorum",
                     models.CharField(
@@ -108,10 +114,35 @@ class Migration(migrations.Migration):
                 ("second_notice_days", models.PositiveSmallIntegerField(default=1)),
                 ("notice_in_working_days", models.BooleanField(default=True)),
                 ("most_absences", models.PositiveSmallIntegerField(default=3)),
+                ("after_absences", models.CharField(blank=True, max_length=500)),
+                ("term_months", models.PositiveSmallIntegerField(blank=True, null=True)),
+                ("most_renewals", models.PositiveSmallIntegerField(blank=True, null=True)),
+                ("renewal_conditions", models.CharField(blank=True, max_length=500)),
+                (
+                    "commitment",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="plans.commitment",
+                    ),
+                ),
+                ("joined", models.ManyToManyField(blank=True, related_name="spaces", to="forum.body")),
                 (
                     "jurisdiction",
                     models.ForeignKey(
                         on_delete=django.db.models.deletion.PROTECT, related_name="bodies", to="people.jurisdiction"
+                    ),
+                ),
+                (
+                    "parent",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="commissions",
+                        to="forum.body",
                     ),
                 ),
                 (
@@ -358,6 +389,13 @@ class Migration(migrations.Migration):
                 ("since", models.DateTimeField(blank=True, null=True)),
                 ("ended_at", models.DateTimeField(blank=True, null=True)),
                 ("term_ends_on", models.DateField(blank=True, null=True)),
+                ("letter_number", models.CharField(blank=True, max_length=120)),
+                ("named_on", models.DateField(blank=True, null=True)),
+                ("named_by", models.CharField(blank=True, max_length=250)),
+                ("basis", models.CharField(blank=True, max_length=500)),
+                ("reason", models.CharField(blank=True, max_length=500)),
+                ("end_reason", models.TextField(blank=True)),
+                ("renewals", models.JSONField(blank=True, default=list)),
                 (
                     "letter",
                     models.ForeignKey(
@@ -376,6 +414,16 @@ class Migration(migrations.Migration):
                         on_delete=django.db.models.deletion.PROTECT,
                         related_name="+",
                         to="people.office",
+                    ),
+                ),
+                (
+                    "replaces",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.SET_NULL,
+                        related_name="+",
+                        to="forum.holder",
                     ),
                 ),
                 (
@@ -948,6 +996,22 @@ class Migration(migrations.Migration):
                     ),
                 ],
             },
+        ),
+        migrations.AddConstraint(
+            model_name="holder",
+            constraint=models.UniqueConstraint(
+                condition=models.Q(("ended_at", None), ("since__isnull", False)),
+                fields=("seat", "capacity"),
+                name="forum_seat_held_once",
+            ),
+        ),
+        migrations.AddConstraint(
+            model_name="holder",
+            constraint=models.UniqueConstraint(
+                condition=models.Q(("ended_at", None), ("since", None)),
+                fields=("seat",),
+                name="forum_seat_awaited_once",
+            ),
         ),
         migrations.AddIndex(
             model_name="session",

@@ -1,0 +1,35 @@
+"""Every change of bodies, seats and holders."""
+
+from __future__ import annotations
+
+from tequio.forum.actions.bodies import (
+    change_body,
+    change_procedure,
+    delete_body,
+    dissolve_body,
+    found_body,
+    publish_body,
+)
+from tequio.forum.actions.holders import correct_holder, renew_term, seat_holder, vacate_seat
+from tequio.forum.actions.seats import add_seat, change_seat, delete_seat
+from tequio.forum.actions.substitutes import confirm_holder, nominate_substitute, reopen_nomination, withdraw_nomination
+
+__all__ = [
+    "add_seat",
+    "change_body",
+    "change_procedure",
+    "change_seat",
+    "confirm_holder",
+    "correct_holder",
+    "delete_body",
+    "delete_seat",
+    "dissolve_body",
+    "found_body",
+    "nominate_substitute",
+    "publish_body",
+    "renew_term",
+    "reopen_nomination",
+    "seat_holder",
+    "vacate_seat",
+    "withdraw_nomination",
+]

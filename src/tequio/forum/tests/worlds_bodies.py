@@ -1,0 +1,45 @@
+"""Bodies for tests, built by calling actions."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from types import SimpleNamespace
+from typing import Any
+
+from tequio.formalities.correspondence.models import Letter
+from tequio.forum import actions
+from tequio.forum.models import Body, Holder, Seat
+
+
+def draft_body(world: SimpleNamespace, at: datetime, **values: Any) -> Body:
+    """Write down a body, without seats."""
+    said = {"kind": "coalition", "name": "Coalición por los Datos"} | values
+    return actions.found_body(jurisdiction=world.jurisdiction, values=said, actor=world.coordination, at=at)
+
+
+def coalition(world: SimpleNamespace, at: datetime, **values: Any) -> SimpleNamespace:
+    """Publish a body of three seats: of the liaison, which presides; of the other liaison; of civil society."""
+    who = {"actor": world.coordination, "at": at}
+    board = SimpleNamespace(body=draft_body(world, at, **values), seats=[], titulars=[], keeper=world.coordination)
+    for n, one in enumerate((world.liaison, world.other_liaison, world.civil_society), 1):
+        seat = actions.add_seat(
+            body=board.body, values={"institution": one.office.institution, "presides": n == 1}, **who
+        )
+        said = {"title": f"Titular {n}", "office": one.office, "since": at - timedelta(days=30)}
+        board.seats.append(seat)
+        board.titulars.append(actions.seat_holder(seat=seat, values=said, **who))
+    board.body = actions.publish_body(body=board.body, **who)
+    return board
+
+
+def letter(world: SimpleNamespace, at: datetime, number: str) -> Letter:
+    """Register a letter that names a substitute."""
+    said = {"number": number, "subject": "Se designa suplente", "dated_on": world.jurisdiction.day_of(at)}
+    return Letter.objects.create(jurisdiction=world.jurisdiction, **said)
+
+
+def nominate(world: SimpleNamespace, seat: Seat, at: datetime, number: str = "SC/12/2023", **values: Any) -> Holder:
+    """Name a substitute by a new letter."""
+    said = {"title": f"Suplente por {number}", "basis": "artículo 13"} | values
+    named = letter(world, at, number)
+    return actions.nominate_substitute(seat=seat, letter=named, values=said, actor=world.coordination, at=at)
