@@ -12,6 +12,7 @@ from tequio.planreader.recognise import Reading, read
 
 HERE = Path(__file__).parent
 NAMES = tuple(sorted(path.name for path in HERE.glob("*.txt")))
+ACTS = {path.stem: path.read_text(encoding="utf-8") for path in sorted(HERE.glob("acts/*.txt"))}
 
 
 @cache

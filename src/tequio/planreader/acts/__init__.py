@@ -1,0 +1,1 @@
+"""Acts of sessions as they exist, read into drafts: what they say, on which line, and every doubt."""
