@@ -1,0 +1,170 @@
+"""The facts of a session as it runs. Who came and left stands in the quorum that they freeze, and in the act."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, ClassVar
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.forum.floor.vocab import StepKind, VoteResult
+from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Shown, Text, just
+from tequio.kit.topic import Topic
+
+_COUNTS = ("yes", "no", "abstain", "result", "present", "needed", "casting")
+_WORDS = ("session", "number", "kind", "text", "responsible", "due_on", "observations_until")
+_TEXT = Text(says={name: name for name in _WORDS})
+
+
+@dataclass(frozen=True, kw_only=True)
+class StepNoted(Trace):
+    """The secretary noted something that decides nothing by itself, or struck such a note out."""
+
+    name = "forum.step-noted"
+    sentence = _("%(actor)s noted something in a session.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionOpened(Fact):
+    """Quorum was declared; `counted` is the SHA-256 of the ids of the seats that made it."""
+
+    name = "forum.session-opened"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s declared quorum with %(present)s of %(seats)s seats.")
+    shown = (Shown("sessions", says={"state": just("open")}),)
+
+    present: int
+    seats: int
+    needed: int
+    counted: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionNotHeld(Fact):
+    """Too few came; `counted` as when it opens."""
+
+    name = "forum.session-not-held"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s recorded that there was no quorum: %(present)s of %(seats)s seats came.")
+    shown = (Shown("sessions", says={"state": just("not-held")}),)
+
+    present: int
+    seats: int
+    needed: int
+    counted: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionSuspended(Fact):
+    """A session stopped, to go on later."""
+
+    name = "forum.session-suspended"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s suspended a session.")
+    shown = (Shown("sessions", says={"state": just("suspended")}),)
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionResumed(Fact):
+    """It went on, with quorum."""
+
+    name = "forum.session-resumed"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s resumed a session with %(present)s seats.")
+    shown = (Shown("sessions", says={"state": just("open")}),)
+
+    present: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionClosed(Fact):
+    """It ended."""
+
+    name = "forum.session-closed"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s closed a session.")
+    shown = (Shown("sessions", says={"state": just("closed")}),)
+
+    agreements: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class VoteClosed(Fact):
+    """A vote ended, with the quorum of that moment. `question` and `ballots` are SHA-256."""
+
+    name = "forum.vote-closed"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s closed a vote: %(yes)s in favour, %(no)s against. %(result)s.")
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"result": dict(VoteResult.choices)}
+    shown = (
+        Shown(
+            "votes",
+            key={"urn": "vote"},
+            says={name: name for name in _COUNTS},
+            cites={"question": "question", "ballots": "ballots"},
+            is_listed=True,
+        ),
+    )
+
+    vote: str
+    question: str
+    ballots: str
+    yes: int
+    no: int
+    abstain: int
+    casting: str
+    result: str
+    present: int
+    needed: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class AgreementTaken(Fact):
+    """A body decided something, or took note of it."""
+
+    name = "forum.agreement-taken"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s noted agreement %(number)s of a session.")
+    shown = (Shown("agreements", key={"urn": "agreement"}, is_listed=True, text=_TEXT),)
+
+    agreement: str
+    number: int
+    text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class AgreementCorrected(Fact):
+    """The words of an agreement were corrected before the act was frozen."""
+
+    name = "forum.agreement-corrected"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected agreement %(number)s of a session.")
+    shown = (Shown("agreements", key={"urn": "agreement"}, text=_TEXT),)
+
+    agreement: str
+    number: int
+    text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class StepStruck(Fact):
+    """What a fact had told of a session was noted by mistake; `why` is the SHA-256 of the reason."""
+
+    name = "forum.step-struck"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s struck out a note of a session: %(kind)s.")
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"kind": dict(StepKind.choices)}
+    shown = (
+        Shown("sessions", says={"state": "state"}),
+        Shown("votes", key={"urn": "vote"}, is_listed=False, when="vote"),
+        Shown("agreements", key={"urn": "agreement"}, is_listed=False, when="agreement"),
+    )
+
+    step: int
+    kind: str
+    state: str
+    vote: str | None
+    agreement: str | None
+    why: str
