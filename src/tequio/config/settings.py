@@ -165,6 +165,7 @@ BACKUPS_ROOT = Path(os.environ.get("TEQUIO_BACKUPS", HOME / "backups"))
 # it stays closed while the name is empty.
 LOG_ROOT = Path(os.environ.get("TEQUIO_LOG_ROOT", HOME / "log"))
 KEYS_ROOT = Path(os.environ.get("TEQUIO_KEYS", HOME / "keys"))
+TRUST_ROOT = HOME / "trust"  # certificates of the authorities whose signatures in a PDF this site vouches for
 LOG_ORIGIN = os.environ.get("TEQUIO_LOG_ORIGIN") or hosts.name_log(BASE_URL, is_trial=IS_DEMO or TESTING)
 FILES_LIMIT = read_number("TEQUIO_FILES_LIMIT_MB", os.environ.get("TEQUIO_FILES_LIMIT_MB", "25"), least=1) * 1024 * 1024
 # Threads of each web process, as `tequio serve` tells them: long downloads leave one of them to the pages.

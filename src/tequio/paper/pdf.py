@@ -59,6 +59,13 @@ def read_pages(file: BinaryIO) -> Iterator[str]:
         raise Unreadable("broken") from error
 
 
+def find_words(page: Any) -> list[tuple[float, float, float, float]]:
+    """Return the box (left, bottom, right, top) of each piece of level text on a page that pikepdf opened."""
+    boxes = _Boxes()
+    _draw(page.obj, page.obj, _Pen(boxes), _DEEPEST)
+    return boxes.found
+
+
 @dataclass
 class _Lines:
     """The words of a page. A place is how far along the line that is written it lies, and how high."""
@@ -125,6 +132,17 @@ class _Lines:
 
     def _space_after(self, place: int) -> str:
         return "" if self.pieces[place].endswith(" ") else " "
+
+
+@dataclass
+class _Boxes(_Lines):
+    """Where the words of a page stand."""
+
+    found: list[tuple[float, float, float, float]] = field(default_factory=list)
+
+    def write(self, text: str, start: Place, end: Place, size: float) -> None:
+        """Keep the box of some words, with the tails of their letters."""
+        self.found.append((start[0], start[1] - size / 4, end[0], end[1] + size * 3 / 4))
 
 
 @dataclass(frozen=True)

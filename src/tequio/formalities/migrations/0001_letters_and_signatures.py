@@ -22,9 +22,19 @@ class Migration(migrations.Migration):
                 ),
                 ("about", models.CharField(max_length=160)),
                 ("title", models.CharField(max_length=500)),
+                ("is_public", models.BooleanField(default=True)),
+                (
+                    "state",
+                    models.CharField(
+                        choices=[("open", "Waiting for signatures"), ("complete", "Signing ended"), ("void", "Void")],
+                        default="open",
+                        max_length=8,
+                    ),
+                ),
                 ("frozen_at", models.DateTimeField()),
                 ("completed_at", models.DateTimeField(blank=True, null=True)),
                 ("voided_at", models.DateTimeField(blank=True, null=True)),
+                ("reason", models.TextField(blank=True)),
                 (
                     "jurisdiction",
                     models.ForeignKey(
@@ -34,8 +44,28 @@ class Migration(migrations.Migration):
                     ),
                 ),
                 (
+                    "keeper",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="people.office",
+                    ),
+                ),
+                (
                     "pdf",
                     models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name="+", to="files.blob"),
+                ),
+                (
+                    "signed",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="files.blob",
+                    ),
                 ),
             ],
         ),
@@ -86,11 +116,50 @@ class Migration(migrations.Migration):
                 ("institution", models.CharField(blank=True, max_length=250)),
                 ("name", models.CharField(blank=True, max_length=200)),
                 (
+                    "state",
+                    models.CharField(
+                        choices=[
+                            ("waiting", "Has not signed yet"),
+                            ("platform", "Signed here, with a second step"),
+                            ("pades", "Signed with a certificate"),
+                            ("scan", "Signed on paper"),
+                            ("declined", "Declined to sign"),
+                            ("unsigned", "Did not sign"),
+                        ],
+                        default="waiting",
+                        max_length=8,
+                    ),
+                ),
+                ("settled_at", models.DateTimeField(blank=True, null=True)),
+                ("reason", models.TextField(blank=True)),
+                ("signed_on", models.DateField(blank=True, null=True)),
+                ("certificate", models.JSONField(blank=True, default=dict)),
+                (
+                    "edition",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="files.blob",
+                    ),
+                ),
+                (
                     "instrument",
                     models.ForeignKey(
                         on_delete=django.db.models.deletion.CASCADE,
                         related_name="signatories",
                         to="formalities.instrument",
+                    ),
+                ),
+                (
+                    "noted_by",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="people.office",
                     ),
                 ),
                 (
@@ -103,9 +172,22 @@ class Migration(migrations.Migration):
                         to="people.office",
                     ),
                 ),
+                (
+                    "scan",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="files.file",
+                    ),
+                ),
             ],
             options={
                 "ordering": ["order"],
+                "constraints": [
+                    models.UniqueConstraint(fields=("instrument", "order"), name="formalities_line_numbered_once")
+                ],
             },
         ),
     ]

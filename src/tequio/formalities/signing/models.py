@@ -4,8 +4,17 @@ from __future__ import annotations
 
 from django.db import models
 from django.urls import reverse
+from django.utils.text import slugify
 
-from tequio.files.models import Blob
+from tequio.files.models import Blob, File
+from tequio.formalities.signing.vocab import (
+    LONGEST_LINE,
+    LONGEST_NAME,
+    LONGEST_TITLE,
+    SIGNED,
+    InstrumentState,
+    LineState,
+)
 from tequio.kit import ids
 from tequio.people.models import Jurisdiction, Office
 from tequio.record import queries as record
@@ -17,26 +26,46 @@ class Instrument(models.Model):
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="instruments")
     about = models.CharField(max_length=160)
-    title = models.CharField(max_length=500)
+    title = models.CharField(max_length=LONGEST_TITLE)
     pdf = models.ForeignKey(Blob, on_delete=models.PROTECT, related_name="+")
+    # The same bytes, followed by every signature that was made with a certificate.
+    signed = models.ForeignKey(Blob, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # The office that froze it.
+    keeper = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    is_public = models.BooleanField(default=True)
+    state = models.CharField(max_length=8, choices=InstrumentState.choices, default=InstrumentState.OPEN)
     frozen_at = models.DateTimeField()
-    # When no line waited any more.
+    # When no line waited any more, and at least one was signed.
     completed_at = models.DateTimeField(null=True, blank=True)
     voided_at = models.DateTimeField(null=True, blank=True)
+    reason = models.TextField(blank=True)
 
     def __str__(self) -> str:
         return self.title
 
     def get_absolute_url(self) -> str:
-        return reverse("formalities:instrument", args=[self.jurisdiction.slug, self.public_id])
+        return self.address("instrument")
+
+    def address(self, name: str, *more: int) -> str:
+        """Return one of its pages, by the name of the address."""
+        return reverse(f"formalities:{name}", args=[self.jurisdiction.slug, self.public_id, *more])
 
     @property
     def urn(self) -> str:
         return record.urn("instrument", self.public_id)
 
     @property
+    def slug(self) -> str:
+        return slugify(self.title)[:60].strip("-") or "documento"
+
+    @property
     def sha256(self) -> str:
         return self.pdf_id
+
+    @property
+    def latest(self) -> Blob:
+        """What the next signature with a certificate is added to."""
+        return self.signed or self.pdf
 
 
 class Signatory(models.Model):
@@ -44,13 +73,29 @@ class Signatory(models.Model):
 
     instrument = models.ForeignKey(Instrument, on_delete=models.CASCADE, related_name="signatories")
     order = models.PositiveSmallIntegerField()
-    title = models.CharField(max_length=250)
-    institution = models.CharField(max_length=250, blank=True)
-    name = models.CharField(max_length=200, blank=True)
+    title = models.CharField(max_length=LONGEST_LINE)
+    institution = models.CharField(max_length=LONGEST_LINE, blank=True)
+    name = models.CharField(max_length=LONGEST_NAME, blank=True)
     office = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    state = models.CharField(max_length=8, choices=LineState.choices, default=LineState.WAITING)
+    # When this site learned what became of it, and from which office where that is not the line's own.
+    settled_at = models.DateTimeField(null=True, blank=True)
+    noted_by = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    reason = models.TextField(blank=True)
+    # On paper: the scan, and the day that whoever brought it says.
+    scan = models.ForeignKey(File, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    signed_on = models.DateField(null=True, blank=True)
+    # With a certificate: the PDF as this signature left it, and the fields of signer.Checked.
+    edition = models.ForeignKey(Blob, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    certificate = models.JSONField(default=dict, blank=True)
 
     class Meta:
         ordering = ["order"]
+        constraints = [models.UniqueConstraint(fields=["instrument", "order"], name="formalities_line_numbered_once")]
 
     def __str__(self) -> str:
-        return self.title
+        return ", ".join(filter(None, [self.title, self.institution]))
+
+    @property
+    def is_signed(self) -> bool:
+        return self.state in SIGNED

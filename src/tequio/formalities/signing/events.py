@@ -1,0 +1,94 @@
+"""The facts of what is signed. Each cites the whole sheet by the SHA-256 of its canonical JSON, which names nobody."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from operator import itemgetter
+from typing import Any, ClassVar
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.formalities.signing.vocab import LineState
+from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import File, Shown, Text
+from tequio.kit.topic import Topic
+
+_TEXT = Text(
+    says={name: name for name in ("title", "about", "sha256", "signed_sha256", "state", "reason", "lines")},
+    files=(File("{url}/original.pdf", itemgetter("sha256")), File("{url}/firmado.pdf", itemgetter("signed_sha256"))),
+)
+_SHOWN = (Shown("instruments", is_listed=True, text=_TEXT),)
+
+
+@dataclass(frozen=True, kw_only=True)
+class InstrumentPrepared(Trace):
+    """A document that is not public was frozen."""
+
+    name = "formalities.instrument-prepared"
+    sentence = _("%(actor)s put to signature a document that is not public.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SheetChanged(Trace):
+    """Something happened to the sheet of a document that is not public."""
+
+    name = "formalities.sheet-changed"
+    sentence = _("%(actor)s wrote on the signature sheet of a document that is not public.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class InstrumentFrozen(Fact):
+    """A PDF, which `sha256` names, was put to so many `lines`."""
+
+    name = "formalities.instrument-frozen"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s put a document to signature.")
+    shown = _SHOWN
+
+    sha256: str
+    lines: int
+    text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class InstrumentPublished(Fact):
+    """A document that was frozen in private is public, with its sheet as it stands."""
+
+    name = "formalities.instrument-published"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s published a document with its signature sheet.")
+    shown = _SHOWN
+
+    sha256: str
+    text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class InstrumentVoided(Fact):
+    """A document was taken back before its signing ended."""
+
+    name = "formalities.instrument-voided"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s voided a document that waited for signatures.")
+    shown = _SHOWN
+
+    sha256: str
+    text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class LinesSettled(Fact):
+    """Some `lines` of the PDF that `sha256` names were signed, or are known not to be; `how` says which."""
+
+    name = "formalities.lines-settled"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s wrote on a signature sheet: %(how)s.")
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"how": dict(LineState.choices)}
+    shown = _SHOWN
+
+    sha256: str
+    lines: tuple[int, ...]
+    how: str
+    is_complete: bool
+    text: str

@@ -1,0 +1,191 @@
+"""The page of an instrument, its files, and the ways to sign it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from allauth.mfa.models import Authenticator
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.debug import sensitive_post_parameters
+from django.views.decorators.http import require_safe
+
+from tequio.files.queries import screenings_for
+from tequio.formalities.signing import actions, forms, policies, queries
+from tequio.formalities.signing.models import Instrument, Signatory
+from tequio.formalities.signing.vocab import Match
+from tequio.kit.clock import now
+from tequio.kit.part import leads_on
+from tequio.kit.policy import require
+from tequio.people.queries import Request
+from tequio.record import queries as record
+from tequio.web.downloads import answer_file
+from tequio.web.forms import RefusableForm, posted
+from tequio.web.page import page
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
+
+
+@require_safe
+def show_instrument(request: Request, public_id: str) -> HttpResponse:
+    """Show who signed a document, how and when."""
+    instrument = _find_instrument(request, public_id)
+    sheet, about = queries.read_sheet(instrument, request.actor), queries.find_about(instrument)
+    return page(
+        request,
+        "formalities/signing/instrument.html",
+        instrument=instrument,
+        sheet=sheet,
+        about=about if about and leads_on(about.url) else None,
+        shows_files=queries.shows_files(request.actor, instrument),
+        screenings=screenings_for(request.actor, [one.pk for one in sheet.scans]).values(),
+        form=forms.CheckForm(),
+        mark=record.about(instrument.urn) if instrument.is_public else None,
+    )
+
+
+def check_copy(request: Request, public_id: str) -> HttpResponse:
+    """Say whether a file that somebody holds is this document."""
+    instrument = _find_instrument(request, public_id)
+    form = forms.CheckForm(posted(request), request.FILES or None)
+    match = queries.match_file(instrument, form.cleaned_data["upload"]) if form.is_valid() else None
+    is_same = match not in (Match.EXTENDED, Match.OTHER)
+    return page(
+        request, "formalities/signing/check.html", instrument=instrument, form=form, match=match, is_same=is_same
+    )
+
+
+@require_safe
+def download_pdf(request: Request, public_id: str, is_signed: bool = False) -> HttpResponse:
+    """Hand over the PDF as it was frozen, or with its signatures by certificate."""
+    instrument = _find_instrument(request, public_id)
+    blob = instrument.signed if is_signed else instrument.pdf
+    if blob is None or not queries.shows_files(request.actor, instrument):
+        raise Http404
+    name = f"{instrument.slug}-firmado" if is_signed else instrument.slug
+    is_open = instrument.is_public and not instrument.voided_at
+    answer = answer_file("pdf", name, queries.read_pdf(blob), is_open=is_open)
+    answer.setdefault("Cache-Control", "no-cache")  # it may be voided, or gain a signature
+    return answer
+
+
+@require_safe
+def download_text(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the sheet that the record cites, as it was hashed."""
+    instrument = _find_instrument(request, public_id)
+    return answer_file("json", instrument.slug, queries.write_text(instrument)[0], is_open=instrument.is_public)
+
+
+@sensitive_post_parameters()
+@login_required
+def sign_here(request: Request, public_id: str, number: str) -> HttpResponse:
+    """Sign a line with the second step of the account."""
+    line = _find_line(request, public_id, number)
+    require(policies.can_sign_line(request.actor, line))
+    kinds = set(Authenticator.objects.filter(user=request.user).values_list("type", flat=True))
+    form, has_key = forms.CodeForm(request, line.instrument), Authenticator.Type.WEBAUTHN in kinds
+    return _answer_signing(request, line, form, actions.sign_in_platform, "code", has_factor=kinds, has_key=has_key)
+
+
+@sensitive_post_parameters()
+@login_required
+def sign_with_key(request: Request, public_id: str, number: str) -> HttpResponse:
+    """Sign a line with an e.firma, or another certificate."""
+    line = _find_line(request, public_id, number)
+    require(policies.can_sign_line(request.actor, line))
+    return _answer_signing(request, line, forms.KeyForm(request, line.instrument), actions.sign_with_key, "key")
+
+
+@login_required
+def bring_signed(request: Request, public_id: str, number: str) -> HttpResponse:
+    """Bring the PDF that another program signed."""
+    line = _find_line(request, public_id, number)
+    require(policies.can_settle_line(request.actor, line))
+    return _answer_signing(request, line, forms.SignedPdfForm(request, line.instrument), actions.take_signed_pdf, "pdf")
+
+
+@login_required
+def note_unsigned(request: Request, public_id: str, number: str) -> HttpResponse:
+    """Decline to sign, or note that somebody did not."""
+    line = _find_line(request, public_id, number)
+    require(policies.can_settle_line(request.actor, line))
+    title = _("Decline to sign") if queries.holds_line(request.actor, line) else _("Note that they did not sign")
+    return answer_form(
+        request,
+        forms.WhyForm(posted(request)),
+        partial(actions.note_unsigned, signatory=line),
+        title=title,
+        lede=_("%(line)s. Once no line waits, the sheet is closed for good.") % {"line": line},
+        button=title,
+        back=_back_to(line.instrument),
+        done=_("The sheet says why this line is not signed."),
+    )
+
+
+@login_required
+def add_scan(request: Request, public_id: str) -> HttpResponse:
+    """Bring the scan of signatures on paper."""
+    instrument = _find_instrument(request, public_id)
+    require(policies.can_keep_sheet(request.actor, instrument))
+    return answer_form(
+        request,
+        forms.ScanForm(request, instrument),
+        partial(actions.add_scan, instrument=instrument),
+        title=_("Add signatures on paper"),
+        lede=_("Your office attests that they were put on this very document. This cannot be undone."),
+        back=_back_to(instrument),
+        done=_("The scan is kept, and the sheet says whose signatures it bears."),
+    )
+
+
+@login_required
+def void_instrument(request: Request, public_id: str) -> HttpResponse:
+    """Take a document back before its signing ends."""
+    instrument = _find_instrument(request, public_id)
+    require(policies.can_keep_sheet(request.actor, instrument))
+    return answer_form(
+        request,
+        forms.WhyForm(posted(request)),
+        partial(actions.void_instrument, instrument=instrument),
+        title=_("Void the document"),
+        lede=_("The signatures that it has will count for nothing: a corrected document is signed anew."),
+        button=_("Void the document"),
+        is_danger=True,
+        back=_back_to(instrument),
+        done=_("The document was voided, and its page says why."),
+    )
+
+
+def _answer_signing(
+    request: Request, line: Signatory, form: RefusableForm, sign: Callable[..., Any], way: str, **more: Any
+) -> HttpResponse:
+    if form.is_valid():
+        with form.showing_refusals():
+            sign(signatory=line, **form.arguments, actor=request.actor, at=now())
+            messages.success(request, _("The signature stands on the sheet."))
+            return redirect(line.instrument)
+    more |= {"instrument": line.instrument, "is_mine": queries.holds_line(request.actor, line)}
+    return page(request, "formalities/signing/sign.html", line=line, form=form, way=way, **more)
+
+
+def _back_to(instrument: Instrument) -> Link:
+    return Link(instrument.title, instrument.get_absolute_url())
+
+
+def _find_instrument(request: Request, public_id: str) -> Instrument:
+    found = get_object_or_404(queries.instruments(), jurisdiction=request.jurisdiction, public_id=public_id)
+    if not (found.is_public or queries.is_party(request.actor, found)):
+        raise Http404
+    return found
+
+
+def _find_line(request: Request, public_id: str, number: str) -> Signatory:
+    for line in _find_instrument(request, public_id).signatories.all():
+        if line.order == int(number):
+            return line
+    raise Http404
