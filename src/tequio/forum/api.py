@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from ninja import Router
 
+from tequio.forum.charter.lists import CHARTERS, REFORMS
 from tequio.forum.lists import BODIES, MEMBERS
+from tequio.forum.rotation.lists import ROTATIONS
 from tequio.web.api.lists import add_list
 
 router = Router(tags=["forum"])
@@ -12,3 +14,6 @@ ROUTERS = (router,)
 
 add_list(router, BODIES, "kind")
 add_list(router, MEMBERS)
+add_list(router, CHARTERS)
+add_list(router, REFORMS)
+add_list(router, ROTATIONS)

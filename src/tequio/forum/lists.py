@@ -97,7 +97,12 @@ BODIES = PublicList(
     searched=("name", "short_name", "purpose", "tasks", "seats__label"),
     filters=(Filter("kind", _("Kind of body"), [one for one in BodyKind.choices if one[0] != BodyKind.COMMISSION]),),
     orders=(Order(_("By name"), ("dissolved_on", "name")), Order(_("The newest first"), ("-pk",), "new")),
-    beside=(Way(_MEMBERS, "forum:members"), Way(_COMMISSIONS, "forum:commissions")),
+    beside=(
+        Way(_MEMBERS, "forum:members"),
+        Way(_COMMISSIONS, "forum:commissions"),
+        Way(_("Rules of bodies"), "forum:charters"),
+        Way(_("Rotating coordination"), "forum:rotations"),
+    ),
     buttons=(Way(_("Add a body"), "forum:found_body", policies.can_found_body),),
     programs=ForPrograms(
         "body",

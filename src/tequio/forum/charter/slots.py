@@ -2,6 +2,56 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
+from tequio.files import queries as files
+from tequio.formalities.signing import queries as signing
+from tequio.forum import queries as bodies
+from tequio.forum.charter.lists import CHARTERS, REFORMS
+from tequio.forum.charter.queries import charters, names
+from tequio.forum.models import Body
+from tequio.gatherings import queries as gatherings
+from tequio.gatherings.models import Gathering
+from tequio.gatherings.queries import Panel
+from tequio.gatherings.vocab import REPORT_NAMES
+from tequio.kit import finding
+from tequio.kit.actor import Actor
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.people import queries as people
+from tequio.record import queries as record
+from tequio.web.lists import SHAPES
+
 
 def fill() -> None:
     """Speak in the slots below."""
+    bodies.body_panels.add(tell_rules)
+    gatherings.concerned.add(name_reforms)
+    files.visibility.add(charters.files_shown)
+    files.judges.add(charters.files_judged)
+    signing.keepers.add(charters.keeps_sheet)
+    record.resolvers.add(names.resolve_urns)
+    finding.sources.add(names.findable_rules)
+    people.place_pages.add(lambda: {f"forum:{name}_{shape}" for name in ("charters", "reforms") for shape in SHAPES})
+    dictionaries.add(lambda: [*CHARTERS.fields, *REFORMS.fields])
+    open_tables.add(lambda: [one.open_table(part="forum") for one in (CHARTERS, REFORMS)])
+
+
+def tell_rules(body: Body, actor: Actor, at: datetime) -> Panel:
+    """Name the versions of a body's rules on its page, and their reforms."""
+    may_keep = bodies.keeps(actor, body)
+    told = {
+        "versions": charters.list_versions(body, body.jurisdiction.day_of(at), with_draft=may_keep),
+        "reforms": [one for one in body.reforms.all() if one.is_public or may_keep],
+        "may_keep": may_keep and not body.dissolved_on,
+    }
+    return Panel(bodies.MEMBERS + 20, "forum/charter/_panel.html", told)
+
+
+def name_reforms(gathering: Gathering, actor: Actor) -> list[tuple[str, str]]:
+    """Name the public reforms that a meeting worked on."""
+    del actor
+    if gathering.kind not in REPORT_NAMES:
+        return []
+    found = gathering.reforms.filter(is_public=True).select_related("body__jurisdiction")
+    return [(one.title, one.get_absolute_url()) for one in found]

@@ -1,0 +1,216 @@
+"""A version of the rules: drafted, proposed, signed, in force or withdrawn."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date, datetime
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext_lazy as _
+
+from tequio.files import actions as files
+from tequio.files import queries as stored
+from tequio.files.vocab import Licence
+from tequio.formalities.signing import actions as signing
+from tequio.forum import queries as bodies
+from tequio.forum.charter import events, exports, policies
+from tequio.forum.charter.models import Charter
+from tequio.forum.charter.queries import charters as queries
+from tequio.forum.charter.vocab import LONGEST_RULES, UNDER_WAY, CharterState
+from tequio.forum.floor.models import Agreement
+from tequio.forum.models import Body
+from tequio.forum.policies import can_change_body
+from tequio.forum.vocab import Capacity
+from tequio.kit.actor import Actor
+from tequio.kit.canonical import encode_document
+from tequio.kit.policy import Refused, require
+from tequio.kit.reason import take_reason
+from tequio.kit.row import has_changes
+from tequio.kit.text import tidy
+from tequio.record.actions import audit, record
+
+
+@transaction.atomic
+def draft_charter(*, body: Body, values: Mapping[str, Any], actor: Actor, at: datetime) -> Charter:
+    """Write the next version of a body's rules, private until it is proposed.
+
+    `values` has title, clauses or an upload (PDF), and may have changes and reform. Raises Refused while another
+    version is under way.
+    """
+    body = Body.objects.select_for_update().get(pk=body.pk)
+    require(can_change_body(actor, body))
+    newest = body.charters.first()
+    if newest and newest.state in UNDER_WAY:
+        raise Refused(None, _("Another version is under way: finish it, or withdraw it first."))
+    charter = Charter(body=body, number=newest.number + 1 if newest else 1)
+    _fill_charter(charter, values, actor, at)
+    charter.save()
+    audit(events.CharterDrafted(**_name_charter(charter), after={"title": charter.title}), actor=actor, at=at)
+    return charter
+
+
+@transaction.atomic
+def change_charter(*, charter: Charter, values: Mapping[str, Any], actor: Actor, at: datetime) -> Charter:
+    """Change a draft. `values` as in draft_charter, with the revision that was read and, if so, drops_file."""
+    charter = _lock_charter(charter)
+    require(policies.can_edit_charter(actor, charter))
+    if values["revision"] != charter.revision:
+        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
+    _fill_charter(charter, values, actor, at)
+    if not has_changes(charter):
+        return charter
+    charter.revision += 1
+    charter.save()
+    audit(events.CharterDrafted(**_name_charter(charter), after={"title": charter.title}), actor=actor, at=at)
+    return charter
+
+
+@transaction.atomic
+def delete_charter(*, charter: Charter, actor: Actor, at: datetime) -> None:
+    """Delete a version that was never public."""
+    charter = _lock_charter(charter)
+    require(policies.can_edit_charter(actor, charter))
+    trace = events.CharterDeleted(**_name_charter(charter), before={"title": charter.title})
+    charter.delete()
+    audit(trace, actor=actor, at=at)
+
+
+@transaction.atomic
+def propose_charter(*, charter: Charter, actor: Actor, at: datetime) -> Charter:
+    """Make a version public, for good, and let it wait for the body's next agenda."""
+    charter = _lock_charter(charter)
+    require(policies.can_edit_charter(actor, charter))
+    if not charter.body.is_public:
+        raise Refused(None, _("Publish the body first."))
+    if charter.file and charter.file.is_private:
+        raise Refused(None, _("Its file may hold personal data: decide first who reads it, or bring another one."))
+    if not charter.changes and queries.find_earlier(charter):
+        raise Refused("changes", _("Say first what changes from the rules that it replaces."))
+    charter.state, charter.dated_on = CharterState.PROPOSED, charter.body.jurisdiction.day_of(at)
+    charter.save()
+    record(events.CharterProposed(**_cite_charter(charter), body=charter.body.urn), actor=actor, at=at)
+    return charter
+
+
+@transaction.atomic
+def ask_signatures(*, charter: Charter, actor: Actor, at: datetime) -> Charter:
+    """Freeze a version's PDF and put it to whoever is titular of each seat now. Raises Refused without any."""
+    charter = _lock_charter(charter)
+    require(policies.can_ask_signatures(actor, charter))
+    place = charter.body.jurisdiction
+    lines = [
+        {"title": one.title, "institution": seat.label, "name": one.name, "office": one.office}
+        for seat in bodies.seats_on(charter.body, place.day_of(at)).prefetch_related("holders__office")
+        for one in seat.holders.all()
+        if one.capacity == Capacity.TITULAR and one.sits_at(at, place)
+    ]
+    if not lines:
+        raise Refused(None, _("Nobody could sign: no seat has a titular."))
+    if charter.file:
+        with stored.open(charter.file.public_copy) as brought:
+            pdf = brought.read()
+    else:
+        pdf = exports.write_rules(charter, [(str(one["title"]), str(one["institution"])) for one in lines])
+    charter.instrument = signing.freeze_instrument(
+        jurisdiction=place, about=charter.urn, title=str(charter), pdf=pdf, signatories=lines, actor=actor, at=at
+    )
+    charter.save()
+    record(events.CharterPutToSign(**_cite_charter(charter)), actor=actor, at=at)
+    return charter
+
+
+@transaction.atomic
+def enact_charter(
+    *,
+    charter: Charter,
+    in_force_on: date,
+    agreement: Agreement | None = None,
+    basis: str = "",
+    reason: str = "",
+    actor: Actor,
+    at: datetime,
+) -> Charter:
+    """Say from which day a version is in force; or correct that, with a reason that is published.
+
+    Raises Refused unless an agreement approved it, all its parties signed, or `basis` says how it was approved.
+    """
+    charter = _lock_charter(charter)
+    require(policies.can_enact_charter(actor, charter))
+    was_enacted = charter.state == CharterState.ENACTED
+    charter.state, charter.in_force_on = CharterState.ENACTED, in_force_on
+    charter.agreement, charter.basis = agreement, tidy(basis)
+    if not has_changes(charter):
+        return charter
+    _check_approval(charter, in_force_on)
+    if was_enacted:
+        charter.reason = take_reason(reason)
+    charter.save()
+    record(events.CharterEnacted(**_cite_charter(charter), on=in_force_on), actor=actor, at=at)
+    return charter
+
+
+@transaction.atomic
+def withdraw_charter(*, charter: Charter, reason: str, actor: Actor, at: datetime) -> Charter:
+    """Take back a version that was proposed; its page stays, with the reason, and nobody else signs it."""
+    charter = _lock_charter(charter)
+    require(policies.can_withdraw_charter(actor, charter))
+    charter.state, charter.reason = CharterState.WITHDRAWN, take_reason(reason)
+    charter.save()
+    if charter.sheet and charter.sheet.completed_at is None:
+        signing.void_instrument(instrument=charter.sheet, reason=charter.reason, actor=actor, at=at)
+    record(events.CharterWithdrawn(**_cite_charter(charter)), actor=actor, at=at)
+    return charter
+
+
+def _lock_charter(charter: Charter) -> Charter:
+    """Lock the body, since one version is judged against the others, and read the version again."""
+    Body.objects.select_for_update().get(pk=charter.body_id)
+    return queries.charters().get(pk=charter.pk)
+
+
+def _name_charter(charter: Charter) -> dict[str, Any]:
+    return {"tenant": charter.body.jurisdiction.urn, "subject": charter.urn}
+
+
+def _cite_charter(charter: Charter) -> dict[str, Any]:
+    text = encode_document(queries.charter_document(charter))[1]
+    return _name_charter(charter) | {"number": charter.number, "text": text}
+
+
+def _fill_charter(charter: Charter, values: Mapping[str, Any], actor: Actor, at: datetime) -> None:
+    place = charter.body.jurisdiction
+    for name in ("title", "clauses", "changes"):
+        setattr(charter, name, tidy(values.get(name) or ""))
+    charter.reform, charter.dated_on = values.get("reform"), place.day_of(at)
+    if not charter.title:
+        raise Refused("title", _("Write a title."))
+    if len(charter.clauses) > LONGEST_RULES:
+        raise Refused("clauses", _("These rules are too long to be written here: bring them as a PDF."))
+    if charter.reform and not (charter.reform.is_public and charter.reform.body_id == charter.body_id):
+        raise Refused("reform", _("Choose a public reform of this body."))
+    if upload := values.get("upload"):
+        said = {"title": charter.title[:200], "credit": charter.body.name[:200], "licence": Licence.OFFICIAL_TEXT}
+        charter.file = files.keep_file(upload=upload, **said, dated_on=None, tenant=place.urn, actor=actor, at=at)
+        if charter.file.public_copy.media_type != "application/pdf":
+            raise Refused("upload", _("Rules are signed as a PDF: save the file as PDF, or paste its clauses."))
+    elif values.get("drops_file"):
+        charter.file = None
+    if not (charter.clauses or charter.file):
+        raise Refused("clauses", _("Write the clauses, or bring the rules as a PDF."))
+
+
+def _check_approval(charter: Charter, day: date) -> None:
+    agreement = charter.agreement
+    if agreement is None and not charter.basis and not (charter.sheet and charter.sheet.completed_at):
+        raise Refused(
+            "agreement", _("Choose the agreement that approved them, wait for all signatures, or say how it was done.")
+        )
+    if agreement and not queries.approvals_of(charter.body).filter(pk=agreement.pk).exists():
+        raise Refused("agreement", _("Choose an agreement that this body voted, in a session that has closed."))
+    if agreement and day < charter.body.jurisdiction.day_of(agreement.session.starts_at):
+        raise Refused("in_force_on", _("Rules cannot be in force before the session that approved them."))
+    others = Charter.objects.enacted().filter(body=charter.body_id)
+    earlier = others.filter(number__lt=charter.number, in_force_on__gt=day)
+    if (earlier | others.filter(number__gt=charter.number, in_force_on__lt=day)).exists():
+        raise Refused("in_force_on", _("Versions come into force in their order: look at the days of the others."))

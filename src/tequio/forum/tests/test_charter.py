@@ -1,0 +1,241 @@
+"""A body's rules in versions (R067), and their reform (R081)."""
+
+from __future__ import annotations
+
+import hashlib
+import random
+from collections.abc import Iterator
+from datetime import UTC, date, datetime, timedelta
+from io import BytesIO
+from typing import Any
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+
+from tequio.formalities.signing.queries import read_pdf
+from tequio.formalities.tests.worlds_signing import scan
+from tequio.forum.charter import actions, exports
+from tequio.forum.charter.models import Charter, Reform
+from tequio.forum.charter.queries import rules_in_force
+from tequio.forum.charter.queries.clauses import read_clauses
+from tequio.forum.floor import actions as floor
+from tequio.forum.floor.models import Agreement
+from tequio.forum.sessions.queries import waiting_matters
+from tequio.forum.tests import worlds
+from tequio.forum.tests.worlds_floor import noting, opened
+from tequio.forum.tests.worlds_governance import CLAUSES, begin_reform, draft_rules, enact_rules, propose_rules
+from tequio.gatherings.tests import worlds as gatherings
+from tequio.gatherings.tests.worlds_forum import browser
+from tequio.kit import clock
+from tequio.kit.policy import Denied, Refused
+from tequio.paper.pdf import read_pages
+from tequio.record.models import Entry
+
+AT = datetime(2024, 3, 11, 18, 0, tzinfo=UTC)
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def world() -> Iterator[Any]:
+    made = worlds.nuevo_leon(AT)
+    made.board, made.by = worlds.secretariat(made, AT, seats=4), {"actor": made.coordination, "at": AT}
+    with clock.frozen(AT):
+        yield made
+
+
+def words_of(pdf: bytes) -> str:
+    return " ".join(" ".join(read_pages(BytesIO(pdf))).split())
+
+
+def file_of(thing: Charter | Reform, shape: str) -> Any:
+    return Client().get(f"{thing.get_absolute_url().rstrip('/')}.{shape}")
+
+
+def is_cited(thing: Charter | Reform) -> bool:
+    newest = Entry.objects.filter(subject=thing.urn).latest("seq")
+    return bool(newest.stated["data"]["text"] == hashlib.sha256(file_of(thing, "json").content).hexdigest())
+
+
+def vote_on(world: Any, charter: Charter, ballot: str) -> dict[str, Any]:
+    """Open a session that votes on a version, and agrees if it passes; return what closes it."""
+    session = opened(world.board, AT)
+    item = session.items.create(order=7, text="Reglas", matter=charter.urn)
+    by = noting(world.board, session, AT)
+    vote = floor.open_vote(question="¿Se aprueban?", method="roll-call", item=item, **by).vote
+    vote = floor.close_vote(vote=vote, ballots={one.public_id: ballot for one in world.board.seats}, **by).vote
+    if ballot == "yes":
+        floor.take_agreement(values={"text": "Se aprueban las reglas.", "item": item}, vote=vote, **by)
+    return by
+
+
+def test_a_draft_is_private_and_what_was_proposed_never_changes(world: Any, client: Client) -> None:
+    charter = draft_rules(world.board, AT, clauses=f"{CLAUSES}\n<script>Artículo 9.")
+    assert [client.get(charter.get_absolute_url()).status_code, file_of(charter, "pdf").status_code] == [404, 404]
+    assert charter.title not in client.get(world.board.body.get_absolute_url()).content.decode()
+    with pytest.raises(Denied):
+        actions.propose_charter(charter=charter, actor=world.liaison, at=AT)
+
+    actions.propose_charter(charter=charter, **world.by)
+
+    page = client.get(charter.get_absolute_url()).content.decode()
+    assert all(one in page for one in ("<h2>Capítulo I. Integración</h2>", "Artículo 2.</a>", "&lt;script&gt;"))
+    assert is_cited(charter)
+    with pytest.raises(Denied):
+        actions.change_charter(charter=charter, values={"title": "Otras", "clauses": "x", "revision": 0}, **world.by)
+    with pytest.raises(Refused):
+        draft_rules(world.board, AT)
+
+
+def test_rules_are_in_force_once_all_the_parties_have_signed_the_very_clauses(world: Any) -> None:
+    charter = actions.ask_signatures(charter=propose_rules(world.board, AT), **world.by)
+    assert charter.instrument
+    assert [one.office for one in charter.instrument.signatories.all()] == [one.office for one in world.board.titulars]
+    assert "Artículo 2. Sesiona cada mes." in words_of(read_pdf(charter.instrument.pdf))
+    with pytest.raises(Refused):
+        actions.enact_charter(charter=charter, in_force_on=AT.date(), **world.by)
+
+    scan(charter.instrument, world.coordination, AT)
+    actions.enact_charter(charter=charter, in_force_on=AT.date(), **world.by)
+
+    assert rules_in_force(world.board.body) == charter
+    assert rules_in_force(world.board.body, date(2024, 3, 10)) is None
+    assert is_cited(charter)
+
+
+def test_rules_return_to_each_agenda_until_a_session_approves_them(world: Any, client: Client) -> None:
+    charter = propose_rules(world.board, AT)
+
+    def is_waiting() -> bool:
+        return any(one.urn == charter.urn for answer in waiting_matters.ask(world.board.body, AT) for one in answer)
+
+    floor.close_session(**vote_on(world, charter, "no"))
+    assert is_waiting()
+    closing = vote_on(world, charter, "yes")
+    agreement = Agreement.objects.get()
+    with pytest.raises(Refused):
+        actions.enact_charter(charter=charter, in_force_on=AT.date(), agreement=agreement, **world.by)
+    floor.close_session(**closing)
+    assert not is_waiting()
+
+    keeper, form = browser(world.coordination), charter.address("enact_charter")
+    assert f'value="{agreement.pk}" selected' in keeper.get(form).content.decode()
+    assert keeper.post(form, {"in_force_on": "2024-03-10", "agreement": agreement.pk}).status_code == 422
+    keeper.post(form, {"in_force_on": "2024-03-12", "agreement": agreement.pk})
+
+    page = client.get(charter.get_absolute_url()).content.decode()
+    assert agreement.get_absolute_url() in page
+    assert "Vigentes a partir del 12/03/2024" in page
+
+
+def test_an_earlier_version_stays_and_the_new_one_says_what_changed(world: Any, client: Client) -> None:
+    first = enact_rules(world.board, AT, date(2023, 1, 30))
+    second = draft_rules(world.board, AT, clauses=CLAUSES.replace("cada mes", "cada semestre"))
+    with pytest.raises(Refused):
+        actions.propose_charter(charter=second, **world.by)
+    said = {"title": second.title, "clauses": second.clauses, "changes": "Menos sesiones.", "revision": 0}
+    actions.change_charter(charter=second, values=said, **world.by)
+    with pytest.raises(Refused):
+        actions.change_charter(charter=second, values=said, **world.by)
+    actions.propose_charter(charter=second, **world.by)
+    with pytest.raises(Refused):
+        actions.enact_charter(charter=second, in_force_on=date(2022, 1, 1), basis="En sesión.", **world.by)
+
+    actions.enact_charter(charter=second, in_force_on=AT.date(), basis="En sesión.", **world.by)
+
+    assert [rules_in_force(world.board.body, AT.date() - timedelta(days=n)) for n in (0, 1)] == [second, first]
+    page = client.get(second.get_absolute_url()).content.decode()
+    assert "Sesiona cada <del>mes</del><ins>semestre</ins>." in page
+    assert page.count('class="amended"') == 1
+    assert "Sustituidas el 11/03/2024" in client.get(first.get_absolute_url()).content.decode()
+    with pytest.raises(Refused):
+        actions.enact_charter(charter=second, in_force_on=date(2024, 3, 1), basis="En sesión.", **world.by)
+
+
+def test_a_withdrawn_version_says_why_is_signed_no_more_and_makes_way(world: Any, client: Client) -> None:
+    charter = actions.ask_signatures(charter=propose_rules(world.board, AT), **world.by)
+
+    actions.withdraw_charter(charter=charter, reason="Faltó un capítulo.", **world.by)
+
+    assert "Faltó un capítulo." in client.get(charter.get_absolute_url()).content.decode()
+    assert Charter.objects.get().sheet is None
+    with pytest.raises(Denied):
+        actions.enact_charter(charter=charter, in_force_on=AT.date(), basis="En sesión.", **world.by)
+    assert draft_rules(world.board, AT).number == 2
+
+
+def test_a_brought_pdf_is_private_until_it_is_proposed_and_is_what_the_parties_sign(world: Any, client: Client) -> None:
+    written = draft_rules(world.board, AT, clauses="Primera. Lo que dice el archivo.")
+    pdf = exports.write_rules(written)
+    actions.delete_charter(charter=written, **world.by)
+    keeper, form = browser(world.coordination), world.board.body.address("draft_charter")
+    refused = keeper.post(form, {"title": "Lineamientos", "upload": SimpleUploadedFile("reglas.txt", b"Reglas")})
+    assert "guarda el archivo como PDF" in refused.content.decode()
+
+    keeper.post(form, {"title": "Lineamientos", "upload": SimpleUploadedFile("reglas.pdf", pdf)})
+
+    charter = Charter.objects.get()
+    assert charter.file
+    assert client.get(charter.file.get_absolute_url()).status_code == 404
+    signed = actions.ask_signatures(charter=actions.propose_charter(charter=charter, **world.by), **world.by).instrument
+    assert client.get(charter.file.get_absolute_url()).status_code == 200
+    assert signed
+    assert signed.sha256 == charter.file.public_copy_id
+
+
+def test_a_reform_has_its_meeting_topics_proposals_and_state_as_a_page_and_a_paper(world: Any, client: Client) -> None:
+    draft = gatherings.session(world, AT, kind="meeting", title="Reunión", on=date(2020, 1, 15), precision="day")
+    with pytest.raises(Refused):
+        begin_reform(world.board, AT, meetings=[draft])
+    meeting = gatherings.report(draft, world, AT)
+    reform = begin_reform(world.board, AT, meetings=[meeting])
+    assert file_of(reform, "pdf").status_code == 404
+    assert reform.title not in client.get(meeting.get_absolute_url()).content.decode()
+
+    reform = actions.publish_reform(reform=reform, **world.by)
+    said = {"text": "Fijar la asistencia.", "proposal": "Tres faltas se avisan.", "state": "taken"}
+    browser(world.coordination).post(f"{reform.get_absolute_url()}temas/2/", said | {"revision": reform.revision})
+
+    for text in (client.get(reform.get_absolute_url()).content.decode(), words_of(file_of(reform, "pdf").content)):
+        for words in ("15/01/2020", "Crear comisiones.", "Tres faltas se avisan.", "Entra en las reglas", "En estudio"):
+            assert words in text
+    assert reform.get_absolute_url() in client.get(meeting.get_absolute_url()).content.decode()
+    assert is_cited(reform)
+
+
+def test_a_topic_leaves_a_draft_but_not_a_public_reform_and_none_is_added_twice(world: Any) -> None:
+    reform = begin_reform(world.board, AT)
+    gone = {"text": "", "proposal": "", "state": "open"}
+
+    reform = actions.change_topic(reform=reform, number=1, values=gone | {"revision": reform.revision}, **world.by)
+    more = {"title": reform.title, "topics": "FIJAR la asistencia.\n• Foros", "revision": reform.revision}
+    reform = actions.publish_reform(reform=actions.change_reform(reform=reform, values=more, **world.by), **world.by)
+
+    assert list(reform.topics.values_list("number", "text")) == [(1, "Fijar la asistencia."), (2, "Foros")]
+    with pytest.raises(Refused):
+        actions.change_topic(reform=reform, number=1, values=gone | {"revision": reform.revision}, **world.by)
+
+
+@pytest.mark.parametrize(
+    ("line", "label"),
+    [
+        ("ARTÍCULO 12 Bis.- Sesiona.", "ARTÍCULO 12 Bis.-"),
+        ("Articulo 1o. Sesiona.", "Articulo 1o."),
+        ("DÉCIMA SEGUNDA: Sesiona.", "DÉCIMA SEGUNDA:"),
+        ("Primero se pasa lista.", ""),
+        ("Artículo 3.2 de la ley.", ""),
+    ],
+)
+def test_an_article_is_known_by_how_it_begins(line: str, label: str) -> None:
+    assert [one.label for one in read_clauses(line)] == [label]
+
+
+def test_reading_clauses_loses_no_letter() -> None:
+    dice = random.Random(21)
+    parts = ("Artículo", "Capítulo", "IV", "7", "º", ".", "-", ":", " ", " ", "\n", "\r\n", "ÚNICA", "bis", "<b>", "\t")
+    for _case in range(500):
+        text = "".join(dice.choices(parts, k=dice.randrange(30)))
+
+        read = "".join(one.label + one.text for one in read_clauses(text))
+
+        assert "".join(read.split()) == "".join(text.split())
