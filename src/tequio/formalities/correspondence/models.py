@@ -1,4 +1,4 @@
-"""Official letters."""
+"""Official letters, what the filing office notes on them, their folios and their templates."""
 
 from __future__ import annotations
 
@@ -7,34 +7,216 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files.models import File
-from tequio.formalities.correspondence.vocab import Direction
+from tequio.formalities.correspondence import words
+from tequio.formalities.correspondence.vocab import (
+    FOLIO,
+    LONGEST_LINE,
+    LONGEST_NUMBER,
+    LONGEST_SUBJECT,
+    TEMPLATED,
+    YEAR,
+    Direction,
+    LetterState,
+)
+from tequio.formalities.signing.models import Instrument
 from tequio.kit import ids
-from tequio.people.models import Jurisdiction
+from tequio.people.models import Institution, Jurisdiction, Office
 from tequio.record import queries as record
+from tequio.web.ways import Link
+
+
+class Unit(models.Model):
+    """A part of an institution that numbers its own letters (R087). Each year begins at 1, but its first one."""
+
+    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="issuing_units")
+    name = models.CharField(max_length=LONGEST_LINE)
+    pattern = models.CharField(max_length=LONGEST_NUMBER)
+    digits = models.PositiveSmallIntegerField(default=3)
+    first_year = models.PositiveSmallIntegerField()
+    first_number = models.PositiveIntegerField(default=1)
+
+    class Meta:
+        ordering = ["name", "pk"]
+
+    def __str__(self) -> str:
+        return self.name
+
+    @property
+    def edit_link(self) -> Link:
+        """The page of the folios; needs its institution and place at hand."""
+        return Link(self.name, reverse("formalities:stationery", args=[self.institution.jurisdiction.slug]))
+
+    def write_folio(self, number: int, year: int) -> str:
+        """Write a folio as its letters carry it."""
+        return words.fill_placeholders(self.pattern, {FOLIO: str(number).zfill(self.digits), YEAR: str(year)})
+
+    def count_on(self, last: int | None, year: int) -> int:
+        """Return the number that follows the last one of a year."""
+        return last + 1 if last else self.first_number if year == self.first_year else 1
+
+
+class Folio(models.Model):
+    """A number that a unit gave, for ever. `about` is the urn of what carries it."""
+
+    unit = models.ForeignKey(Unit, on_delete=models.PROTECT, related_name="folios")
+    year = models.PositiveSmallIntegerField()
+    number = models.PositiveIntegerField()
+    written = models.CharField(max_length=LONGEST_NUMBER)
+    about = models.CharField(max_length=160)
+    taken_at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["year", "number"]
+        constraints = [
+            models.UniqueConstraint(fields=["unit", "year", "number"], name="formalities_folio_given_once"),
+            models.UniqueConstraint(fields=["unit", "about"], name="formalities_folio_taken_once"),
+        ]
+
+    def __str__(self) -> str:
+        return self.written
 
 
 class Letter(models.Model):
-    """An official letter (R084). `number` is as it was written; `number_key` is what finds it however it is spelled."""
+    """An official letter (R084). `number` is as it was written; `number_key` is what finds it however it is spelled.
+
+    `office` wrote it down, and its institution keeps it. One with a `unit` is written and issued here.
+    """
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="letters")
+    office = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     direction = models.CharField(max_length=3, choices=Direction.choices, default=Direction.IN)
-    number = models.CharField(_("number"), max_length=120, blank=True)
-    number_key = models.CharField(max_length=120, blank=True)
-    subject = models.CharField(_("subject"), max_length=500)
-    dated_on = models.DateField(_("date of the letter"))
+    state = models.CharField(max_length=6, choices=LetterState.choices, default=LetterState.FILED)
+    number = models.CharField(_("number"), max_length=LONGEST_NUMBER, blank=True)
+    number_key = models.TextField(blank=True)
+    subject = models.CharField(max_length=LONGEST_SUBJECT)
+    place = models.CharField(max_length=LONGEST_LINE, blank=True)
+    dated_on = models.DateField(null=True, blank=True)
+    sender = models.CharField(max_length=LONGEST_SUBJECT, blank=True)
+    addressee = models.CharField(max_length=LONGEST_SUBJECT, blank=True)
+    text = models.TextField(blank=True)
+    legal_basis = models.TextField(blank=True)
+    # C.c.p.: one on each line.
+    copies = models.TextField(blank=True)
+    initials = models.CharField(max_length=LONGEST_NUMBER, blank=True)
     scan = models.ForeignKey(File, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    answers = models.ForeignKey("self", on_delete=models.PROTECT, null=True, blank=True, related_name="replies")
+    # The letter that mentions it, where nobody here has seen this one.
+    cited_in = models.ForeignKey("self", on_delete=models.PROTECT, null=True, blank=True, related_name="cited")
+    unit = models.ForeignKey(Unit, on_delete=models.PROTECT, null=True, blank=True, related_name="letters")
+    folio = models.OneToOneField(Folio, on_delete=models.PROTECT, null=True, blank=True, related_name="letter")
+    instrument = models.ForeignKey(Instrument, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     is_public = models.BooleanField(default=False)
+    # Why it was voided or last corrected; and why it is no longer public.
+    reason = models.TextField(blank=True)
+    withdrawal = models.TextField(blank=True)
+    # Counts the changes of its words, so that nobody undoes or issues one without seeing it.
+    revision = models.PositiveIntegerField(default=0)
 
     class Meta:
         ordering = ["-dated_on", "-pk"]
+        indexes = [models.Index(fields=["jurisdiction", "number_key"], name="formalities_letter_number")]
 
     def __str__(self) -> str:
-        return self.number or self.subject
+        return self.number or words.cut_private(self.subject)
 
     def get_absolute_url(self) -> str:
-        return reverse("formalities:letter", args=[self.jurisdiction.slug, self.public_id])
+        return self.address("letter")
+
+    def address(self, name: str) -> str:
+        """Return one of its pages, by the name of the address; needs its place at hand."""
+        return reverse(f"formalities:{name}", args=[self.jurisdiction.slug, self.public_id])
 
     @property
     def urn(self) -> str:
         return record.urn("letter", self.public_id)
+
+    @property
+    def is_draft(self) -> bool:
+        return self.state == LetterState.DRAFT
+
+    @property
+    def is_voided(self) -> bool:
+        return self.state == LetterState.VOIDED
+
+
+class Annex(models.Model):
+    """A file that goes with a letter."""
+
+    letter = models.ForeignKey(Letter, on_delete=models.CASCADE, related_name="annexes")
+    file = models.ForeignKey(File, on_delete=models.PROTECT, related_name="+")
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.file.title
+
+
+class Note(models.Model):
+    """What a filing office writes on a letter, with the day and hour that the paper says. It is never rewritten."""
+
+    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    on = models.DateField()
+    time = models.TimeField(null=True, blank=True)
+    corrects = models.OneToOneField("self", on_delete=models.PROTECT, null=True, blank=True, related_name="correction")
+    reason = models.TextField(blank=True)
+    noted_at = models.DateTimeField()
+
+    class Meta:
+        abstract = True
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.on:%d/%m/%Y} {self.hour}".strip()
+
+    @property
+    def hour(self) -> str:
+        """The hour as a stamp has it; empty where it has none."""
+        return "" if self.time is None else f"{self.time:%H:%M}"
+
+
+class Stamp(Note):
+    """That an office received a letter (R085), and with which annexes."""
+
+    letter = models.ForeignKey(Letter, on_delete=models.PROTECT, related_name="stamps")
+    office = models.CharField(max_length=LONGEST_LINE)
+    annexes = models.CharField(max_length=LONGEST_LINE, blank=True)
+
+
+class Routing(Note):
+    """That a letter was turned to a post (R085). With an `office`, it stands on that desk until it is seen to."""
+
+    letter = models.ForeignKey(Letter, on_delete=models.PROTECT, related_name="routings")
+    post = models.CharField(max_length=LONGEST_SUBJECT)
+    office = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # Private, like what was done.
+    instruction = models.TextField(blank=True)
+    due_on = models.DateField(null=True, blank=True)
+    seen_on = models.DateField(null=True, blank=True)
+    outcome = models.TextField(blank=True)
+
+
+class LetterTemplate(models.Model):
+    """The words of a letter with placeholders (R087). The ready ones are data, and have no row."""
+
+    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="letter_templates")
+    name = models.CharField(max_length=LONGEST_LINE)
+    subject = models.CharField(max_length=LONGEST_SUBJECT)
+    addressee = models.CharField(max_length=LONGEST_SUBJECT, blank=True)
+    text = models.TextField()
+    legal_basis = models.TextField(blank=True)
+    copies = models.TextField(blank=True)
+
+    class Meta:
+        ordering = ["name", "pk"]
+
+    def __str__(self) -> str:
+        return self.name
+
+    @property
+    def placeholders(self) -> dict[str, str]:
+        """What it asks for: each by its name, as it is written."""
+        return words.find_placeholders(getattr(self, name) for name in TEMPLATED)

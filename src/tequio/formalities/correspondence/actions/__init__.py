@@ -1,0 +1,25 @@
+"""Every change of letters."""
+
+from __future__ import annotations
+
+from tequio.formalities.correspondence.actions.filing import (
+    attach_file,
+    change_letter,
+    publish_letter,
+    register_letter,
+    remove_file,
+    void_letter,
+    withdraw_letter,
+)
+from tequio.formalities.correspondence.actions.issuing import (
+    delete_letter,
+    draft_letter,
+    issue_letter,
+)
+from tequio.formalities.correspondence.actions.noting import route_letter, settle_routing, stamp_letter
+from tequio.formalities.correspondence.actions.stationery import (
+    delete_template,
+    save_template,
+    save_unit,
+    take_folio,
+)

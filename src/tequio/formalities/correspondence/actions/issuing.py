@@ -1,0 +1,91 @@
+"""Letters that are written here: a draft, and then its folio."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext_lazy as _
+
+from tequio.files import actions as files
+from tequio.formalities.correspondence import events, policies, queries, words
+from tequio.formalities.correspondence.actions import stationery
+from tequio.formalities.correspondence.actions._keeping import _fill_letter, _lock_letter
+from tequio.formalities.correspondence.models import Letter, LetterTemplate, Unit
+from tequio.formalities.correspondence.vocab import TEMPLATED, WORDS, Direction, LetterState
+from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.policy import Refused, require
+from tequio.kit.text import tidy
+from tequio.people.queries import Officer
+from tequio.record.actions import audit
+
+
+@transaction.atomic
+def draft_letter(
+    *,
+    unit: Unit,
+    values: Mapping[str, Any],
+    template: LetterTemplate | None = None,
+    fillings: Mapping[str, str] | None = None,
+    actor: Actor,
+    at: datetime,
+) -> Letter:
+    """Write the draft of a letter, which has neither number nor date until it is issued.
+
+    `values` as in register_letter. A `template` says the rest, with `fillings` for its placeholders: Refused names
+    those that it does not have, and those that are empty.
+    """
+    require(policies.can_use_unit(actor, unit))
+    place, office = unit.institution.jurisdiction, actor.office if isinstance(actor, Officer) else None
+    letter = Letter(jurisdiction=place, office=office, unit=unit, direction=Direction.OUT, state=LetterState.DRAFT)
+    _fill_letter(letter, {**(_fill_template(template, fillings or {}) if template else {}), **values}, actor)
+    letter.save()
+    audit(events.LetterKept(tenant=place.urn, subject=letter.urn, what="drafted"), actor=actor, at=at)
+    return letter
+
+
+@transaction.atomic
+def issue_letter(*, letter: Letter, revision: int | None = None, actor: Actor, at: datetime) -> Letter:
+    """Give a draft the next folio of its unit and the date of today, for good. Once more changes nothing.
+
+    Raises Refused if it is no longer the `revision` that was looked at, or a placeholder still stands in it.
+    """
+    letter = _lock_letter(letter)
+    require(policies.can_issue_letter(actor, letter))
+    if not letter.is_draft or letter.unit is None:
+        return letter
+    if revision not in (None, letter.revision):
+        raise Refused(None, _("The draft changed meanwhile. Read it again before you issue it."))
+    if left := words.find_placeholders(getattr(letter, name) for name in WORDS):
+        raise Refused(None, _("Fill in first: %(names)s.") % {"names": ", ".join(left.values())})
+    letter.folio = stationery.take_folio(unit=letter.unit, about=letter.urn, actor=actor, at=at)
+    letter.number, letter.number_key = letter.folio.written, queries.normalise_number(letter.folio.written)
+    letter.state, letter.dated_on = LetterState.FILED, letter.jurisdiction.day_of(at)
+    letter.save()
+    audit(events.LetterFiled(tenant=letter.jurisdiction.urn, subject=letter.urn), actor=actor, at=at)
+    return letter
+
+
+@transaction.atomic
+def delete_letter(*, letter: Letter, actor: Actor, at: datetime) -> None:
+    """Delete a draft, with its files. It never had a folio, so none is missing."""
+    letter = _lock_letter(letter)
+    require(policies.can_delete_letter(actor, letter))
+    trace = events.LetterDeleted(tenant=letter.jurisdiction.urn, subject=letter.urn)
+    kept = [letter.scan, *(one.file for one in letter.annexes.select_related("file"))]
+    letter.delete()
+    for file in filter(None, kept):
+        files.forget_file(file=file, tenant=trace.tenant, actor=SYSTEM, at=at)
+    audit(trace, actor=actor, at=at)
+
+
+def _fill_template(template: LetterTemplate, fillings: Mapping[str, str]) -> dict[str, str]:
+    asked = template.placeholders
+    if unknown := [name for name in fillings if words.name_placeholder(name) not in asked]:
+        raise Refused(None, _("This placeholder is unknown: %(names)s.") % {"names": ", ".join(unknown)})
+    given = {words.name_placeholder(name): tidy(text) for name, text in fillings.items()}
+    if empty := [written for name, written in asked.items() if not given.get(name)]:
+        raise Refused(None, _("Fill in first: %(names)s.") % {"names": ", ".join(empty)})
+    return {name: words.fill_placeholders(getattr(template, name), given) for name in TEMPLATED}

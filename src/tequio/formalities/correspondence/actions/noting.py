@@ -1,0 +1,110 @@
+"""Stamps and routings: they are added, and a wrong one is corrected by another."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from django.db import transaction
+from django.utils.translation import gettext_lazy as _
+
+from tequio.formalities.correspondence import events, policies
+from tequio.formalities.correspondence.actions._keeping import _lock_letter, _state_change, _take_words
+from tequio.formalities.correspondence.models import Letter, Routing, Stamp
+from tequio.formalities.correspondence.vocab import LONGEST_LINE, LONGEST_NOTE, LONGEST_SUBJECT
+from tequio.kit.actor import Actor
+from tequio.kit.policy import Refused, require
+from tequio.record.actions import audit
+
+
+@transaction.atomic
+def stamp_letter(
+    *, letter: Letter, values: Mapping[str, Any], corrects: Stamp | None = None, actor: Actor, at: datetime
+) -> Stamp:
+    """Note that an office received a letter. The same again changes nothing.
+
+    `values` has office and on, and may have time and annexes; where it `corrects` another stamp, the reason.
+    """
+    letter = _lock_letter(letter)
+    require(policies.can_note_letter(actor, letter))
+    said = _take_moment(letter, values, at) | {
+        "office": _take_words(values, "office", LONGEST_LINE, is_needed=True),
+        "annexes": _take_words(values, "annexes", LONGEST_LINE),
+    }
+    if (same := letter.stamps.filter(**said, correction=None).first()) and corrects in (None, same):
+        return same
+    stamp = letter.stamps.create(**said, **_take_correction(letter.stamps, corrects, values), noted_at=at)
+    _state_change(letter, "stamped", actor, at)
+    return stamp
+
+
+@transaction.atomic
+def route_letter(
+    *, letter: Letter, values: Mapping[str, Any], corrects: Routing | None = None, actor: Actor, at: datetime
+) -> Routing:
+    """Turn a letter to an office, on whose desk it then stands, or to a post. The same again changes nothing.
+
+    `values` has on, and office or post; it may have time, instruction and due_on; with `corrects`, the reason.
+    """
+    letter = _lock_letter(letter)
+    require(policies.can_note_letter(actor, letter) if corrects else policies.can_route_letter(actor, letter))
+    office = values.get("office")
+    if office and office.institution.jurisdiction_id != letter.jurisdiction_id:
+        raise Refused("office", _("Choose an office of this place."))
+    said = _take_moment(letter, values, at) | {
+        "office": office,
+        "post": _take_words(values, "post", LONGEST_SUBJECT) or (office.full_title if office else ""),
+        "instruction": _take_words(values, "instruction", LONGEST_NOTE),
+        "due_on": values.get("due_on"),
+    }
+    _check_routing(letter, said)
+    if (same := letter.routings.filter(**said, correction=None, seen_on=None).first()) and corrects in (None, same):
+        return same
+    routing = letter.routings.create(**said, **_take_correction(letter.routings, corrects, values), noted_at=at)
+    _state_change(letter, "routed", actor, at)
+    return routing
+
+
+@transaction.atomic
+def settle_routing(*, routing: Routing, outcome: str, actor: Actor, at: datetime) -> Routing:
+    """Say how a letter was seen to, which takes it off the desk. Once more changes nothing."""
+    letter = _lock_letter(routing.letter)
+    routing = letter.routings.get(pk=routing.pk)
+    require(policies.can_settle_routing(actor, routing))
+    if routing.seen_on:
+        return routing
+    routing.outcome = _take_words({"outcome": outcome}, "outcome", LONGEST_NOTE, is_needed=True)
+    routing.seen_on = letter.jurisdiction.day_of(at)
+    routing.save(update_fields=["outcome", "seen_on"])
+    audit(events.LetterKept(tenant=letter.jurisdiction.urn, subject=letter.urn, what="seen-to"), actor=actor, at=at)
+    return routing
+
+
+def _take_moment(letter: Letter, values: Mapping[str, Any], at: datetime) -> dict[str, Any]:
+    on, time, here = values["on"], values.get("time"), at.astimezone(ZoneInfo(letter.jurisdiction.time_zone))
+    if on > here.date():
+        raise Refused("on", _("This day has not come yet. Check the year."))
+    if letter.dated_on and on < letter.dated_on:
+        told = {"day": f"{letter.dated_on:%d/%m/%Y}"}
+        raise Refused("on", _("The letter is of %(day)s: it was not there before that day.") % told)
+    return {"on": on, "time": time and time.replace(second=0, microsecond=0)}
+
+
+def _check_routing(letter: Letter, said: Mapping[str, Any]) -> None:
+    if not said["post"]:
+        raise Refused("office", _("Choose an office, or write the post to which it was turned."))
+    first = letter.stamps.filter(correction=None).order_by("on").first()
+    if first and said["on"] < first.on:
+        raise Refused("on", _("It was received on %(when)s: it is turned after that.") % {"when": first})
+    if said["due_on"] and said["due_on"] < said["on"]:
+        raise Refused("due_on", _("The last day comes after the day on which it is turned."))
+
+
+def _take_correction(notes: Any, corrects: Stamp | Routing | None, values: Mapping[str, Any]) -> dict[str, Any]:
+    if corrects is None:
+        return {}
+    if not notes.filter(pk=corrects.pk, correction=None).exists():
+        raise Refused(None, _("Somebody corrected this already. Look at the letter again."))
+    return {"corrects": corrects, "reason": _take_words(values, "reason", LONGEST_NOTE, is_needed=True)}

@@ -1,0 +1,33 @@
+"""Reads of letters."""
+
+from __future__ import annotations
+
+from tequio.formalities.correspondence.queries.access import (
+    files_for_place,
+    files_in_hand,
+    files_kept,
+    files_visible,
+    find_by_number,
+    find_duplicates,
+    letters_for,
+    letters_of_files,
+    offer_letters,
+    public_letters,
+    routings_on_desk,
+    search_letters,
+    waiting_routings,
+    with_details,
+)
+from tequio.formalities.correspondence.queries.stationery import find_template, list_templates, list_units, units_of
+from tequio.formalities.correspondence.queries.telling import (
+    findable_letters,
+    list_notes,
+    list_standing,
+    read_words,
+    resolve_urns,
+    tell_letter,
+    write_blocks,
+    write_dateline,
+    write_text,
+)
+from tequio.formalities.correspondence.spelling import normalise_number

@@ -1,0 +1,142 @@
+"""What a letter says: to the record, to the search, and on paper."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, TypeVar
+
+from django.db.models import QuerySet
+from django.utils.formats import date_format
+from django.utils.translation import get_language, gettext, gettext_lazy
+
+from tequio.formalities.correspondence.models import Letter, Routing, Stamp
+from tequio.formalities.correspondence.vocab import WORDS
+from tequio.formalities.correspondence.words import cut_private
+from tequio.kit.canonical import encode_document
+from tequio.kit.event import json_value
+from tequio.kit.finding import Document, Source
+from tequio.kit.urn import parse
+from tequio.paper.writing import Block, Items, Paragraph, Signatures
+from tequio.record import queries as record
+from tequio.record.queries import Resolved
+
+N = TypeVar("N", Stamp, Routing)
+
+
+def read_words(letter: Letter, *, is_whole: bool = False) -> dict[str, str]:
+    """Return what a letter says, whole or in its public version. Its number is never cut."""
+    said = {name: getattr(letter, name) for name in (*WORDS, "reason")}
+    return said if is_whole else {name: cut_private(text) for name, text in said.items()} | {"number": letter.number}
+
+
+def list_notes(notes: Iterable[N]) -> list[tuple[N, bool]]:
+    """Return the stamps or the routings of a letter, each with whether a later one corrects it."""
+    found = list(notes)
+    wrong = {one.corrects_id for one in found}
+    return [(one, one.pk in wrong) for one in found]
+
+
+def list_standing(notes: Iterable[N]) -> list[N]:
+    """Return those that nothing corrects."""
+    return [one for one, is_wrong in list_notes(notes) if not is_wrong]
+
+
+def _tell_notes(notes: Iterable[N], *names: str) -> list[dict[str, str]]:
+    return [
+        {name: cut_private(getattr(one, name)) for name in (*names, "reason")}
+        | {"on": one.on.isoformat(), "time": one.hour, "state": "corrected" if is_wrong else "standing"}
+        for one, is_wrong in list_notes(notes)
+    ]
+
+
+def tell_letter(letter: Letter) -> dict[str, Any]:
+    """Return the public version of a letter as JSON values."""
+    files = [("scan", letter.scan)] if letter.scan else []
+    files += [("annex", one.file) for one in letter.annexes.all()]
+    return read_words(letter) | {
+        "type": "letter",
+        "id": letter.urn,
+        "jurisdiction": letter.jurisdiction.urn,
+        "direction": str(letter.direction),
+        "state": str(letter.state),
+        "dated_on": json_value(letter.dated_on),
+        "answers": letter.answers.urn if letter.answers else None,
+        "stamps": _tell_notes(letter.stamps.all(), "office", "annexes"),
+        "routings": _tell_notes(letter.routings.all(), "post"),
+        "annexes": [{"kind": kind, "title": cut_private(one.title), "sha256": one.original_id} for kind, one in files],
+    }
+
+
+def write_text(letter: Letter) -> tuple[str, str]:
+    """Return the public version as canonical JSON, and its SHA-256 in hex: what its facts cite."""
+    return encode_document(tell_letter(letter))
+
+
+def write_dateline(letter: Letter, *, is_whole: bool = False) -> str:
+    """Say where and when a letter was written, as its head does."""
+    place = letter.place if is_whole else cut_private(letter.place)
+    if letter.dated_on is None:
+        return place
+    day = date_format(letter.dated_on, "DATE_FORMAT")
+    day = day.lower() if (get_language() or "").startswith("es") else day
+    return gettext("%(place)s, on %(day)s") % {"place": place, "day": day} if place else day
+
+
+def write_blocks(letter: Letter, *, is_whole: bool = False) -> list[Block]:
+    """Return a letter below its head, for a paper. Only one that was written here has a line to sign on."""
+    said = read_words(letter, is_whole=is_whole)
+    blocks: list[Block] = [Paragraph(gettext("Subject: %(subject)s") % said, "lede"), Paragraph(said["addressee"])]
+    blocks += [Paragraph(one.strip()) for one in re.split(r"\n\s*\n", said["text"])]
+    if said["legal_basis"] and said["legal_basis"] not in said["text"]:
+        blocks.append(Paragraph(gettext("Legal basis: %(legal_basis)s") % said))
+    if letter.unit_id:
+        post, _break, rest = said["sender"].partition("\n")
+        blocks += [Paragraph(gettext("Sincerely")), Signatures(((post, rest),))]
+    else:
+        blocks.append(Paragraph(said["sender"]))
+    if titles := [one.file.title if is_whole else cut_private(one.file.title) for one in letter.annexes.all()]:
+        blocks += [Paragraph(gettext("Annexes")), Items(tuple(titles), is_numbered=True)]
+    copies = [gettext("Cc: %(who)s") % {"who": one} for one in said["copies"].splitlines() if one.strip()]
+    blocks += [Paragraph("\n".join(copies), "note"), Paragraph(said["initials"], "note")]
+    return [one for one in blocks if not isinstance(one, Paragraph) or one.text]
+
+
+def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
+    """Say what letters some urns name: the public ones."""
+    return {
+        one.urn: Resolved(_title_letter(one), one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
+        for one in _letters_by_urn(urns)
+    }
+
+
+def findable_letters() -> Source:
+    """Return how letters are found by the site search."""
+    kinds = {"letter": (gettext_lazy("Official letters"), 9)}
+    return Source(kinds=kinds, read=_read_documents, under=_urns_under, every=_all_urns)
+
+
+def _title_letter(letter: Letter) -> str:
+    return ": ".join(filter(None, (letter.number, cut_private(letter.subject))))
+
+
+def _letters_by_urn(urns: Iterable[str]) -> QuerySet[Letter] | Sequence[Letter]:
+    prefix = record.urn("letter", "")
+    ids = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
+    return Letter.objects.filter(public_id__in=ids, is_public=True).select_related("jurisdiction") if ids else ()
+
+
+def _read_documents(urns: Iterable[str]) -> Iterator[Document]:
+    for one in _letters_by_urn(urns):
+        text, place = cut_private(f"{one.sender}\n{one.text}"), one.jurisdiction
+        yield Document(
+            one.urn, "letter", one.urn, _title_letter(one), text, one.get_absolute_url(), place.pk, place.name
+        )
+
+
+def _urns_under(subject: str) -> Iterator[str]:
+    return iter([subject] if parse(subject).kind == "letter" else [])
+
+
+def _all_urns() -> Iterator[str]:
+    return (one.urn for one in Letter.objects.filter(is_public=True).order_by("pk").iterator())

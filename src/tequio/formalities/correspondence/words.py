@@ -1,0 +1,60 @@
+"""The words of a letter: placeholders that are filled in, and what its public version goes without."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from functools import partial
+
+from tequio.kit.text import fold
+from tequio.tables.personal import kinds
+from tequio.tables.personal.suspicion import Verdict
+
+GAP = "[…]"
+# {nombre del suplente}, also between double braces. It is a name and nothing else: nothing is computed.
+_PLACEHOLDER = re.compile(r"\{\{? ?(\w[\w ]{0,79})\}\}?")
+_BRACE = re.compile(r"\{[^{}\n]{0,30}\}?|[^{}\s]{0,30}\}")
+_PRIVATE = [
+    (kind, re.compile(kind.unnamed))
+    for kind in (kinds.EMAIL, kinds.CURP, kinds.INE, kinds.RFC, kinds.CLABE, kinds.TELEPHONE)
+]
+_ANYWHERE = kinds.Place(named=False, official=False, counting=False)
+_MAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
+
+
+def name_placeholder(written: str) -> str:
+    """Return the name of a placeholder, whatever its accents, case and spaces."""
+    return fold(written.replace("_", " ")).replace(" ", "_")
+
+
+def find_placeholders(texts: Iterable[str]) -> dict[str, str]:
+    """Return the placeholders of some texts in their order: each by its name, as it was first written."""
+    found: dict[str, str] = {}
+    for text in texts:
+        for written in _PLACEHOLDER.findall(text):
+            found.setdefault(name_placeholder(written), written.strip())
+    return found
+
+
+def find_stray_brace(text: str) -> str:
+    """Return the first piece of a text with a brace that makes no placeholder; empty if there is none."""
+    found = _BRACE.search(_PLACEHOLDER.sub("", text))
+    return found[0] if found else ""
+
+
+def fill_placeholders(text: str, values: Mapping[str, str]) -> str:
+    """Put each value where its placeholder stands, once: what a value says is never read again."""
+    return _PLACEHOLDER.sub(lambda found: values.get(name_placeholder(found[1]), found[0]), text)
+
+
+def cut_private(text: str) -> str:
+    """Return a text with a gap for each mail address, telephone, account and key of a person. Names stay."""
+    text = _MAIL.sub(GAP, text)
+    for kind, shape in _PRIVATE:
+        text = shape.sub(partial(_leave_gap, kind), text)
+    return text
+
+
+def _leave_gap(kind: kinds.Kind, found: re.Match[str]) -> str:
+    is_private = kind.judge(found[0], _ANYWHERE) >= Verdict.POSSIBLE
+    return found[0].replace(found[0].strip(), GAP) if is_private else found[0]
