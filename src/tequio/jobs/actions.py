@@ -91,10 +91,11 @@ def send_mail(
     sender: str = "",
     until: str | None = None,
     is_asked: bool = False,
+    calendar: str = "",
 ) -> None:
     """Send one mail, unless what it says is over."""
     if until is None or now() < datetime.fromisoformat(until):
-        deliver_letter(Letter(to, subject, text, html, headers or {}, sender), is_asked=is_asked)
+        deliver_letter(Letter(to, subject, text, html, headers or {}, sender, calendar), is_asked=is_asked)
 
 
 def queue_letter(letter: Letter, *, is_asked: bool = False, until: datetime | None = None) -> None:
@@ -111,6 +112,7 @@ def queue_letter(letter: Letter, *, is_asked: bool = False, until: datetime | No
         sender=letter.sender,
         until=until.isoformat() if until else None,
         is_asked=is_asked,
+        calendar=letter.calendar,
     )
 
 

@@ -1,10 +1,10 @@
-"""Days with something due, as an iCalendar (RFC 5545) that telephones and mail programs subscribe to."""
+"""Days with something due, and meetings, as an iCalendar (RFC 5545) that telephones and mail programs subscribe to."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 from icalendar import Calendar, Event, vDuration
 
@@ -25,18 +25,64 @@ class Day:
     is_done: bool = False
 
 
-def ics(days: Iterable[Day], *, name: str, at: datetime) -> bytes:
-    """Write the days as whole-day events; `at` is when it is written."""
-    calendar = Calendar()
-    calendar.add("prodid", "-//Tequio//ES")
-    calendar.add("version", "2.0")
-    calendar.add("method", "PUBLISH")
+@dataclass(frozen=True)
+class Meeting:
+    """People meet from one instant to another. It is written in UTC, which needs no VTIMEZONE; the rest as a Day."""
+
+    uid: str
+    starts_at: datetime
+    ends_at: datetime
+    title: str
+    changed_at: datetime
+    text: str = ""
+    where: str = ""
+    url: str = ""
+    revision: int = 0
+    is_cancelled: bool = False
+
+
+def ics(days: Iterable[Day | Meeting], *, name: str, at: datetime) -> bytes:
+    """Write the days as whole-day events, and meetings at their hour; `at` is when it is written."""
+    calendar = _begin_calendar("PUBLISH")
     calendar.add("x-wr-calname", name)
     calendar.add("refresh-interval", vDuration(AGAIN), parameters={"VALUE": "DURATION"})
     calendar.add("x-published-ttl", vDuration(AGAIN))
     for day in days:
-        calendar.add_component(_event(day, at))
+        calendar.add_component(_event(day, at) if isinstance(day, Day) else _meeting_event(day))
     return bytes(calendar.to_ical())
+
+
+def write_invitation(meeting: Meeting, *, organizer: str, attendee: str) -> str:
+    """Write what a mail carries to one address: a REQUEST, or the CANCEL of it (RFC 5546, 3.2.2 and 3.2.5)."""
+    calendar, event = _begin_calendar("CANCEL" if meeting.is_cancelled else "REQUEST"), _meeting_event(meeting)
+    event.add("organizer", f"mailto:{organizer}")
+    # Nobody reads answers: who came is noted at the meeting.
+    event.add("attendee", f"mailto:{attendee}", parameters={"RSVP": "FALSE"})
+    calendar.add_component(event)
+    return bytes(calendar.to_ical()).decode()
+
+
+def _begin_calendar(method: str) -> Calendar:
+    calendar = Calendar()
+    calendar.add("prodid", "-//Tequio//ES")
+    calendar.add("version", "2.0")
+    calendar.add("method", method)
+    return calendar
+
+
+def _meeting_event(meeting: Meeting) -> Event:
+    event = Event()
+    event.add("uid", meeting.uid)
+    instants = {"dtstart": meeting.starts_at, "dtend": meeting.ends_at}
+    for name, instant in (instants | dict.fromkeys(("dtstamp", "last-modified"), meeting.changed_at)).items():
+        event.add(name, instant.astimezone(UTC))
+    event.add("summary", meeting.title)
+    event.add("sequence", meeting.revision)
+    event.add("status", "CANCELLED" if meeting.is_cancelled else "CONFIRMED")
+    for name, said in (("description", meeting.text), ("location", meeting.where), ("url", meeting.url)):
+        if said:
+            event.add(name, said)
+    return event
 
 
 def _event(day: Day, at: datetime) -> Event:

@@ -68,8 +68,9 @@ def duties_csv(lines: Iterable[queries.Line]) -> str:
     return table.rows_as_csv(duty_header(), duty_rows(lines))
 
 
-def duties_ics(duties: Iterable[Duty], *, name: str, at: datetime) -> bytes:
-    """Write what is owed and has a date as a calendar."""
+def duties_ics(duties: Iterable[Duty], *, name: str, at: datetime, meetings: Sequence[ical.Meeting] = ()) -> bytes:
+    """Write what is owed and has a date as a calendar; a meeting stands in the place of the duty of its `uid`."""
+    timed = {one.uid for one in meetings}
     days = [
         ical.Day(
             uid=one.uid,
@@ -79,9 +80,9 @@ def duties_ics(duties: Iterable[Duty], *, name: str, at: datetime) -> bytes:
             url=settings.BASE_URL + one.url,
         )
         for one in duties
-        if one.due
+        if one.due and one.uid not in timed
     ]
-    return ical.ics(days, name=name, at=at)
+    return ical.ics([*days, *meetings], name=name, at=at)
 
 
 def handover_csv(found: queries.Handover) -> str:

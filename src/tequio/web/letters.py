@@ -64,6 +64,7 @@ class Letter:
     html: str
     headers: Mapping[str, str] = field(default_factory=dict)
     sender: str = ""  # the name beside the address of TEQUIO_EMAIL_FROM, unless that has one of its own
+    calendar: str = ""  # an invitation in iCalendar, which mail programs offer to add (RFC 6047)
 
     def send(self) -> None:
         """Hand it to the mail server; raises if that fails: AddressRefused if it is of no use to try again.
@@ -90,6 +91,8 @@ class Letter:
         )
         if self.html:
             mail.attach_alternative(self.html, "text/html")
+        if method := re.search(r"^METHOD:(\w+)", self.calendar, re.MULTILINE):
+            mail.attach_alternative(self.calendar, f"text/calendar; method={method[1]}")
         return mail
 
 

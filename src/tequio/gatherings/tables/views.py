@@ -16,6 +16,7 @@ from tequio.gatherings.queries import find_gathering
 from tequio.gatherings.tables import actions, policies, queries
 from tequio.gatherings.tables.forms import TableForm
 from tequio.kit import clock
+from tequio.kit.approval import find_approval
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
@@ -57,8 +58,14 @@ def consolidate_tables(request: Request, public_id: str) -> HttpResponse:
     """Show all the public tables of a gathering as one document, to read and to print."""
     gathering = find_gathering(request, public_id)
     mark = record.about(gathering.urn) if gathering.is_public else None
-    tables = queries.tables_of(gathering)
-    return page(request, "gatherings/tables/consolidated.html", gathering=gathering, tables=tables, mark=mark)
+    return page(
+        request,
+        "gatherings/tables/consolidated.html",
+        gathering=gathering,
+        tables=queries.tables_of(gathering),
+        approval=find_approval(gathering.urn),
+        mark=mark,
+    )
 
 
 @login_required

@@ -67,6 +67,7 @@ from tequio.people.queries.people import (
     abilities,
     account_data,
     account_of,
+    appointments,
     claimed_account,
     coordination_of,
     duties,

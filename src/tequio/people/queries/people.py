@@ -27,6 +27,7 @@ from tequio.kit.prepared import prepared
 from tequio.kit.slot import Slot
 from tequio.kit.text import fold
 from tequio.kit.urn import parse
+from tequio.paper.ical import Meeting
 from tequio.people.models import (
     Institution,
     Invitation,
@@ -74,6 +75,8 @@ linkers: Slot[[Institution, Actor, datetime], None] = Slot("people.linkers")
 
 # Filled by the rooms above: what an officer owes.
 duties: Slot[[Officer, datetime], Sequence[Duty]] = Slot("people.duties")
+# The same, of where she is expected at an hour: for her calendar, which keeps those that were cancelled.
+appointments: Slot[[Officer, datetime], Sequence[Meeting]] = Slot("people.appointments")
 
 # Filled by the rooms above: the names of their addresses whose answer shows nothing but public facts of its place.
 # Caches keep it until one of those moves.

@@ -20,7 +20,7 @@ from tequio.notices import actions as notices_actions
 from tequio.notices import queries as notices
 from tequio.people.models import Jurisdiction, Tenure
 from tequio.people.policies import coordinates
-from tequio.people.queries import Officer, Request, duties_of
+from tequio.people.queries import Officer, Request, appointments, duties_of
 from tequio.plans import policies as plan_policies
 from tequio.portal import actions, exports, policies, queries
 from tequio.portal.forms import DutySearch
@@ -97,7 +97,8 @@ def calendar_ics(request: Request, token: str) -> HttpResponse:
         raise Http404
     officer = Officer(key.user, key.office)
     name = _("What I owe: %(office)s") % {"office": key.office.title}
-    body = exports.duties_ics(duties_of(officer, at), name=name, at=at)
+    meetings = [one for answer in appointments.ask(officer, at) for one in keep_used(answer)]
+    body = exports.duties_ics(duties_of(officer, at), name=name, at=at, meetings=meetings)
     answer = HttpResponse(body, content_type="text/calendar; charset=utf-8")
     answer["Cache-Control"] = "private, no-store"
     answer["X-Robots-Tag"] = "noindex"

@@ -11,6 +11,7 @@ from django.urls import reverse
 
 from tequio.contributions import queries as contributions
 from tequio.kit import clock
+from tequio.kit.approval import find_approval
 from tequio.people.queries import Request
 from tequio.plans import policies as plan_policies
 from tequio.plans.models import Commitment, Milestone
@@ -123,7 +124,8 @@ def origins(request: Request, public_id: str, slug: str) -> HttpResponse:
         shown=shown,
         rows=contributions.join_things(contributions.name_parts(shown), at=clock.now()),
         proposals=list(found.proposals.all()),
-        mechanisms=list(found.mechanisms.all()),
+        mechanisms=(mechanisms := list(found.mechanisms.all())),
+        approval=find_approval(record.urn("axis-mechanisms", found.public_id)) if mechanisms else None,
         **commitment_addresses(found),
         mark=record.about(found.urn),
     )

@@ -18,6 +18,7 @@ from django.views.decorators.http import require_POST
 from tequio.contributions import actions as contributions
 from tequio.contributions.vocab import Kind, Purpose
 from tequio.kit import clock
+from tequio.kit.approval import find_approval
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.plans import queries as plans
@@ -96,6 +97,7 @@ def format(request: Request, public_id: str, slug: str, format_id: str) -> HttpR
         rows=queries.blank_rows(version, wording, queries.bindings_of(body)) if version else [],
         findings=queries.findings_of(found) if not found.is_approved else [],
         window=queries.window_of(found),
+        approval=find_approval(found.urn) if found.is_public else None,
         may_manage=policies.can_manage_formats(request.actor, request.jurisdiction),
         may_delete=policies.can_delete_format(request.actor, found),
         may_word=policies.can_word_format(request.actor, found),
@@ -216,8 +218,9 @@ def approve(request: Request, public_id: str, slug: str, format_id: str) -> Http
     """Record that a session approved a format."""
     found = format_of(request, public_id, format_id)
     require(policies.can_word_format(request.actor, found))
-    window = queries.window_of(found)
-    form = ApprovalForm(posted(request), initial={"session": window.target_session if window else ""})
+    window, approval = queries.window_of(found), find_approval(found.urn)
+    session = approval.cite if approval else window.target_session if window else ""
+    form = ApprovalForm(posted(request), initial={"session": session})
     if form.is_valid():
         with form.showing_refusals():
             actions.approve_format(format=found, **form.cleaned_data, actor=request.actor, at=clock.now())
