@@ -7,6 +7,7 @@ from ninja import Router
 from tequio.forum.charter.lists import CHARTERS, REFORMS
 from tequio.forum.lists import BODIES, MEMBERS
 from tequio.forum.rotation.lists import ROTATIONS
+from tequio.forum.sessions.lists import SESSIONS
 from tequio.web.api.lists import add_list
 
 router = Router(tags=["forum"])
@@ -14,6 +15,7 @@ ROUTERS = (router,)
 
 add_list(router, BODIES, "kind")
 add_list(router, MEMBERS)
+add_list(router, SESSIONS, "state")
 add_list(router, CHARTERS)
 add_list(router, REFORMS)
 add_list(router, ROTATIONS)

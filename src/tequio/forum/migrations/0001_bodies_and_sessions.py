@@ -1,4 +1,5 @@
 import django.db.models.deletion
+import tequio.kit.clock
 import tequio.kit.ids
 from django.db import migrations, models
 
@@ -188,6 +189,7 @@ class Migration(migrations.Migration):
                 ("text", models.TextField(verbose_name="what")),
                 ("presenter", models.CharField(blank=True, max_length=250, verbose_name="who presents it")),
                 ("matter", models.CharField(blank=True, db_index=True, max_length=160)),
+                ("is_withdrawn", models.BooleanField(default=False)),
                 (
                     "parent",
                     models.ForeignKey(
@@ -487,6 +489,8 @@ class Migration(migrations.Migration):
                 ("number", models.PositiveSmallIntegerField(verbose_name="number")),
                 ("objective", models.TextField(blank=True, verbose_name="what for")),
                 ("starts_at", models.DateTimeField()),
+                ("time_zone", models.CharField(blank=True, max_length=64)),
+                ("minutes", models.PositiveSmallIntegerField(default=120)),
                 (
                     "mode",
                     models.CharField(
@@ -496,6 +500,11 @@ class Migration(migrations.Migration):
                     ),
                 ),
                 ("venue", models.CharField(blank=True, max_length=500, verbose_name="place")),
+                ("room", models.CharField(blank=True, max_length=250)),
+                ("street", models.CharField(blank=True, max_length=500)),
+                ("remote_url", models.URLField(blank=True, max_length=500)),
+                ("remote_is_public", models.BooleanField(default=False)),
+                ("watch_url", models.URLField(blank=True, max_length=500)),
                 ("on_implementation", models.BooleanField(default=True)),
                 ("is_retold", models.BooleanField(default=False)),
                 (
@@ -515,6 +524,13 @@ class Migration(migrations.Migration):
                     ),
                 ),
                 ("called_at", models.DateTimeField(blank=True, null=True)),
+                ("notice_owed", models.PositiveSmallIntegerField(blank=True, null=True)),
+                ("notice_given", models.PositiveSmallIntegerField(blank=True, null=True)),
+                ("notice_in_working_days", models.BooleanField(default=True)),
+                ("short_notice", models.TextField(blank=True)),
+                ("sequence", models.PositiveIntegerField(default=0)),
+                ("changed_at", models.DateTimeField(default=tequio.kit.clock.now)),
+                ("revision", models.PositiveIntegerField(default=0)),
                 ("steps", models.PositiveIntegerField(default=0)),
                 ("procedure", models.JSONField(blank=True, default=dict)),
                 ("opened_at", models.DateTimeField(blank=True, null=True)),
@@ -601,6 +617,27 @@ class Migration(migrations.Migration):
             ),
         ),
         migrations.CreateModel(
+            name="Dispatch",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("sequence", models.PositiveIntegerField()),
+                ("at", models.DateTimeField()),
+                (
+                    "holder",
+                    models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name="+", to="forum.holder"),
+                ),
+                (
+                    "session",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="dispatches", to="forum.session"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["sequence"],
+            },
+        ),
+        migrations.CreateModel(
             name="Attendee",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
@@ -641,6 +678,51 @@ class Migration(migrations.Migration):
             ],
             options={
                 "ordering": ["pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Amendment",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("sequence", models.PositiveIntegerField()),
+                (
+                    "change",
+                    models.CharField(
+                        choices=[
+                            ("moved", "The day or the hour changed."),
+                            ("details", "The place, the purpose or the way to take part changed."),
+                            ("added", "A matter was added."),
+                            ("reworded", "A matter was worded anew."),
+                            ("withdrawn", "A matter was withdrawn."),
+                            ("paper-added", "A paper was added."),
+                            ("paper-removed", "A paper was taken away."),
+                            ("cancelled", "This session was cancelled."),
+                        ],
+                        max_length=14,
+                    ),
+                ),
+                ("reason", models.TextField(blank=True)),
+                ("was_at", models.DateTimeField(blank=True, null=True)),
+                ("at", models.DateTimeField()),
+                (
+                    "item",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="forum.item",
+                    ),
+                ),
+                (
+                    "session",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="amendments", to="forum.session"
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["sequence"],
             },
         ),
         migrations.CreateModel(
@@ -1018,12 +1100,20 @@ class Migration(migrations.Migration):
             index=models.Index(fields=["body", "-starts_at"], name="forum_sessions_of_body"),
         ),
         migrations.AddConstraint(
+            model_name="dispatch",
+            constraint=models.UniqueConstraint(fields=("session", "holder", "sequence"), name="forum_call_sent_once"),
+        ),
+        migrations.AddConstraint(
             model_name="attendee",
             constraint=models.UniqueConstraint(fields=("session", "key"), name="forum_attendee_keyed_once"),
         ),
         migrations.AddConstraint(
             model_name="attendee",
             constraint=models.UniqueConstraint(fields=("session", "holder"), name="forum_holder_attends_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="amendment",
+            constraint=models.UniqueConstraint(fields=("session", "sequence"), name="forum_amendment_numbered_once"),
         ),
         migrations.AddConstraint(
             model_name="turn",

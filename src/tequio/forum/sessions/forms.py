@@ -1,0 +1,162 @@
+"""What is written of a session, of an item and of a paper."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from django import forms
+from django.db.models import QuerySet
+from django.utils.translation import gettext_lazy as _
+
+from tequio.formalities.correspondence.models import Letter
+from tequio.forum.models import Body
+from tequio.forum.sessions import queries
+from tequio.forum.sessions.models import Item, Session
+from tequio.forum.sessions.vocab import COLUMNS, LONGEST_ITEM, USUAL_MINUTES, SessionKind, SessionMode
+from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE
+from tequio.kit.ordinal import MOST
+from tequio.web.fields import DayInput, NumberField
+from tequio.web.forms import RefusableForm, reason_field
+
+_HOURS = ("%H:%M", "%H:%M:%S", "%H.%M", "%H")
+# What the next session of a body is offered from its last one.
+_USUAL = ("minutes", "mode", "venue", "room", "street")
+
+
+def _address_field(label: Any, help_text: Any) -> forms.URLField:
+    return forms.URLField(
+        label=label, help_text=help_text, max_length=LONGEST_LINE, assume_scheme="https", required=False
+    )
+
+
+def _short_notice_field(*, required: bool) -> forms.CharField:
+    return forms.CharField(
+        label=_("Why the notice is short"),
+        help_text=_("Needed only with fewer days than the rule asks for. It is published."),
+        widget=forms.Textarea(attrs={"rows": 3}),
+        max_length=LONGEST_ITEM,
+        required=required,
+    )
+
+
+class SessionForm(RefusableForm):
+    """When, where and what for: of a new session, of one that is changed, or of the second call of `first`."""
+
+    kind = forms.ChoiceField(label=_("Kind of session"), choices=SessionKind.choices, widget=forms.RadioSelect)
+    number = NumberField(label=_("Number of the session"), is_whole=True, min_value=1, max_value=MOST, required=False)
+    objective = forms.CharField(
+        label=_("What for"), widget=forms.Textarea(attrs={"rows": 3}), max_length=LONGEST_ITEM, required=False
+    )
+    on = forms.DateField(label=_("Day"), help_text=_("Any day will do, also a Saturday."), widget=DayInput())
+    hour = forms.TimeField(label=_("Hour"), input_formats=_HOURS, widget=forms.TimeInput({"type": "time"}, "%H:%M"))
+    minutes = NumberField(label=_("Minutes to keep free in the calendars"), is_whole=True, min_value=1)
+    mode = forms.ChoiceField(label=_("How people take part"), choices=SessionMode.choices, widget=forms.RadioSelect)
+    venue = forms.CharField(label=_("Venue"), max_length=LONGEST_LINE, required=False)
+    room = forms.CharField(label=_("Hall or room"), max_length=LONGEST_TITLE, required=False)
+    street = forms.CharField(label=_("Street address, with its postal code"), max_length=LONGEST_LINE, required=False)
+    remote_url = _address_field(_("Address of the video call"), _("Only the seats get it, unless you publish it."))
+    remote_is_public = forms.BooleanField(label=_("Publish that address: anybody may join"), required=False)
+    watch_url = _address_field(_("Address of the broadcast"), _("Where anybody can watch the session. It is public."))
+    on_implementation = forms.BooleanField(
+        label=_("It deals with how the action plan is carried out"),
+        help_text=_("Such sessions count for the Partnership's minimum of two a year with civil society."),
+        required=False,
+    )
+
+    def __init__(self, data: Any, *, body: Body, session: Session | None = None, first: Session | None = None) -> None:
+        super().__init__(data, initial=_offer_values(body, session or first))
+        self.zone = (session.time_zone if session else "") or body.jurisdiction.time_zone
+        self.fields["hour"].help_text = _("In the time of %(place)s.") % {"place": body.jurisdiction.name}
+        if first or (session and session.has_fixed_numerals):
+            del self.fields["kind"], self.fields["number"]
+        else:
+            offered = {kind: queries.offer_number(body, kind) for kind in SessionKind.values}
+            next_is = _(
+                "Leave it empty for the next one: %(ordinary)s if ordinary, %(extraordinary)s if extraordinary."
+            )
+            self.fields["number"].help_text = "" if session else next_is % offered
+            self.fields["number"].required = session is not None
+        if first:
+            del self.initial["on"]
+        if session:
+            self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=session.revision)
+        if session and session.is_public:
+            self.fields["reason"] = reason_field()
+        if session and session.called_at:
+            self.fields["short_notice"] = _short_notice_field(required=False)
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """What was written, its day and hour as one instant; of what is there already, which revision and why."""
+        said = self.cleaned_data
+        values = said | {"starts_at": datetime.combine(said["on"], said["hour"], ZoneInfo(self.zone))}
+        return {"values": values} | {
+            name: said[name] for name in ("revision", "reason", "short_notice") if name in said
+        }
+
+
+def _offer_values(body: Body, session: Session | None) -> dict[str, Any]:
+    if session:
+        return {name: getattr(session, name) for name in (*COLUMNS, "on", "hour")}
+    last = body.sessions.first()
+    usual = {"kind": SessionKind.ORDINARY, "mode": SessionMode.IN_PERSON, "minutes": USUAL_MINUTES}
+    return usual | {"on_implementation": True} | ({name: getattr(last, name) for name in _USUAL} if last else {})
+
+
+class CallForm(RefusableForm):
+    """The last look before a call leaves; it asks why, if the notice is short."""
+
+    def __init__(self, data: Any, *, is_short: bool) -> None:
+        super().__init__(data)
+        if is_short:
+            self.fields["short_notice"] = _short_notice_field(required=True)
+
+
+class WhyForm(RefusableForm):
+    """The reason of taking something away, where that was public."""
+
+    def __init__(self, data: Any, *, session: Session) -> None:
+        super().__init__(data)
+        if session.is_public:
+            self.fields["reason"] = reason_field()
+
+
+class ItemForm(RefusableForm):
+    """A point or a letter of an agenda."""
+
+    text = forms.CharField(label=_("Matter"), widget=forms.Textarea(attrs={"rows": 3}), max_length=LONGEST_ITEM)
+    presenter = forms.CharField(
+        label=_("Who presents it"), help_text=_("A post or an institution."), max_length=LONGEST_TITLE, required=False
+    )
+
+    def __init__(self, data: Any, *, session: Session, item: Item | None = None) -> None:
+        super().__init__(data, initial={"text": item.text, "presenter": item.presenter} if item else None)
+        if item and session.is_public:
+            self.fields["reason"] = reason_field()
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """What was written, and why."""
+        return {"values": self.cleaned_data, "reason": self.cleaned_data.get("reason", "")}
+
+
+class _LetterField(forms.ModelChoiceField):  # type: ignore[type-arg]
+    def label_from_instance(self, obj: Letter) -> str:
+        return " · ".join(filter(None, (obj.number, f"{obj.dated_on:%d/%m/%Y}", obj.subject[:60])))
+
+
+class PaperForm(RefusableForm):
+    """A file, a letter or a page of this site."""
+
+    title = forms.CharField(label=_("Title"), help_text=_("It is public with the call."), max_length=LONGEST_TITLE)
+    upload = forms.FileField(
+        label=_("File"), help_text=_("It is searched for personal data before anybody reads it."), required=False
+    )
+    letter = _LetterField(Letter.objects.none(), label=_("Or a letter"), to_field_name="public_id", required=False)
+    url = forms.CharField(label=_("Or the address of a page of this site"), max_length=LONGEST_LINE, required=False)
+
+    def __init__(self, data: Any, files: Any, *, letters: QuerySet[Letter]) -> None:
+        super().__init__(data, files)
+        self.fields["letter"].queryset = letters  # type: ignore[attr-defined]
