@@ -85,7 +85,16 @@ def can_use_unit(actor: Actor, unit: Unit) -> Decision:
 
 
 def can_issue_letter(actor: Actor, letter: Letter) -> Decision:
-    """Give a letter its folio, and put it to be signed: the institution of its unit."""
+    """Give a letter its folio: the institution of its unit."""
     if letter.unit is None:
         return no(_("This letter was not written here."))
     return no(_("This letter was voided.")) if letter.is_voided else can_use_unit(actor, letter.unit)
+
+
+def can_request_signature(actor: Actor, letter: Letter) -> Decision:
+    """Put an issued letter to be signed; again only if that was taken back."""
+    if letter.is_draft:
+        return no(_("It is a draft: issue it first."))
+    if letter.instrument and not letter.instrument.voided_at:
+        return no(_("It was put to be signed already."))
+    return can_issue_letter(actor, letter)

@@ -2,6 +2,51 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.files import queries as files
+from tequio.formalities.correspondence import policies, queries
+from tequio.formalities.correspondence.lists import LETTERS
+from tequio.kit import finding
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.kit.duty import Duty
+from tequio.people import queries as people
+from tequio.record import queries as record
+from tequio.web import page
+
+
+def list_turned_letters(officer: people.Officer, _at: datetime) -> list[Duty]:
+    """Say which letters were turned to an office, and wait."""
+    return [
+        Duty(
+            uid=f"{one.letter.urn}:see-{one.public_id}",
+            kind=_("Letter turned to you"),
+            what=queries.title_letter(one.letter),
+            url=one.letter.get_absolute_url(),
+            due=one.due_on,
+            about=one.instruction,
+            step=_("See to it"),
+            is_awaited=True,
+        )
+        for one in queries.routings_on_desk(officer)
+    ]
+
 
 def fill() -> None:
     """Speak in the slots below."""
+    record.resolvers.add(queries.resolve_urns)
+    finding.sources.add(queries.findable_letters)
+    people.duties.add(list_turned_letters)
+    people.abilities.add(
+        lambda: [people.Ability(_("Register and write official letters"), policies.can_register_letters)]
+    )
+    files.visibility.add(queries.files_visible)
+    files.originals.add(queries.files_in_hand)
+    files.judges.add(queries.files_kept)
+    files.uses.add(queries.letters_of_files)
+    dictionaries.add(lambda: LETTERS.fields)
+    open_tables.add(lambda: [LETTERS.open_table()])
+    page.place_aspects.add(LETTERS.aspect)

@@ -15,6 +15,7 @@ from tequio.formalities.correspondence.actions.issuing import (
     delete_letter,
     draft_letter,
     issue_letter,
+    request_signature,
 )
 from tequio.formalities.correspondence.actions.noting import route_letter, settle_routing, stamp_letter
 from tequio.formalities.correspondence.actions.stationery import (

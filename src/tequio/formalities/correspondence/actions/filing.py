@@ -20,6 +20,7 @@ from tequio.formalities.correspondence.actions._keeping import _fill_letter, _lo
 from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.vocab import LONGEST_NOTE, MOST_ANNEXES, Direction, LetterState
 from tequio.formalities.correspondence.words import cut_private
+from tequio.formalities.signing import actions as signing
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
@@ -139,6 +140,8 @@ def void_letter(*, letter: Letter, reason: str, actor: Actor, at: datetime) -> L
     require(policies.can_note_letter(actor, letter))
     letter.reason = _take_words({"reason": reason}, "reason", LONGEST_NOTE, is_needed=True)
     letter.state = LetterState.VOIDED
+    if (sheet := letter.instrument) and not (sheet.completed_at or sheet.voided_at):
+        signing.void_instrument(instrument=sheet, reason=letter.reason, actor=SYSTEM, at=at)
     letter.save()
     _state_change(letter, "voided", actor, at)
     return letter

@@ -10,14 +10,17 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
-from tequio.formalities.correspondence import events, policies, queries, words
+from tequio.formalities.correspondence import events, papers, policies, queries, words
 from tequio.formalities.correspondence.actions import stationery
 from tequio.formalities.correspondence.actions._keeping import _fill_letter, _lock_letter
 from tequio.formalities.correspondence.models import Letter, LetterTemplate, Unit
 from tequio.formalities.correspondence.vocab import TEMPLATED, WORDS, Direction, LetterState
+from tequio.formalities.signing import actions as signing
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
+from tequio.paper.typeset import pdf
+from tequio.people.models import Office
 from tequio.people.queries import Officer
 from tequio.record.actions import audit
 
@@ -65,6 +68,29 @@ def issue_letter(*, letter: Letter, revision: int | None = None, actor: Actor, a
     letter.state, letter.dated_on = LetterState.FILED, letter.jurisdiction.day_of(at)
     letter.save()
     audit(events.LetterFiled(tenant=letter.jurisdiction.urn, subject=letter.urn), actor=actor, at=at)
+    return letter
+
+
+@transaction.atomic
+def request_signature(*, letter: Letter, office: Office, actor: Actor, at: datetime) -> Letter:
+    """Freeze the PDF of an issued letter, whole and so in private, and put it to an office of its institution."""
+    letter = _lock_letter(letter)
+    require(policies.can_request_signature(actor, letter))
+    if letter.unit is None or office.institution_id != letter.unit.institution_id:
+        raise Refused("office", _("Choose an office of the institution that issues it."))
+    paper = papers.build_letter(letter, is_whole=True)
+    letter.instrument = signing.freeze_instrument(
+        jurisdiction=letter.jurisdiction,
+        about=letter.urn,
+        title=paper.title,
+        pdf=pdf(paper),
+        signatories=[{"title": office.title, "institution": letter.unit.institution.name, "office": office}],
+        is_public=False,
+        actor=actor,
+        at=at,
+    )
+    letter.save(update_fields=["instrument"])
+    audit(events.LetterKept(tenant=letter.jurisdiction.urn, subject=letter.urn, what="frozen"), actor=actor, at=at)
     return letter
 
 

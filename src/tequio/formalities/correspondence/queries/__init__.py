@@ -10,6 +10,7 @@ from tequio.formalities.correspondence.queries.access import (
     find_by_number,
     find_duplicates,
     letters_for,
+    letters_in_hand,
     letters_of_files,
     offer_letters,
     public_letters,
@@ -20,12 +21,13 @@ from tequio.formalities.correspondence.queries.access import (
 )
 from tequio.formalities.correspondence.queries.stationery import find_template, list_templates, list_units, units_of
 from tequio.formalities.correspondence.queries.telling import (
+    describe_notes,
     findable_letters,
-    list_notes,
     list_standing,
     read_words,
     resolve_urns,
     tell_letter,
+    title_letter,
     write_blocks,
     write_dateline,
     write_text,

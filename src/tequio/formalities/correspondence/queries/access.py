@@ -134,3 +134,8 @@ def letters_of_files(files: Collection[int]) -> dict[int, Use]:
     rows = found.select_related("jurisdiction").annotate(annexed=F("annexes__file"))
     uses = {key: one for one in rows for key in (one.scan_id, one.annexed) if key in files}
     return {key: Use(str(one), one.get_absolute_url()) for key, one in uses.items() if key}
+
+
+def letters_in_hand(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Letter]:
+    """Return the letters of a place that an actor reads whole."""
+    return Letter.objects.filter(_in_hands_of(actor), jurisdiction=jurisdiction)

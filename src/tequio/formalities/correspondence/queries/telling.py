@@ -42,6 +42,21 @@ def list_standing(notes: Iterable[N]) -> list[N]:
     return [one for one, is_wrong in list_notes(notes) if not is_wrong]
 
 
+def describe_notes(letter: Letter) -> list[tuple[list[str], Stamp | Routing, bool]]:
+    """Return the lines of each stamp and then of each routing, with the row and whether a later one corrects it."""
+    found: list[tuple[list[str], Stamp | Routing, bool]] = []
+    for stamp, is_wrong in list_notes(letter.stamps.all()):
+        annexes = gettext("With these annexes: %(annexes)s") % {"annexes": stamp.annexes} if stamp.annexes else ""
+        found.append(([gettext("Received at"), stamp.office, str(stamp), annexes], stamp, is_wrong))
+    for routing, is_wrong in list_notes(letter.routings.all()):
+        found.append(([gettext("Turned to"), routing.post, str(routing)], routing, is_wrong))
+    for lines, note, is_wrong in found:
+        lines.append(gettext("It corrects an earlier one: %(reason)s") % {"reason": note.reason} if note.reason else "")
+        lines.append(gettext("No longer valid: a later one corrects it.") if is_wrong else "")
+        lines[:] = filter(None, lines)
+    return found
+
+
 def _tell_notes(notes: Iterable[N], *names: str) -> list[dict[str, str]]:
     return [
         {name: cut_private(getattr(one, name)) for name in (*names, "reason")}
@@ -105,7 +120,7 @@ def write_blocks(letter: Letter, *, is_whole: bool = False) -> list[Block]:
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what letters some urns name: the public ones."""
     return {
-        one.urn: Resolved(_title_letter(one), one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
+        one.urn: Resolved(title_letter(one), one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
         for one in _letters_by_urn(urns)
     }
 
@@ -116,7 +131,8 @@ def findable_letters() -> Source:
     return Source(kinds=kinds, read=_read_documents, under=_urns_under, every=_all_urns)
 
 
-def _title_letter(letter: Letter) -> str:
+def title_letter(letter: Letter) -> str:
+    """Name a letter by its number and its subject, as everybody may read it."""
     return ": ".join(filter(None, (letter.number, cut_private(letter.subject))))
 
 
@@ -130,7 +146,7 @@ def _read_documents(urns: Iterable[str]) -> Iterator[Document]:
     for one in _letters_by_urn(urns):
         text, place = cut_private(f"{one.sender}\n{one.text}"), one.jurisdiction
         yield Document(
-            one.urn, "letter", one.urn, _title_letter(one), text, one.get_absolute_url(), place.pk, place.name
+            one.urn, "letter", one.urn, title_letter(one), text, one.get_absolute_url(), place.pk, place.name
         )
 
 
