@@ -18,7 +18,7 @@ from tequio.forum import actions as bodies
 from tequio.forum.charter.models import Charter
 from tequio.forum.models import Body
 from tequio.forum.tests.worlds_bodies import draft_body
-from tequio.forum.tests.worlds_governance import CLAUSES
+from tequio.forum.tests.worlds_governance import CLAUSES, name_contact
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.paper import typeset, writing
@@ -55,7 +55,7 @@ def test_a_coalition_signs_its_rules_coordinates_in_turns_and_gives_account(live
         desk = sign_in(visit, world.other_liaison, body.get_absolute_url())
         sign_rules(desk, live_server.url)
         desk.goto(live_server.url + body.address("contact_points"))
-        name_contacts(desk)
+        name_contacts(desk, body, world)
     with clock.frozen(ACCOUNTED):
         give_account(sign_in(visit, world.coordination, reverse("tracking:write_session", args=of_lab)))
         anybody_reads_it(visit(body.get_absolute_url(), look=LOOKS[0]))
@@ -115,13 +115,15 @@ def sign_rules(desk: Page, site: str) -> None:
     desk.click(SEND)
 
 
-def name_contacts(desk: Page) -> None:
+def name_contacts(desk: Page, body: Body, world: SimpleNamespace) -> None:
     assert "A 7 instituciones les falta" in desk.inner_text("main")
-    for row in range(7):
-        desk.locator("a:text('Nombrar un punto de contacto')").nth(row).click()
-        desk.fill("[name=role]", "Enlace del compromiso")
-        desk.fill("[name=value]", f"enlace{row}@coalicion.example")
-        desk.click(SEND)
+    desk.click("a:text('Nombrar un punto de contacto')")
+    desk.fill("[name=role]", "Enlace del compromiso")
+    desk.fill("[name=value]", "enlace@coalicion.example")
+    desk.click(SEND)
+    assert "A 6 instituciones les falta" in desk.inner_text("main")
+    for seat in body.seats.all()[1:]:
+        name_contact(seat, world.other_liaison, MET, value=f"enlace{seat.order}@coalicion.example")
 
 
 def give_account(desk: Page) -> None:
