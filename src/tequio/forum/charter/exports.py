@@ -35,7 +35,7 @@ def _typeset_paper(thing: Charter | Reform, dated: date, blocks: tuple[Block, ..
         title=thing.title,
         language=translation.to_locale(settings.LANGUAGE_CODE).replace("_", "-"),
         dated=dated.isoformat(),
-        header=thing.body.name if thing.is_public else f"{thing.body.name} · {_('Draft')}",
+        header=thing.body.name if thing.is_public else " · ".join((thing.body.name, _("Draft"))),
         footer=day(dated),
         blocks=blocks,
         address=f"{settings.BASE_URL}{thing.get_absolute_url()}",
@@ -50,7 +50,8 @@ def _lay_clauses(charter: Charter) -> Iterator[Block]:
 
 
 def _lay_reform(reform: Reform) -> Iterator[Block]:
-    yield Paragraph(f"{_('How it stands')}: {reform.get_state_display()}", "note")
+    stands, wording = _("How it stands"), _("Proposed wording")
+    yield Paragraph(f"{stands}: {reform.get_state_display()}", "note")
     yield from (Paragraph(line) for line in reform.considerations.splitlines() if line.strip())
     if meetings := reform.meetings.all():
         yield Heading(_("Working meetings"))
@@ -62,4 +63,4 @@ def _lay_reform(reform: Reform) -> Iterator[Block]:
     for topic in topics:
         yield Paragraph(f"{topic.number}. {topic.text} ({topic.get_state_display()})")
         if topic.proposal:
-            yield Paragraph(f"{_('Proposed wording')}: {topic.proposal}", "aside")
+            yield Paragraph(f"{wording}: {topic.proposal}", "aside")
