@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from django.utils.translation import gettext as _
+
 from tequio.files import queries as files
 from tequio.formalities.signing import queries as signing
 from tequio.forum import queries as bodies
 from tequio.forum.charter.lists import CHARTERS, REFORMS
 from tequio.forum.charter.queries import charters, names
 from tequio.forum.models import Body
+from tequio.forum.sessions.queries import Matter, waiting_matters
 from tequio.gatherings import queries as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import Panel
@@ -26,6 +29,7 @@ from tequio.web.lists import SHAPES
 def fill() -> None:
     """Speak in the slots below."""
     bodies.body_panels.add(tell_rules)
+    waiting_matters.add(offer_rules)
     gatherings.concerned.add(name_reforms)
     files.visibility.add(charters.files_shown)
     files.judges.add(charters.files_judged)
@@ -46,6 +50,15 @@ def tell_rules(body: Body, actor: Actor, at: datetime) -> Panel:
         "may_keep": may_keep and not body.dissolved_on,
     }
     return Panel(bodies.MEMBERS + 20, "forum/charter/_panel.html", told)
+
+
+def offer_rules(body: Body, at: datetime) -> list[Matter]:
+    """Put before a body the rules that wait for its approval."""
+    del at
+    return [
+        Matter(one.urn, _("Discussion and approval of “%(rules)s”") % {"rules": one}, one.get_absolute_url(), str(one))
+        for one in charters.charters_waiting(body)
+    ]
 
 
 def name_reforms(gathering: Gathering, actor: Actor) -> list[tuple[str, str]]:
