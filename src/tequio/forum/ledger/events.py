@@ -1,0 +1,51 @@
+"""The facts of absences. The files of attendance hold each reason; the interface has no list of them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class AbsenceJustified(Fact):
+    """A seat had a reason to miss a session; `why` is its SHA-256."""
+
+    name = "forum.absence-justified"
+    topic = Topic.PEOPLE
+    sentence = _("%(actor)s recorded why a seat missed a session.")
+    shown = ()
+
+    seat: str
+    session: str
+    why: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class JustificationWithdrawn(Fact):
+    """An absence is no longer justified."""
+
+    name = "forum.justification-withdrawn"
+    topic = Topic.PEOPLE
+    sentence = _("%(actor)s took back the justification of an absence.")
+    shown = ()
+
+    seat: str
+    session: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class AbsencesNoticed(Fact):
+    """A seat reached, at a session, as many absences in a row as the procedure of its body allows."""
+
+    name = "forum.absences-noticed"
+    topic = Topic.PEOPLE
+    sentence = _("%(actor)s recorded that a seat reached the limit of absences in a row: %(absences)s.")
+    shown = ()
+
+    seat: str
+    session: str
+    absences: int
