@@ -18,6 +18,7 @@ DRAFTS = (
     ("gatherings:delete", "", "gathering_draft", "gathering"),
     ("questionnaires:delete", "questionnaires:edit", "survey_draft", "questionnaire"),
     ("agreements:delete", "", "pledge_draft", "pledge"),
+    ("forum:delete_body", "", "body_draft", "seated_body"),
     ("diagnostics:delete", "diagnostics:workbench", "diagnosis_draft", "diagnosis"),
     ("consultations:delete", "", "call_draft", "call"),
     ("consultations:delete_ranking", "", "ranking_draft", "ranking"),

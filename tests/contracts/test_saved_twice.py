@@ -23,6 +23,7 @@ from tequio.consultations import actions as consultations
 from tequio.contributions import actions as contributions
 from tequio.diagnostics import actions as diagnostics
 from tequio.drafting import actions as drafting
+from tequio.forum import actions as forum
 from tequio.gatherings import actions as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.tables import actions as working_tables
@@ -211,6 +212,18 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("gatherings.recommendation-assigned", "assign_recommendation"): lambda world, by: gatherings.assign_recommendation(
         lesson=world.lesson, owner=world.institutions.participation, due_on=AT.date(), **by
+    ),
+    ("forum.body-corrected", "change_body"): lambda world, by: forum.change_body(
+        body=world.seated_body, values={"name": " Otra coalición "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("forum.procedure-changed", "change_procedure"): lambda world, by: forum.change_procedure(
+        body=world.seated_body, values={"quorum": "all"}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("forum.seat-changed", "change_seat"): lambda world, by: forum.change_seat(
+        seat=world.body_seat, values={"label": " Otro asiento "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("forum.holder-corrected", "correct_holder"): lambda world, by: forum.correct_holder(
+        holder=world.seat_titular, values={"title": " Otro cargo "}, why=f"Otra razón: {by['at']}", **by
     ),
     ("agreements.pledge-corrected", "change_pledge"): _change_pledge,
     ("diagnostics.diagnosis-corrected", "change_diagnosis"): lambda world, by: diagnostics.change_diagnosis(

@@ -2,6 +2,48 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
+from django.utils.translation import gettext as _
+
+from tequio.forum import queries as bodies
+from tequio.forum.ledger.lists import ATTENDANCE
+from tequio.forum.models import Body, Holder
+from tequio.forum.sessions.queries import Matter, waiting_matters
+from tequio.forum.sessions.vocab import SessionState
+from tequio.gatherings.queries import Panel
+from tequio.kit.actor import Actor
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+
+_UNDER_WAY = (SessionState.CALLED, SessionState.OPEN, SessionState.SUSPENDED)
+
 
 def fill() -> None:
     """Speak in the slots below."""
+    bodies.body_panels.add(lead_to_attendance)
+    bodies.unfinished.add(lambda body: [str(one) for one in body.sessions.filter(state__in=_UNDER_WAY)])
+    waiting_matters.add(list_nominations)
+    dictionaries.add(lambda: ATTENDANCE.fields)
+    open_tables.add(lambda: [ATTENDANCE.open_table(part="forum")])
+
+
+def lead_to_attendance(body: Body, actor: Actor, at: datetime) -> Panel | None:
+    """Lead from a public body's page to its attendance and its Popolo."""
+    del actor, at
+    return Panel(90, "forum/ledger/_panel.html", {}) if body.is_public else None
+
+
+def list_nominations(body: Body, at: datetime) -> list[Matter]:
+    """Bring to the next agenda the substitutes of whom a body has still to take note (R086)."""
+    del at
+    return [_put_nomination(one) for one in bodies.waiting_holders(body).select_related("seat__body__jurisdiction")]
+
+
+def _put_nomination(holder: Holder) -> Matter:
+    said = {"post": holder.title, "seat": holder.seat.label, "number": holder.letter_number}
+    if holder.letter_number:
+        text = _("Nomination of %(post)s as substitute for the seat “%(seat)s”, by letter %(number)s") % said
+    else:
+        text = _("Nomination of %(post)s as substitute for the seat “%(seat)s”") % said
+    return Matter(holder.urn, text, holder.get_absolute_url(), _("Who has held the seat “%(seat)s”") % said)
