@@ -609,6 +609,23 @@ class Migration(migrations.Migration):
                 "ordering": ["pk"],
             },
         ),
+        migrations.CreateModel(
+            name="Justification",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("reason", models.TextField()),
+                (
+                    "seat",
+                    models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name="+", to="forum.seat"),
+                ),
+                (
+                    "session",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="+", to="forum.session"
+                    ),
+                ),
+            ],
+        ),
         migrations.AddField(
             model_name="item",
             name="session",
@@ -779,6 +796,24 @@ class Migration(migrations.Migration):
             options={
                 "ordering": ["number", "pk"],
             },
+        ),
+        migrations.CreateModel(
+            name="AbsenceNotice",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("given_on", models.DateField()),
+                ("addresses", models.PositiveSmallIntegerField()),
+                (
+                    "seat",
+                    models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name="+", to="forum.seat"),
+                ),
+                (
+                    "session",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.CASCADE, related_name="+", to="forum.session"
+                    ),
+                ),
+            ],
         ),
         migrations.CreateModel(
             name="Turn",
@@ -1100,6 +1135,10 @@ class Migration(migrations.Migration):
             index=models.Index(fields=["body", "-starts_at"], name="forum_sessions_of_body"),
         ),
         migrations.AddConstraint(
+            model_name="justification",
+            constraint=models.UniqueConstraint(fields=("session", "seat"), name="forum_absence_justified_once"),
+        ),
+        migrations.AddConstraint(
             model_name="dispatch",
             constraint=models.UniqueConstraint(fields=("session", "holder", "sequence"), name="forum_call_sent_once"),
         ),
@@ -1114,6 +1153,10 @@ class Migration(migrations.Migration):
         migrations.AddConstraint(
             model_name="amendment",
             constraint=models.UniqueConstraint(fields=("session", "sequence"), name="forum_amendment_numbered_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="absencenotice",
+            constraint=models.UniqueConstraint(fields=("session", "seat"), name="forum_absence_noticed_once"),
         ),
         migrations.AddConstraint(
             model_name="turn",
