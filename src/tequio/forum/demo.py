@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from tequio.formalities.correspondence.models import Letter
+from tequio.formalities.correspondence.queries import find_by_number
 from tequio.forum import actions
 from tequio.forum.acts import demo as acts
 from tequio.forum.charter import demo as charter
@@ -34,7 +34,7 @@ def tell_nomination(plan: Any, told: Told, who: Told) -> None:
     """Name a substitute by a letter that is registered already."""
     place = plan.jurisdiction
     seat = Seat.objects.get(body__jurisdiction=place, body__short_name=told["body"], label=told["seat"])
-    letter = Letter.objects.get(jurisdiction=place, number=told["letter"])
+    letter = find_by_number(place, told["letter"]).get()
     actions.nominate_substitute(seat=seat, letter=letter, values=_read_values(plan, told["holder"]), **who)
 
 
@@ -44,6 +44,7 @@ def _read_values(plan: Any, told: Told) -> dict[str, Any]:
     offices = Office.objects.filter(institution__jurisdiction=place)
     readers: dict[str, Any] = {
         "institution": lambda name: Institution.objects.listed().get(jurisdiction=place, name=name),
+        "letter": lambda number: find_by_number(place, number).get(),
         "office": lambda title: offices.get(title=title),
         "secretary": lambda title: offices.get(title=title),
         "parent": lambda name: place.bodies.get(short_name=name),

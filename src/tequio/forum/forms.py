@@ -30,6 +30,7 @@ from tequio.plans.models import Commitment
 from tequio.plans.vocab import State as Publicity
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.forms import RefusableForm, reason_field
+from tequio.web.templatetags.tequio import day
 
 _PUBLIC = _("Optional. It is published.")
 
@@ -65,7 +66,7 @@ class _Choice(forms.ModelChoiceField):  # type: ignore[type-arg]
 
     def label_from_instance(self, obj: Any) -> str:
         if isinstance(obj, Letter):
-            return " · ".join(filter(None, [obj.number, f"{obj.dated_on:%d/%m/%Y}", obj.subject[:60]]))
+            return " · ".join(filter(None, [obj.number, day(obj.dated_on), obj.subject[:60]]))
         return obj.full_title if isinstance(obj, Office) else str(getattr(obj, "name", obj))
 
 
@@ -243,7 +244,8 @@ class HolderForm(_RowForm):
     def __init__(self, data: Any, *, seat: Seat, letters: QuerySet[Letter], holder: Holder | None = None) -> None:
         super().__init__(data)
         self.offer_offices("office", seat.body.jurisdiction, seat.body)
-        self.offer("letter", letters | Letter.objects.filter(pk=holder.letter_id) if holder else letters)
+        offered = Q(pk__in=letters.values("pk")) | Q(pk=holder.letter_id if holder else None)
+        self.offer("letter", Letter.objects.filter(offered).order_by("-pk"))
         if holder:
             del self.fields["capacity"], self.fields["since"]
             self.start_from(holder)

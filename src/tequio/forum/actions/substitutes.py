@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 from django.db import transaction
@@ -33,7 +33,7 @@ def nominate_substitute(*, seat: Seat, letter: Letter, values: Mapping[str, Any]
         raise Refused(None, _("This seat was no longer part of the body on that day."))
     if any(one.letter_id == letter.pk and one.capacity == Capacity.SUBSTITUTE for one in holders):
         raise Refused("letter", _("This letter already names the substitute of this seat."))
-    if any(one.is_waiting and one.named_on and one.named_on > letter.dated_on for one in holders):
+    if any(one.is_waiting and (one.named_on or date.min) > (letter.dated_on or date.max) for one in holders):
         raise Refused("letter", _("A later letter names another substitute: withdraw that nomination first."))
     titular = next((one.title for one in holders if one.capacity == Capacity.TITULAR), "")
     holder = Holder(seat=seat, capacity=Capacity.SUBSTITUTE)

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
+from tequio.formalities.correspondence.actions import register_letter
 from tequio.formalities.correspondence.models import Letter
 from tequio.forum import actions
 from tequio.forum.models import Body, Holder, Seat
@@ -35,7 +36,10 @@ def coalition(world: SimpleNamespace, at: datetime, **values: Any) -> SimpleName
 def letter(world: SimpleNamespace, at: datetime, number: str) -> Letter:
     """Register a letter that names a substitute."""
     said = {"number": number, "subject": "Se designa suplente", "dated_on": world.jurisdiction.day_of(at)}
-    return Letter.objects.create(jurisdiction=world.jurisdiction, **said)
+    values = said | {"sender": "Titular del asiento"}
+    return register_letter(
+        jurisdiction=world.jurisdiction, values=values, is_other=True, actor=world.coordination, at=at
+    )
 
 
 def nominate(world: SimpleNamespace, seat: Seat, at: datetime, number: str = "SC/12/2023", **values: Any) -> Holder:

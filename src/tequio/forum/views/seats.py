@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.formalities.correspondence.models import Letter
+from tequio.formalities.correspondence.queries import offer_letters
 from tequio.forum import actions, forms, policies, queries
 from tequio.forum.models import Holder, Seat
 from tequio.forum.queries import members
@@ -160,8 +161,7 @@ def _answer_holder(
 
 
 def _offer_letters(request: Request) -> QuerySet[Letter]:
-    found = Letter.objects.filter(jurisdiction=request.jurisdiction)
-    return found if queries.keeps_place(request.actor, request.jurisdiction.pk) else found.filter(is_public=True)
+    return offer_letters(request.actor, request.jurisdiction)
 
 
 def _link_seat(seat: Seat) -> Link:
