@@ -69,7 +69,7 @@ def _call_blocks(session: Session) -> Iterator[writing.Block]:
         yield writing.Paragraph(called % {"body": session.body.name}, "lede")
     yield writing.Items(tuple(f"{what}: {said}" for what, said in _list_particulars(session) if said))
     points, loose = queries.read_agenda(session)
-    yield writing.Heading(_("Agenda"))
+    yield writing.Heading(_("Order of business"))
     rows = [_item_row(one) for point in points for one in (point, *point.subitems)]
     if rows:
         yield writing.table((_("Point"), _("Matter"), _("Who presents it"), _("Papers")), rows, (1, 6, 2.4, 2.6))

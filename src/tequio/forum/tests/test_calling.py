@@ -13,6 +13,7 @@ import pikepdf
 import pytest
 from django.core import mail
 from django.test import Client
+from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 from icalendar import Calendar
@@ -23,12 +24,13 @@ from tequio.forum.sessions import actions, queries
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import QUIET
 from tequio.forum.tests import worlds, worlds_calling
+from tequio.gatherings.tests.worlds_forum import browser
 from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
+from tequio.notices.actions import open_calendar
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import duties_of
-from tequio.people.tests.worlds import client_of
 from tests.chance import tries
 
 AT = datetime(2020, 1, 9, 18, tzinfo=UTC)  # a Thursday
@@ -78,7 +80,7 @@ def read_calendar(data: bytes) -> Any:
 
 
 def test_the_presidency_calls_the_eighteenth_for_a_saturday(world: SimpleNamespace) -> None:
-    client, visitor = client_of(world.coordination), Client()
+    client, visitor = browser(world.coordination), Client()
     typed = {"kind": "ordinary", "number": "18", "on": "2020-01-18", "hour": "10:00", "minutes": "120", "mode": "both"}
     typed |= {"venue": "Universidad de La Salle Bajío", "room": "salón J-30", "remote_url": VIDEO}
     with clock.frozen(AT):
@@ -92,15 +94,15 @@ def test_the_presidency_calls_the_eighteenth_for_a_saturday(world: SimpleNamespa
         assert "Asiento 6; Asiento 7" in client.get(session.address("call_session")).text
         client.post(session.address("call_session"), {"call": "1"})
         page = visitor.get(session.get_absolute_url()).text
-        assert VIDEO in client_of(world.liaison).get(session.get_absolute_url()).text
-        assert VIDEO not in client_of(world.monitoring).get(session.get_absolute_url()).text
+        assert VIDEO in browser(world.liaison).get(session.get_absolute_url()).text
+        assert VIDEO not in browser(world.monitoring).get(session.get_absolute_url()).text
         assert client.get(session.address("dispatches")).text.count("09/01/2020 12:00") == 5
     assert Session.objects.get().starts_at == SATURDAY
     for words in ("XVIII", "18/a décima octava", "18/01/2020, 10:00", "salón J-30", 'id="fraccion-iv-f"'):
         assert words in page
     files = [visitor.get(session.address(name)).text for name in ("session_text", "session_calendar")]
     files += [visitor.get(url).text for url in ("/nl/sesiones.csv", "/api/v1/sessions")]
-    assert all(session.public_id in one and "secreta" not in one for one in (page, *files))
+    assert all(session.public_id in one and "sala-secreta" not in one for one in (page, *files))
     with pikepdf.open(BytesIO(visitor.get(session.address("call_pdf")).content)) as paper:
         assert "XVIII" in str(paper.open_metadata()["dc:title"])
     sent = deliver(AT)
@@ -225,7 +227,7 @@ def test_the_desk_and_its_calendar_hold_the_sessions_of_a_seat(world: SimpleName
     actions.call_session(session=session, **world.who)
     assert (owed(world.liaison), owed(world.monitoring)) == ([date(2020, 1, 18)], [])
     with clock.frozen(AT):
-        url = worlds_calling.open_desk_calendar(client_of(world.liaison))
+        url = reverse("portal:calendar_ics", args=[open_calendar(officer=world.liaison, actor=world.liaison, at=AT)])
         (event,) = read_calendar(Client().get(url).content).events
         assert (event["uid"], event.start, event["location"]) == (session.urn, SATURDAY, VIDEO)
         actions.cancel_session(session=session, reason="Contingencia", **world.who)

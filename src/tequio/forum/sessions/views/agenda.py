@@ -59,7 +59,7 @@ def add_item(request: Request, public_id: str, item_id: str = "") -> HttpRespons
         request,
         ItemForm(posted(request), session=session),
         partial(actions.save_item, session=session, parent=parent),
-        title=_("Add a letter") if parent else _("Add a point"),
+        title=_("Add a sub-item") if parent else _("Add a point"),
         lede=f"{parent.mark}. {parent.text}" if parent else "",
         back=_link_agenda(session, parent),
         then=lambda made: redirect(_link_agenda(session, made).url),
@@ -174,4 +174,4 @@ def _find_item(session: Session, item_id: str) -> Item:
 
 
 def _link_agenda(session: Session, item: Item | None) -> Link:
-    return Link(_("Agenda"), session.address("agenda") + (f"#{item.anchor}" if item else ""))
+    return Link(_("Order of business"), session.address("agenda") + (f"#{item.anchor}" if item else ""))
