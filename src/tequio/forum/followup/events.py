@@ -1,0 +1,45 @@
+"""The facts of following agreements."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, ClassVar
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.forum.followup.vocab import NoteKind
+from tequio.kit.event import Fact
+from tequio.kit.shown import Shown
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class AgreementFollowed(Fact):
+    """Something was said of an agreement, which is in `state` afterwards; `text` and `proof` are SHA-256."""
+
+    name = "forum.agreement-followed"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s followed up agreement %(number)s of a session: %(kind)s.")
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"kind": dict(NoteKind.choices)}
+    shown = (
+        Shown("agreements", key={"urn": "agreement"}, says={"state": "state"}),
+        Shown(
+            "agreement_notes",
+            key={"urn": "note"},
+            says={name: name for name in ("agreement", "kind", "on", "is_late")},
+            cites={"text": "text", "proof": "proof"},
+            is_listed=True,
+        ),
+    )
+
+    agreement: str
+    number: int
+    note: str
+    kind: str
+    state: str
+    on: date | None
+    is_late: bool
+    text: str
+    proof: str

@@ -1,0 +1,63 @@
+"""Who may say what of an agreement; each rule is given the state in which it is."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.forum.floor.models import Agreement
+from tequio.forum.followup import queries
+from tequio.forum.followup.vocab import OPEN, AgreementState
+from tequio.forum.policies import can_keep_body
+from tequio.forum.sessions.vocab import SessionState
+from tequio.kit.actor import Actor
+from tequio.kit.policy import YES, Decision, no
+from tequio.people.policies import can_judge
+from tequio.people.queries import Officer
+
+
+def can_report_agreement(actor: Actor, agreement: Agreement, state: str) -> Decision:
+    """Set milestones and say how it goes: whoever owes it, and whoever keeps the body."""
+    if not (is_open := _is_open(agreement, state)):
+        return is_open
+    if (
+        isinstance(actor, Officer)
+        and agreement.responsible
+        and actor.institution_id == agreement.responsible.current_id
+    ):
+        return YES
+    if can_keep_body(actor, agreement.session.body):
+        return YES
+    return no(_("Only the institution that owes this agreement and the secretary of its body report on it."))
+
+
+def can_observe_agreement(actor: Actor, agreement: Agreement, state: str, today: date) -> Decision:
+    """Send observations, also late: the seats; and whoever keeps the body, for what came by other ways."""
+    if agreement.observations_until is None:
+        return no(_("This agreement asks for no observations."))
+    if not (is_open := _is_open(agreement, state)):
+        return is_open
+    if can_keep_body(actor, agreement.session.body) or queries.own_seats(actor, agreement, today).exists():
+        return YES
+    return no(_("Only the seats of this body send observations."))
+
+
+def can_settle_agreement(actor: Actor, agreement: Agreement, state: str) -> Decision:
+    """Close it, or say that it is pending again: whoever keeps the body."""
+    if state == AgreementState.ON_RECORD or not _is_open(agreement, AgreementState.PENDING):
+        return _is_open(agreement, state)
+    return can_keep_body(actor, agreement.session.body)
+
+
+def can_confirm_fulfilment(actor: Actor, agreement: Agreement) -> Decision:
+    """Close it without a decision of the body: nobody of the institution that owes it."""
+    owing = [agreement.responsible.current_id] if agreement.responsible else []
+    session = agreement.session
+    return can_judge(actor, by=None, bodies=owing, since=session.jurisdiction.day_of(session.starts_at))
+
+
+def _is_open(agreement: Agreement, state: str) -> Decision:
+    if agreement.is_struck or agreement.session.state != SessionState.CLOSED:
+        return no(_("An agreement is followed once its session has ended."))
+    return YES if state in OPEN else no(_("Nothing of this agreement is pending."))

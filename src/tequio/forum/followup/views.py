@@ -1,0 +1,112 @@
+"""The page of an agreement, and what is said of it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from django.contrib.auth.decorators import login_required
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from tequio.forum.floor import queries as floor
+from tequio.forum.followup import actions, forms, policies, queries
+from tequio.forum.followup.lists import show_state
+from tequio.forum.followup.vocab import NoteKind
+from tequio.forum.policies import can_keep_body
+from tequio.forum.queries import seats_on
+from tequio.kit.clock import now
+from tequio.kit.policy import require
+from tequio.people.queries import Request
+from tequio.record import queries as record
+from tequio.web.downloads import answer_file
+from tequio.web.forms import RefusableForm, posted
+from tequio.web.page import page
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
+
+
+@require_safe
+def show_agreement(request: Request, public_id: str) -> HttpResponse:
+    """Show what was agreed, by what vote, who owes it, and what became of it."""
+    agreement, actor, today = _find_agreement(request, public_id), request.actor, request.jurisdiction.day_of(now())
+    notes = list(queries.all_notes().filter(agreement=agreement))
+    return page(
+        request,
+        "forum/followup/agreement.html",
+        agreement=agreement,
+        title=queries.name_agreement(agreement),
+        badge=show_state(agreement),
+        today=today,
+        milestones=sorted((one for one in notes if one.kind == NoteKind.MILESTONE), key=lambda one: one.on or today),
+        notes=[one for one in reversed(notes) if one.kind != NoteKind.MILESTONE],
+        cited_by=queries.brief_agreements().filter(cites=agreement),
+        may_report=policies.can_report_agreement(actor, agreement, agreement.state),
+        may_observe=policies.can_observe_agreement(actor, agreement, agreement.state, today),
+        may_settle=policies.can_settle_agreement(actor, agreement, agreement.state),
+        mark=record.about(agreement.session.urn),
+    )
+
+
+@require_safe
+def download_agreement(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the text that the record cites, as it was hashed."""
+    return answer_file("json", f"acuerdo-{public_id}", floor.write_agreement(_find_agreement(request, public_id))[0])
+
+
+@login_required
+def set_milestone(request: Request, public_id: str) -> HttpResponse:
+    """Set a milestone."""
+    agreement = _find_agreement(request, public_id)
+    require(policies.can_report_agreement(request.actor, agreement, agreement.state))
+    form = forms.MilestoneForm(posted(request))
+    return _ask_about(request, agreement, form, actions.set_milestone, _("Set a milestone"))
+
+
+@login_required
+def report_agreement(request: Request, public_id: str) -> HttpResponse:
+    """Say how it goes."""
+    agreement = _find_agreement(request, public_id)
+    require(policies.can_report_agreement(request.actor, agreement, agreement.state))
+    form = forms.ReportForm(posted(request), agreement=agreement)
+    return _ask_about(request, agreement, form, actions.report_agreement, _("Say how it stands"))
+
+
+@login_required
+def observe_agreement(request: Request, public_id: str) -> HttpResponse:
+    """Send a seat's observation."""
+    agreement, today = _find_agreement(request, public_id), request.jurisdiction.day_of(now())
+    require(policies.can_observe_agreement(request.actor, agreement, agreement.state, today))
+    keeps = bool(can_keep_body(request.actor, body := agreement.session.body))
+    seats = seats_on(body, today) if keeps else queries.own_seats(request.actor, agreement, today)
+    form = forms.ObservationForm(posted(request), seats=seats, keeps=keeps)
+    return _ask_about(request, agreement, form, actions.observe_agreement, _("Send an observation"))
+
+
+@login_required
+def settle_agreement(request: Request, public_id: str) -> HttpResponse:
+    """Close it, or open it again."""
+    agreement = _find_agreement(request, public_id)
+    require(policies.can_settle_agreement(request.actor, agreement, agreement.state))
+    form = forms.SettlingForm(posted(request), agreement=agreement, state=agreement.state)
+    return _ask_about(request, agreement, form, actions.settle_agreement, _("Close it, or open it again"))
+
+
+def _find_agreement(request: Request, public_id: str) -> Any:
+    found = queries.with_state(floor.all_agreements()).filter(session__body__jurisdiction=request.jurisdiction)
+    return get_object_or_404(found, public_id=public_id)
+
+
+def _ask_about(
+    request: Request, agreement: Any, form: RefusableForm, action: Callable[..., Any], title: str
+) -> HttpResponse:
+    back, done = (
+        Link(queries.name_agreement(agreement), agreement.get_absolute_url()),
+        _("Published: everybody can read it."),
+    )
+    return answer_form(
+        request, form, partial(action, agreement=agreement), title=title, lede=agreement.text, back=back, done=done
+    )
