@@ -20,6 +20,9 @@ from tequio.contributions import actions as contributions
 from tequio.contributions import policies as contribution_policies
 from tequio.evidence import policies as evidence_policies
 from tequio.files import policies as file_policies
+from tequio.forum.followup import policies as followup_policies
+from tequio.forum.tests import worlds as bodies
+from tequio.forum.tests import worlds_floor
 from tequio.people import actions as people
 from tequio.people import policies as people_policies
 from tequio.people.models import Institution
@@ -67,6 +70,7 @@ OTHERS = {
     "questionnaires.can_answer_now": "asks only for the day",
     "consultations.can_judge_proposal": "asked through can_answer_proposal and can_score_proposal",
     "contributions.can_moderate": "hides at once what harms somebody, with a public reason; it rules on nothing",
+    "forum.can_settle_agreement": "opens the form; closing without a decision of the body asks can_confirm_fulfilment",
     "gatherings.can_settle_recommendation": "reports what was done, in the name of who was asked",
     "tracking.can_judge_commitment": "asked through can_assess_commitment and can_score_evaluation",
     "tracking.can_review_piece": "asked through can_review_evidence and can_review_indicator",
@@ -123,6 +127,11 @@ def _assessment(world: SimpleNamespace, at: datetime) -> Ask:
     return lambda actor: policies.can_answer_assessment(actor, said)
 
 
+def _agreement(world: SimpleNamespace, at: datetime) -> Ask:
+    session = worlds_floor.held(bodies.secretariat(world, at), at, responsible=world.institutions.culture)
+    return lambda actor: followup_policies.can_confirm_fulfilment(actor, session.agreements.get())
+
+
 def _question(world: SimpleNamespace, at: datetime) -> Ask:
     asked, _token = contributions.submit_contribution(
         thing=world.lab.urn, jurisdiction=world.jurisdiction, kind="proposal", text="Más.", actor=world.liaison, at=at
@@ -175,6 +184,7 @@ def _dossier(world: SimpleNamespace, at: datetime) -> Ask:
 
 # Each rule, with the role that judges and the work of Culture's liaison that it is asked about.
 JUDGING: Mapping[str, tuple[str, Case]] = {
+    "forum.can_confirm_fulfilment": ("coordination", _agreement),
     "catalogue.can_answer_want": ("coordination", _want),
     "catalogue.can_review_version": ("monitoring-body", _version),
     "consultations.can_answer_proposal": ("coordination", _typed_proposal),

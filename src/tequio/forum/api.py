@@ -5,6 +5,7 @@ from __future__ import annotations
 from ninja import Router
 
 from tequio.forum.charter.lists import CHARTERS, REFORMS
+from tequio.forum.followup.lists import AGREEMENTS, NOTES, VOTES
 from tequio.forum.lists import BODIES, MEMBERS
 from tequio.forum.rotation.lists import ROTATIONS
 from tequio.forum.sessions.lists import SESSIONS
@@ -15,6 +16,9 @@ ROUTERS = (router,)
 
 add_list(router, BODIES, "kind")
 add_list(router, MEMBERS)
+add_list(router, AGREEMENTS)
+add_list(router, NOTES)
+add_list(router, VOTES)
 add_list(router, SESSIONS, "state")
 add_list(router, CHARTERS)
 add_list(router, REFORMS)

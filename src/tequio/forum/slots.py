@@ -11,7 +11,6 @@ from tequio.forum.acts import slots as acts
 from tequio.forum.approvals import slots as approvals
 from tequio.forum.charter import slots as charter
 from tequio.forum.console import slots as console
-from tequio.forum.floor import slots as floor
 from tequio.forum.followup import slots as followup
 from tequio.forum.importing import slots as importing
 from tequio.forum.joining import slots as joining
@@ -37,7 +36,7 @@ PART = Part(
     _("Publish who sits in each body, call and run its sessions, sign its acts and follow its agreements."),
     (
         *("organos", "asientos", "integrantes", "asistencia"),
-        *("sesiones", "acuerdos", "actas", "importar-actas"),
+        *("sesiones", "acuerdos", "seguimiento-de-acuerdos", "votaciones", "actas", "importar-actas"),
         *("lineamientos", "reformas", "turnos"),
         *("requisitos-minimos", "sumarse"),
     ),
@@ -85,7 +84,6 @@ def fill() -> None:
     """Speak in the slots of the rooms below."""
     _fill_for_bodies()
     sessions.fill()
-    floor.fill()
     approvals.fill()
     followup.fill()
     joining.fill()

@@ -8,7 +8,6 @@ from tequio.forum.acts import urls as acts
 from tequio.forum.approvals import urls as approvals
 from tequio.forum.charter import urls as charter
 from tequio.forum.console import urls as console
-from tequio.forum.floor import urls as floor
 from tequio.forum.followup import urls as followup
 from tequio.forum.importing import urls as importing
 from tequio.forum.joining import urls as joining
@@ -55,7 +54,6 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{_HOLDER}/renovar/$", seats.renew_term, name="renew_term"),
     re_path(rf"{_HOLDER}/retirar/$", seats.withdraw_nomination, name="withdraw_nomination"),
     *sessions.urlpatterns,
-    *floor.urlpatterns,
     *approvals.urlpatterns,
     *followup.urlpatterns,
     *joining.urlpatterns,

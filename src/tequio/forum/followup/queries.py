@@ -89,7 +89,7 @@ def own_seats(actor: Actor, agreement: Agreement, today: date) -> QuerySet[Seat]
 def owed_by(officer: Officer, today: date) -> QuerySet[Any]:
     """Return, in one query, the open agreements that an officer owes, may observe, or is asked to close.
 
-    Each has `is_owed`, `may_observe`, and its next milestone as `next_text` and `next_on`.
+    Each has `is_owed`, `may_observe`, `may_close`, and its next milestone as `next_text` and `next_on`.
     """
     mine = Q(responsible=officer.institution_id) | Q(responsible__merged_into=officer.institution_id)
     seats = Seat.objects.filter(_speaks_for(officer), Q(ends_on=None) | Q(ends_on__gte=today))
@@ -102,10 +102,11 @@ def owed_by(officer: Officer, today: date) -> QuerySet[Any]:
     found = open_agreements().annotate(
         is_owed=Case(When(mine, state=AgreementState.PENDING, then=True), default=False),
         may_observe=Case(When(asked, then=True), default=False),
+        may_close=Case(When(kept, state=AgreementState.REPORTED, then=True), default=False),
         next_text=Subquery(milestones.values("text")[:1]),
         next_on=Subquery(milestones.values("on")[:1]),
     )
-    return found.filter(Q(is_owed=True) | Q(may_observe=True) | (kept & Q(state=AgreementState.REPORTED)))
+    return found.filter(Q(is_owed=True) | Q(may_observe=True) | Q(may_close=True))
 
 
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:

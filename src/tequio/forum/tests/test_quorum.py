@@ -53,7 +53,10 @@ def moves_of(history):
 def test_quorum_is_right_at_every_moment(seats, history, remote_counts, recused_counts):
     history = [one for one in history if one[0] != "accreditation" or one[2]]
     chairs = tuple(Chair(str(n), "", "", counts, votes) for n, (counts, votes) in enumerate(seats))
-    rules, room = Rules(chairs, "majority", 3, remote_counts=remote_counts, recused_counts=recused_counts), verdict.Room()
+    rules, room = (
+        Rules(chairs, "majority", 3, remote_counts=remote_counts, recused_counts=recused_counts),
+        verdict.Room(),
+    )
     for n, move in enumerate(moves_of(history), 1):
         room.take(move)
         there = {(s, p) for s in range(4) for p in range(4) if fills(history[:n], s, p, remote_counts=remote_counts)}
@@ -67,7 +70,9 @@ def test_a_threshold_is_the_least_number_that_reaches_its_share():
     shares = {"third": Fraction(1, 3), "half": Fraction(1, 2), "two-thirds": Fraction(2, 3), "all": Fraction(1)}
     for seats in range(1, 60):
         assert count_needed("majority", seats) == min(n for n in range(seats + 1) if n > seats - n)
-        assert {name: count_needed(name, seats) for name in shares} == {k: math.ceil(v * seats) for k, v in shares.items()}
+        assert {name: count_needed(name, seats) for name in shares} == {
+            k: math.ceil(v * seats) for k, v in shares.items()
+        }
 
 
 @pytest.mark.parametrize("majority", Majority.values)
@@ -81,7 +86,6 @@ def test_of_every_way_to_vote_never_both_sides_win_and_one_more_in_favour_never_
         assert not wins or yes == voters or verdict.approves(rules, voters, yes + 1, max(no - 1, 0))
 
 
-@pytest.mark.soak
 def test_a_random_session_through_the_actions_freezes_what_a_clerk_would_count(db, at):
     chance, world = dice(21), worlds.nuevo_leon(at)
     board = worlds.secretariat(world, at, seats=4, quorum="half")

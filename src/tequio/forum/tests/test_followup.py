@@ -1,0 +1,94 @@
+"""An agreement is followed until it is closed: on desks, on agendas, in reminders."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+
+from tequio.forum.followup import actions, queries, slots
+from tequio.forum.tests import worlds
+from tequio.forum.tests.worlds_floor import held
+from tequio.kit.policy import Denied, Refused
+from tequio.notices.tasks.reminders import gather_duties
+
+DAY = timedelta(days=1)
+
+
+@pytest.fixture
+def owed(db, at):
+    world = worlds.nuevo_leon(at)
+    board = worlds.secretariat(world, at)
+    agreement = held(board, at, responsible=world.institutions.culture, due_on=at.date() + 30 * DAY).agreements.get()
+    return SimpleNamespace(world=world, board=board, agreement=agreement, by={"agreement": agreement, "at": at})
+
+
+def desk(officer, at):
+    return [(one.uid.rpartition(":")[2], one.due) for one in slots.list_agreements_owed(officer, at)]
+
+
+def test_it_stands_on_the_desk_by_its_next_milestone_and_returns_on_each_agenda_until_closed(owed, at):
+    world, by, day = owed.world, owed.by, at.date()
+    milestone = actions.set_milestone(text="Un borrador", on=day + 9 * DAY, actor=world.liaison, **by)
+    assert (desk(world.liaison, at), desk(world.other_liaison, at)) == ([("fulfil", day + 9 * DAY)], [])
+    actions.report_agreement(kind="reached", ends=milestone, text="Se envió.", actor=world.liaison, **by)
+    assert desk(world.liaison, at) == [("fulfil", day + 30 * DAY)]
+    actions.report_agreement(kind="reported", text="Ya está publicado.", actor=world.liaison, **by)
+    assert (desk(world.liaison, at), desk(world.coordination, at)) == ([], [("close", None)])
+    assert [one.urn for one in slots.list_open_matters(owed.board.body, at + 90 * DAY)] == [owed.agreement.urn]
+    actions.settle_agreement(kind="fulfilled", text="Se comprobó.", actor=world.coordination, **by)
+    assert (slots.list_open_matters(owed.board.body, at + 90 * DAY), desk(world.coordination, at)) == ([], [])
+    actions.settle_agreement(kind="pending", text="La página ya no abre.", actor=world.coordination, **by)
+    assert desk(world.liaison, at) == [("fulfil", day + 30 * DAY)]
+
+
+def test_who_owes_it_is_reminded_and_the_coordination_hears_of_the_delay(owed, at):
+    def heard(days):
+        found = gather_duties(owed.world.jurisdiction, at + days * DAY, soon=5, long=7)
+        uid = f"{owed.agreement.urn}:fulfil"
+        return {one.user: (uid in one.soon, uid in one.late, uid in dict(list(one.elsewhere))) for one in found}
+
+    liaison, coordination = owed.world.liaison.user, owed.world.coordination.user
+    assert heard(27)[liaison] == (True, False, False)
+    assert (heard(40)[liaison], heard(40)[coordination]) == ((False, True, False), (False, False, True))
+
+
+def test_nobody_closes_their_own_and_only_the_body_leaves_one_without_effect(owed, at):
+    world, board = owed.world, owed.board
+    with pytest.raises(Denied):
+        actions.settle_agreement(kind="fulfilled", text="Listo.", actor=world.liaison, **owed.by)
+    own = held(board, at + DAY, responsible=world.institutions.coordination).agreements.get()
+    decision = held(board, at + 2 * DAY).agreements.get()
+    for agreement, kind in ((own, "fulfilled"), (owed.agreement, "dropped")):
+        by = {"agreement": agreement, "kind": kind, "text": "Así fue.", "actor": world.coordination, "at": at + 3 * DAY}
+        with pytest.raises(Refused):
+            actions.settle_agreement(**by)
+        actions.settle_agreement(decision=decision, **by)
+        assert queries.state_of(agreement) == kind
+    assert queries.state_of(decision) == "on-record"
+
+
+def test_an_observation_after_the_period_is_kept_and_marked_and_the_matter_enters_the_next_agenda(db, at):
+    world = worlds.nuevo_leon(at)
+    board = worlds.secretariat(world, at)
+    agreement = held(board, at, observations_until=at.date() + 13 * DAY).agreements.get()
+    assert desk(world.liaison, at) == [("observe", at.date() + 13 * DAY)]
+    said = {"agreement": agreement, "seat": board.seats[1], "text": "Falta una columna.", "actor": world.liaison}
+    assert [actions.observe_agreement(at=at + days * DAY, **said).is_late for days in (13, 14)] == [False, True]
+    assert desk(world.liaison, at) == []
+    with pytest.raises(Refused):
+        actions.observe_agreement(at=at, **said | {"seat": board.seats[2]})
+    with pytest.raises(Denied):
+        actions.observe_agreement(at=at, **said | {"actor": world.monitoring})
+    assert slots.list_open_matters(board.body, at + 60 * DAY)[0].text.startswith("Observaciones al acuerdo Primero")
+
+
+def test_what_is_reported_in_the_browser_stands_on_its_page_as_text(owed, client):
+    client.force_login(owed.world.liaison.user)
+    page = client.post(
+        owed.agreement.address("report_agreement"), {"kind": "progress", "text": "<b>Va</b>"}, follow=True
+    )
+    assert "&lt;b&gt;Va&lt;/b&gt;" in page.text
+    assert "Acuerdo Primero de la I sesión ordinaria" in client.get("/nl/acuerdos/?state=pending").text
+    assert "Acuerdo Primero" not in client.get("/nl/acuerdos/?state=fulfilled").text
