@@ -206,6 +206,100 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name="Paper",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("title", models.CharField(max_length=250, verbose_name="title")),
+                ("url", models.CharField(blank=True, max_length=500)),
+                (
+                    "file",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="files.file",
+                    ),
+                ),
+                (
+                    "item",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.SET_NULL,
+                        related_name="papers",
+                        to="forum.item",
+                    ),
+                ),
+                (
+                    "letter",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="formalities.letter",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Agreement",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("key", models.CharField(max_length=64)),
+                ("number", models.PositiveSmallIntegerField()),
+                (
+                    "kind",
+                    models.CharField(
+                        choices=[("decision", "Decision"), ("informative", "Informative")],
+                        max_length=12,
+                        verbose_name="kind",
+                    ),
+                ),
+                ("text", models.TextField(verbose_name="what was agreed")),
+                ("due_on", models.DateField(blank=True, null=True, verbose_name="due")),
+                ("observations_until", models.DateField(blank=True, null=True, verbose_name="observations until")),
+                ("is_struck", models.BooleanField(default=False)),
+                ("cites", models.ManyToManyField(blank=True, related_name="cited_by", to="forum.agreement")),
+                (
+                    "responsible",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="people.institution",
+                    ),
+                ),
+                (
+                    "item",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="agreements",
+                        to="forum.item",
+                    ),
+                ),
+                ("papers", models.ManyToManyField(blank=True, related_name="agreements", to="forum.paper")),
+            ],
+            options={
+                "ordering": ["number", "pk"],
+            },
+        ),
+        migrations.CreateModel(
             name="Reform",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
@@ -348,6 +442,87 @@ class Migration(migrations.Migration):
             ],
             options={
                 "ordering": ["order", "pk"],
+            },
+        ),
+        migrations.CreateModel(
+            name="Note",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                (
+                    "kind",
+                    models.CharField(
+                        choices=[
+                            ("milestone", "A milestone is set"),
+                            ("reached", "A milestone is reached"),
+                            ("withdrawn", "A milestone is withdrawn"),
+                            ("progress", "Progress"),
+                            ("observation", "Observation"),
+                            ("reported", "Reported as fulfilled"),
+                            ("fulfilled", "Closed as fulfilled"),
+                            ("dropped", "Left without effect"),
+                            ("pending", "It is pending again"),
+                        ],
+                        max_length=12,
+                    ),
+                ),
+                ("text", models.TextField()),
+                ("proof", models.URLField(blank=True, max_length=500, verbose_name="where it can be seen")),
+                ("at", models.DateTimeField()),
+                ("on", models.DateField(blank=True, null=True)),
+                ("is_late", models.BooleanField(default=False)),
+                (
+                    "agreement",
+                    models.ForeignKey(
+                        on_delete=django.db.models.deletion.PROTECT, related_name="notes", to="forum.agreement"
+                    ),
+                ),
+                (
+                    "decision",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="forum.agreement",
+                    ),
+                ),
+                (
+                    "ends",
+                    models.OneToOneField(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="ended_by",
+                        to="forum.note",
+                    ),
+                ),
+                (
+                    "office",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="people.office",
+                    ),
+                ),
+                (
+                    "seat",
+                    models.ForeignKey(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="forum.seat",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["pk"],
             },
         ),
         migrations.CreateModel(
@@ -558,56 +733,12 @@ class Migration(migrations.Migration):
                 "ordering": ["-starts_at", "-pk"],
             },
         ),
-        migrations.CreateModel(
-            name="Paper",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                (
-                    "public_id",
-                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
-                ),
-                ("title", models.CharField(max_length=250, verbose_name="title")),
-                ("url", models.CharField(blank=True, max_length=500)),
-                (
-                    "file",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="+",
-                        to="files.file",
-                    ),
-                ),
-                (
-                    "item",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.SET_NULL,
-                        related_name="papers",
-                        to="forum.item",
-                    ),
-                ),
-                (
-                    "letter",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="+",
-                        to="formalities.letter",
-                    ),
-                ),
-                (
-                    "session",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, related_name="papers", to="forum.session"
-                    ),
-                ),
-            ],
-            options={
-                "ordering": ["pk"],
-            },
+        migrations.AddField(
+            model_name="paper",
+            name="session",
+            field=models.ForeignKey(
+                on_delete=django.db.models.deletion.CASCADE, related_name="papers", to="forum.session"
+            ),
         ),
         migrations.CreateModel(
             name="Justification",
@@ -742,60 +873,12 @@ class Migration(migrations.Migration):
                 "ordering": ["sequence"],
             },
         ),
-        migrations.CreateModel(
-            name="Agreement",
-            fields=[
-                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                (
-                    "public_id",
-                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
-                ),
-                ("key", models.CharField(max_length=64)),
-                ("number", models.PositiveSmallIntegerField()),
-                (
-                    "kind",
-                    models.CharField(
-                        choices=[("decision", "Decision"), ("informative", "Informative")],
-                        max_length=12,
-                        verbose_name="kind",
-                    ),
-                ),
-                ("text", models.TextField(verbose_name="what was agreed")),
-                ("due_on", models.DateField(blank=True, null=True, verbose_name="due")),
-                ("observations_until", models.DateField(blank=True, null=True, verbose_name="observations until")),
-                ("is_struck", models.BooleanField(default=False)),
-                ("cites", models.ManyToManyField(blank=True, related_name="cited_by", to="forum.agreement")),
-                (
-                    "responsible",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="+",
-                        to="people.institution",
-                    ),
-                ),
-                (
-                    "item",
-                    models.ForeignKey(
-                        blank=True,
-                        null=True,
-                        on_delete=django.db.models.deletion.PROTECT,
-                        related_name="agreements",
-                        to="forum.item",
-                    ),
-                ),
-                ("papers", models.ManyToManyField(blank=True, related_name="agreements", to="forum.paper")),
-                (
-                    "session",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.PROTECT, related_name="agreements", to="forum.session"
-                    ),
-                ),
-            ],
-            options={
-                "ordering": ["number", "pk"],
-            },
+        migrations.AddField(
+            model_name="agreement",
+            name="session",
+            field=models.ForeignKey(
+                on_delete=django.db.models.deletion.PROTECT, related_name="agreements", to="forum.session"
+            ),
         ),
         migrations.CreateModel(
             name="AbsenceNotice",

@@ -17,4 +17,5 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     by = {"agreement": agreement, "actor": world.liaison, "at": at}
     actions.set_milestone(text="Enviar el borrador", on=day, **by)
     actions.report_agreement(kind="progress", text="Ya hay un índice.", proof="https://example.org/indice", **by)
+    world.followed_seat = board.seats[1]
     actions.observe_agreement(seat=board.seats[1], text="Falta una columna.", **by)
