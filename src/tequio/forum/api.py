@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from ninja import Router
 
+from tequio.forum.acts.lists import ACTS
 from tequio.forum.charter.lists import CHARTERS, REFORMS
 from tequio.forum.followup.lists import AGREEMENTS, NOTES, VOTES
 from tequio.forum.lists import BODIES, MEMBERS
@@ -23,3 +24,4 @@ add_list(router, SESSIONS, "state")
 add_list(router, CHARTERS)
 add_list(router, REFORMS)
 add_list(router, ROTATIONS)
+add_list(router, ACTS, "kind")

@@ -37,6 +37,7 @@ class Migration(migrations.Migration):
                 ("about", models.CharField(max_length=160)),
                 ("title", models.CharField(max_length=500)),
                 ("is_public", models.BooleanField(default=True)),
+                ("is_final", models.BooleanField(default=False)),
                 (
                     "state",
                     models.CharField(

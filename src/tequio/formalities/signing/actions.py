@@ -47,6 +47,7 @@ def freeze_instrument(
     pdf: bytes,
     signatories: Sequence[Mapping[str, Any]],
     is_public: bool = True,
+    is_final: bool = False,
     actor: Actor,
     at: datetime,
 ) -> Instrument:
@@ -63,6 +64,7 @@ def freeze_instrument(
     instrument = Instrument(jurisdiction=jurisdiction, about=about, title=tidy(title)[:LONGEST_TITLE], frozen_at=at)
     lines = [_make_line(instrument, order, one) for order, one in enumerate(signatories, start=1)]
     instrument.pdf, instrument.keeper, instrument.is_public = _keep_pdf(pdf, actor, at), _office_of(actor), is_public
+    instrument.is_final = is_final
     instrument.save()
     Signatory.objects.bulk_create(lines)
     if is_public:
@@ -93,7 +95,7 @@ def void_instrument(*, instrument: Instrument, reason: str, actor: Actor, at: da
     require(policies.can_keep_instrument(actor, instrument))
     if instrument.state == InstrumentState.VOID:
         return instrument
-    require(policies.can_keep_sheet(actor, instrument))
+    require(policies.can_void_instrument(actor, instrument))
     instrument.state, instrument.voided_at, instrument.reason = InstrumentState.VOID, at, take_reason(reason)
     instrument.save()
     _state_change(instrument, events.InstrumentVoided(**_cite_sheet(instrument)), actor, at)

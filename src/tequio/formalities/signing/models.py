@@ -33,6 +33,8 @@ class Instrument(models.Model):
     # The office that froze it.
     keeper = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     is_public = models.BooleanField(default=True)
+    # What it is the paper of can never be taken back, so neither can it.
+    is_final = models.BooleanField(default=False)
     state = models.CharField(max_length=8, choices=InstrumentState.choices, default=InstrumentState.OPEN)
     frozen_at = models.DateTimeField()
     # When no line waited any more, and at least one was signed.

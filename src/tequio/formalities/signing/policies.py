@@ -29,10 +29,17 @@ def can_keep_instrument(actor: Actor, instrument: Instrument) -> Decision:
 
 
 def can_keep_sheet(actor: Actor, instrument: Instrument) -> Decision:
-    """Bring a scan, note who did not sign, or void it: whoever keeps it, until its signing ends."""
+    """Bring a scan, or note who did not sign: whoever keeps it, until its signing ends."""
     if instrument.state in _CLOSED:
         return no(_CLOSED[instrument.state])
     return can_keep_instrument(actor, instrument)
+
+
+def can_void_instrument(actor: Actor, instrument: Instrument) -> Decision:
+    """Take it back: the same, unless it is final."""
+    if instrument.is_final:
+        return no(_("This document cannot be voided: it is corrected by an addendum."))
+    return can_keep_sheet(actor, instrument)
 
 
 def can_sign_line(actor: Actor, line: Signatory) -> Decision:

@@ -147,7 +147,7 @@ def add_scan(request: Request, public_id: str) -> HttpResponse:
 def void_instrument(request: Request, public_id: str) -> HttpResponse:
     """Take a document back before its signing ends."""
     instrument = _find_instrument(request, public_id)
-    require(policies.can_keep_sheet(request.actor, instrument))
+    require(policies.can_void_instrument(request.actor, instrument))
     return answer_form(
         request,
         forms.WhyForm(posted(request)),

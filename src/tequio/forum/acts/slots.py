@@ -2,6 +2,62 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
+from django.conf import settings
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from tequio.files import queries as files
+from tequio.forum.acts import policies, queries
+from tequio.forum.acts.lists import ACTS
+from tequio.forum.acts.vocab import HAS_ACT
+from tequio.forum.models import Body
+from tequio.forum.sessions.models import Session
+from tequio.forum.sessions.queries import AGENDA, Matter, session_panels, waiting_matters
+from tequio.gatherings.queries import Panel
+from tequio.kit import finding
+from tequio.kit.actor import Actor
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.people import queries as people
+from tequio.record import queries as record
+from tequio.web import page
+
 
 def fill() -> None:
     """Speak in the slots below."""
+    record.resolvers.add(queries.resolve_urns)
+    finding.sources.add(queries.findable_acts)
+    dictionaries.add(lambda: ACTS.fields)
+    open_tables.add(lambda: [ACTS.open_table(part="forum")])
+    page.place_aspects.add(ACTS.aspect)
+    page.closed_to_crawlers.add(lambda: ["/*/actas/*.zip"])
+    people.duties.add(queries.list_duties)
+    people.place_pages.add(lambda: {"forum:acts_csv", "forum:acts_json", "forum:acts_xlsx"})
+    files.visibility.add(queries.show_originals)
+    files.originals.add(queries.keep_originals)
+    files.judges.add(queries.keep_originals)
+    session_panels.add(show_act)
+    waiting_matters.add(list_unapproved)
+
+
+def show_act(session: Session, actor: Actor, at: datetime) -> Panel | None:
+    """Lead from a session to its act, or to the draft; everybody is told of one that is still owed."""
+    del at
+    if session.state not in HAS_ACT:
+        return None
+    act = queries.find_act(session)
+    may_write = policies.can_write_act(actor, act)
+    is_told = may_write or session.closed_at
+    return Panel(AGENDA - 10, "forum/acts/_panel.html", {"act": act, "may_write": may_write}) if is_told else None
+
+
+def list_unapproved(body: Body, at: datetime) -> list[Matter]:
+    """Put on a body's agenda the acts of its earlier sessions that it has still to approve."""
+    with translation.override(settings.LANGUAGE_CODE):
+        text = _("Reading and, as the case may be, approval of the act of the %(session)s")
+        return [
+            Matter(act.urn, text % {"session": act.session}, act.session.get_absolute_url(), act.session.name)
+            for act in queries.find_unapproved(body, at)
+        ]

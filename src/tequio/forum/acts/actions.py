@@ -1,0 +1,197 @@
+"""Every change of acts. Each locks the session, as the floor does: no step slips in while an act is frozen."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from datetime import datetime
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext_lazy as _
+
+from tequio.files.models import File
+from tequio.formalities.correspondence import actions as correspondence
+from tequio.formalities.signing import actions as signing
+from tequio.formalities.signing.models import Instrument
+from tequio.forum.acts import events, policies, queries
+from tequio.forum.acts.models import Act, Addendum
+from tequio.forum.acts.papers import addenda, assembly, printing, sheet
+from tequio.forum.acts.vocab import CLOSING, LEGAL_BASIS, LONGEST_PLACE, OPENING, WHY_NOT, ActKind
+from tequio.forum.floor.queries import read_floor
+from tequio.forum.sessions.models import Session
+from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.canonical import encode_document
+from tequio.kit.policy import Refused, require
+from tequio.kit.text import length, tidy
+from tequio.record.actions import audit, record
+
+
+@transaction.atomic
+def write_act(
+    *,
+    session: Session,
+    words: Mapping[str, str],
+    revision: int | None = None,
+    knows_approval: bool = False,
+    actor: Actor,
+    at: datetime,
+) -> Act:
+    """Write in some free places of a draft: opening, closing, legal_basis, or the public id of an item.
+
+    Raises Refused if somebody else saved since `revision`, or if it was approved and whoever writes was not told.
+    """
+    act = _lock_act(session)
+    require(policies.can_write_act(actor, act))
+    new = {place: text for place, text in (act.words | _take_words(act.session, words)).items() if text}
+    if new == act.words:
+        return act
+    if revision not in (None, act.revision):
+        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
+    approval = queries.find_approval(act)
+    if approval.is_given and approval.vote:
+        if not knows_approval:
+            raise Refused(
+                "knows_approval", _("The act was approved as it stands. If you change it, it needs a new vote.")
+            )
+        act.approved = {"vote": approval.vote.public_id, "words": act.words}
+    before, act.words = act.words, new
+    act.revision, act.written_at, act.written_after = act.revision + 1, at, queries.find_newest_step()
+    act.save()
+    changed = [place for place in before | new if before.get(place) != new.get(place)]
+    told = {name: {one: side.get(one, "") for one in changed} for name, side in (("before", before), ("after", new))}
+    audit(events.ActWritten(**_name_act(act), before=told["before"], after=told["after"]), actor=actor, at=at)
+    return act
+
+
+@transaction.atomic
+def restore_act(*, session: Session, actor: Actor, at: datetime) -> Act:
+    """Go back to the words that the body approved, so that its vote holds again."""
+    act = _lock_act(session)
+    require(policies.can_write_act(actor, act))
+    if not queries.find_approval(act).is_restorable:
+        raise Refused(None, _("There is no approved text to go back to."))
+    trace = events.ActWritten(**_name_act(act), before=act.words, after=act.approved["words"])
+    act.words, act.revision = act.approved["words"], act.revision + 1
+    act.written_at, act.written_after = at, queries.find_newest_step()
+    act.save()
+    audit(trace, actor=actor, at=at)
+    return act
+
+
+@transaction.atomic
+def adjust_sheet(*, session: Session, signers: Collection[str], actor: Actor, at: datetime) -> Act:
+    """Say which attendees, by their keys, stand on the signature sheet; whoever comes later does as usual."""
+    act = _lock_act(session)
+    require(policies.can_write_act(actor, act))
+    floor = read_floor(act.session)
+    came, usual = {one.key for one in floor.attendees}, sheet.find_usual_signers(floor)
+    if not signers or not came.issuperset(signers):
+        raise Refused("signers", _("Choose at least one of those who came."))
+    before, act.sheet = act.sheet, {key: key in signers for key in sorted(came) if (key in signers) != (key in usual)}
+    if before == act.sheet:
+        return act
+    act.save()
+    audit(events.SheetAdjusted(**_name_act(act), before=before, after=act.sheet), actor=actor, at=at)
+    return act
+
+
+@transaction.atomic
+def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) -> Act:
+    """Make an act final and public with the letters that it annexes, seal its session, and put it to its signers.
+
+    `seen` is the SHA-256 of the draft that was looked at. Raises Refused if it says something else now, or something
+    else than was approved. The record of a session that was not held needs no vote: there was no quorum for one.
+    """
+    act = _lock_act(session)
+    require(policies.can_freeze_act(actor, act))
+    draft = assembly.assemble_act(act)
+    if act.kind == ActKind.ACT and not draft.approval.is_given:
+        raise Refused(None, WHY_NOT[draft.approval.standing])
+    _seal_act(act, draft, at)
+    if seen not in ("", act.sha256):
+        raise Refused(None, _("The act changed while you were looking at it. Read it again before you publish it."))
+    for letter in (one.letter for one in draft.annexes if one.letter and not one.letter.is_public):
+        correspondence.publish_letter(letter=letter, actor=SYSTEM, at=at)
+    act.instrument = _put_to_signers(act, draft.document, draft.lines, actor, at)
+    act.save()
+    vote = draft.approval.vote.urn if draft.approval.vote else ""
+    said = {"session": session.urn, "vote": vote, "text": act.sha256, "pdf": act.instrument.sha256}
+    record(events.ActFrozen(**_name_act(act), **said), actor=actor, at=at)
+    return act
+
+
+@transaction.atomic
+def keep_paper_act(*, session: Session, file: File, actor: Actor, at: datetime) -> Act:
+    """Publish an act that was signed on paper, with an extract of what is noted of its session, and seal that."""
+    act = _lock_act(session)
+    require(policies.can_freeze_act(actor, act))
+    act.kind, act.original = ActKind.PAPER, file
+    _seal_act(act, assembly.assemble_act(act), at)
+    act.save()
+    fact = events.PaperActKept(**_name_act(act), session=session.urn, text=act.sha256, original=file.original_id)
+    record(fact, actor=actor, at=at)
+    return act
+
+
+@transaction.atomic
+def add_addendum(
+    *, act: Act, values: Mapping[str, str], number: int | None = None, actor: Actor, at: datetime
+) -> Addendum:
+    """Correct a frozen act by an addendum, which is frozen at once and put to the same signers.
+
+    `values` has part, says (empty where something was left out), should_say and reason. Raises Refused if the act does
+    not say that, or if the addendum would not have the `number` that its writer saw.
+    """
+    act = _lock_act(act.session)
+    require(policies.can_correct_act(actor, act))
+    made = Addendum(act=act, number=act.addenda.count() + 1, frozen_at=at)
+    if number not in (None, made.number):
+        raise Refused(None, _("Somebody else added an addendum meanwhile. Read it before you add yours."))
+    document = addenda.assemble_addendum(act, made.number, addenda.take_correction(act, values), at)
+    made.title, (made.text, made.sha256) = document["title"], encode_document(document)
+    made.instrument = _put_to_signers(act, document, sheet.recall_lines(act), actor, at)
+    made.save()
+    fact = events.AddendumFrozen(**_name_act(act), number=made.number, text=made.sha256, pdf=made.instrument.sha256)
+    record(fact, actor=actor, at=at)
+    return made
+
+
+def _lock_act(session: Session) -> Act:
+    locked = Session.objects.select_for_update(of=("self",)).select_related("body__jurisdiction").get(pk=session.pk)
+    return queries.find_act(locked)
+
+
+def _name_act(act: Act) -> dict[str, Any]:
+    return {"tenant": act.jurisdiction.urn, "subject": act.urn}
+
+
+def _take_words(session: Session, words: Mapping[str, str]) -> dict[str, str]:
+    places = {OPENING, CLOSING, LEGAL_BASIS, *session.items.values_list("public_id", flat=True)}
+    for place, text in words.items():
+        if place not in places:
+            raise Refused(None, _("The agenda changed meanwhile: look at it again before you save."))
+        if length(text) > LONGEST_PLACE:
+            raise Refused(place, _("This is too long for an act. Annex it as a document."))
+    return {place: tidy(text) for place, text in words.items()}
+
+
+def _seal_act(act: Act, draft: assembly.Draft, at: datetime) -> None:
+    act.text, act.sha256 = encode_document(draft.document)
+    act.title, act.searched, act.frozen_at = draft.document["title"], draft.searched, at
+    act.session.sealed_at = at
+    act.session.save(update_fields=["sealed_at"])
+
+
+def _put_to_signers(
+    act: Act, document: Mapping[str, Any], lines: Iterable[sheet.Line], actor: Actor, at: datetime
+) -> Instrument:
+    return signing.freeze_instrument(
+        jurisdiction=act.jurisdiction,
+        about=act.urn,
+        title=f"{document['title']} · {document['body']}"[:500],
+        pdf=printing.write_pdf(document),
+        is_final=True,
+        signatories=[one.public_data | {"office": one.office} for one in lines],
+        actor=actor,
+        at=at,
+    )

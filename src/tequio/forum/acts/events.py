@@ -1,0 +1,83 @@
+"""The facts of acts. Their words are cited by the SHA-256 of their canonical JSON, and of the PDF that is signed."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Shown, Text
+from tequio.kit.topic import Topic
+
+_TEXT = Text(says={"title": "title", "kind": "kind"})
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActWritten(Trace):
+    """Somebody wrote in the free places of a draft."""
+
+    name = "forum.act-written"
+    sentence = _("%(actor)s wrote in the draft of an act.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SheetAdjusted(Trace):
+    """Somebody changed who stands on the signature sheet of a draft."""
+
+    name = "forum.sheet-adjusted"
+    sentence = _("%(actor)s changed who signs an act.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActFrozen(Fact):
+    """An act is public and changes no more. `vote` approved it; the record of a session not held has none."""
+
+    name = "forum.act-frozen"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s published an act, which changes no more.")
+    shown = (Shown("acts", is_listed=True, says={"session": "session", "sha256": "text", "paper": "pdf"}, text=_TEXT),)
+
+    session: str
+    vote: str
+    text: str
+    pdf: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class PaperActKept(Fact):
+    """An act that was signed on paper is public: `original` is the SHA-256 of the file as it was received."""
+
+    name = "forum.paper-act-kept"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s published an act that was signed on paper.")
+    shown = (
+        Shown("acts", is_listed=True, says={"session": "session", "sha256": "text", "paper": "original"}, text=_TEXT),
+    )
+
+    session: str
+    text: str
+    original: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class AddendumFrozen(Fact):
+    """An addendum corrects an act, which stays as it was."""
+
+    name = "forum.addendum-frozen"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected an act by its addendum %(number)s.")
+    shown = (
+        Shown(
+            "acts",
+            says={
+                "addenda.#": "number",
+                "addenda.number={number}.sha256": "text",
+                "addenda.number={number}.paper": "pdf",
+            },
+        ),
+    )
+
+    number: int
+    text: str
+    pdf: str

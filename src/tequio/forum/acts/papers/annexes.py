@@ -1,0 +1,119 @@
+"""The annexes of an act (R077), numbered as the act first names them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from django.conf import settings
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from tequio.files.models import File
+from tequio.formalities.correspondence.models import Letter
+from tequio.forum.acts.papers import blocks
+from tequio.forum.acts.papers.blocks import Block, Run
+from tequio.forum.sessions.models import Item, Paper
+
+
+@dataclass(frozen=True)
+class Annex:
+    """A file, a letter or a page that an act names."""
+
+    number: int
+    title: str
+    item: Item | None
+    file: File | None
+    letter: Letter | None
+    url: str
+
+    @property
+    def label(self) -> str:
+        return pgettext("act", "Annex %(n)s") % {"n": self.number}
+
+    @property
+    def anchor(self) -> str:
+        return f"anexo-{self.number}"
+
+    @property
+    def link(self) -> Run:
+        """The words that lead to it."""
+        return blocks.make_link(f"{self.label}, {self.title.rstrip('.')}", self.anchor)
+
+    @property
+    def public_data(self) -> dict[str, Any]:
+        """What is frozen of it. `sha256` is of the copy that everybody may have; a private file has none."""
+        file = self.file
+        return {
+            "number": self.number,
+            "title": self.title,
+            "kind": "letter" if self.letter else "file" if file else "page",
+            "item": self.item.public_id if self.item else None,
+            "letter": self.letter.urn if self.letter else None,
+            "url": self.url,
+            "file": file.public_id if file else None,
+            "sha256": file.public_copy_id if file and not file.is_private else None,
+            "original_sha256": file.original_id if file else None,
+        }
+
+
+class Annexes:
+    """Gives each document its number, once however often it is named."""
+
+    def __init__(self) -> None:
+        self.found: dict[tuple[str, int], Annex] = {}
+
+    def name_paper(self, paper: Paper, item: Item | None) -> Annex:
+        """Return the annex that a document of the session is."""
+        if paper.letter:
+            return self.name_letter(paper.letter, item, paper.title)
+        url = paper.file.get_absolute_url() if paper.file else paper.url
+        made = Annex(len(self.found) + 1, paper.title, item, paper.file, None, _write_whole(url))
+        return self.found.setdefault(("paper", paper.pk), made)
+
+    def name_letter(self, letter: Letter, item: Item | None, title: str = "") -> Annex:
+        """Return the annex that a letter is."""
+        title = title or pgettext("act", "Letter %(number)s") % {"number": letter.number}
+        url = _write_whole(letter.get_absolute_url())
+        made = Annex(len(self.found) + 1, title.strip(), item, letter.scan, letter, url)
+        return self.found.setdefault(("letter", letter.pk), made)
+
+
+def write_index(annexes: Iterable[Annex]) -> list[Block]:
+    """Return the index of annexes, each with what proves that a file is that one; nothing without any."""
+    rows = [
+        {"label": one.label, "anchor": one.anchor, "title": one.title, "url": one.url}
+        | {"notes": _describe_annex(one), "hashes": _list_hashes(one.file)}
+        for one in annexes
+    ]
+    columns = [pgettext("act", "Annex"), pgettext("act", "Document")]
+    said = _("These documents are part of this act. A file is the one annexed only if it has the SHA-256 stated here.")
+    index = {"kind": "annexes", "columns": columns, "widths": [1, 8], "rows": rows}
+    heading = blocks.make_heading(pgettext("act", "Annexes"), "anexos")
+    return [heading, blocks.make_paragraph(said), index] if rows else []
+
+
+def _describe_annex(annex: Annex) -> list[str]:
+    said = []
+    if annex.letter and annex.letter.number and annex.letter.number not in annex.title:
+        said.append(pgettext("act", "Letter %(number)s") % {"number": annex.letter.number})
+    if annex.item:
+        said.append(_("Agenda: %(cite)s") % {"cite": annex.item.cite})
+    if annex.file is None:
+        said.append(_("It is read at %(url)s") % {"url": annex.url})
+    elif annex.file.is_private:
+        said.append(_("It is not published, for it holds personal data."))
+    return said
+
+
+def _list_hashes(file: File | None) -> list[list[str]]:
+    if file is None:
+        return []
+    if file.is_private or file.public_copy_id == file.original_id:
+        return [["SHA-256", file.original_id]]
+    return [[_("SHA-256, public copy"), file.public_copy_id], [_("SHA-256, original"), file.original_id]]
+
+
+def _write_whole(url: str) -> str:
+    return f"{settings.BASE_URL}{url}" if url.startswith("/") else url

@@ -1,0 +1,182 @@
+"""An act, assembled from what happened: for people its `blocks`, and beside them the same facts for programs."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.conf import settings
+from django.utils import translation
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from tequio.forum.acts import queries
+from tequio.forum.acts.models import Act
+from tequio.forum.acts.papers import annexes, blocks, opening, sheet, votes
+from tequio.forum.acts.papers.blocks import Block
+from tequio.forum.acts.papers.counting import read_figures
+from tequio.forum.acts.papers.course import Course
+from tequio.forum.acts.papers.phrases import find_day, name_attendee, say_day, say_hour, spell_session
+from tequio.forum.acts.queries.approval import Approval
+from tequio.forum.acts.vocab import CLOSING, LEGAL_BASIS, OPENING, SHAPE, ActKind
+from tequio.forum.floor.models import Agreement, Step
+from tequio.forum.floor.queries import read_floor
+from tequio.forum.floor.vocab import StepKind
+from tequio.forum.sessions.models import Item
+from tequio.forum.sessions.vocab import SessionState
+from tequio.kit.event import json_value
+
+
+@dataclass(frozen=True)
+class Draft:
+    """What an act would be if it were frozen now."""
+
+    document: dict[str, Any]
+    approval: Approval
+    annexes: Sequence[annexes.Annex]
+    lines: Sequence[sheet.Line]
+
+    @property
+    def searched(self) -> str:
+        """What the act is found by."""
+        said = (one["text"] for name in ("agenda", "agreements") for one in self.document[name])
+        return "\n".join([self.document["session"]["objective"], *said])
+
+
+def assemble_act(act: Act) -> Draft:
+    """Assemble an act in the language of the place, whoever asks. The same session makes the same document."""
+    session, floor, approval = act.session, read_floor(act.session), queries.find_approval(act)
+    steps, items = queries.complete_steps(floor), queries.list_agenda(session)
+    declared = floor.opening
+    # The vote that approves it is told at its end.
+    last = approval.vote.pk if approval.vote and approval.is_given else None
+    words = {} if act.kind == ActKind.PAPER else act.words
+    with translation.override(settings.LANGUAGE_CODE):
+        course, lines = Course(session, items, words), sheet.list_lines(act, floor)
+        told = course.tell_steps([one for one in steps if not (one.kind == StepKind.RESULT and one.vote_id == last)])
+        annexed = list(course.annexes.found.values())
+        said = [*opening.tell_session(session, declared), *opening.tell_agenda(items)]
+        said += opening.tell_quorum(session, steps, declared) if declared else []
+        if session.state != SessionState.NOT_HELD:
+            said += [blocks.make_heading(_("Course of the session"), "desarrollo")]
+            said += [*blocks.split_paragraphs(words.get(OPENING, "")), *told, *_tell_agreements(course)]
+        said += [*_tell_ending(act, words, approval), *annexes.write_index(annexed), *_write_sheet(act, lines)]
+        document = _name_document(act) | _describe_floor(steps, items, declared, course)
+        document |= {
+            "approved_by": approval.vote.urn if approval.vote and approval.is_given else None,
+            "legal_basis": words.get(LEGAL_BASIS, ""),
+            "annexes": [one.public_data for one in annexed],
+            "signatories": [one.public_data for one in lines],
+            "blocks": said,
+        }
+    return Draft(document, approval, annexed, lines)
+
+
+def _name_document(act: Act) -> dict[str, Any]:
+    session, day = act.session, find_day(act.session)
+    title = _("Act of the %(session)s")
+    if session.state == SessionState.NOT_HELD:
+        title = _("Record that the %(session)s was not held")
+    told = ("number", "kind", "objective", "mode", "where", "starts_at", "opened_at", "closed_at")
+    return {
+        "type": "act",
+        "shape": SHAPE,
+        "id": act.urn,
+        "kind": str(act.kind),
+        "language": settings.LANGUAGE_CODE,
+        "title": title % {"session": session.name},
+        "body": session.body.name,
+        "dated": day.isoformat(),
+        "address": f"{settings.BASE_URL}{act.get_absolute_url()}",
+        "footer": _("Act %(id)s · session of %(day)s") % {"id": act.public_id, "day": say_day(day)},
+        "jurisdiction": act.jurisdiction.urn,
+        "session": {"id": session.urn, "body": session.body.urn, "time_zone": act.jurisdiction.time_zone}
+        | {name: json_value(getattr(session, name)) for name in told},
+        "original_sha256": act.original.original_id if act.original else None,
+    }
+
+
+def _describe_floor(steps: Sequence[Step], items: Sequence[Item], declared: Step | None, course: Course) -> Block:
+    came = dict.fromkeys(one.attendee for one in steps if one.kind == StepKind.ARRIVAL and one.attendee)
+    counted = {declared.frozen["by"][seat] for seat in declared.frozen["counted"]} if declared else set()
+    return {
+        "agenda": [{"id": one.public_id, "cite": one.cite, "text": one.text} for one in items],
+        "quorum": read_figures(declared.frozen) if declared else None,
+        "attendance": [
+            {name: getattr(one, name) for name in ("name", "title", "institution", "capacity", "seat")}
+            | {"made_quorum": one.key in counted}
+            for one in came
+        ],
+        "interventions": [
+            {"by": name_attendee(one.attendee) if one.attendee else "", "text": one.text, "about": one.about}
+            for one in steps
+            if one.kind == StepKind.INTERVENTION
+        ],
+        "votes": [votes.describe_vote(one.vote) for one in steps if one.kind == StepKind.RESULT and one.vote],
+        "agreements": [
+            _describe_agreement(one.agreement, course)
+            for one in steps
+            if one.kind == StepKind.AGREEMENT and one.agreement
+        ],
+    }
+
+
+def _describe_agreement(agreement: Agreement, course: Course) -> dict[str, Any]:
+    item = course.items.get(agreement.item_id or 0)
+    told = ("number", "ordinal", "kind", "text", "due_on", "observations_until")
+    return {name: json_value(getattr(agreement, name)) for name in told} | {
+        "id": agreement.urn,
+        "item": item.public_id if item else None,
+        "vote": agreement.vote.urn if agreement.vote else None,
+        "cites": [one.urn for one in agreement.cited],
+        "annexes": [course.annexes.name_paper(one, item).number for one in agreement.annexed],
+        "responsible": agreement.responsible.urn if agreement.responsible else None,
+    }
+
+
+def _tell_agreements(course: Course) -> list[Block]:
+    none = blocks.make_paragraph(_("No agreement was taken."))
+    return [blocks.make_heading(pgettext("act", "Agreements"), "acuerdos"), *(course.agreements or [none])]
+
+
+def _tell_ending(act: Act, words: dict[str, str], approval: Approval) -> list[Block]:
+    session, said = act.session, []
+    if basis := words.get(LEGAL_BASIS):
+        said += [blocks.make_heading(pgettext("act", "Legal basis"), "fundamento")]
+        said += blocks.split_paragraphs(_("The foregoing, on the basis of %(basis)s") % {"basis": _end_sentence(basis)})
+    said += [blocks.make_heading(pgettext("act", "Closing"), "cierre")]
+    if session.state == SessionState.NOT_HELD:
+        said += blocks.split_paragraphs(words.get(OPENING, "")) + blocks.split_paragraphs(words.get(CLOSING, ""))
+        return [*said, blocks.make_paragraph(_("This record is drawn up for all due purposes, and signed below."))]
+    said += blocks.split_paragraphs(words.get(CLOSING, ""))
+    vote = approval.vote if approval.is_given else None
+    if vote and vote.session_id == session.pk:
+        read = _("This act was read, and its text was %(result)s.") % {"result": votes.say_result(vote)}
+        said += [blocks.make_paragraph(read), *votes.note_count(session, vote)]
+    if session.closed_at:
+        closed = _("The session was closed %(hour)s. Those who took part sign below.")
+        said += [blocks.make_paragraph(closed % {"hour": say_hour(session, session.closed_at, with_day=True)})]
+    else:
+        said += [blocks.make_paragraph(_("The closing hour is written here when the session is closed."))]
+    if vote and vote.session_id != session.pk:
+        later = _("The text of this act was %(result)s in the %(session)s, of %(day)s.")
+        later %= {"result": votes.say_result(vote), "session": vote.session, "day": say_day(find_day(vote.session))}
+        said += [blocks.make_paragraph(later), *votes.note_count(vote.session, vote)]
+    return said
+
+
+def _end_sentence(words: str) -> str:
+    return words if words.endswith(".") else f"{words}."
+
+
+def _write_sheet(act: Act, lines: Sequence[sheet.Line]) -> list[Block]:
+    if act.kind == ActKind.PAPER:
+        return []
+    session = act.session
+    belongs = _("This sheet is part of act %(id)s, of the session that the body “%(body)s” held on %(day)s.")
+    if act.kind == ActKind.NOT_HELD:
+        belongs = _("This sheet is part of record %(id)s, of the session that the body “%(body)s” called for %(day)s.")
+    belongs %= {"id": act.public_id, "body": session.body.name, "day": say_day(find_day(session))}
+    heading = _("Signature sheet of the %(session)s") % {"session": spell_session(session)}
+    return sheet.write_sheet(heading, belongs, [one.public_data for one in lines])

@@ -1,0 +1,52 @@
+"""How an act says a day, an hour, a session and a person."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
+
+from django.utils.formats import date_format
+from django.utils.translation import get_language, pgettext
+from django.utils.translation import gettext as _
+
+from tequio.forum.floor.models import Attendee
+from tequio.forum.sessions.models import Session
+from tequio.kit.ordinal import write_ordinal
+from tequio.kit.text import fold
+
+
+def say_day(day: date) -> str:
+    """Write a day in words; Django's Spanish months begin with a capital, which Spanish does not."""
+    written = date_format(day, "DATE_FORMAT")
+    return written.lower() if (get_language() or "").startswith("es") else written
+
+
+def say_hour(session: Session, at: datetime, *, with_day: bool = False) -> str:
+    """Write an hour of the place; with its day, where that is not the one on which the session began."""
+    place = session.jurisdiction
+    said = {"hour": at.astimezone(ZoneInfo(place.time_zone)).strftime("%H:%M"), "day": say_day(place.day_of(at))}
+    if with_day or place.day_of(at) != find_day(session):
+        return pgettext("act", "at %(hour)s on %(day)s") % said
+    return pgettext("act", "at %(hour)s") % said
+
+
+def find_day(session: Session) -> date:
+    """Return the day on which a session began, or was to."""
+    return session.jurisdiction.day_of(session.opened_at or session.starts_at)
+
+
+def spell_session(session: Session) -> str:
+    """Name a session as a signature sheet does: 18/a décima octava sesión Ordinaria."""
+    said = {"n": session.number, "ordinal": write_ordinal(session.number, is_feminine=True)}
+    return _("%(kind)s session number %(n)s (%(ordinal)s)") % (said | {"kind": session.get_kind_display()})
+
+
+def name_attendee(one: Attendee) -> str:
+    """Name somebody who came: by name where one was given, by post, and by institution unless the post says it."""
+    post = one.title if fold(one.institution) in fold(one.title) else f"{one.title} ({one.institution})"
+    return f"{one.name}, {post}" if one.name else post
+
+
+def begin_sentence(words: str) -> str:
+    """Give words a capital, and leave the others as they are."""
+    return words[:1].upper() + words[1:]

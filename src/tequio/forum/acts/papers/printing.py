@@ -1,0 +1,38 @@
+"""A document as PDF and as a page that needs nothing beside it."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from django.template.loader import render_to_string
+from django.utils import translation
+
+from tequio.paper import typeset
+from tequio.paper.notice import read_notice
+
+_TEMPLATE, _STYLE = (Path(__file__).with_name(name) for name in ("act.typ", "alone.css"))
+
+
+def write_pdf(document: Mapping[str, Any], *, is_draft: bool = False) -> bytes:
+    """Return the PDF of a document. A draft says on each page that it is one, and leads to no page."""
+    address = "" if is_draft else document["address"]
+    with translation.override(document["language"]):
+        paper = {name: document[name] for name in ("title", "body", "dated", "footer", "blocks")} | {
+            "language": document["language"].split("-")[0],
+            "warning": translation.gettext("Draft. It is not the act, and is not to be signed.") if is_draft else "",
+            "paging": translation.gettext("Page {page} of {pages}"),
+            "address": address,
+            "qr": typeset.draw_qr(address, "svg").decode() if address else "",
+        }
+        return typeset.fill_template(_TEMPLATE, paper)
+
+
+def write_html(document: Mapping[str, Any]) -> bytes:
+    """Return a document as one file that any browser opens without a line."""
+    style = f"data:text/css;base64,{b64encode(_STYLE.read_bytes()).decode()}"
+    with translation.override(document["language"]):
+        told = {"document": document, "style": style, "notice": read_notice()}
+        return render_to_string("forum/acts/alone.html", told).encode()

@@ -1,0 +1,15 @@
+"""Reads of acts."""
+
+from tequio.forum.acts.queries.acts import (
+    complete_steps,
+    find_act,
+    find_unapproved,
+    findable_acts,
+    keep_originals,
+    list_agenda,
+    list_duties,
+    listed_acts,
+    resolve_urns,
+    show_originals,
+)
+from tequio.forum.acts.queries.approval import find_approval, find_newest_step

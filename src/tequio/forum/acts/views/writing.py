@@ -1,0 +1,152 @@
+"""Writing, freezing and correcting an act."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.db import transaction
+from django.http import HttpResponse
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+
+from tequio.files import actions as files
+from tequio.files.vocab import Licence
+from tequio.forum.acts import actions, forms, policies, queries
+from tequio.forum.acts.models import Act
+from tequio.forum.acts.papers import addenda, assembly, sheet
+from tequio.forum.acts.papers.phrases import find_day
+from tequio.forum.acts.views.asked import find_asked
+from tequio.forum.acts.vocab import ActKind
+from tequio.forum.floor.queries import read_floor
+from tequio.kit.canonical import encode_document
+from tequio.kit.clock import now
+from tequio.kit.policy import require
+from tequio.people.queries import Request
+from tequio.web.forms import posted, showing_refusals
+from tequio.web.page import page
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
+
+
+@login_required
+def write_act(request: Request, public_id: str) -> HttpResponse:
+    """Write in the free places of a draft."""
+    act = _find_draft(request, public_id)
+    items = queries.list_agenda(act.session) if act.kind == ActKind.ACT else []
+    form = forms.WordsForm(posted(request), act=act, items=items, is_approved=queries.find_approval(act).is_given)
+    if form.is_valid():
+        with form.showing_refusals():
+            actions.write_act(session=act.session, **form.arguments, actor=request.actor, at=now())
+            messages.success(request, _("The draft was saved."))
+            return redirect(act)
+        form.show_other_words(queries.find_act(act.session))
+    lede = _("The act writes itself from what happened. Add here only what it cannot know; all may stay empty.")
+    return page(request, "web/form.html", form=form, title=_("Write in the act"), lede=lede, back=_back_to(act))
+
+
+@login_required
+@require_POST
+def restore_act(request: Request, public_id: str) -> HttpResponse:
+    """Go back to the words that were approved."""
+    act = _find_draft(request, public_id)
+    with showing_refusals(request):
+        actions.restore_act(session=act.session, actor=request.actor, at=now())
+        messages.success(request, _("The act says again what the body approved."))
+    return redirect(act)
+
+
+@login_required
+def adjust_sheet(request: Request, public_id: str) -> HttpResponse:
+    """Choose who signs."""
+    act = _find_draft(request, public_id)
+    floor = read_floor(act.session)
+    signers = [one.key for one in sheet.choose_signers(act, floor)]
+    return answer_form(
+        request,
+        forms.SheetForm(posted(request), came=floor.attendees, signers=signers),
+        partial(actions.adjust_sheet, session=act.session),
+        title=_("Adjust the signature sheet"),
+        lede=_("As a rule, whoever took part by a seat signs. This changes nothing of the quorum list."),
+        back=_back_to(act),
+        done=_("The signature sheet was saved."),
+    )
+
+
+@login_required
+def freeze_act(request: Request, public_id: str) -> HttpResponse:
+    """Make an act final, after saying what follows from that."""
+    act = find_asked(request, public_id)
+    require(policies.can_freeze_act(request.actor, act))
+    form, warnings = forms.FreezeForm(posted(request)), []
+    if not form.is_bound:
+        draft = assembly.assemble_act(act)
+        form.initial["seen"], warnings = encode_document(draft.document)[1], _list_consequences(draft)
+    title = _("Publish the act for signing")
+    return answer_form(
+        request,
+        form,
+        partial(actions.freeze_act, session=act.session),
+        title=title,
+        button=title,
+        warnings=warnings,
+        back=_back_to(act),
+        done=_("The act is public, and ready to be signed."),
+    )
+
+
+@login_required
+def keep_paper_act(request: Request, public_id: str) -> HttpResponse:
+    """Publish an act that was signed on paper in the place of the draft."""
+    act = find_asked(request, public_id)
+    require(policies.can_freeze_act(request.actor, act))
+    form, session = forms.PaperForm(posted(request), request.FILES or None), act.session
+    if form.is_valid():
+        said = {"title": str(session), "credit": str(session.body)[:200], "dated_on": find_day(session)}
+        by = {"actor": request.actor, "at": now()}
+        with form.showing_refusals(), transaction.atomic():
+            file = files.keep_file(
+                **form.arguments, **said, licence=Licence.OFFICIAL_TEXT, tenant=act.jurisdiction.urn, **by
+            )
+            return redirect(actions.keep_paper_act(session=session, file=file, **by))
+    title, lede = _("Publish an act signed on paper"), _("It takes the place of the draft, and changes no more.")
+    return page(request, "web/form.html", form=form, title=title, button=title, lede=lede, back=_back_to(act))
+
+
+@login_required
+def add_addendum(request: Request, public_id: str) -> HttpResponse:
+    """Correct a frozen act; the addendum is shown before it is frozen too."""
+    act = find_asked(request, public_id)
+    require(policies.can_correct_act(request.actor, act))
+    number, preview = act.addenda.count() + 1, None
+    form = forms.AddendumForm(posted(request), initial={"number": number})
+    if form.is_valid():
+        with form.showing_refusals():
+            if "publish" in request.POST:
+                made = actions.add_addendum(act=act, **form.arguments, actor=request.actor, at=now())
+                messages.success(request, _("The addendum is public, and ready to be signed."))
+                return redirect(made)
+            preview = addenda.assemble_addendum(act, number, addenda.take_correction(act, form.correction), now())
+        form.renumber(number)
+    return page(request, "forum/acts/addendum.html", act=act, form=form, preview=preview)
+
+
+def _list_consequences(draft: assembly.Draft) -> list[Link]:
+    said = [_("The act and its session change no more. A mistake is then corrected by an addendum, beside it.")]
+    letters = (one for one in draft.annexes if one.letter and not one.letter.is_public)
+    said += [_("This letter becomes public with the act: %(title)s") % {"title": one.title} for one in letters]
+    private = (one for one in draft.annexes if one.file and one.file.is_private)
+    said += [_("This annex is listed, and stays private: %(title)s") % {"title": one.title} for one in private]
+    return [Link(one, "") for one in said]
+
+
+def _find_draft(request: Request, public_id: str) -> Act:
+    act = find_asked(request, public_id)
+    require(policies.can_write_act(request.actor, act))
+    return act
+
+
+def _back_to(act: Act) -> Link:
+    return Link(_("Draft of the act"), act.get_absolute_url())

@@ -1,0 +1,43 @@
+"""The words of acts (R076–R078)."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+from django.db import models
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from tequio.forum.sessions.vocab import SessionState
+
+
+class ActKind(models.TextChoices):
+    """What was frozen."""
+
+    ACT = "act", pgettext_lazy("act", "Act")
+    NOT_HELD = "not-held", pgettext_lazy("act", "Record that the session was not held")
+    PAPER = "paper", pgettext_lazy("act", "Act signed on paper")
+
+
+class Standing(StrEnum):
+    """How the approval of a draft stands, by the newest vote on it."""
+
+    UNVOTED = "unvoted"
+    REJECTED = "rejected"
+    CHANGED = "changed"  # approved, and it says something else now
+    APPROVED = "approved"
+
+
+WHY_NOT = {
+    Standing.UNVOTED: _("The body has not approved this act yet. Put it to a vote, in this session or in a later one."),
+    Standing.REJECTED: _("The body did not approve this act. Mend it, and put it to a vote again."),
+    Standing.CHANGED: _("The act changed after the body approved it, so it needs a new vote."),
+}
+ENDED = (SessionState.CLOSED, SessionState.NOT_HELD)
+HAS_ACT = (SessionState.OPEN, SessionState.SUSPENDED, *ENDED)
+# The free places; the narrative of an item stands under the item's public id.
+OPENING, CLOSING, LEGAL_BASIS = "opening", "closing", "legal_basis"
+LONGEST_PLACE = 20_000
+# Names the shape of a frozen document: what reads one goes on reading every earlier shape.
+SHAPE = 1
+MOST_PACKAGES = 60  # for one visitor in an hour: a package is made anew each time, with what is public then
