@@ -90,7 +90,7 @@ class CodeForm(_SigningForm):
 
 def _find_touched_key(request: Any) -> Authenticator | None:
     """Return the security key with which this session was confirmed just now; signing in with it does not count."""
-    for one in reversed(get_authentication_records(request)):
+    for one in reversed(get_authentication_records(request, request.user)):
         is_fresh = one["at"] > (now() - FRESH_FOR).timestamp()
         if is_fresh and one.get("reauthenticated") and one.get("type") == Authenticator.Type.WEBAUTHN:
             return Authenticator.objects.filter(pk=one["id"], user=request.user).first()

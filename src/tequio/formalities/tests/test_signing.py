@@ -107,7 +107,7 @@ def test_three_ways_of_signing_end_in_a_sheet_that_nobody_changes(world: Any) ->
         hashlib.sha256(stranger.get(instrument.address("instrument_signed")).content).hexdigest()
         == instrument.signed_id
     )
-    assert stranger.get(instrument.signatories.get(order=3).scan.get_absolute_url()).status_code == 200
+    assert stranger.head(instrument.signatories.get(order=3).scan.get_absolute_url()).status_code == 200
     with pytest.raises(Denied):
         actions.void_instrument(instrument=world.instrument, reason="Tarde.", **world.by)
 
@@ -184,8 +184,8 @@ def test_a_key_and_its_password_are_kept_nowhere(world: Any, caplog: Any, settin
         name = re.findall(r'name="sent_once" value="([^"]+)"', form)[0]
         sent = {"sent_once": name, "sha256": world.instrument.sha256, "password": worlds.PASSWORD, "knows": "on"}
         sent["certificate"] = SimpleUploadedFile("a.cer", worlds.make_certificate(whose))
-        answer = sender.post(url, sent | {"key": SimpleUploadedFile("a.key", key)}, headers=AS_BROWSER, follow=True)
-        seen.append(answer.content)
+        answer = sender.post(url, sent | {"key": SimpleUploadedFile("a.key", key)}, headers=AS_BROWSER)
+        seen.append(sender.get(answer["Location"]).content)
         seen += [repr(open_content(read_signed(name).name, one.sealed)).encode() for one in Sending.objects.all()]
 
     assert states(world)[1] == "pades"
@@ -301,7 +301,7 @@ def test_a_scan_with_personal_data_is_shown_only_to_whoever_keeps_it(world: Any)
     actions.add_scan(instrument=world.instrument, upload=upload, numbers=[3], **world.by)
 
     url = world.instrument.signatories.get(order=3).scan.get_absolute_url()
-    assert [enter(who).get(url).status_code for who in (None, world.coordination)] == [403, 200]
+    assert [enter(who).head(url).status_code for who in (None, world.coordination)] == [403, 200]
     assert "Say who may read the scan" in enter(world.coordination).get(world.instrument.get_absolute_url()).text
 
 
