@@ -17,6 +17,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from allauth.account.internal.flows.login import get_authentication_records, record_authentication
 from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.internal import auth as totp
 from asn1crypto.x509 import Certificate
@@ -39,6 +40,7 @@ from tequio.people.tests import worlds as people
 from tequio.record import queries as record
 from tequio.sendings.models import Sending
 from tequio.sendings.sealing import open_content, read_signed
+from tests.waiting import HANG
 
 AT = datetime(2024, 6, 24, 18, tzinfo=UTC)
 AS_BROWSER = {"Sec-Fetch-Mode": "navigate", "Origin": "http://testserver"}
@@ -80,18 +82,13 @@ def send_code(client: Client, instrument: Instrument, code: str = "", **more: An
     return client.post(instrument.address("sign", 1), {"sha256": instrument.sha256, "one_time_password": code} | more)
 
 
-def sign_by_key(line: Signatory, officer: Any, whose: str = "PERSONA UNO") -> None:
-    key = signer.Credential(worlds.make_certificate(whose), worlds.make_key(whose))
-    actions.sign_with_key(signatory=line, sha256=line.instrument.sha256, credential=key, actor=officer, at=AT)
-
-
 def compare(instrument: Instrument, data: bytes) -> str:
     return enter().post(instrument.address("instrument_check"), {"upload": SimpleUploadedFile("a.pdf", data)}).text
 
 
 def test_three_ways_of_signing_end_in_a_sheet_that_nobody_changes(world: Any) -> None:
     assert send_code(enter(world.coordination), world.instrument).status_code == 302
-    sign_by_key(world.lines[1], world.liaison)
+    worlds.sign_by_key(world.lines[1], world.liaison, AT)
     assert fresh(world).completed_at is None
     sent = {"upload": SimpleUploadedFile("f.pdf", worlds.make_pdf("Firmas")), "numbers": 3, "signed_on": "2024-06-24"}
     assert enter(world.coordination).post(world.instrument.address("instrument_scan"), sent).status_code == 302
@@ -122,7 +119,7 @@ def test_only_the_office_of_a_line_signs_it_after_its_own_fresh_second_step(worl
     with pytest.raises(Denied):
         worlds.sign(world.lines[1], world.coordination, AT)
     with pytest.raises(Denied):
-        sign_by_key(world.lines[2], world.coordination)
+        worlds.sign_by_key(world.lines[2], world.coordination, AT)
     stale = worlds.pass_second_step(world.coordination, AT - timedelta(minutes=3))
     for factor in (stale, worlds.pass_second_step(world.liaison, AT)):
         with pytest.raises(Refused):
@@ -146,7 +143,7 @@ def test_wrong_codes_are_counted(world: Any) -> None:
     for _try in range(5):
         assert "Incorrect code" in send_code(client, world.instrument, "000000").text
 
-    assert "Too many" in send_code(client, world.instrument).text
+    assert "too many tries" in send_code(client, world.instrument).text
     assert states(world)[0] == "waiting"
 
 
@@ -154,8 +151,10 @@ def test_a_security_key_signs_if_it_was_just_asked_again(world: Any) -> None:
     key = Authenticator.objects.create(user=world.coordination.user, type="webauthn", data={}, last_used_at=AT)
     client, answers = enter(world.coordination), []
     for ago, is_again in ((10, False), (600, True), (10, True)):
-        session, told = client.session, {"method": "mfa", "type": "webauthn", "id": key.pk, "reauthenticated": is_again}
-        session["account_authentication_methods"] = [told | {"at": AT.timestamp() - ago}]
+        session, told = client.session, {"type": "webauthn", "id": key.pk, "reauthenticated": is_again}
+        request = SimpleNamespace(session=session)
+        record_authentication(request, key.user, "mfa", **told)
+        get_authentication_records(request, key.user)[-1]["at"] = AT.timestamp() - ago
         session.save()
         answers.append(client.post(world.instrument.address("sign", 1), {"sha256": world.instrument.sha256}))
 
@@ -215,13 +214,15 @@ def test_nobody_publishes_a_certificate_unawares(world: Any) -> None:
 
 @pytest.mark.django_db(transaction=True)
 def test_those_who_sign_at_once_all_stand_in_the_pdf(world: Any) -> None:
-    start = Barrier(3)
+    """SQLite in memory has one connection: there they take turns, each with the sheet as it was before any signed."""
+    together = 1 if connection.vendor == "sqlite" else 3
+    start = Barrier(together)
     worlds.make_certificate("PERSONA UNO"), worlds.make_certificate("OTRA")
 
     def sign(line: Signatory, officer: Any, whose: str) -> bool:
-        start.wait()
+        start.wait(HANG)
         try:
-            sign_by_key(line, officer, whose)
+            worlds.sign_by_key(line, officer, AT, whose)
         except Denied:
             return False
         finally:
@@ -229,7 +230,7 @@ def test_those_who_sign_at_once_all_stand_in_the_pdf(world: Any) -> None:
         return True
 
     lines, officers = [*world.lines[:2], world.lines[1]], [world.coordination, world.liaison, world.liaison]
-    with ThreadPoolExecutor(3) as pool:
+    with ThreadPoolExecutor(together) as pool:
         assert sorted(pool.map(sign, lines, officers, ["PERSONA UNO", "OTRA", "OTRA"])) == [False, True, True]
 
     trusting = ValidationContext(trust_roots=[Certificate.load(worlds.make_authority())])
@@ -245,7 +246,7 @@ def test_a_pdf_signed_elsewhere_must_follow_the_last_signature(world: Any) -> No
         url = world.instrument.address("sign_elsewhere", 3)
         return enter(world.coordination).post(url, {"upload": upload, "knows": "on"})
 
-    sign_by_key(world.lines[1], world.liaison)
+    worlds.sign_by_key(world.lines[1], world.liaison, AT)
     earlier = queries.read_pdf(fresh(world).signed)
     assert "Somebody else signed" in bring(worlds.make_pdf()).text
     assert bring(earlier).status_code == 302
@@ -306,7 +307,7 @@ def test_a_scan_with_personal_data_is_shown_only_to_whoever_keeps_it(world: Any)
 
 
 def test_a_void_document_says_why_and_its_files_are_gone(world: Any) -> None:
-    sign_by_key(world.lines[1], world.liaison)
+    worlds.sign_by_key(world.lines[1], world.liaison, AT)
     worlds.scan(world.instrument, world.coordination, AT, [3])
     url = world.instrument.address("instrument_void")
     assert enter(world.liaison).post(url, {"reason": "Falta un acuerdo."}).status_code == 403

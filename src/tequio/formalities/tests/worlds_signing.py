@@ -25,7 +25,7 @@ from cryptography.x509.name import _ASN1Type
 from cryptography.x509.oid import NameOID
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from tequio.formalities.signing import actions
+from tequio.formalities.signing import actions, signer
 from tequio.formalities.signing.models import Instrument, Signatory
 from tequio.paper import typeset
 from tequio.paper.writing import Heading, Paper, Paragraph
@@ -60,6 +60,11 @@ def pass_second_step(officer: Officer, at: datetime) -> Authenticator:
 def sign(line: Signatory, officer: Officer, at: datetime) -> Signatory:
     factor, shown = pass_second_step(officer, at), line.instrument.sha256
     return actions.sign_in_platform(signatory=line, sha256=shown, factor=factor, actor=officer, at=at)
+
+
+def sign_by_key(line: Signatory, officer: Officer, at: datetime, whose: str = "PERSONA UNO") -> Signatory:
+    key, shown = signer.Credential(make_certificate(whose), make_key(whose)), line.instrument.sha256
+    return actions.sign_with_key(signatory=line, sha256=shown, credential=key, actor=officer, at=at)
 
 
 def scan(instrument: Instrument, actor: Any, at: datetime, numbers: Any = None) -> Instrument:

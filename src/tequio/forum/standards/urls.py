@@ -2,6 +2,11 @@
 
 from __future__ import annotations
 
-from django.urls import URLPattern
+from django.urls import URLPattern, path
 
-urlpatterns: list[URLPattern] = []
+from tequio.forum.standards import views
+
+urlpatterns: list[URLPattern] = [
+    path("<slug:jurisdiction>/requisitos-minimos/", views.show_standards, name="standards"),
+    path("<slug:jurisdiction>/requisitos-minimos.json", views.download_standards, name="standards_json"),
+]

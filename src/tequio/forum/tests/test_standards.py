@@ -1,0 +1,161 @@
+"""The lights of the minimum requirements follow from what was held and published, and from nothing else."""
+
+from __future__ import annotations
+
+from datetime import UTC, date, datetime, timedelta
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from django.test import Client
+from hypothesis import given
+from hypothesis import strategies as st
+
+from tequio.forum.floor import actions as floor
+from tequio.forum.models import Body
+from tequio.forum.standards import queries, slots, vocab
+from tequio.forum.standards.verdict import add_months, judge_pace
+from tequio.forum.tests import worlds, worlds_floor
+from tequio.forum.tests.worlds_governance import enact_rules, propose_rules
+from tequio.gatherings.tests import worlds as gatherings
+from tequio.kit import clock
+from tequio.kit.requirement import Light, Requirement, Standing, standings
+from tests.chance import tries
+
+AT = datetime(2024, 1, 10, 18, tzinfo=UTC)
+TODAY = date(2024, 3, 1)
+PAGE = "/nl/requisitos-minimos/"
+
+
+@pytest.fixture
+def world(db: None) -> SimpleNamespace:
+    world = worlds.nuevo_leon(AT)
+    world.board = worlds.secretariat(world, AT, seats=5)  # the fourth seat is of civil society
+    return world
+
+
+def hold(board: Any, at: datetime, *, present: int = 4, **values: Any) -> Any:
+    session = worlds_floor.opened(board, at, present=present, **values)
+    floor.close_session(**worlds_floor.noting(board, session, at))
+    return session
+
+
+def meet(world: Any, on: date, *, marked: bool = True, **told: Any) -> Any:
+    gathering = gatherings.session(world, AT, on=on, precision="day", on_implementation=marked)
+    return gatherings.report(gathering, world, AT, **told)
+
+
+def read(world: Any, today: date = TODAY) -> dict[str, Standing]:
+    return {one.requirement.key: one for one in queries.read_standings(world.jurisdiction, today)}
+
+
+def test_a_space_is_met_for_six_months_to_the_day_of_its_own_clock(world: Any) -> None:
+    assert {one.light for one in read(world).values()} == {Light.UNMET}
+    session = hold(world.board, datetime(2024, 2, 1, 2, tzinfo=UTC))  # still 31 January in Monterrey
+
+    space = read(world)["space"]
+    assert (space.due, [one.url for one in space.evidence]) == (date(2024, 7, 31), [session.get_absolute_url()])
+    days = [date(2024, 6, 15), date(2024, 6, 16), date(2024, 7, 31), date(2024, 8, 1)]
+    assert [read(world, day)["space"].light for day in days] == ["met", "soon", "soon", "unmet"]
+
+
+def test_only_a_held_session_with_both_sides_counts(world: Any) -> None:
+    hold(world.board, AT, present=3)
+    worlds.called(world.board, AT)
+    session = worlds_floor.opened(world.board, AT, present=3)
+    noting = worlds_floor.noting(world.board, session, AT)
+    wrong = floor.note_arrival(holder=world.board.titulars[3], **noting)
+    floor.strike_step(step=wrong, text="No vino.", **noting)
+    floor.close_session(**noting)
+    assert queries.read_meetings(world.jurisdiction, TODAY) == []
+
+    hold(world.board, AT)
+    for change in ({"kind": "jury"}, {"kind": "secretariat", "dissolved_on": TODAY}):
+        Body.objects.update(**change)
+        assert (read(world)["space"].light, len(read(world)["implementation"].evidence)) == ("unmet", 1)
+    Body.objects.update(is_public=False)
+    assert queries.read_meetings(world.jurisdiction, TODAY) == []
+
+
+def test_the_rules_are_those_in_force_of_the_space_that_meets(world: Any) -> None:
+    other = worlds.secretariat(world, AT, seats=5)
+    rules = enact_rules(other, AT)
+    propose_rules(world.board, AT)
+    hold(world.board, AT + timedelta(days=1))
+    assert (read(world)["space"].light, read(world)["rules"].light) == ("met", "unmet")
+
+    hold(other, AT)
+    assert [one.url for one in read(world)["rules"].evidence] == [rules.get_absolute_url()]
+    assert (read(world)["rules"].light, read(world)["space"].due) == ("met", date(2024, 7, 10))
+
+
+def test_two_days_a_year_with_civil_society_prove_that_progress_is_discussed(world: Any) -> None:
+    hold(world.board, AT)
+    hold(world.board, AT + timedelta(days=1), on_implementation=False)
+    meet(world, AT.date())
+    meet(world, date(2023, 12, 1), marked=False)
+    meet(world, date(2023, 12, 2), attendance=[{"sector": "government", "women": 5}])
+    assert (read(world)["implementation"].light, read(world)["implementation"].due) == ("unmet", None)
+
+    gathering = meet(world, date(2023, 11, 20))
+    found = read(world)["implementation"]
+    assert (found.light, found.due, len(found.evidence)) == ("met", date(2024, 11, 20), 3)
+    assert found.evidence[-1].url == gathering.get_absolute_url()
+
+
+def test_the_page_and_its_json_say_the_same_and_own_up_to_a_lapse(world: Any, client: Client) -> None:
+    hold(world.board, AT - timedelta(days=300))
+    session = hold(world.board, AT)
+    with clock.frozen(AT + timedelta(days=20)):
+        shown, told = client.get(PAGE).text, client.get("/nl/requisitos-minimos.json").json()["requirements"]
+
+    assert [(one["code"], one["light"], one["due_on"], one["is_confirmed"]) for one in told] == [
+        ("1.1", "met", "2024-07-10", True),
+        ("1.1", "unmet", None, True),
+        ("5.1", "met", "2024-03-16", False),
+    ]
+    assert "16 de septiembre de 2023" in told[0]["notes"][0]
+    for words in ("2 de 3", "10 de julio de 2024", session.get_absolute_url(), told[0]["notes"][0]):
+        assert words in shown
+
+
+def test_the_coordination_is_told_before_one_lapses(world: Any, django_assert_num_queries: Any) -> None:
+    hold(world.board, AT)
+    later = AT + timedelta(days=150)
+
+    assert slots.list_duties(world.coordination, AT) == slots.list_duties(world.liaison, later) == []
+    with django_assert_num_queries(1):
+        (duty,) = slots.list_duties(world.coordination, later)
+    assert (duty.due, duty.url) == (date(2024, 7, 10), f"{PAGE}#space")
+
+
+def test_another_room_adds_a_requirement_by_the_slot(world: Any, client: Client, monkeypatch: Any) -> None:
+    asked = Requirement("site", "2.1", "¿Hay un sitio?", "Un sitio.", "Este.", "Fuente", vocab.SPACE.source_url, True)
+    monkeypatch.setattr(standings, "_fillers", list(standings._fillers))
+    standings.add(lambda _place, _day: [Standing(asked, Light.MET, "Lo hay.")])
+
+    assert [one.requirement.code for one in queries.list_standings(world.jurisdiction, TODAY)][1:] == [
+        "1.1",
+        "2.1",
+        "5.1",
+    ]
+    assert "¿Hay un sitio?" in client.get(PAGE).text
+
+
+def test_months_end_where_the_calendar_does() -> None:
+    assert add_months(date(2023, 8, 31), 6) == date(2024, 2, 29)
+    assert add_months(date(2024, 2, 29), 12) == date(2025, 2, 28)
+
+
+@tries(100)
+@given(st.lists(st.dates(date(2022, 1, 1), date(2024, 6, 1)), max_size=8), st.sampled_from([(1, 6), (2, 12)]))
+def test_a_light_is_on_until_its_due_day_and_no_longer(days: list[date], rule: tuple[int, int]) -> None:
+    times, months = rule
+    held = {day for day in days if day <= TODAY}
+
+    def is_enough(on: date) -> bool:
+        return sum(on <= add_months(day, months) for day in held) >= times
+
+    pace = judge_pace(days, times=times, months=months, today=TODAY, warning=45)
+    assert (pace.light != Light.UNMET) == is_enough(TODAY) == (pace.count >= times)
+    assert pace.due is None or (is_enough(pace.due) and not is_enough(pace.due + timedelta(days=1)))
