@@ -30,7 +30,7 @@ class LineState(models.TextChoices):
     WAITING = "waiting", _("Has not signed yet")
     PLATFORM = "platform", _("Signed here, with a second step")
     PADES = "pades", _("Signed with a certificate")
-    SCAN = "scan", _("Signed on paper")
+    SCAN = "scan", _("Signed by hand, on paper")
     DECLINED = "declined", _("Declined to sign")
     UNSIGNED = "unsigned", _("Did not sign")
 
