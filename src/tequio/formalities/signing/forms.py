@@ -78,7 +78,7 @@ class CodeForm(_SigningForm):
         tried = ReauthenticateForm({"code": self.cleaned_data["one_time_password"]}, user=self.request.user)
         if not tried.is_valid():
             raise forms.ValidationError(list(tried.errors["code"]))
-        tried.save()
+        tried.authenticator.record_usage()
         self.factor = tried.authenticator
         return ""
 

@@ -101,3 +101,8 @@ class Signatory(models.Model):
     @property
     def is_signed(self) -> bool:
         return self.state in SIGNED
+
+    @property
+    def shape(self) -> str:
+        """The status whose glyph and dye it borrows."""
+        return "finished" if self.is_signed else "not-started" if self.state == LineState.WAITING else "incomplete"

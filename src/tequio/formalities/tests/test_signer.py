@@ -23,11 +23,11 @@ from hypothesis import strategies as st
 from pyhanko.pdf_utils import generic
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.reader import PdfFileReader
-from pyhanko.sign import fields, signers, validation
-from pyhanko_certvalidator import ValidationContext
+from pyhanko.sign import fields, signers
 from pyhanko_certvalidator.registry import SimpleCertificateStore
 
 from tequio.formalities.signing import signer
+from tequio.formalities.signing.signer.pades import run_apart
 from tequio.formalities.tests.worlds_signing import (
     PASSWORD,
     lock_key,
@@ -35,6 +35,7 @@ from tequio.formalities.tests.worlds_signing import (
     make_certificate,
     make_key,
     make_pdf,
+    verify_all,
 )
 from tequio.kit.policy import Refused
 from tests.chance import dice, tries
@@ -68,7 +69,6 @@ def refusal(work: Callable[[], Any]) -> str:
 
 def sign_elsewhere(pdf: bytes, change: Callable[[Any], Any] | None = None, box: Any = None, **told: Any) -> bytes:
     """Sign as another program does: with pyHanko's own defaults, and a drawing if there is a box."""
-    signer.open_credential(make_certificate(), lock_key(), PASSWORD, at=AT)  # from here on, its names can be read
     key = keys.PrivateKeyInfo.load(
         make_key(ONE).private_bytes(codes.Encoding.DER, codes.PrivateFormat.PKCS8, codes.NoEncryption())
     )
@@ -77,7 +77,7 @@ def sign_elsewhere(pdf: bytes, change: Callable[[Any], Any] | None = None, box: 
     if change:
         change(writer)
     spec, said = fields.SigFieldSpec("Firma2", box=box), signers.PdfSignatureMetadata("Firma2", **told)
-    return signers.sign_pdf(writer, said, who, new_field_spec=spec).getvalue()
+    return run_apart(lambda: signers.sign_pdf(writer, said, who, new_field_spec=spec).getvalue())
 
 
 @pytest.mark.parametrize(
@@ -140,9 +140,8 @@ def test_signatures_one_after_another_all_verify_and_keep_the_pdf_accessible(set
     first = signer.add_signature(make_pdf(), credential(), number=1, title="Presidencia")
     second = signer.add_signature(first, credential(OTHER), number=2, title="Secretaría")
 
-    trusting = ValidationContext(trust_roots=[x509.Certificate.load(make_authority())])
+    assert verify_all(second) == [True, True]
     found = PdfFileReader(BytesIO(second)).embedded_signatures
-    assert [validation.validate_pdf_signature(one, trusting).bottom_line for one in found] == [True, True]
     assert {one.sig_object["/SubFilter"] for one in found} == {"/ETSI.CAdES.detached"}
     assert second.startswith(first)
     assert first.startswith(make_pdf())
@@ -167,8 +166,8 @@ def test_a_changed_byte_is_detected() -> None:
         with pytest.raises(Refused):
             signer.check_signature(frozen, changed, at=AT)
 
-    (found,) = PdfFileReader(BytesIO(signed.replace(b"(Presidencia)", b"(Presidencio)"))).embedded_signatures
-    assert not validation.validate_pdf_signature(found, ValidationContext(trust_roots=[])).intact
+    assert verify_all(signed) == [True]
+    assert verify_all(signed.replace(b"(Presidencia)", b"(Presidencio)")) == [False]
 
 
 @pytest.mark.parametrize("box", [None, (100, 150, 300, 200)])
@@ -178,9 +177,7 @@ def test_a_pdf_signed_elsewhere_is_taken_and_can_be_signed_on(box: Any) -> None:
 
     assert signer.check_signature(make_pdf(), theirs, at=AT).holder == ONE
     assert signer.check_signature(theirs, ours, at=AT).holder == OTHER
-    trusting = ValidationContext(trust_roots=[x509.Certificate.load(make_authority())])
-    found = PdfFileReader(BytesIO(ours)).embedded_signatures
-    assert [validation.validate_pdf_signature(one, trusting).bottom_line for one in found] == [True, True]
+    assert verify_all(ours) == [True, True]
 
 
 def redraw(writer: Any) -> None:

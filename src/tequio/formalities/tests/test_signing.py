@@ -10,7 +10,6 @@ import re
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, date, datetime, timedelta
-from io import BytesIO
 from pathlib import Path
 from threading import Barrier
 from types import SimpleNamespace
@@ -20,15 +19,11 @@ import pytest
 from allauth.account.internal.flows.login import get_authentication_records, record_authentication
 from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.internal import auth as totp
-from asn1crypto.x509 import Certificate
 from django.apps import apps
 from django.core import mail
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test import Client
-from pyhanko.pdf_utils.reader import PdfFileReader
-from pyhanko.sign.validation import validate_pdf_signature
-from pyhanko_certvalidator import ValidationContext
 
 from tequio.formalities.signing import actions, queries, signer, slots
 from tequio.formalities.signing.models import Instrument, Signatory
@@ -233,9 +228,7 @@ def test_those_who_sign_at_once_all_stand_in_the_pdf(world: Any) -> None:
     with ThreadPoolExecutor(together) as pool:
         assert sorted(pool.map(sign, lines, officers, ["PERSONA UNO", "OTRA", "OTRA"])) == [False, True, True]
 
-    trusting = ValidationContext(trust_roots=[Certificate.load(worlds.make_authority())])
-    found = PdfFileReader(BytesIO(queries.read_pdf(fresh(world).signed))).embedded_signatures
-    assert [validate_pdf_signature(one, trusting).bottom_line for one in found] == [True, True]
+    assert worlds.verify_all(queries.read_pdf(fresh(world).signed)) == [True, True]
 
 
 def test_a_pdf_signed_elsewhere_must_follow_the_last_signature(world: Any) -> None:

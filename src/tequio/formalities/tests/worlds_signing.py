@@ -10,6 +10,7 @@ from __future__ import annotations
 import hashlib
 from datetime import UTC, datetime
 from functools import cache
+from io import BytesIO
 from types import SimpleNamespace
 from typing import Any
 
@@ -119,6 +120,20 @@ def make_certificate(
     der = der.replace(plain.encode(), whose.encode("latin-1"))
     seal = make_key("authority").sign(Certificate.load(der)["tbs_certificate"].dump(), PKCS1v15(), hashes.SHA256())
     return der[: -len(seal)] + seal
+
+
+def verify_all(pdf: bytes) -> list[bool]:
+    """Ask pyHanko's own validator, which trusts the authority of these tests, about each signature."""
+    from asn1crypto.x509 import Certificate
+    from pyhanko.pdf_utils.reader import PdfFileReader
+    from pyhanko.sign.validation import validate_pdf_signature
+    from pyhanko_certvalidator import ValidationContext
+
+    from tequio.formalities.signing.signer.pades import run_apart
+
+    trusting = ValidationContext(trust_roots=[Certificate.load(make_authority())])
+    found = PdfFileReader(BytesIO(pdf)).embedded_signatures
+    return run_apart(lambda: [validate_pdf_signature(one, trusting).bottom_line for one in found])
 
 
 def lock_key(whose: str = "PERSONA UNO", password: bytes = PASSWORD.encode(), *, says_rounds: int = 2048) -> bytes:

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import logging
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from io import BytesIO
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from asn1crypto import keys as asn1_keys
 from asn1crypto import x509
@@ -31,6 +33,7 @@ from tequio.kit.policy import Refused
 for _name in ("pyhanko", "pyhanko_certvalidator"):
     logging.getLogger(_name).setLevel(logging.CRITICAL + 1)
 
+T = TypeVar("T")
 _HASHES = frozenset({"sha256", "sha384", "sha512"})
 _FOR_SIGNING = KeyUsageConstraints(key_usage={"digital_signature", "non_repudiation"})
 
@@ -55,7 +58,9 @@ def sign_pdf(pdf: bytes, credential: Credential, *, number: int, title: str) -> 
     told = signers.PdfSignatureMetadata(
         field_name=name, md_algorithm="sha256", subfilter=fields.SigSeedSubFilter.PADES, reason=title
     )
-    return bytes(signers.sign_pdf(writer, told, signer, new_field_spec=box).getvalue())  # type: ignore[attr-defined]
+    signed = BytesIO()
+    run_apart(lambda: signers.sign_pdf(writer, told, signer, new_field_spec=box, output=signed))
+    return signed.getvalue()
 
 
 def verify_field(pdf: bytes, name: str, *, at: datetime) -> Checked:
@@ -65,7 +70,9 @@ def verify_field(pdf: bytes, name: str, *, at: datetime) -> Checked:
         (found,) = (one for one in PdfFileReader(BytesIO(pdf)).embedded_regular_signatures if one.field_name == name)
         certificate = found.signer_cert
         keys.check_certificate(certificate, "upload", at=at)
-        status = validation.validate_pdf_signature(found, context, skip_diff=True, key_usage_settings=_FOR_SIGNING)
+        status = run_apart(
+            lambda: validation.validate_pdf_signature(found, context, skip_diff=True, key_usage_settings=_FOR_SIGNING)
+        )
     except Refused:
         raise
     except Exception as error:  # a stranger's bytes, in three parsers
@@ -78,6 +85,12 @@ def verify_field(pdf: bytes, name: str, *, at: datetime) -> Checked:
         raise Refused("upload", _("The signature uses a hash that is no longer safe. Sign it again, with SHA-256."))
     holder, issuer = (keys.name_party(one)[:LONGEST_LINE] for one in (certificate.subject, certificate.issuer))
     return Checked(holder, issuer, _write_serial(certificate.serial_number), certificate.sha256.hex(), status.trusted)
+
+
+def run_apart(work: Callable[[], T]) -> T:
+    """Call pyHanko in a thread of its own: it starts an event loop, and the caller's thread may have one."""
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(work).result()
 
 
 def read_trusted() -> list[x509.Certificate]:
