@@ -380,7 +380,7 @@ class Migration(migrations.Migration):
                             ("waiting", "Has not signed yet"),
                             ("platform", "Signed here, with a second step"),
                             ("pades", "Signed with a certificate"),
-                            ("scan", "Signed on paper"),
+                            ("scan", "Signed by hand, on paper"),
                             ("declined", "Declined to sign"),
                             ("unsigned", "Did not sign"),
                         ],

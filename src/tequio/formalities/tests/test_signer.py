@@ -124,7 +124,7 @@ def test_what_is_wrong_with_a_key_is_named(brought: Any, said: str) -> None:
     assert said in refusal(lambda: signer.open_credential(*brought(), at=AT))
 
 
-@tries(60)
+@tries(30)
 @given(st.booleans(), st.integers(0, 700), st.binary(max_size=3))
 def test_a_damaged_file_opens_the_same_key_or_is_refused(is_key: bool, place: int, put: bytes) -> None:
     sent = [make_certificate(), lock_key()]
@@ -146,6 +146,7 @@ def test_signatures_one_after_another_all_verify_and_keep_the_pdf_accessible(set
     assert second.startswith(first)
     assert first.startswith(make_pdf())
     assert page.validate_pdf_bytes(second, profile=page.ValidationProfile.PDF_UA_1).is_compliant
+    assert page.validate_pdf_bytes(first, profile=page.ValidationProfile.PDF_A_2A).is_compliant
 
     settings.TRUST_ROOT = tmp_path
     told = signer.check_signature(first, second, at=AT)

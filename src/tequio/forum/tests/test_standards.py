@@ -114,8 +114,8 @@ def test_the_page_and_its_json_say_the_same_and_own_up_to_a_lapse(world: Any, cl
         ("1.1", "unmet", None, True),
         ("5.1", "met", "2024-03-16", False),
     ]
-    assert "16 de septiembre de 2023" in told[0]["notes"][0]
-    for words in ("2 de 3", "10 de julio de 2024", session.get_absolute_url(), told[0]["notes"][0]):
+    assert "16/09/2023" in told[0]["notes"][0]
+    for words in ("2 de 3", "10/07/2024", session.get_absolute_url(), told[0]["notes"][0]):
         assert words in shown
 
 

@@ -38,6 +38,13 @@ _HASHES = frozenset({"sha256", "sha384", "sha512"})
 _FOR_SIGNING = KeyUsageConstraints(key_usage={"digital_signature", "non_repudiation"})
 
 
+class _Writer(IncrementalPdfFileWriter):
+    """Appends to a PDF and leaves its metadata alone: written anew, they no longer pass as PDF/A."""
+
+    def _update_meta(self) -> None:
+        """Write nothing."""
+
+
 @sensitive_variables()
 def sign_pdf(pdf: bytes, credential: Credential, *, number: int, title: str) -> bytes:
     """Append a signature that draws nothing. Its box lies beside the page, where PDF/UA asks for no tag."""
@@ -47,7 +54,7 @@ def sign_pdf(pdf: bytes, credential: Credential, *, number: int, title: str) -> 
         signing_key=asn1_keys.PrivateKeyInfo.load(opened),
         cert_registry=SimpleCertificateStore.from_certs(map(x509.Certificate.load, credential.chain)),
     )
-    writer = IncrementalPdfFileWriter(BytesIO(pdf))
+    writer = _Writer(BytesIO(pdf))
     taken, name = {one[0] for one in fields.enumerate_sig_fields(writer)}, f"Firma{number}"
     if not taken:
         _order_tabs(writer)
