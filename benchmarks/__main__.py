@@ -13,6 +13,7 @@
    a matrix of 2,000 and of 20,000 points, its files and its workbook that comes back (matrix.py).
 4. A flood on an open survey, and honest people meanwhile (flood.py).
 5. The results and files of a survey with 10,000 and with 100,000 responses (answers.py).
+6. A session that 200 people follow, and its secretary meanwhile (following.py).
 
 Ends with 1 if a bound is broken.
 """
@@ -38,6 +39,7 @@ from benchmarks import (
     datasets,
     desk,
     flood,
+    following,
     harvesting,
     importing,
     layers,
@@ -68,6 +70,7 @@ OTHERS = {
     "tiles": tiles,
     "matrix": matrix,
     "flood": flood,
+    "following": following,
     "answers": answers,
 }
 SLOWER = 1.5

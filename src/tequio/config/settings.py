@@ -79,6 +79,7 @@ MIDDLEWARE = [
     "tequio.web.middleware.GZipPagesMiddleware",
     "tequio.catalogue.usage.middleware.UsageMiddleware",
     "tequio.catalogue.explorer.middleware.AnswersMiddleware",
+    "tequio.forum.console.middleware.FollowersMiddleware",
     "csp.middleware.CSPMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.locale.LocaleMiddleware",

@@ -1,7 +1,17 @@
-"""Addresses of the session as it runs."""
+"""Addresses of the secretary's page, and of the page that follows a session."""
 
 from __future__ import annotations
 
-from django.urls import URLPattern
+from django.urls import URLPattern, re_path
 
-urlpatterns: list[URLPattern] = []
+from tequio.forum.console import views
+from tequio.kit.ids import PUBLIC_ID
+
+_SESSION = rf"^(?P<jurisdiction>[-\w]+)/sesiones/(?P<public_id>{PUBLIC_ID})"
+
+urlpatterns: list[URLPattern] = [
+    re_path(rf"{_SESSION}/conducir/$", views.run_session, name="console"),
+    re_path(rf"{_SESSION}/conducir/acuerdos/(?P<agreement>{PUBLIC_ID})/$", views.reword_agreement, name="reword"),
+    re_path(rf"{_SESSION}/en-vivo/$", views.follow_session, name="live"),
+    re_path(rf"{_SESSION}/en-vivo\.json$", views.tell_followers, name="pulse"),
+]

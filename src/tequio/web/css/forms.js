@@ -273,7 +273,7 @@ function settleSent() {
 // ---- Without a line -------------------------------------------------------------------------------------------------
 
 // Keep a page as it came, with what it is drawn with, for the worker to show while the site can't be reached.
-async function keepPage(copy) {
+export async function keepPage(copy) {
   if (!(await navigator.serviceWorker.register("/trabajador.js"))) return;
   copy.dataset.kept = Date.now();
   copy.querySelector(".messages")?.remove();

@@ -1,0 +1,1 @@
+"""What the pages of a session are told, and what becomes of each note."""

@@ -1,0 +1,103 @@
+"""The secretary's page, and the page that follows."""
+
+from __future__ import annotations
+
+import json
+from functools import partial
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.db import transaction
+from django.http import Http404, HttpResponse, JsonResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from tequio.forum.console import forms, queries
+from tequio.forum.console.answering import noting, pulse, showing
+from tequio.forum.console.queries import offering
+from tequio.forum.floor import actions
+from tequio.forum.floor.policies import can_run_session
+from tequio.forum.floor.queries import standing_agreements
+from tequio.forum.sessions.queries import find_session
+from tequio.kit.clock import now
+from tequio.kit.ids import public_id as make_key
+from tequio.kit.policy import require
+from tequio.web.forms import find_errors, posted
+from tequio.web.page import page
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
+
+# The forms that are folded under each column.
+_TOOLS = {
+    "roll": ("guest", "accredit", "recuse"),
+    "middle": ("vote", "agree", "speak", "fail"),
+    "agenda": ("matter", "suspend", "strike", "close"),
+}
+
+
+@login_required
+def run_session(request: Any, public_id: str) -> HttpResponse:
+    """Show the secretary's page, and take each note of it: from a form, or from its script."""
+    session = find_session(request, public_id)
+    require(can_run_session(request.actor, session))
+    board = queries.read_board(session)
+    if request.method != "POST":
+        return _show_console(request, board)
+    form = noting.read_note(board, request.POST)
+    with form.showing_refusals(), transaction.atomic():
+        noting.take_note(form, actor=request.actor, at=now())
+    if request.headers.get("Accept") == "application/json":
+        refusal = " ".join(str(one.text) for one in find_errors(form))
+        return JsonResponse({"refusal": refusal}, status=422 if refusal else 200)
+    if form.errors:
+        return _show_console(request, board, form)
+    messages.success(request, _("It is noted."))
+    return redirect(session.address("console"))
+
+
+def _show_console(request: Any, board: queries.Board, form: forms.NoteForm | None = None) -> HttpResponse:
+    def offer(do: str) -> forms.NoteForm:
+        return form if form is not None and form.do == do else noting.NOTES[do].form(board, do)
+
+    tools = {column: [offer(do) for do in names if do != "matter" or board.general] for column, names in _TOOLS.items()}
+    told = json.dumps(offering.describe_for_script(board), ensure_ascii=False)
+    spare = queries.Person("spare", "", "{who}", {})
+    said = {"tools": tools, "count": offer("count"), "told": told, "spare": spare, "new_key": make_key, "now": now()}
+    return page(request, "forum/console/console.html", form=form, **showing.describe_page(board), **said)
+
+
+@login_required
+def reword_agreement(request: Any, public_id: str, agreement: str) -> HttpResponse:
+    """Correct the words of an agreement, until the act is frozen."""
+    session = find_session(request, public_id)
+    require(can_run_session(request.actor, session))
+    found = get_object_or_404(standing_agreements(), session=session, public_id=agreement)
+    form = forms.CorrectionForm(queries.read_board(session), "correct", posted(request))
+    form.begin_with(found)
+    return answer_form(
+        request,
+        form,
+        partial(actions.correct_agreement, agreement=found, session=session),
+        title=_("Correct agreement %(ordinal)s") % {"ordinal": found.ordinal},
+        lede=_("Its number and its vote stay. That it was corrected is public."),
+        back=Link(_("Run the session"), session.address("console")),
+        done=_("It is noted."),
+    )
+
+
+@require_safe
+def follow_session(request: Any, public_id: str) -> HttpResponse:
+    """Show a session as it goes, and afterwards what happened in it."""
+    session = get_object_or_404(queries.followed_at(request.jurisdiction.slug, public_id))
+    return page(request, "forum/console/live.html", **showing.describe_page(queries.read_board(session)))
+
+
+@require_safe
+def tell_followers(request: Any, public_id: str) -> HttpResponse:
+    """Say how a session stands. The middleware answers before this does, where there is one."""
+    answer = pulse.answer_follower(request, request.jurisdiction.slug, public_id)
+    if answer is None:
+        raise Http404
+    return answer

@@ -1,0 +1,170 @@
+"""The secretary's page by its plain forms, and what followers are told."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from django.core.cache.backends.locmem import LocMemCache
+from django.db import connection
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+
+from tequio.forum.console.answering import pulse
+from tequio.forum.floor.queries import read_floor
+from tequio.forum.models import Holder
+from tequio.forum.sessions.models import Session
+from tequio.forum.tests import worlds, worlds_floor
+from tequio.kit import clock, ids
+
+pytestmark = pytest.mark.django_db
+AT = datetime(2023, 6, 12, 16, 0, tzinfo=UTC)
+
+
+@pytest.fixture
+def board(client: Client) -> Iterator[SimpleNamespace]:
+    """A secretariat whose keeper is signed in."""
+    with clock.frozen(AT):
+        world = worlds.nuevo_leon(AT)
+        made = worlds.secretariat(world, AT, tie="casting")
+        made.world = world
+        client.force_login(made.keeper.user)
+        yield made
+
+
+def note(client: Client, session: Session, do: str, **said: Any) -> str:
+    """Send a plain form that is accepted; return its key."""
+    said = {"do": do, "key": ids.public_id()} | said
+    answer = client.post(session.address("console"), said)
+    assert answer.status_code == 302, re.findall(r"error-summary.*?</div>", answer.text, re.DOTALL)
+    return str(said["key"])
+
+
+def send(client: Client, session: Session, do: str, **said: Any) -> str:
+    """Send a note as the script does; return why it is refused."""
+    said = {"do": do, "key": ids.public_id()} | said
+    return str(client.post(session.address("console"), said, headers={"Accept": "application/json"}).json()["refusal"])
+
+
+def words_of(client: Client, address: str) -> str:
+    return " ".join(re.sub(r"<[^>]+>", "", client.get(address).text).split())
+
+
+def test_a_whole_session_is_run_without_a_script(board: SimpleNamespace, client: Client) -> None:
+    session = worlds.called(board, AT)
+    substitute = Holder.objects.create(seat=board.seats[8], capacity="substitute", title="Suplente del noveno")
+    for one in (*board.titulars[:7], substitute):
+        note(client, session, "arrive", who=one.public_id)
+    guest = note(client, session, "guest", title="Integrante", institution="CPC", capacity="guest")
+    assert "7 de 9, se necesitan 5" in words_of(client, session.address("console"))
+
+    note(client, session, "open")
+    note(client, session, "matter", text="Oficio del  Congreso")
+    note(client, session, "item", item=session.items.get(kind="agenda").public_id)
+    vote = note(client, session, "unanimity")
+    first = note(client, session, "agree", text="Se aprueba el orden del día.", vote=vote)
+    note(client, session, "item", item="=Oficio del Congreso")
+    note(client, session, "speak", who=guest, text="Pide <b>informes</b>.")
+    note(client, session, "accredit", who=substitute.public_id, vote=note(client, session, "unanimity"))
+    note(client, session, "suspend", text="Receso")
+    note(client, session, "resume")
+    note(client, session, "recuse", who=board.titulars[1].public_id)
+    note(client, session, "depart", who=board.titulars[2].public_id)
+    vote = note(client, session, "vote", question="¿Se contesta?", method="secret")
+    note(client, session, "count", vote=vote, yes=3, no=3, casting="yes")
+    owed = {"responsible": board.seats[1].institution.public_id, "due_on": "2023-07-01"}
+    note(client, session, "agree", text="Se contesta.", vote=vote, cites=[first], **owed)
+    note(client, session, "strike", step=note(client, session, "agree", text="Sobra."), text="Por error")
+    note(client, session, "close")
+
+    session.refresh_from_db()
+    floor = read_floor(session)
+    assert (session.state, session.agenda_approved_at) == ("closed", AT)
+    assert [(one.yes, one.no, one.result) for one in floor.votes] == [(7, 0, "approved")] * 2 + [(3, 3, "approved")]
+    assert [(one.kind, one.cites.count(), one.item.text[:6]) for one in floor.agreements] == [
+        ("decision", 0, session.items.get(kind="agenda").text[:6]),
+        ("decision", 1, "Oficio"),
+    ]
+    public = words_of(Client(), session.address("live"))
+    assert "Voto de calidad de la presidencia: a favor" in public
+    assert "Pide &lt;b&gt;informes&lt;/b&gt;." in public
+    assert "Sobra" not in public
+
+
+def test_what_is_refused_stays_in_its_form_and_leaves_nothing(board: SimpleNamespace, client: Client) -> None:
+    session = worlds_floor.opened(board, AT)
+    said = {"do": "agree", "key": "k", "text": "Palabras que costaron", "due_on": "2023-07-01"}
+
+    answer = client.post(session.address("console"), said)
+
+    assert (answer.status_code, "Palabras que costaron</textarea>" in answer.text) == (422, True)
+    assert send(client, session, "unanimity", question="¿Sí?", seen=board.seats[0].public_id)
+    assert send(client, session, "nothing")
+    assert send(client, session, "depart", who=board.titulars[8].public_id)
+    assert (session.votes.count(), session.agreements.count(), session.log.count()) == (0, 0, 8)
+
+
+def test_a_note_sent_again_is_one_and_keeps_its_hour(board: SimpleNamespace, client: Client) -> None:
+    session, then = worlds_floor.opened(board, AT - timedelta(hours=1)), AT - timedelta(minutes=20)
+    said = {"key": "once", "question": "¿Sí?", "when": then.isoformat()}
+
+    assert [send(client, session, "unanimity", **said) for _ in range(2)] == ["", ""]
+
+    assert [one.closed_at for one in session.votes.all()] == [then]
+
+
+def test_too_few_are_recorded_and_an_agreement_is_corrected(board: SimpleNamespace, client: Client) -> None:
+    empty = worlds.called(board, AT)
+    note(client, empty, "fail")
+    assert Session.objects.get(pk=empty.pk).state == "not-held"
+    session = worlds_floor.held(board, AT)
+    agreement = session.agreements.get()
+    address = f"{session.address('console')}acuerdos/{agreement.public_id}/"
+    assert agreement.text in client.get(address).text
+
+    client.post(address, {"text": "Se aprueba, con cambios."})
+
+    assert "Se aprueba, con cambios." in Client().get(session.address("pulse")).json()["html"]
+
+
+def test_a_page_costs_the_same_however_much_happened(board: SimpleNamespace, client: Client) -> None:
+    session, costs = worlds_floor.opened(board, AT), []
+    for _ in range(3):
+        worlds_floor.agreed(board, session, AT)
+        note(client, session, "guest", title="Invitada", capacity="guest")
+        with CaptureQueriesContext(connection) as asked:
+            assert {client.get(session.address(one)).status_code for one in ("console", "live")} == {200}
+        costs.append(len(asked))
+
+    assert costs[1] == costs[2]
+
+
+def test_followers_share_one_answer_and_one_query(board: SimpleNamespace, monkeypatch: pytest.MonkeyPatch) -> None:
+    session, follower, seconds = worlds_floor.opened(board, AT), Client(), [0.0]
+    monkeypatch.setattr(pulse, "caches", {"pages": LocMemCache(session.public_id, {})})
+    monkeypatch.setattr(pulse, "time", SimpleNamespace(monotonic=lambda: seconds[0]))
+    follower.force_login(board.keeper.user)
+    tag = follower.get(session.address("pulse"))["ETag"]
+
+    def ask(later: float) -> tuple[int, int]:
+        seconds[0] += later
+        with CaptureQueriesContext(connection) as asked:
+            answer = follower.get(session.address("pulse"), headers={"If-None-Match": tag})
+        assert not answer.cookies
+        return answer.status_code, len(asked)
+
+    assert [ask(0.1), ask(0.5), ask(0.1)] == [(304, 0), (304, 1), (304, 0)]
+    worlds_floor.voted(board, session, AT)
+    assert (ask(0.5)[0], ask(0.1)) == (200, (200, 0))
+    assert "unanimidad" in follower.get(session.address("pulse")).json()["news"][-1][1]
+
+
+def test_nobody_follows_a_draft(board: SimpleNamespace) -> None:
+    session = worlds.called(board, AT)
+    Session.objects.filter(pk=session.pk).update(state="draft")
+
+    assert [Client().get(session.address(one)).status_code for one in ("live", "pulse")] == [404, 404]
