@@ -54,7 +54,8 @@ class CharterForm(ValuesForm):
         source = charter or body.charters.first()
         names = ("title", "clauses", "changes", "reform") if charter else ("title", "clauses")
         first = {"title": _("Rules of integration and operation")}
-        super().__init__(*args, initial={name: getattr(source, name) for name in names} if source else first)
+        super().__init__(*args)
+        self.initial = {name: getattr(source, name) for name in names} if source else first
         reforms: Any = self.fields["reform"]
         reforms.queryset = body.reforms.filter(is_public=True)
         if not reforms.queryset:
@@ -83,9 +84,8 @@ class EnactForm(RefusableForm):
 
     def __init__(self, *args: Any, charter: Charter) -> None:
         agreement = charter.agreement or queries.find_approval(charter)
-        super().__init__(
-            *args, initial={"in_force_on": charter.in_force_on, "agreement": agreement, "basis": charter.basis}
-        )
+        super().__init__(*args)
+        self.initial = {"in_force_on": charter.in_force_on, "agreement": agreement, "basis": charter.basis}
         field: Any = self.fields["agreement"]
         field.queryset = queries.approvals_of(charter.body)
         field.label_from_instance = lambda one: f"{one.session}, {one.ordinal}: {Truncator(one.text).chars(70)}"
@@ -142,7 +142,8 @@ class TopicForm(ValuesForm):
     state = forms.ChoiceField(label=_("How it stands"), choices=TopicState.choices, widget=forms.RadioSelect)
 
     def __init__(self, *args: Any, topic: ReformTopic) -> None:
-        super().__init__(*args, initial={name: getattr(topic, name) for name in self.base_fields})
+        super().__init__(*args)
+        self.initial = {name: getattr(topic, name) for name in self.base_fields}
         self.fields["revision"] = _revision_field(topic.reform.revision)
         if not topic.reform.is_public:
             self.fields["text"].help_text = _("Leave it empty to remove this topic.")

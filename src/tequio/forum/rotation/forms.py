@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
+from itertools import pairwise
 from typing import Any
 
 from django import forms
@@ -82,6 +83,8 @@ def _continue_rotation(rotation: Rotation, today: date) -> dict[str, Any]:
     said["seats"] = list({one.seat_id for one in turns})
     if coming:
         return said | {"first": coming.seat_id, "starts_on": coming.starts_on, "ends_on": turns[-1].ends_on}
+    # Whoever followed the last one before follows it again.
+    said["first"] = next((after.seat_id for one, after in pairwise(turns) if one.seat_id == turns[-1].seat_id), None)
     return said | {"starts_on": min(turns[-1].ends_on, date.max - timedelta(days=1)) + timedelta(days=1)}
 
 
@@ -111,4 +114,5 @@ class ContactPointForm(ValuesForm):
 
     def __init__(self, *args: Any, point: ContactPoint | None, today: date) -> None:
         first = {"channel": Reach.EMAIL, "starts_on": today}
-        super().__init__(*args, initial={name: getattr(point, name) for name in self.base_fields} if point else first)
+        super().__init__(*args)
+        self.initial = {name: getattr(point, name) for name in self.base_fields} if point else first

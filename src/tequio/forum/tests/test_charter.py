@@ -54,7 +54,7 @@ def file_of(thing: Charter | Reform, shape: str) -> Any:
 
 def is_cited(thing: Charter | Reform) -> bool:
     newest = Entry.objects.filter(subject=thing.urn).latest("seq")
-    return bool(newest.stated["data"]["text"] == hashlib.sha256(file_of(thing, "json").content).hexdigest())
+    return bool(hashlib.sha256(file_of(thing, "json").content).hexdigest().encode() in bytes(newest.entry))
 
 
 def vote_on(world: Any, charter: Charter, ballot: str) -> dict[str, Any]:
@@ -62,7 +62,7 @@ def vote_on(world: Any, charter: Charter, ballot: str) -> dict[str, Any]:
     session = opened(world.board, AT)
     item = session.items.create(order=7, text="Reglas", matter=charter.urn)
     by = noting(world.board, session, AT)
-    vote = floor.open_vote(question="¿Se aprueban?", method="roll-call", item=item, **by).vote
+    vote: Any = floor.open_vote(question="¿Se aprueban?", method="roll-call", item=item, **by).vote
     vote = floor.close_vote(vote=vote, ballots={one.public_id: ballot for one in world.board.seats}, **by).vote
     if ballot == "yes":
         floor.take_agreement(values={"text": "Se aprueban las reglas.", "item": item}, vote=vote, **by)
@@ -178,7 +178,7 @@ def test_a_brought_pdf_is_private_until_it_is_proposed_and_is_what_the_parties_s
     assert charter.file
     assert client.get(charter.file.get_absolute_url()).status_code == 404
     signed = actions.ask_signatures(charter=actions.propose_charter(charter=charter, **world.by), **world.by).instrument
-    assert client.get(charter.file.get_absolute_url()).status_code == 200
+    assert client.get(charter.file.get_absolute_url()).getvalue().startswith(b"%PDF")
     assert signed
     assert signed.sha256 == charter.file.public_copy_id
 

@@ -118,6 +118,15 @@ def test_planning_again_keeps_what_came_before_and_needs_a_reason(world: Any) ->
     ]
 
 
+def test_the_form_goes_on_after_the_last_turn_with_whoever_follows(world: Any) -> None:
+    rotate(world.board, AT)
+
+    with clock.frozen(datetime(2024, 6, 5, 18, tzinfo=UTC)):
+        form = browser(world.liaison).get(world.board.body.address("plan_rotation")).context["form"]
+
+    assert (form.initial["first"], form.initial["starts_on"]) == (world.board.seats[2].pk, date(2024, 7, 1))
+
+
 @pytest.mark.parametrize("wrong", [{"months": 0}, {"ends_on": date(2022, 1, 1)}, {"ends_on": date.max}, {"seats": []}])
 def test_a_plan_that_cannot_be_is_refused_beside_its_field(world: Any, wrong: dict[str, Any]) -> None:
     with pytest.raises(Refused) as refusal:

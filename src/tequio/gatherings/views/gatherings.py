@@ -116,7 +116,7 @@ def report(request: Request, public_id: str) -> HttpResponse:
     data, offered = forms.report_data(request.POST), queries.offer_counts(found)
     form = forms.ReportForm(data, gathering=found)
     tables = (*forms.rows_of(found, data, offered), *forms.task_rows(found, data))
-    if "more" not in request.POST and all(one.is_valid() for one in (form, *tables)):
+    if "more" not in request.POST and form.is_valid() and all(one.is_valid() for one in tables):
         told = form.arguments | {name: one.cleaned_data for name, one in zip(_PARTS, tables, strict=False)}
         with form.showing_refusals():
             actions.report_gathering(gathering=found, **told, actor=request.actor, at=clock.now())

@@ -190,7 +190,11 @@ def _fill_charter(charter: Charter, values: Mapping[str, Any], actor: Actor, at:
     if charter.reform and not (charter.reform.is_public and charter.reform.body_id == charter.body_id):
         raise Refused("reform", _("Choose a public reform of this body."))
     if upload := values.get("upload"):
-        said = {"title": charter.title[:200], "credit": charter.body.name[:200], "licence": Licence.OFFICIAL_TEXT}
+        said: dict[str, Any] = {
+            "title": charter.title[:200],
+            "credit": charter.body.name[:200],
+            "licence": Licence.OFFICIAL_TEXT,
+        }
         charter.file = files.keep_file(upload=upload, **said, dated_on=None, tenant=place.urn, actor=actor, at=at)
         if charter.file.public_copy.media_type != "application/pdf":
             raise Refused("upload", _("Rules are signed as a PDF: save the file as PDF, or paste its clauses."))
