@@ -188,7 +188,7 @@ def public_actions(package: Sequence[Module]) -> Iterator[tuple[Module, Function
 
 def private_functions(package: Sequence[Module]) -> dict[str, Function]:
     """Return the functions that only actions of the same room call."""
-    public = exported(package)
+    public = exported(package) if package else frozenset()  # a room whose actions all stand in its subjects
     return {name: function for name, (_, function) in functions(package).items() if name not in public}
 
 

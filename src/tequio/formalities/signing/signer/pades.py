@@ -54,7 +54,7 @@ def sign_pdf(pdf: bytes, credential: Credential, *, number: int, title: str) -> 
         signing_key=asn1_keys.PrivateKeyInfo.load(opened),
         cert_registry=SimpleCertificateStore.from_certs(map(x509.Certificate.load, credential.chain)),
     )
-    writer = _Writer(BytesIO(pdf))
+    writer = _Writer(BytesIO(pdf if pdf.endswith(b"\n") else pdf + b"\n"))  # PDF/A: each object begins a line
     taken, name = {one[0] for one in fields.enumerate_sig_fields(writer)}, f"Firma{number}"
     if not taken:
         _order_tabs(writer)
