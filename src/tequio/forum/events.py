@@ -11,12 +11,37 @@ from tequio.kit.shown import Part, Shown, Text
 from tequio.kit.topic import Topic
 
 _OF_BODY = (
-    *("jurisdiction", "kind", "name", "short_name", "purpose", "tasks", "founded_on", "dissolved_on", "changes"),
-    *("parent", "commitment", "secretary", "joined", "procedure", "seats"),
+    "jurisdiction",
+    "kind",
+    "name",
+    "short_name",
+    "purpose",
+    "tasks",
+    "founded_on",
+    "dissolved_on",
+    "changes",
+    "parent",
+    "commitment",
+    "secretary",
+    "joined",
+    "procedure",
+    "seats",
 )
 _OF_MEMBER = (
-    *("seat", "capacity", "title", "state", "since_on", "ended_on", "term_ends_on", "renewals", "end_reason"),
-    *("letter_number", "named_on", "named_by", "basis", "reason"),
+    "seat",
+    "capacity",
+    "title",
+    "state",
+    "since_on",
+    "ended_on",
+    "term_ends_on",
+    "renewals",
+    "end_reason",
+    "letter_number",
+    "named_on",
+    "named_by",
+    "basis",
+    "reason",
 )
 _MEMBERS = Part(
     "members",

@@ -74,9 +74,21 @@ class HolderState(models.TextChoices):
 
 # The columns of a body that say how it decides, and how long its members stay.
 PROCEDURE = (
-    *("quorum", "second_quorum", "remote_counts", "recused_counts", "majority", "tie"),
-    *("notice_days", "urgent_notice_days", "second_notice_days", "notice_in_working_days"),
-    *("most_absences", "after_absences", "term_months", "most_renewals", "renewal_conditions"),
+    "quorum",
+    "second_quorum",
+    "remote_counts",
+    "recused_counts",
+    "majority",
+    "tie",
+    "notice_days",
+    "urgent_notice_days",
+    "second_notice_days",
+    "notice_in_working_days",
+    "most_absences",
+    "after_absences",
+    "term_months",
+    "most_renewals",
+    "renewal_conditions",
 )
 MOST_SEATS = 200
 MOST_DAYS, MOST_MONTHS = 90, 120  # of a notice; of a term
