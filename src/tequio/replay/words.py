@@ -68,6 +68,7 @@ _LISTS = {
     "response-times": (_("response times"), _("response times of “%(name)s”")),
     "responses": (_("answered questionnaires"), _("questionnaire that “%(name)s” answered")),
     "reviews": (_("public reviews"), _("public review of “%(name)s”")),
+    "sessions": (_("sessions"), _("session “%(name)s”")),
     "strategies": (_("strategies of repositories"), _("strategy “%(name)s”")),
     "versions": (_("published versions"), _("published version of “%(name)s”")),
     "wants": (_("requests for data"), _("request for data “%(name)s”")),

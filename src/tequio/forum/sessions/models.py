@@ -34,8 +34,6 @@ from tequio.record import queries as record
 class Session(models.Model):
     """A session of a body (R070). One on second call has the number of its `first_call`."""
 
-    is_kept = False  # by the office that asks: set by queries.sessions_near
-
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="sessions")
     kind = models.CharField(_("kind"), max_length=16, choices=SessionKind.choices, default=SessionKind.ORDINARY)
@@ -287,3 +285,8 @@ class Dispatch(models.Model):
 
     def __str__(self) -> str:
         return f"{self.holder_id}: {self.sequence}"
+
+    @property
+    def version(self) -> int:
+        """What people call it: the first call is version 1."""
+        return self.sequence + 1

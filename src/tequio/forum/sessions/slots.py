@@ -67,7 +67,7 @@ def list_session_duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     is_open = ~Q(state__in=ENDED) & Q(starts_at__gt=at - _DAY, is_retold=False)
     lacked = Q(state=SessionState.NOT_HELD, first_call=None, second_call=None, starts_at__gt=at - 30 * _DAY)
     found = queries.sessions_near(officer, at=at).filter(is_open | lacked)
-    return [duty for one in found if (duty := _find_duty(one, at))]
+    return [duty for one in found if (duty := _find_duty(one, at, is_kept=one.is_kept))]
 
 
 def list_appointments(officer: Officer, at: datetime) -> Sequence[Meeting]:
@@ -76,13 +76,13 @@ def list_appointments(officer: Officer, at: datetime) -> Sequence[Meeting]:
     return [exports.make_meeting(one, is_for_seats=True) for one in found]
 
 
-def _find_duty(session: Session, at: datetime) -> Duty | None:
+def _find_duty(session: Session, at: datetime, *, is_kept: bool) -> Duty | None:
     today, kind, url = session.jurisdiction.day_of(at), _("Session"), session.get_absolute_url()
     if session.state not in (SessionState.DRAFT, SessionState.NOT_HELD):
         what = _("Attend the %(session)s, at %(hour)s") % {"session": session.name, "hour": session.hour}
         duty = Duty(session.urn, kind, what, url, session.on, session.body, _("See the agenda"))
         return duty if today <= session.on else None
-    if not session.is_kept:
+    if not is_kept:
         return None
     if session.state == SessionState.NOT_HELD:
         what = _("The %(session)s lacked quorum") % {"session": session.name}

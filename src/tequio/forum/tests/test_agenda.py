@@ -133,7 +133,10 @@ def test_papers_are_private_until_the_call_and_screened_for_ever(world: SimpleNa
     assert Client().get(roll.link).status_code != 200
     assert roll.link not in Client().get(session.get_absolute_url()).text
     with clock.frozen(AT + timedelta(hours=1)):
-        assert roll.file.screening.get_absolute_url() in browser(world.coordination).get(session.address("agenda")).text
+        assert (
+            File.objects.get(is_private=True).screening.get_absolute_url()
+            in browser(world.coordination).get(session.address("agenda")).text
+        )
     actions.remove_paper(paper=report, reason="Era un borrador", **world.who)
     assert (Client().get(report.link).status_code, File.objects.count()) == (404, 1)
 

@@ -54,7 +54,7 @@ def decide_on(world: SimpleNamespace, session: Session, **values: Any) -> Agreem
 
 def propose_format(world: SimpleNamespace) -> Any:
     made = formats.open_format(plan=world.plan, **world.who)
-    said = {"opens_on": date(2024, 1, 20), "closes_on": date(2024, 2, 2), "stated": "dos semanas"}
+    said: dict[str, Any] = {"opens_on": date(2024, 1, 20), "closes_on": date(2024, 2, 2), "stated": "dos semanas"}
     formats.propose_format(format=made, **said, length=2, unit="weeks", **world.who)
     return made
 

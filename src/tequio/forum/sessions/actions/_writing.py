@@ -155,7 +155,7 @@ def _state_change(session: Session, change: str, *, actor: Actor, at: datetime, 
         audit(events.SessionDrafted(**name_session(session), after={"change": change}), actor=actor, at=at)
         return
     amend_session(session, change, at=at, **said)
-    told = {"on": session.on, "change": change, "sequence": session.sequence}
+    told: dict[str, Any] = {"on": session.on, "change": change, "sequence": session.sequence}
     record(
         events.CallChanged(**name_session(session), **told, text=queries.write_call_text(session)[1]),
         actor=actor,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Any
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 
@@ -62,7 +63,7 @@ def is_seated(actor: Actor, session: Session, *, at: datetime) -> bool:
     return isinstance(actor, Officer) and _holders_of(actor, at).filter(seat__body=session.body_id).exists()
 
 
-def sessions_near(officer: Officer, *, at: datetime) -> QuerySet[Session]:
+def sessions_near(officer: Officer, *, at: datetime) -> QuerySet[Any]:
     """Return the sessions of the bodies in which an office sits (`is_mine`), or which it keeps (`is_kept`)."""
     mine = _holders_of(officer, at).filter(seat__body=OuterRef("body"))
     kept = Q(body__secretary=officer.office) | Q(Exists(mine.filter(seat__presides=True).exclude(since=None)))

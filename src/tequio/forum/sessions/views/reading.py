@@ -32,23 +32,18 @@ def show_session(request: Request, public_id: str) -> HttpResponse:
     session, at = queries.find_session(request, public_id), clock.now()
     if cited := queries.find_item(session, request.GET.get("cita", "")):
         return redirect(f"{session.get_absolute_url()}#{cited.anchor}")
-    points, loose = queries.read_agenda(session)
-    panels = sorted(filter(None, queries.session_panels.ask(session, request.actor, at)), key=lambda one: one.order)
     return page(
         request,
         "forum/sessions/session.html",
         session=session,
         badge=BADGES[session.state],
         is_over=session.state in ENDED,
-        points=points,
-        loose=loose,
         changes=list(session.amendments.select_related("item__parent")),
         second=queries.public_sessions().filter(first_call=session).first(),
-        before=[one for one in panels if one.order < queries.AGENDA],
-        after=[one for one in panels if one.order >= queries.AGENDA],
         may_read_call=policies.can_read_call(request.actor, session, at),
         keeping=_offer_steps(request, session, at) if can_keep_body(request.actor, session.body) else None,
         mark=record.about(session.urn) if session.is_public else None,
+        **_read_sections(request, session, at),
     )
 
 
@@ -100,6 +95,14 @@ def show_dispatches(request: Request, public_id: str) -> HttpResponse:
     is_owed = session.ends_at > at and any(one.is_owed for one in addressees)
     may_send = is_owed and policies.can_send_call(request.actor, session)
     return page(request, "forum/sessions/dispatches.html", session=session, addressees=addressees, may_send=may_send)
+
+
+def _read_sections(request: Request, session: Session, at: datetime) -> dict[str, Any]:
+    """Return the agenda, and what the subjects above say before it and after it."""
+    points, loose = queries.read_agenda(session)
+    panels = sorted(filter(None, queries.session_panels.ask(session, request.actor, at)), key=lambda one: one.order)
+    before = [one for one in panels if one.order < queries.AGENDA]
+    return {"points": points, "loose": loose, "before": before, "after": panels[len(before) :]}
 
 
 def _find_public(request: Request, public_id: str) -> Session:

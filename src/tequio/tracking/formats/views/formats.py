@@ -82,10 +82,8 @@ def format(request: Request, public_id: str, slug: str, format_id: str) -> HttpR
     found = format_of(request, public_id, format_id)
     axes = queries.axes_of(found.plan)
     own, worded = queries.institutions_of_axes(axes), queries.wording_of(found)
-    axis = _find_shown_axis(request, axes)
-    version = queries.visible_version(found)
-    body = own.get(axis.pk) if axis else None
-    wording = worded.get(axis.pk, {}) if axis else {}
+    axis, version = _find_shown_axis(request, axes), queries.visible_version(found)
+    body, wording = (own.get(axis.pk), worded.get(axis.pk, {})) if axis else (None, {})
     return page(
         request,
         "tracking/format.html",
