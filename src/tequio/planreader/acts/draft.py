@@ -86,6 +86,7 @@ class Missive:
     addressee: Quote | None = None
     received_on: Day | None = None
     received_at: Hour | None = None
+    received_by: Quote | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,6 +21,7 @@ _HEADED = re.compile(
     rf"(?:^|\t)(?i:oficio(?: {_CALLED})?|{_CALLED} de oficio) ?:?\s?({_NUMBER})\.?(?:$|\t| (?i:asunto))"
 )
 _STAMP = re.compile(r"(?:recibi(?:do)?|acuse|sello de recibido)\b|oficialia de partes")
+_OFFICE = re.compile(r"oficialia de partes(?: del? (?!mes)[a-z]{4,})?")
 _FAREWELL = re.compile(r"atentamente|a t e n t a m e n t e|cordialmente|respetuosamente")
 _PRESENT = re.compile(r"(?:presentes?|p r e s e n t e)\W*$")
 _COPIES = re.compile(r"c\.? ?c\.? ?p\b|copia|con copia|tel\b")
@@ -84,6 +85,7 @@ def _read_letter(number: str, above: Sequence[Line], lines: Sequence[Line], doub
         addressee=_find_post(each[1:present]) if present else None,
         received_on=_read_stamp(stamp, doubts) if stamp else None,
         received_at=next(find_hours(stamp), None) if stamp else None,
+        received_by=stamp.quote(*office.span()) if stamp and (office := _OFFICE.search(stamp.flat)) else None,
     )
 
 

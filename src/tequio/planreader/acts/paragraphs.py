@@ -201,3 +201,8 @@ def _find_edges(lines: Sequence[Line], breaks: set[int]) -> Iterator[Line]:
     blocks = [run for above, run in pairwise(runs) if above[0].is_blank and len(above) >= _EDGE >= len(run)]
     often = Counter(tuple(line.text for line in run) for run in blocks)
     yield from (line for run in blocks if often[tuple(one.text for one in run)] > 1 for line in run)
+
+
+def list_words(text: str) -> list[str]:
+    """Return the words by which two names or posts are compared."""
+    return [one for one in re.findall(r"\w+", flat(text)) if one not in ("de", "del", "la", "el", "para", "y")]

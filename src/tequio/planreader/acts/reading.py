@@ -32,6 +32,7 @@ _ROMAN_ARTICLE = re.compile(r"\b(?i:art[ií]culos?) ([Il]{1,3})\b(?=.{0,30}\d)")
 _SHEET = re.compile(r"hoja de firmas|firmas (?:corresponden|forman parte)")
 _ANNEXED = re.compile(r"anexos?(?: \w{1,6})?\W*$|anexo \w{1,4}[.:] ")
 _TITLE = re.compile(r"(?:acta|minuta) de la .{0,40}(?:sesion|reunion)")
+_MOST_PARAGRAPHS, _LONGEST_PARAGRAPH = 2000, 20_000  # of the act itself, without its annexes
 _HEAD = 14  # paragraphs in which an act says which it is
 _WORTH_SAYING = 12  # words that were not read
 
@@ -50,6 +51,7 @@ def read_act(data: bytes) -> ActReading:
     document, doubts = open_act(data), Doubts()
     paragraphs = read_paragraphs(document)
     told, closing, after = _cut_parts(paragraphs)
+    _check_size(told, after)
     points, listed = heading.find_agenda(told, doubts)
     rest = [one for at, one in enumerate(told) if at not in listed[1:]]
     start = listed.start + bool(listed) + agreements.find_start(rest[listed.start + bool(listed) :])
@@ -105,6 +107,12 @@ def _cut_parts(paragraphs: Sequence[Paragraph]) -> tuple[list[Paragraph], list[P
         ):
             return list(paragraphs[:at]), [], list(paragraphs[at:])
     return list(paragraphs), [], []
+
+
+def _check_size(told: Sequence[Paragraph], after: Sequence[Paragraph]) -> None:
+    is_endless = any(len(one.text) > _LONGEST_PARAGRAPH for one in told)
+    if is_endless or len(told) > _MOST_PARAGRAPHS or sum(map(missives.begins_letter, after)) > MOST_ENTRIES:
+        raise NoAct("long")
 
 
 def _closes_act(paragraph: Paragraph, following: Sequence[Paragraph]) -> bool:

@@ -196,6 +196,7 @@ def make_scan(pages: int) -> bytes:
         (lambda: b"\xff\xd8\xff\xe0", "scan"),
         (lambda: make_scan(source.MOST_PAGES + 1), "long"),
         (lambda: b"a\n" * (source.MOST_LINES + 1), "long"),
+        (lambda: b"ACUERDO 1. Se aprueba.\n" * 2001, "long"),
         (lambda: bytes(source.MOST_MEGABYTES * 1024 * 1024 + 1), "heavy"),
         (lambda: b"%PDF-1.7 and no more", "broken"),
         (lambda: b"{\\rtf1 Acta}", "kind"),

@@ -1,0 +1,45 @@
+"""The private trail of an act that is brought; what it becomes is stated by sessions, the floor and acts."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Trace
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActBrought(Trace):
+    """The file of an act was kept to be reviewed."""
+
+    name = "forum.act-brought"
+    sentence = _("%(actor)s uploaded an act to import.")
+
+    sha256: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReviewSaved(Trace):
+    """What was read in an act was corrected, and left for later."""
+
+    name = "forum.act-review-saved"
+    sentence = _("%(actor)s corrected what was read in an act.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActImported(Trace):
+    """An act that was brought became a session."""
+
+    name = "forum.act-imported"
+    sentence = _("%(actor)s imported an act.")
+
+    session: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class BroughtActDiscarded(Trace):
+    """An act that was brought was deleted without importing it."""
+
+    name = "forum.act-discarded"
+    sentence = _("%(actor)s discarded an act without importing it.")

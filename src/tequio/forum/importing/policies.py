@@ -1,0 +1,25 @@
+"""Who may bring the acts of a body."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.forum.importing.models import BroughtAct
+from tequio.forum.models import Body
+from tequio.forum.policies import can_keep_body
+from tequio.kit.actor import Actor
+from tequio.kit.policy import Decision, no
+
+
+def can_bring_acts(actor: Actor, body: Body) -> Decision:
+    """Whoever keeps a body that is public."""
+    if (may := can_keep_body(actor, body)) and not body.is_public:
+        return no(_("Publish the body first: its sessions and acts are public."))
+    return may
+
+
+def can_import_act(actor: Actor, brought: BroughtAct) -> Decision:
+    """Correct, import or discard one that still waits."""
+    if (may := can_bring_acts(actor, brought.body)) and brought.session_id:
+        return no(_("This act was imported already."))
+    return may

@@ -1,0 +1,133 @@
+"""Importing an act in the browser: bring it, look at each doubt beside its line, import or discard."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.core.exceptions import ValidationError
+from django.http import HttpResponse, QueryDict
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext as _
+
+from tequio.forum.importing import actions, policies, queries
+from tequio.forum.importing.forms import BringForm, ReviewForm
+from tequio.forum.importing.models import BroughtAct
+from tequio.forum.importing.queries.lines import Source
+from tequio.forum.importing.queries.seating import Seating
+from tequio.forum.importing.vocab import MOST_ROWS, TABLES
+from tequio.forum.queries import find_body
+from tequio.kit.clock import now
+from tequio.kit.policy import require
+from tequio.kit.when import EARLIEST, LATEST
+from tequio.people.queries import Request
+from tequio.planreader.acts.reading import ActReading, read_act
+from tequio.web.forms import add_blank_rows, posted
+from tequio.web.page import page
+from tequio.web.views.forms import ask_to_delete
+from tequio.web.ways import Link
+
+
+@login_required
+def bring_act(request: Request, public_id: str) -> HttpResponse:
+    """Take the file of an act, and list those that wait."""
+    body = find_body(request, public_id)
+    require(policies.can_bring_acts(request.actor, body))
+    form = BringForm(posted(request), request.FILES or None)
+    if form.is_valid():
+        with form.showing_refusals():
+            return redirect(actions.bring_act(body=body, **form.arguments, actor=request.actor, at=now()))
+    return page(request, "forum/importing/bring.html", body=body, form=form, waiting=queries.waiting_acts(body))
+
+
+@login_required
+def review_import(request: Request, public_id: str) -> HttpResponse:
+    """Show what was read beside the lines that say it; write it only when it is confirmed."""
+    brought = _find_brought(request, public_id)
+    if brought.session:
+        messages.info(request, _("This act was imported already."))
+        return redirect(brought.session)
+    reading, seating = read_act(bytes(brought.data)), Seating(brought.body)
+    form = ReviewForm(posted(request) or _recall_typed(brought), act=reading.act, seating=seating)
+    if "import" in request.POST and form.is_valid():
+        with form.showing_refusals():
+            session = actions.import_act(brought=brought, **form.arguments, actor=request.actor, at=now())
+            messages.success(request, _("The act was imported: its session and its agreements are public."))
+            return redirect(session)
+    elif request.POST and "import" not in request.POST:
+        with form.showing_refusals():
+            return _save_typed(request, brought, form)
+    told = _warn_of_body(form, seating) | _lay_out_review(form, reading)
+    return page(request, "forum/importing/review.html", brought=brought, body=brought.body, form=form, **told)
+
+
+@login_required
+def discard_import(request: Request, public_id: str) -> HttpResponse:
+    """Discard an act that waits, after asking."""
+    brought = _find_brought(request, public_id)
+    require(policies.can_import_act(request.actor, brought))
+    back, then = Link(brought.name, brought.get_absolute_url()), brought.body.address("import_acts")
+    return ask_to_delete(request, partial(actions.discard_act, brought=brought), name=brought, back=back, then=then)
+
+
+def _find_brought(request: Request, public_id: str) -> BroughtAct:
+    brought = get_object_or_404(queries.brought_acts(), body__jurisdiction=request.jurisdiction, public_id=public_id)
+    require(policies.can_bring_acts(request.actor, brought.body))
+    return brought
+
+
+def _recall_typed(brought: BroughtAct) -> QueryDict | None:
+    typed = QueryDict(mutable=True)
+    typed.update(brought.typed)
+    return typed or None
+
+
+def _save_typed(request: Request, brought: BroughtAct, form: ReviewForm) -> HttpResponse:
+    """Keep what was typed, with one more blank row if a table's button asked for it."""
+    more = request.POST.get("more", "")
+    data = add_blank_rows(request.POST, more, more=1, most=MOST_ROWS) if more in TABLES else request.POST
+    parts = [form, *(row for table in form.tables.values() for row in (table.management_form, *table))]
+    typed = {one.html_name: str(data[one.html_name]) for part in parts for one in part if one.html_name in data}
+    actions.save_review(brought=brought, typed=typed, actor=request.actor, at=now())
+    messages.success(request, _("Your corrections are saved. Nothing is public yet."))
+    return redirect(brought.get_absolute_url() + (f"#{more}-more" if more in TABLES else ""))
+
+
+def _read_field(form: ReviewForm, name: str) -> Any:
+    with suppress(ValidationError):
+        return form.fields[name].clean(form[name].value())
+    return None
+
+
+def _warn_of_body(form: ReviewForm, seating: Seating) -> dict[str, Any]:
+    """Hold the form as it stands against the body: its quorum, and the sessions that it has."""
+    day, hour = _read_field(form, "on"), _read_field(form, "opens")
+    people = [row["who"].value() or "" for row in form.tables["people"] if row["title"].value()]
+    quorum = seating.count_quorum(people, day)
+    return {
+        "quorum": quorum,
+        "contradicts": (quorum["present"] >= quorum["needed"]) != bool(form["is_held"].value()),
+        "unseated": people.count(""),
+        "twin": queries.find_twin(seating.body, day, hour) if hour and day and EARLIEST <= day.year <= LATEST else None,
+    }
+
+
+def _lay_out_review(form: ReviewForm, reading: ActReading) -> dict[str, Any]:
+    """Put each part of the form beside its lines."""
+    act, source = reading.act, Source(reading)
+    heading = (act.body, act.ordinal, act.day, act.opens, act.venue, *(one.title for one in act.agenda))
+    rows = {
+        name: [(row, source.cut([row.initial.get("place")])) for row in table] for name, table in form.tables.items()
+    }
+    return {
+        "act": act,
+        "doubts": reading.doubts,
+        "lines": source.lines.values(),
+        "heading": source.cut(one and one.place for one in (*heading, act.basis, act.closes)),
+        "roll": source.cut(one.place for one in (*act.members, *act.absent, *act.guests, *act.signers)),
+        "rows": rows,
+        "tables": list(form.tables.values()),
+    }

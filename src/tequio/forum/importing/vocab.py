@@ -1,0 +1,20 @@
+"""The words of acts that are brought (R188)."""
+
+from __future__ import annotations
+
+from django.db import models
+from django.utils.translation import gettext_lazy as _
+
+
+class Outcome(models.TextChoices):
+    """What an act says of how an agreement came about."""
+
+    INFORMATIVE = "informative", _("Informative, without a vote")
+    UNANIMOUS = "unanimous", _("Approved by unanimity")
+    APPROVED = "approved", _("Approved, with the votes counted")
+    REJECTED = "rejected", _("Not approved, with the votes counted")
+
+
+# The tables of a review, and the field without which a row of each is left out.
+TABLES = {"people": "title", "agreements": "text", "substitutes": "title", "remarks": "text", "letters": "number"}
+MOST_ROWS = 300
