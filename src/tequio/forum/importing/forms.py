@@ -198,7 +198,6 @@ class ReviewForm(RefusableForm):
         max_length=LONGEST_TEXT,
     )
     is_held = forms.BooleanField(label=_("There was quorum, and the session was held"), required=False)
-    basis = _ask_words(_("Legal basis, word for word"), LONGEST_TEXT, widget=list_box(3))
     is_approved = forms.BooleanField(label=_("The act was approved by unanimity in this session"), required=False)
 
     def __init__(self, data: QueryDict | None, *, act: DraftAct, seating: Seating) -> None:

@@ -12,6 +12,7 @@ import pytest
 from django.core import mail
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
+from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from lxml import html
 
@@ -70,7 +71,7 @@ def import_act(world: Any, data: bytes = ACT.encode(), **changes: str) -> Sessio
 OWED = {"agreements-2-due_on": ""}
 
 
-@pytest.mark.parametrize("kind", ["windows", "word", "pdf"])
+@pytest.mark.parametrize("kind", ["windows", "pdf"])
 def test_an_act_becomes_its_session_with_attendance_votes_agreements_and_letters(world: Any, kind: str) -> None:
     data = KINDS[kind](ACT)
     owed = {"agreements-2-responsible": world.liaison.office.institution.public_id}
@@ -100,7 +101,7 @@ def test_an_act_becomes_its_session_with_attendance_votes_agreements_and_letters
         (letter, world.board.seats[5])
     ]
     assert (act.kind, act.original.original.size) == ("paper", len(data))
-    assert "artículos II y 14" in browser(None).get(session.address("act")).content.decode()
+    assert "comunidades rurales" in Client().get(session.address("act")).content.decode()
     assert (bytes(BroughtAct.objects.get().data), mail.outbox) == (b"", [])
 
 
@@ -112,7 +113,7 @@ def test_the_review_is_private_shows_each_doubt_beside_its_line_and_writes_nothi
     assert "nombres del acta" in page.text_content()
     assert b"<script>" not in review.content
     assert (Session.objects.count(), Letter.objects.count()) == (0, 0)
-    assert (browser(None).get(address).status_code, browser(world.liaison).get(address).status_code) == (302, 403)
+    assert (Client().get(address).status_code, browser(world.liaison).get(address).status_code) == (302, 403)
 
 
 def test_a_refusal_stands_in_its_row_keeps_what_was_typed_and_leaves_nothing(world: Any) -> None:

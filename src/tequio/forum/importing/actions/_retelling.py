@@ -16,7 +16,6 @@ from tequio.files.vocab import CREDIT_LENGTH, Licence
 from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.queries import find_by_number, normalise_number
 from tequio.forum.acts import actions as acts
-from tequio.forum.acts.vocab import LEGAL_BASIS
 from tequio.forum.floor import actions as floor
 from tequio.forum.floor.models import Attendee, Vote
 from tequio.forum.floor.vocab import Ballot, VoteMethod, VotePurpose
@@ -182,8 +181,6 @@ class Retelling:
             self._note_holder(row, holder)
 
     def _keep_original(self) -> None:
-        if self.values["basis"]:
-            acts.write_act(session=self.session, words={LEGAL_BASIS: self.values["basis"]}, **self.by)
         file = keep_file(
             upload=SimpleUploadedFile(self.brought.name, bytes(self.brought.data)),
             title=str(self.session),

@@ -28,7 +28,6 @@ def propose_session(act: DraftAct) -> Row:
         "venue": _read_words(act.venue),
         "agenda": "\n".join("- " * ("." in one.key) + one.title.text for one in act.agenda),
         "is_held": act.has_quorum is not False,
-        "basis": _read_words(act.basis),
         "is_approved": act.approval is not None and act.approval.way == "unanimous",
     }
 
