@@ -786,6 +786,38 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name="BroughtAct",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                (
+                    "public_id",
+                    models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True),
+                ),
+                ("name", models.CharField(max_length=200)),
+                ("sha256", models.CharField(max_length=64)),
+                ("data", models.BinaryField()),
+                ("typed", models.JSONField(blank=True, default=dict)),
+                ("brought_at", models.DateTimeField()),
+                (
+                    "body",
+                    models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name="+", to="forum.body"),
+                ),
+                (
+                    "session",
+                    models.OneToOneField(
+                        blank=True,
+                        null=True,
+                        on_delete=django.db.models.deletion.PROTECT,
+                        related_name="+",
+                        to="forum.session",
+                    ),
+                ),
+            ],
+            options={
+                "ordering": ["-brought_at", "-pk"],
+            },
+        ),
+        migrations.CreateModel(
             name="Attendee",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
@@ -1314,6 +1346,10 @@ class Migration(migrations.Migration):
         migrations.AddConstraint(
             model_name="dispatch",
             constraint=models.UniqueConstraint(fields=("session", "holder", "sequence"), name="forum_call_sent_once"),
+        ),
+        migrations.AddConstraint(
+            model_name="broughtact",
+            constraint=models.UniqueConstraint(fields=("body", "sha256"), name="forum_act_brought_once"),
         ),
         migrations.AddConstraint(
             model_name="attendee",
