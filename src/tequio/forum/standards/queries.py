@@ -49,7 +49,7 @@ def _has_seat_of(sectors: Sequence[str]) -> Exists:
     return Exists(came.filter(seated, attendee__holder__seat__sector__in=sectors))
 
 
-def _select_meeting(rows: QuerySet[Any], *columns: Any) -> QuerySet[Any]:
+def _select_meeting(rows: QuerySet[Any], *columns: Any) -> Any:
     named = {f"its_{name}": one for name, one in zip(Meeting._fields, columns, strict=True)}
     return rows.annotate(**named).order_by().values_list(*named)
 

@@ -33,7 +33,7 @@ def list_duties(officer: people.Officer, at: datetime) -> list[Duty]:
     return [
         Duty(
             uid=f"{place.urn}:{asked.key}-{pace.due}",
-            kind=_("Minimum requirement"),
+            kind=str(_("Minimum requirement")),
             what=_OWED[asked],
             url=f"{reverse('forum:standards', args=[place.slug])}#{asked.key}",
             due=pace.due,

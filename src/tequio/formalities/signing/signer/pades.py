@@ -49,10 +49,12 @@ class _Writer(IncrementalPdfFileWriter):
 def sign_pdf(pdf: bytes, credential: Credential, *, number: int, title: str) -> bytes:
     """Append a signature that draws nothing. Its box lies beside the page, where PDF/UA asks for no tag."""
     opened = credential.key.private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption())
+    chain = SimpleCertificateStore()
+    chain.register_multiple(map(x509.Certificate.load, credential.chain))
     signer = signers.SimpleSigner(
         signing_cert=x509.Certificate.load(credential.certificate),
         signing_key=asn1_keys.PrivateKeyInfo.load(opened),
-        cert_registry=SimpleCertificateStore.from_certs(map(x509.Certificate.load, credential.chain)),
+        cert_registry=chain,
     )
     writer = _Writer(BytesIO(pdf if pdf.endswith(b"\n") else pdf + b"\n"))  # PDF/A: each object begins a line
     taken, name = {one[0] for one in fields.enumerate_sig_fields(writer)}, f"Firma{number}"
