@@ -10,7 +10,6 @@ from tequio.formalities.correspondence.queries import find_by_number
 from tequio.forum import actions
 from tequio.forum.acts import demo as acts
 from tequio.forum.charter import demo as charter
-from tequio.forum.followup import demo as followup
 from tequio.forum.joining import demo as joining
 from tequio.forum.models import Body, Seat
 from tequio.forum.rotation import demo as rotation
@@ -58,7 +57,6 @@ TELLERS = {
     "body": tell_body,
     "nomination": tell_nomination,
     **sessions.TELLERS,
-    **followup.TELLERS,
     **joining.TELLERS,
     **charter.TELLERS,
     **rotation.TELLERS,

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from tequio.forum.followup import reactions as followup
 from tequio.forum.joining import reactions as joining
 from tequio.forum.ledger import reactions as ledger
 from tequio.forum.sessions import reactions as sessions
@@ -10,7 +9,6 @@ from tequio.kit.heard import join_reactions
 
 REACTIONS = join_reactions(
     sessions.REACTIONS,
-    followup.REACTIONS,
     joining.REACTIONS,
     ledger.REACTIONS,
 )

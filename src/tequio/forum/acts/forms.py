@@ -37,9 +37,7 @@ class WordsForm(RefusableForm):
             CLOSING: _make_box(_("Closing remarks")),
             LEGAL_BASIS: _make_box(
                 pgettext_lazy("act", "Legal basis"),
-                _(
-                    "Printed word for word after “The foregoing, on the basis of”: article 13 of the Rules, say."
-                ),
+                _("Printed word for word after “The foregoing, on the basis of”: article 13 of the Rules, say."),
             ),
         }
         self.fields |= self.places

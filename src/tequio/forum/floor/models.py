@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 from django.urls import reverse
+from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.floor.vocab import LONGEST_KEY, AgreementKind, StepKind, VoteMethod, VotePurpose, VoteResult
@@ -139,7 +140,9 @@ class Agreement(models.Model):
 
     @property
     def ordinal(self) -> str:
-        """Its name in the act: Primero."""
+        """Its name in the act: Primero; for readers of another language, its number."""
+        if not (get_language() or "es").startswith("es"):
+            return f"No. {self.number}"
         return write_ordinal(self.number).capitalize()
 
     @property

@@ -11,7 +11,8 @@ from django.db.models.functions import Coalesce
 from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.floor import queries as floor
-from tequio.forum.floor.models import Agreement
+from tequio.forum.floor.models import Agreement, Step
+from tequio.forum.floor.vocab import StepKind
 from tequio.forum.followup.models import Note
 from tequio.forum.followup.vocab import MOVING, OPEN, AgreementState, NoteKind
 from tequio.forum.models import Seat
@@ -84,6 +85,12 @@ def own_seats(actor: Actor, agreement: Agreement, today: date) -> QuerySet[Seat]
     """Return the seats of its body for which an actor speaks."""
     seats = seats_on(agreement.session.body_id, today)
     return seats.filter(_speaks_for(actor)).distinct() if isinstance(actor, Officer) else seats.none()
+
+
+def suggestions_about(urn: str) -> QuerySet[Step]:
+    """Return what was said of an axis or a commitment in sessions that ended, the newest first (R075)."""
+    said = Step.objects.filter(kind=StepKind.INTERVENTION, about=urn, is_struck=False)
+    return said.filter(session__state=SessionState.CLOSED).select_related(_WAY, "attendee").order_by("-when", "-pk")
 
 
 def owed_by(officer: Officer, today: date) -> QuerySet[Any]:

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from datetime import datetime
 from typing import Any
 
+from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
@@ -18,13 +19,16 @@ from tequio.forum.sessions.queries import Matter, session_panels, waiting_matter
 from tequio.gatherings.queries import Panel
 from tequio.kit import finding
 from tequio.kit.actor import Actor
+from tequio.kit.aspect import Aspect
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
 from tequio.people import queries as people
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
+from tequio.plans.models import Commitment
 from tequio.record import queries as record
+from tequio.tracking.queries import commitment_aspects
 from tequio.web import page
 
 _LISTS = (AGREEMENTS, NOTES, VOTES)
@@ -42,6 +46,7 @@ def fill() -> None:
     waiting_matters.add(list_open_matters)
     session_panels.add(show_agreed)
     body_panels.add(show_pending)
+    commitment_aspects.add(tell_suggestions)
 
 
 def list_agreements_owed(officer: Officer, at: datetime) -> list[Duty]:
@@ -92,6 +97,14 @@ def show_pending(body: Body, _actor: Actor, _at: datetime) -> Panel | None:
     found = queries.open_agreements().filter(session__body=body)[:_ON_A_BODY]
     lines = [(one, f"{one.ordinal}, {one.session}") for one in found]
     return _make_panel(45, _("Agreements that are open"), body.jurisdiction, lines)
+
+
+def tell_suggestions(commitment: Commitment, _actor: Actor, _at: datetime) -> Aspect | None:
+    """Quote on a commitment's page the last thing that was said of it in a session."""
+    if not (last := queries.suggestions_about(commitment.urn).first()):
+        return None
+    url = reverse("forum:suggestions", args=[commitment.plan.jurisdiction.slug, commitment.public_id])
+    return Aspect(_("What was suggested in sessions"), Truncator(last.text).chars(200), url)
 
 
 def _make_panel(order: int, title: str, place: Jurisdiction, named: Iterable[tuple[Any, str]]) -> Panel | None:

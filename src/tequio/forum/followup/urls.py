@@ -15,6 +15,11 @@ urlpatterns = [
     *addresses_of(AGREEMENTS),
     *addresses_of(NOTES),
     *addresses_of(VOTES),
+    re_path(
+        rf"^(?P<jurisdiction>[-\w]+)/acuerdos/sugerencias/(?P<public_id>{PUBLIC_ID})/$",
+        views.list_suggestions,
+        name="suggestions",
+    ),
     re_path(rf"{_ONE}/$", views.show_agreement, name="agreement"),
     re_path(rf"{_ONE}\.json$", views.download_agreement, name="agreement_text"),
     re_path(rf"{_ONE}/hito/$", views.set_milestone, name="agreement_milestone"),

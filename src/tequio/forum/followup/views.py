@@ -7,7 +7,8 @@ from functools import partial
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
-from django.http import HttpResponse
+from django.core.paginator import Paginator
+from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
@@ -21,12 +22,15 @@ from tequio.forum.queries import seats_on
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
+from tequio.plans.models import Commitment
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
+
+_PER_PAGE = 50
 
 
 @require_safe
@@ -55,6 +59,17 @@ def show_agreement(request: Request, public_id: str) -> HttpResponse:
 def download_agreement(request: Request, public_id: str) -> HttpResponse:
     """Hand over the text that the record cites, as it was hashed."""
     return answer_file("json", f"acuerdo-{public_id}", floor.write_agreement(_find_agreement(request, public_id))[0])
+
+
+@require_safe
+def list_suggestions(request: Request, public_id: str) -> HttpResponse:
+    """Show what was said of an axis or a commitment in sessions."""
+    found = Commitment.objects.filter(plan__jurisdiction=request.jurisdiction).select_related("plan__jurisdiction")
+    commitment = get_object_or_404(found, public_id=public_id)
+    if not (commitment.is_published and commitment.plan.is_published):
+        raise Http404
+    shown = Paginator(queries.suggestions_about(commitment.urn), _PER_PAGE).get_page(request.GET.get("page"))
+    return page(request, "forum/followup/suggestions.html", commitment=commitment, shown=shown)
 
 
 @login_required

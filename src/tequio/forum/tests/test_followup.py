@@ -7,11 +7,13 @@ from types import SimpleNamespace
 
 import pytest
 
+from tequio.forum.floor import actions as floor
 from tequio.forum.followup import actions, queries, slots
 from tequio.forum.tests import worlds
-from tequio.forum.tests.worlds_floor import held
+from tequio.forum.tests.worlds_floor import held, noting, opened
 from tequio.kit.policy import Denied, Refused
 from tequio.notices.tasks.reminders import gather_duties
+from tequio.tracking.tests import worlds as plans
 
 DAY = timedelta(days=1)
 
@@ -92,3 +94,17 @@ def test_what_is_reported_in_the_browser_stands_on_its_page_as_text(owed, client
     assert "&lt;b&gt;Va&lt;/b&gt;" in page.text
     assert "Acuerdo Primero de la I sesión ordinaria" in client.get("/nl/acuerdos/?state=pending").text
     assert "Acuerdo Primero" not in client.get("/nl/acuerdos/?state=fulfilled").text
+
+
+def test_an_intervention_about_an_axis_is_a_suggestion_on_its_page_once_the_session_ends(db, at, client):
+    world = plans.nuevo_leon(at)
+    board = worlds.secretariat(world, at)
+    by = noting(board, session := opened(board, at), at)
+    floor.keep_intervention(
+        attendee=session.attendees.first(), text="Que incluya a la niñez.", about=world.lab.urn, **by
+    )
+    assert slots.tell_suggestions(world.lab, worlds.STRANGER, at) is None
+    floor.close_session(**by)
+    card = slots.tell_suggestions(world.lab, worlds.STRANGER, at)
+    assert card.url in client.get(world.lab.get_absolute_url()).text
+    assert "Que incluya a la niñez." in client.get(card.url).text
