@@ -14,7 +14,7 @@ from tequio.forum.floor.vocab import Ballot, StepKind, VoteMethod, VotePurpose
 from tequio.forum.sessions.vocab import ItemKind
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TEXT, LONGEST_TITLE, SEATED, Capacity
 from tequio.people.queries import institutions_of
-from tequio.web.fields import DayInput
+from tequio.web.fields import DayInput, NumberField
 from tequio.web.forms import RefusableForm
 
 _GONE = _("That is no longer in this session, or was never saved. Choose again.")
@@ -222,7 +222,7 @@ class CountForm(NoteForm):
                 label=seat.label, choices=Ballot.choices, widget=forms.RadioSelect, required=False
             )
         for name, label in Ballot.choices:
-            self.fields[name] = forms.IntegerField(label=label, min_value=0, max_value=999, required=False)
+            self.fields[name] = NumberField(label=label, is_whole=True, min_value=0, max_value=999, required=False)
 
     @property
     def seat_fields(self) -> list[tuple[Any, Any]]:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from django.db.models import QuerySet
 
-from tequio.forum.console.queries.board import Board, Person, mark_hidden
+from tequio.forum.console.queries.board import Board, Person
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import SessionState
 
-__all__ = ["Board", "Person", "followed_at", "mark_hidden", "read_board"]
+__all__ = ["Board", "Person", "followed_at", "read_board"]
 
 
 def followed_at(place: str, public_id: str) -> QuerySet[Session]:

@@ -20,7 +20,7 @@ from tequio.plans.queries import commitments_visible_to
 
 def shorten_words(words: object) -> str:
     """Return as much of a text as fits into a choice."""
-    return Truncator(str(words)).chars(90)
+    return Truncator(str(words)).words(14, truncate="…")
 
 
 def name_items(board: Board) -> dict[str, Item]:

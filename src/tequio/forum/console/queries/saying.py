@@ -31,17 +31,17 @@ def tell_step(step: Step) -> str:
     """Say what a step notes, and the words that were kept with it."""
     kind = step.get_kind_display()
     if step.attendee:
-        afar = f" · {_('from afar')}" * step.is_remote
+        afar = (" · " + _("from afar")) * step.is_remote
         return " ".join(filter(None, (f"{kind}: {name_attendee(step.attendee)}{afar}.", step.text)))
     if step.holder:
         return f"{kind}: {step.holder.title} ({step.holder.seat.label})."
     if step.agreement:
         return f"{kind}: {step.agreement.ordinal}."
     if step.vote:
-        question = Truncator(step.vote.question).chars(200)
+        question = Truncator(step.vote.question).words(40, truncate="…")
         return f"«{question}». {tell_outcome(step.vote)}" if step.kind == StepKind.RESULT else f"{kind}: «{question}»."
     if step.kind == StepKind.ITEM and step.item:
-        return f"{capfirst(step.item.cite)}: {Truncator(step.item.text).chars(200)}"
+        return f"{capfirst(step.item.cite)}: {Truncator(step.item.text).words(40, truncate='…')}"
     return " ".join(filter(None, (f"{kind}.", _tell_seats(step), step.text, _tell_return(step))))
 
 
