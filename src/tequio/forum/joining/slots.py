@@ -2,6 +2,66 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
+from django.utils.translation import gettext as _
+
+from tequio.forum import queries as bodies
+from tequio.forum.joining import queries, tasks
+from tequio.forum.joining.lists import APPEALS, INTERESTS
+from tequio.forum.models import Body
+from tequio.forum.sessions.queries import Matter, waiting_matters
+from tequio.forum.sessions.vocab import ItemKind
+from tequio.gatherings.queries import Panel
+from tequio.jobs import queries as jobs
+from tequio.kit.actor import Actor
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.kit.duty import Duty
+from tequio.people import queries as people
+from tequio.record import queries as record
+from tequio.web import page
+
 
 def fill() -> None:
     """Speak in the slots below."""
+    bodies.body_panels.add(show_appeals)
+    waiting_matters.add(list_waiting_interests)
+    people.duties.add(list_owed_interests)
+    record.resolvers.add(queries.resolve_urns)
+    jobs.timetables.add(tasks.timetable)
+    page.place_aspects.add(APPEALS.aspect)
+    dictionaries.add(lambda: [*APPEALS.fields, *INTERESTS.fields])
+    open_tables.add(lambda: [one.open_table(part="forum") for one in (APPEALS, INTERESTS)])
+
+
+def show_appeals(body: Body, actor: Actor, _at: datetime) -> Panel | None:
+    """Name the calls of a body on its page."""
+    may_keep = bodies.keeps(actor, body)
+    found = [one for one in body.appeals.all() if one.is_public or may_keep]
+    return Panel(80, "forum/joining/_appeals.html", {"appeals": found, "may_keep": may_keep}) if found or may_keep else None
+
+
+def list_waiting_interests(body: Body, _at: datetime) -> list[Matter]:
+    """Put among the general matters each expression of interest of which the body has not taken notice."""
+    text = _("Notice is given that %(applicant)s asks to take part.")
+    return [
+        Matter(one.urn, text % {"applicant": one}, one.get_absolute_url(), one.applicant, under=ItemKind.GENERAL)
+        for one in queries.unnoticed_interests(body)
+    ]
+
+
+def list_owed_interests(officer: people.Officer, _at: datetime) -> list[Duty]:
+    """Say which expressions of interest wait to be entered, or answered. A calendar keeps no stranger's words."""
+    return [
+        Duty(
+            uid=f"{one.urn}:{'answer' if one.is_listed else 'list'}",
+            kind=_("Expression of interest"),
+            what=one.applicant if one.is_listed else _("Somebody asks to take part"),
+            url=one.get_absolute_url(),
+            about=one.appeal.title,
+            step=_("Answer it by a letter") if one.is_listed else _("Enter it in the register"),
+            is_awaited=True,
+        )
+        for one in queries.interests_owed(officer)
+    ]

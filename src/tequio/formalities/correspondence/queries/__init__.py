@@ -33,3 +33,4 @@ from tequio.formalities.correspondence.queries.telling import (
     write_text,
 )
 from tequio.formalities.correspondence.spelling import normalise_number
+from tequio.formalities.correspondence.words import cut_private
