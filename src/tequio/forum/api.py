@@ -7,6 +7,7 @@ from ninja import Router
 from tequio.forum.acts.lists import ACTS
 from tequio.forum.charter.lists import CHARTERS, REFORMS
 from tequio.forum.followup.lists import AGREEMENTS, NOTES, VOTES
+from tequio.forum.joining.lists import APPEALS, INTERESTS
 from tequio.forum.lists import BODIES, MEMBERS
 from tequio.forum.rotation.lists import ROTATIONS
 from tequio.forum.sessions.lists import SESSIONS
@@ -25,3 +26,5 @@ add_list(router, CHARTERS)
 add_list(router, REFORMS)
 add_list(router, ROTATIONS)
 add_list(router, ACTS, "kind")
+add_list(router, APPEALS)
+add_list(router, INTERESTS)

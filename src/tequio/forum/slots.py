@@ -50,6 +50,7 @@ PART = Part(
         "turnos",
         "requisitos-minimos",
         "sumarse",
+        "manifestaciones",
     ),
     lambda place: place.bodies.exists(),
 )

@@ -32,6 +32,7 @@ from tequio.catalogue.planning.events import PublicationPlanWithdrawn
 from tequio.consultations.priorities.events import RankingWithdrawn
 from tequio.contributions.events import ContributionErased, ContributionHidden
 from tequio.formalities.correspondence.events import LetterWithdrawn
+from tequio.forum.joining.events import InterestRemoved
 from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
 from tequio.kit.dataset import PAGE, OpenTable, every_table
@@ -59,8 +60,8 @@ from tequio.web.page import demo_notice
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
-    ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, LetterWithdrawn,
-    LineWithdrawn, OrganisationWithdrawn,
+    ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved,
+    LetterWithdrawn, LineWithdrawn, OrganisationWithdrawn,
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
     VersionErased, VersionWithdrawn,
 )  # fmt: skip

@@ -21,7 +21,7 @@ _FILLING = "fill_"
 
 
 def _make_file_field(label: Any, **more: Any) -> forms.FileField:
-    told = _("It is searched for personal data. A picture or a page without text stays private until you decide.")
+    told = _("It is searched for personal data. The page of the letter tells what was found, and who may read it.")
     return forms.FileField(label=label, help_text=told, widget=forms.FileInput(attrs={"accept": ACCEPT}), **more)
 
 

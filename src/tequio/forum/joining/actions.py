@@ -27,7 +27,7 @@ from tequio.web.letters import write_letter
 
 @transaction.atomic
 def draft_appeal(*, body: Body, values: Mapping[str, Any], actor: Actor, at: datetime) -> Appeal:
-    """Write a call, private until it is published. `values` has title and text, and may have legal_basis and closes_on."""
+    """Write a call, private until it is published. `values` has title, text, and maybe legal_basis and closes_on."""
     require(can_keep_body(actor, body))
     appeal = Appeal(body=body)
     _fill_appeal(appeal, values)
@@ -38,7 +38,13 @@ def draft_appeal(*, body: Body, values: Mapping[str, Any], actor: Actor, at: dat
 
 @transaction.atomic
 def change_appeal(
-    *, appeal: Appeal, values: Mapping[str, Any], reason: str = "", revision: int | None = None, actor: Actor, at: datetime
+    *,
+    appeal: Appeal,
+    values: Mapping[str, Any],
+    reason: str = "",
+    revision: int | None = None,
+    actor: Actor,
+    at: datetime,
 ) -> Appeal:
     """Change a call or its last day; once it is public, with a reason that is published."""
     appeal = _lock_appeal(appeal)
@@ -83,7 +89,9 @@ def delete_appeal(*, appeal: Appeal, actor: Actor, at: datetime) -> None:
 
 
 @transaction.atomic
-def express_interest(*, appeal: Appeal, values: Mapping[str, Any], language: str = "", actor: Actor, at: datetime) -> Interest:
+def express_interest(
+    *, appeal: Appeal, values: Mapping[str, Any], language: str = "", actor: Actor, at: datetime
+) -> Interest:
     """Keep what a group sent by the form, in private. The very same again changes nothing.
 
     `values` has applicant, signatories and email, and may have legal_basis, contact and message.
@@ -109,7 +117,9 @@ def list_interest(*, interest: Interest, values: Mapping[str, Any], actor: Actor
 
 
 @transaction.atomic
-def register_interest(*, appeal: Appeal, letter: Letter, values: Mapping[str, Any], actor: Actor, at: datetime) -> Interest:
+def register_interest(
+    *, appeal: Appeal, letter: Letter, values: Mapping[str, Any], actor: Actor, at: datetime
+) -> Interest:
     """Enter in the register what came by a letter, also after the last day; the letter stays as private as it is."""
     appeal = _lock_appeal(appeal)
     require(policies.can_list_interest(actor, appeal))
@@ -146,7 +156,15 @@ def mail_answer(*, interest: Interest, actor: Actor, at: datetime) -> None:
     if not (answer and answer.folio_id and interest.email) or answer.is_voided or interest.mailed_id == answer.pk:
         return
     told = {"interest": interest, "letter": answer}
-    queue_letter(write_letter(to=interest.email, template="forum/joining/mail/answer", context=told, language=interest.language, place=place))
+    queue_letter(
+        write_letter(
+            to=interest.email,
+            template="forum/joining/mail/answer",
+            context=told,
+            language=interest.language,
+            place=place,
+        )
+    )
     interest.mailed = answer
     interest.save()
     _leave_trace(interest.appeal, interest.urn, "answer-mailed", actor, at)
@@ -169,7 +187,11 @@ def remove_interest(*, interest: Interest, actor: Actor, at: datetime) -> None:
     require(can_keep_body(actor, interest.appeal.body))
     interest.delete()
     if interest.is_listed:
-        record(events.InterestRemoved(tenant=interest.appeal.body.jurisdiction.urn, subject=interest.urn), actor=actor, at=at)
+        record(
+            events.InterestRemoved(tenant=interest.appeal.body.jurisdiction.urn, subject=interest.urn),
+            actor=actor,
+            at=at,
+        )
     else:
         _leave_trace(interest.appeal, interest.urn, "erased", actor, at)
 
@@ -198,7 +220,11 @@ def _fill_appeal(appeal: Appeal, values: Mapping[str, Any]) -> None:
 def _take_line(values: Mapping[str, Any]) -> dict[str, Any]:
     if not (applicant := " ".join(tidy(values["applicant"]).split())):
         raise Refused("applicant", _("Write something here."))
-    return {"applicant": applicant, "signatories": values["signatories"], "legal_basis": tidy(values.get("legal_basis", ""))}
+    return {
+        "applicant": applicant,
+        "signatories": values["signatories"],
+        "legal_basis": tidy(values.get("legal_basis", "")),
+    }
 
 
 def _enter_line(interest: Interest, values: Mapping[str, Any], actor: Actor, at: datetime) -> Interest:

@@ -16,7 +16,9 @@ def tell_appeal(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any
     body = Body.objects.get(jurisdiction=plan.jurisdiction, short_name=told["body"])
     appeal = actions.publish_appeal(appeal=actions.draft_appeal(body=body, values=told, **who), **who)
     for one in told["interests"]:
-        actions.register_interest(appeal=appeal, letter=find_by_number(plan.jurisdiction, one["letter"]).get(), values=one, **who)
+        actions.register_interest(
+            appeal=appeal, letter=find_by_number(plan.jurisdiction, one["letter"]).get(), values=one, **who
+        )
 
 
 TELLERS = {"appeal": tell_appeal}

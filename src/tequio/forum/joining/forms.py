@@ -80,7 +80,9 @@ class InterestForm(TrappedForm, LineForm):
         max_length=LONGEST_NOTE,
         required=False,
     )
-    contact = forms.CharField(label=_("Whom to write to"), help_text=_("This is never published."), max_length=LONGEST_LINE, required=False)
+    contact = forms.CharField(
+        label=_("Whom to write to"), help_text=_("This is never published."), max_length=LONGEST_LINE, required=False
+    )
     email = forms.EmailField(label=_("E-mail for the answer"), help_text=_("This is never published."), max_length=254)
 
 

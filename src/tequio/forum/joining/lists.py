@@ -16,7 +16,9 @@ def mark_stage(interest: Any) -> list[Badge]:
     """Say how far an expression of interest has come."""
     if not interest.is_listed:
         return [Badge(_("Not in the register yet"), "private")]
-    noticed = Badge(_("The body took notice"), "done") if interest.noticed else Badge(_("It waits for a session"), "draft")
+    noticed = (
+        Badge(_("The body took notice"), "done") if interest.noticed else Badge(_("It waits for a session"), "draft")
+    )
     return [noticed, Badge(_("Answered by a letter"), "done") if interest.answered else Badge(_("No answer so far"))]
 
 

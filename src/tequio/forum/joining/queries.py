@@ -6,9 +6,8 @@ from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Coalesce, Concat
-from django.db.models import Value
 from django.http import Http404
 from django.shortcuts import get_object_or_404
 
@@ -75,7 +74,9 @@ def interests_owed(officer: Officer) -> QuerySet[Any]:
 
 def find_expired(at: datetime) -> list[Interest]:
     """Return those that still hold something private after its last day."""
-    held = Interest.objects.filter(~Q(email="") | Q(is_listed=False), dated_on__lte=at.date() - timedelta(days=KEPT_DAYS))
+    held = Interest.objects.filter(
+        ~Q(email="") | Q(is_listed=False), dated_on__lte=at.date() - timedelta(days=KEPT_DAYS)
+    )
     found = held.select_related("appeal__body__jurisdiction")
     return [one for one in found if one.kept_until < one.appeal.body.jurisdiction.day_of(at)]
 
@@ -105,7 +106,9 @@ def write_appeal(appeal: Appeal) -> tuple[str, str]:
 
 def write_interest(interest: Interest) -> tuple[str, str]:
     """Return the same of a line of the register."""
-    said = {name: json_value(getattr(interest, name)) for name in ("applicant", "signatories", "legal_basis", "dated_on")}
+    said = {
+        name: json_value(getattr(interest, name)) for name in ("applicant", "signatories", "legal_basis", "dated_on")
+    }
     return encode_document({"type": "interest", "id": interest.urn, "call": interest.appeal.urn, **said})
 
 

@@ -39,7 +39,11 @@ def show_appeals(body: Body, actor: Actor, _at: datetime) -> Panel | None:
     """Name the calls of a body on its page."""
     may_keep = bodies.keeps(actor, body)
     found = [one for one in body.appeals.all() if one.is_public or may_keep]
-    return Panel(80, "forum/joining/_appeals.html", {"appeals": found, "may_keep": may_keep}) if found or may_keep else None
+    return (
+        Panel(80, "forum/joining/_appeals.html", {"appeals": found, "may_keep": may_keep})
+        if found or may_keep
+        else None
+    )
 
 
 def list_waiting_interests(body: Body, _at: datetime) -> list[Matter]:

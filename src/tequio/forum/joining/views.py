@@ -118,7 +118,9 @@ def change_appeal(request: Request, public_id: str) -> HttpResponse:
 @require_POST
 def publish_appeal(request: Request, public_id: str) -> HttpResponse:
     """Publish a call."""
-    return redirect(actions.publish_appeal(appeal=queries.find_appeal(request, public_id), actor=request.actor, at=now()))
+    return redirect(
+        actions.publish_appeal(appeal=queries.find_appeal(request, public_id), actor=request.actor, at=now())
+    )
 
 
 @login_required
@@ -182,7 +184,9 @@ def download_interest(request: Request, public_id: str) -> HttpResponse:
 def list_interest(request: Request, public_id: str) -> HttpResponse:
     """Enter in the register what came by the form."""
     interest = _find_kept_interest(request, public_id)
-    form = forms.LineForm(posted(request), initial={name: getattr(interest, name) for name in forms.LineForm.base_fields})
+    form = forms.LineForm(
+        posted(request), initial={name: getattr(interest, name) for name in forms.LineForm.base_fields}
+    )
     save, title = partial(actions.list_interest, interest=interest), _("Enter it in the register")
     lede = _("This line is published, and enters the general matters of the next agenda.")
     return answer_form(request, form, save, title=title, lede=lede, button=title, back=_link_back(interest))
@@ -198,7 +202,9 @@ def draft_answer(request: Request, public_id: str) -> HttpResponse:
     start |= {"place": request.jurisdiction.name, "sender": interest.appeal.body.name}
     form = forms.AnswerLetterForm(posted(request), actor=request.actor, initial=start)
     save, title = partial(actions.draft_answer, interest=interest), _("Answer it by a letter")
-    return answer_form(request, form, save, title=title, button=_("See the draft"), back=_link_back(interest), then=redirect)
+    return answer_form(
+        request, form, save, title=title, button=_("See the draft"), back=_link_back(interest), then=redirect
+    )
 
 
 @login_required
@@ -209,4 +215,6 @@ def erase_interest(request: Request, public_id: str, is_whole: bool = True) -> H
     title = _("Erase this expression of interest") if is_whole else _("Erase its contact and its message")
     told: dict[str, Any] = {"title": title, "button": title, "lede": _("What is erased does not come back.")}
     back = _link_back(interest.appeal)
-    return answer_form(request, RefusableForm(posted(request)), erase, goes=[interest], is_danger=True, back=back, **told)
+    return answer_form(
+        request, RefusableForm(posted(request)), erase, goes=[interest], is_danger=True, back=back, **told
+    )

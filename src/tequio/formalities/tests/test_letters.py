@@ -1,0 +1,159 @@
+"""Letters: their numbers, stamps, routings, files and public version."""
+
+from __future__ import annotations
+
+from datetime import date, datetime, time, timedelta
+from hashlib import sha256
+from io import BytesIO
+from types import SimpleNamespace
+
+import docx
+import pikepdf
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+from hypothesis import given
+from hypothesis import strategies as st
+
+from tequio.formalities.correspondence import actions, papers, queries
+from tequio.formalities.correspondence.models import Letter
+from tequio.formalities.correspondence.queries import normalise_number
+from tequio.formalities.tests import worlds_letters as worlds
+from tequio.kit.policy import Denied, Refused
+from tequio.people.queries import duties_of
+from tequio.people.tests import worlds as people
+from tequio.record.models import Entry
+from tests.chance import tries
+
+SPELLINGS = [
+    ("IACIP/PPI - 79/2020", "IACIP/PPI/ - 79/2020"),
+    ("SEA-CPC/001/2020", "SEA- CPC-/001/2020"),
+    ("USAIL 598/2019-LXIV-LEG", "USAIL 598/2019- LXIV-LEG"),
+    ("USAIL058/2019-LXIV-LEG", "Oficio núm. usail 58 / 2019 \N{EN DASH} lxiv leg"),
+]
+PARTS = st.lists(st.text("ABCDEGHÁ", min_size=1, max_size=5) | st.integers(0, 3000), min_size=1, max_size=6)
+
+
+@pytest.fixture
+def world(db: None, at: datetime) -> SimpleNamespace:
+    return people.nuevo_leon(at)
+
+
+def browse(officer) -> Client:
+    client = Client()
+    client.force_login(officer.user)
+    return client
+
+
+@tries(100)
+@given(PARTS, st.data())
+def test_separators_case_and_zeros_change_no_key_and_a_figure_does(parts, data) -> None:
+    def spell(parts) -> str:
+        written = ("0" * data.draw(st.integers(0, 2)) + str(one) if isinstance(one, int) else one for one in parts)
+        return "".join(one + data.draw(st.text(" -/._\N{NO-BREAK SPACE}", min_size=1, max_size=3)) for one in written)
+
+    assert normalise_number(spell(parts)) == normalise_number(spell(parts).lower())
+    assert normalise_number(spell([*parts, 1, 12])) != normalise_number(spell([*parts, 11, 2]))
+
+
+def test_every_spelling_of_the_source_finds_its_letter_and_a_duplicate_is_said(world, at) -> None:
+    letters = [worlds.published(world, at, number=written) for written, _cited in SPELLINGS]
+
+    for letter, (written, cited) in zip(letters, SPELLINGS, strict=True):
+        assert queries.find_by_number(world.jurisdiction, cited).get() == letter
+        assert [one["number"] for one in Client().get("/nl/oficios.json", {"text": cited}).json()["records"]] == [
+            written
+        ]
+        with pytest.raises(Refused, match=written):
+            worlds.registered(world, at, number=cited)
+    assert len(Client().get("/nl/oficios.json", {"year": "2023", "text": "lxiv"}).json()["records"]) == 2
+    assert Client().get("/nl/oficios.json", {"year": "2022"}).json()["records"] == []
+    sent = worlds.SAID | {"direction": "in", "number": SPELLINGS[0][1], "is_other": "on"}
+    assert browse(world.coordination).post("/nl/oficios/registrar/", sent).status_code == 302
+
+
+def test_three_dates_and_a_wrong_stamp_is_corrected_by_another(world, at) -> None:
+    who, letter = {"actor": world.coordination, "at": at}, worlds.published(world, at, dated_on=date(2023, 6, 1))
+    stamp = {"office": "Oficialía de Partes", "on": date(2023, 6, 2), "time": time(14, 30)}
+    wrong = actions.stamp_letter(letter=letter, values=stamp, **who)
+    assert actions.stamp_letter(letter=letter, values=stamp, **who) == wrong
+    right = stamp | {"on": date(2023, 6, 5), "reason": "Se leyó mal."}
+    actions.stamp_letter(letter=letter, values=right, corrects=wrong, **who)
+    for day in (date(2023, 5, 31), date(2023, 6, 4), date(2023, 6, 13)):
+        with pytest.raises(Refused):
+            actions.route_letter(letter=letter, values={"post": "Jurídico", "on": day}, **who)
+    with pytest.raises(Refused):
+        actions.stamp_letter(letter=letter, values=right | {"time": None}, corrects=wrong, **who)
+    routing = {"post": "Jurídico", "on": date(2023, 6, 8), "instruction": "Reservado"}
+    actions.route_letter(letter=letter, values=routing, **who)
+
+    (row,) = Client().get("/nl/oficios.json").json()["records"]
+    assert (row["dated_on"], row["received_on"], row["routed_on"]) == ("2023-06-01", "2023-06-05", "2023-06-08")
+    page, copy = Client().get(letter.get_absolute_url()).text, str(papers.build_stamped_copy(letter, is_whole=False))
+    for shown in (page, copy):
+        assert "02/06/2023 14:30" in shown
+        assert "05/06/2023 14:30" in shown
+        assert "Reservado" not in shown
+    served = Client().get(letter.get_absolute_url().rstrip("/") + ".json").content
+    assert sha256(served).hexdigest() == Entry.objects.latest("pk").stated["data"]["text"]
+    with pikepdf.open(BytesIO(Client().get(letter.address("stamped_copy")).content)) as made:
+        assert made.open_metadata()["{http://www.aiim.org/pdfua/ns/id/}part"] == "1"
+
+
+@pytest.mark.parametrize("ending", ["seen", "answered", "corrected"])
+def test_a_turned_letter_stands_on_a_desk_until_it_ends(world, at, ending) -> None:
+    who, letter, liaison = {"actor": world.coordination, "at": at}, worlds.registered(world, at), browse(world.liaison)
+    assert liaison.get(letter.get_absolute_url()).status_code == 404
+    said = {"office": world.liaison.office, "on": at.date(), "due_on": at.date() + timedelta(days=3)}
+    routing = actions.route_letter(letter=letter, values=said, **who)
+    draft = worlds.drafted(world, at, worlds.unit(world, at), answers=letter)
+    assert [one.due for one in duties_of(world.liaison, at)] == [said["due_on"]]
+    assert letter.number in liaison.get("/nl/oficios/oficialia.csv", {"waiting": "yes"}).text
+    assert letter.number not in browse(world.other_liaison).get("/nl/oficios/oficialia.csv").text
+    with pytest.raises(Denied):
+        actions.publish_letter(letter=letter, actor=world.liaison, at=at)
+
+    if ending == "seen":
+        actions.settle_routing(routing=routing, outcome="Hecho.", actor=world.liaison, at=at)
+    elif ending == "answered":
+        actions.issue_letter(letter=draft, **who)
+    else:
+        other = said | {"office": world.other_liaison.office, "reason": "Era de otra."}
+        actions.route_letter(letter=letter, values=other, corrects=routing, **who)
+
+    assert duties_of(world.liaison, at) == []
+    assert liaison.get(letter.get_absolute_url()).status_code == (404 if ending == "corrected" else 200)
+
+
+def test_the_public_version_has_no_mail_and_a_withdrawn_letter_is_gone(world, at) -> None:
+    who, mail = {"actor": world.coordination, "at": at}, "suplente@cultura.example"
+    letter = worlds.registered(world, at, text=f"Escriba a {mail} o al (81) 2020 1234. <b>Gracias</b>")
+    annex = actions.attach_file(letter=letter, upload=SimpleUploadedFile("a.txt", b"Anexo"), title="Anexo", **who)
+    listed = SimpleUploadedFile("b.txt", "".join(f"persona{n}@gmail.com\n" for n in range(9)).encode())
+    private = actions.attach_file(letter=letter, upload=listed, title="Lista", **who)
+    url, street = letter.get_absolute_url(), Client()
+    assert {street.get(one).status_code for one in (url, annex.get_absolute_url())} == {404}
+    actions.publish_letter(letter=letter, **who)
+
+    word = docx.Document(BytesIO(street.get(url.rstrip("/") + ".docx").content))
+    shown = [street.get(one).text for one in (url, url.rstrip("/") + ".json", "/nl/oficios.csv", "/api/v1/letters")]
+    for text in (*shown, " ".join(one.text for one in word.paragraphs)):
+        assert "Escriba a […] o al […]" in text
+    assert "<b>Gracias" not in shown[0]
+    assert street.get("/nl/oficios.json", {"text": mail}).json()["records"] == []
+    assert mail in browse(world.coordination).get(url).text
+    assert [street.get(one.get_absolute_url()).status_code for one in (annex, private)] == [200, 403]
+
+    actions.withdraw_letter(letter=letter, reason="Tenía datos de más.", **who)
+    assert [street.get(one).status_code for one in (url, annex.get_absolute_url())] == [410, 404]
+    assert letter.number not in street.get(url).text + street.get("/nl/oficios.csv").text
+
+
+def test_a_refused_scan_leaves_no_letter_and_keeps_what_was_typed(world) -> None:
+    sent = worlds.SAID | {"direction": "in", "scan": SimpleUploadedFile("oficio.pdf", b"no es un PDF")}
+
+    answer = browse(world.coordination).post("/nl/oficios/registrar/", sent)
+
+    assert answer.status_code == 422
+    assert worlds.SAID["text"] in answer.text
+    assert not Letter.objects.exists()
