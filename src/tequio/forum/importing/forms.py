@@ -28,6 +28,13 @@ _NONE = [("", "—")]
 _NEEDED = forms.Field.default_error_messages["required"]
 
 
+def _act_box(rows: int) -> forms.Textarea:
+    """Return a box for the words of an act, which are Spanish whatever its reader's language."""
+    box = list_box(rows)
+    box.attrs["lang"] = "es"
+    return box
+
+
 def _ask_day(label: Any, *, required: bool = False) -> forms.DateField:
     return forms.DateField(label=label, widget=DayInput(), required=required)
 
@@ -113,7 +120,7 @@ class RemarkForm(RowForm):
     """An intervention."""
 
     needs = ("who", "agreement")
-    text = _ask_words(_("Intervention"), LONGEST_TEXT, widget=list_box(4))
+    text = _ask_words(_("Intervention"), LONGEST_TEXT, widget=_act_box(4))
     who = forms.ChoiceField(label=_("Who spoke"), required=False)
     agreement = _ask_count(_("Number of the agreement"), 1)
 
@@ -122,8 +129,8 @@ class AgreementForm(RowForm):
     """An agreement and its vote."""
 
     needs = ("outcome",)
-    text = _ask_words(_("What was agreed"), LONGEST_TEXT, widget=list_box(7))
-    point = forms.ChoiceField(label=_("Point of the agenda"), required=False)
+    text = _ask_words(_("What was agreed"), LONGEST_TEXT, widget=_act_box(7))
+    point = forms.ChoiceField(label=_("Point of the agenda"), widget=forms.Select({"lang": "es"}), required=False)
     outcome = forms.ChoiceField(label=_("How it was decided"), choices=_NONE + Outcome.choices, required=False)
     yes = _ask_count(_("In favour"))
     no = _ask_count(_("Against"))
@@ -190,11 +197,11 @@ class ReviewForm(RefusableForm):
     on = _ask_day(_("Day"), required=True)
     opens = _ask_hour(_("It began at"), required=True)
     closes = _ask_hour(_("It ended at"))
-    venue = _ask_words(_("Where it was held"), LONGEST_LINE, widget=list_box(2))
+    venue = _ask_words(_("Where it was held"), LONGEST_LINE, widget=_act_box(2))
     agenda = forms.CharField(
         label=_("Points of the agenda"),
         help_text=_("One on each line; a dash before each letter. If you move them, check each agreement's point."),
-        widget=list_box(12),
+        widget=_act_box(12),
         max_length=LONGEST_TEXT,
     )
     is_held = forms.BooleanField(label=_("There was quorum, and the session was held"), required=False)

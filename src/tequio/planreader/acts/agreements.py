@@ -191,7 +191,7 @@ def _choose_point(block: _Block, words: str, agenda: Agenda, doubts: Doubts) -> 
     if cited or not agenda.points:
         return cited
     if guessed := agenda.guess(words):
-        doubts.note("point-guessed", block.ordinal.place, point=agenda.points[guessed].title.text[:80])
+        doubts.note("point-guessed", block.ordinal.place, point=agenda.name_point(guessed))
     else:
         doubts.note("point-missing", block.ordinal.place)
     return guessed

@@ -51,6 +51,11 @@ class Agenda:
             return key
         return self.find_cited(paragraph.cut(0, min(90, len(paragraph.text))), Doubts())
 
+    def name_point(self, key: str) -> str:
+        """Return how the act labels a point: "IV c)"."""
+        keys = dict.fromkeys((key.partition(".")[0], key))
+        return " ".join(self.points[one].label.rstrip(".") for one in keys).strip() or key
+
     def guess(self, words: str) -> str:
         """Return the key of the point whose own words are most in a text, if enough are."""
         stems = _find_stems(words)
