@@ -25,6 +25,7 @@ DRAFTS = (
     ("drafting:delete", "drafting:workbench", "document_private", "guide"),
     ("catalogue:delete_publication_plan", "", "publication_plan_draft", "publication_plan"),
     ("catalogue:delete", "", "dataset_draft", "dataset"),
+    ("forum:delete_session", "", "session_draft", "session_coming"),
     ("tracking:delete_evaluation", "", "evaluation_draft", "evaluation"),
     ("tracking:delete_format", "", "draft_format", "format"),
 )

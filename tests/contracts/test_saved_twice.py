@@ -24,6 +24,7 @@ from tequio.contributions import actions as contributions
 from tequio.diagnostics import actions as diagnostics
 from tequio.drafting import actions as drafting
 from tequio.forum import actions as forum
+from tequio.forum.sessions import actions as sessions
 from tequio.gatherings import actions as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.tables import actions as working_tables
@@ -228,6 +229,16 @@ SAVES: dict[tuple[str, str], Save] = {
     ("agreements.pledge-corrected", "change_pledge"): _change_pledge,
     ("diagnostics.diagnosis-corrected", "change_diagnosis"): lambda world, by: diagnostics.change_diagnosis(
         diagnosis=world.diagnosis, values={"title": " Otro título "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("forum.call-changed", "change_session"): lambda world, by: sessions.change_session(
+        session=world.session_coming, values={"venue": " Otra sede "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("forum.call-changed", "save_item"): lambda world, by: sessions.save_item(
+        session=world.session_coming,
+        item=world.agenda_letter,
+        values={"text": " Otro  asunto "},
+        reason=f"Otra razón: {by['at']}",
+        **by,
     ),
     ("diagnostics.diagnosis-corrected", "save_note"): lambda world, by: diagnostics.save_note(
         diagnosis=world.diagnosis,

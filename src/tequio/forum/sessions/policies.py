@@ -34,7 +34,9 @@ def can_call_session(actor: Actor, session: Session) -> Decision:
 
 def can_delete_session(actor: Actor, session: Session) -> Decision:
     """Delete a draft."""
-    return no(_("This session was called already.")) if session.is_public else can_keep_body(actor, session.body)
+    if session.is_public:
+        return no(_("This session is public, so it stays."))
+    return can_keep_body(actor, session.body)
 
 
 def can_cancel_session(actor: Actor, session: Session) -> Decision:
