@@ -11,11 +11,15 @@ from tequio.forum.rotation.models import Rotation, Turn
 from tequio.kit.clock import now
 from tequio.web.lists import API, DATA, FILES, PAGE, Column, ForPrograms, Order, PublicList, Read, Urn
 from tequio.web.templatetags.tequio import day
-from tequio.web.ways import Way
+from tequio.web.ways import Link, Way
 
 
-def _say_turn(turn: Turn | None) -> list[str]:
-    return [turn.seat.label, f"{day(turn.starts_on)} – {day(turn.ends_on)}"] if turn else []
+def _say_turn(turn: Turn | None) -> list[Link | str]:
+    if turn is None:
+        return []
+    seat = turn.seat
+    who = Link(seat.label, seat.institution.name_url) if seat.institution else seat.label
+    return [who, f"{day(turn.starts_on)} – {day(turn.ends_on)}"]
 
 
 def _helm_reader(name: str) -> Read:
