@@ -13,6 +13,7 @@
    a matrix of 2,000 and of 20,000 points, its files and its workbook that comes back (matrix.py).
 4. A flood on an open survey, and honest people meanwhile (flood.py).
 5. The results and files of a survey with 10,000 and with 100,000 responses (answers.py).
+6. From the click to an act of 40 and of 400 pages, ready to sign (acts.py).
 6. A session that 200 people follow, and its secretary meanwhile (following.py).
 
 Ends with 1 if a bound is broken.
@@ -34,6 +35,7 @@ from typing import Any
 
 from benchmarks import (
     SETTINGS,
+    acts,
     answers,
     catalogue,
     datasets,
@@ -72,6 +74,7 @@ OTHERS = {
     "flood": flood,
     "following": following,
     "answers": answers,
+    "acts": acts,
 }
 SLOWER = 1.5
 LEAST = {"anew": 0.016, "remembered": 0.02, "held": 0.10}

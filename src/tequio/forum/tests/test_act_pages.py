@@ -28,7 +28,7 @@ from tequio.forum.tests import worlds, worlds_acts, worlds_floor
 from tequio.forum.tests.worlds_acts import CORRECTION, upload
 from tequio.forum.tests.worlds_floor import noting
 from tequio.kit.policy import Denied
-from tequio.paper.reading import read
+from tequio.paper.pdf import read_pages
 from tequio.record import keeper as log
 from tequio.tlog import verify
 
@@ -67,7 +67,7 @@ def test_from_the_draft_to_its_addendum_by_the_pages(board: Any, keeper: Client,
     assert "Lo de otra persona." in read_page(second)
     assert second.context["form"]["revision"].value() == 1
     assert HOSTILE in read_page(keeper.get(session.address("act_reading")))
-    assert "Borrador. No es el acta" in repr(read(keeper.get(session.address("act_pdf")).content))
+    assert "Borrador. No es el acta" in next(read_pages(BytesIO(keeper.get(session.address("act_pdf")).content)))
     assert {client.get(session.address(name)).status_code for name in ("act", "act_pdf", "act_reading")} == {404}
     worlds_acts.close(board, session, AT)
     assert act in keeper.get("/escritorio/").content.decode()
