@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import dropwhile
+from itertools import dropwhile, zip_longest
 
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -44,10 +44,20 @@ class Course:
         for one in self.items.values():
             if one.pk not in self.reached and one.public_id in self.words:
                 said += self._enter_item(one)
+        said = list(self._fill_points(said))
         left = [one.cite for one in self.items.values() if one.pk not in self.reached and not one.is_withdrawn]
         if left and self.session.state == SessionState.CLOSED and not self.session.is_retold:
             said += blocks.make_note(_("Points of which nothing is noted"), left)
         return said
+
+    def _fill_points(self, said: list[Block]) -> Iterator[Block]:
+        """Leave no point as a bare heading, but one whose sub-items follow."""
+        parents = {f"punto-{one.parent.public_id}" for one in self.items.values() if one.parent}
+        for part, following in zip_longest(said, said[1:]):
+            yield part
+            is_bare = part["kind"] == "heading" and (following is None or following["kind"] == "heading")
+            if is_bare and part["anchor"] not in parents:
+                yield blocks.make_paragraph(_("This point was taken up."))
 
     def _find_item(self, step: Step) -> Item | None:
         about = step.agreement or step.vote or step
@@ -106,7 +116,7 @@ class Course:
         said = [blocks.make_paragraph(begin_sentence(sentence % {"who": who, "seat": holder.seat.label}))]
         if holder.letter:
             annex = self.annexes.name_letter(holder.letter, self._find_item(step) or self.present)
-            said += blocks.make_note(_("Named by"), [annex.link])
+            said += blocks.make_note(pgettext("act", "Named by"), [annex.link])
         return said
 
     def _tell_agreement(self, agreement: Agreement) -> list[Block]:
