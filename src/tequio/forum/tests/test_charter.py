@@ -30,7 +30,7 @@ from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.paper.pdf import read_pages
-from tequio.record.models import Entry
+from tequio.record import queries as record
 
 AT = datetime(2024, 3, 11, 18, 0, tzinfo=UTC)
 pytestmark = pytest.mark.django_db
@@ -53,7 +53,7 @@ def file_of(thing: Charter | Reform, shape: str) -> Any:
 
 
 def is_cited(thing: Charter | Reform) -> bool:
-    newest = Entry.objects.filter(subject=thing.urn).latest("seq")
+    newest = max((one for one in record.feed() if one.subject == thing.urn), key=lambda one: one.seq)
     return bool(hashlib.sha256(file_of(thing, "json").content).hexdigest().encode() in bytes(newest.entry))
 
 
