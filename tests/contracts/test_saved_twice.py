@@ -23,7 +23,9 @@ from tequio.consultations import actions as consultations
 from tequio.contributions import actions as contributions
 from tequio.diagnostics import actions as diagnostics
 from tequio.drafting import actions as drafting
+from tequio.formalities.correspondence import actions as correspondence
 from tequio.forum import actions as forum
+from tequio.forum.joining import actions as joining
 from tequio.forum.sessions import actions as sessions
 from tequio.gatherings import actions as gatherings
 from tequio.gatherings.models import Gathering
@@ -225,6 +227,12 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("forum.holder-corrected", "correct_holder"): lambda world, by: forum.correct_holder(
         holder=world.seat_titular, values={"title": " Otro cargo "}, why=f"Otra razón: {by['at']}", **by
+    ),
+    ("formalities.letter-amended", "change_letter"): lambda world, by: correspondence.change_letter(
+        letter=world.oficio, values={"subject": " Otro asunto "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("forum.appeal-corrected", "change_appeal"): lambda world, by: joining.change_appeal(
+        appeal=world.appeal, values={"title": " Otro título "}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("agreements.pledge-corrected", "change_pledge"): _change_pledge,
     ("diagnostics.diagnosis-corrected", "change_diagnosis"): lambda world, by: diagnostics.change_diagnosis(

@@ -95,7 +95,7 @@ def test_three_dates_and_a_wrong_stamp_is_corrected_by_another(world, at) -> Non
         assert "05/06/2023 14:30" in shown
         assert "Reservado" not in shown
     served = Client().get(letter.get_absolute_url().rstrip("/") + ".json").content
-    assert sha256(served).hexdigest() == Entry.objects.latest("pk").stated["data"]["text"]
+    assert sha256(served).hexdigest() == Entry.objects.latest("pk").stated.data["text"]
     with pikepdf.open(BytesIO(Client().get(letter.address("stamped_copy")).content)) as made:
         assert made.open_metadata()["{http://www.aiim.org/pdfua/ns/id/}part"] == "1"
 
@@ -136,7 +136,8 @@ def test_the_public_version_has_no_mail_and_a_withdrawn_letter_is_gone(world, at
     actions.publish_letter(letter=letter, **who)
 
     word = docx.Document(BytesIO(street.get(url.rstrip("/") + ".docx").content))
-    shown = [street.get(one).text for one in (url, url.rstrip("/") + ".json", "/nl/oficios.csv", "/api/v1/letters")]
+    shown = [street.get(one).text for one in (url, url.rstrip("/") + ".json", "/nl/oficios.csv")]
+    shown.append(street.get("/api/v1/letters").json()["items"][0]["text"])
     for text in (*shown, " ".join(one.text for one in word.paragraphs)):
         assert "Escriba a […] o al […]" in text
     assert "<b>Gracias" not in shown[0]
