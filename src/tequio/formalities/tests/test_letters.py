@@ -22,7 +22,7 @@ from tequio.formalities.tests import worlds_letters as worlds
 from tequio.kit.policy import Denied, Refused
 from tequio.people.queries import duties_of
 from tequio.people.tests import worlds as people
-from tequio.record.models import Entry
+from tequio.record import queries as record
 from tests.chance import tries
 
 SPELLINGS = [
@@ -95,7 +95,7 @@ def test_three_dates_and_a_wrong_stamp_is_corrected_by_another(world, at) -> Non
         assert "05/06/2023 14:30" in shown
         assert "Reservado" not in shown
     served = Client().get(letter.get_absolute_url().rstrip("/") + ".json").content
-    assert sha256(served).hexdigest() == Entry.objects.latest("pk").stated.data["text"]
+    assert sha256(served).hexdigest() in bytes(record.feed().latest("pk").entry).decode()
     with pikepdf.open(BytesIO(Client().get(letter.address("stamped_copy")).content)) as made:
         assert made.open_metadata()["{http://www.aiim.org/pdfua/ns/id/}part"] == "1"
 

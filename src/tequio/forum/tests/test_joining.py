@@ -19,7 +19,7 @@ from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Refused
 from tequio.people.tests import worlds as people
-from tequio.record.models import Trail
+from tequio.record import queries as record
 
 SENT = {"applicant": "Colectivo del Río", "signatories": 12, "email": "rio@grupo.example", "message": "Queremos ir"}
 
@@ -67,7 +67,7 @@ def test_a_group_asks_the_body_takes_notice_and_a_letter_answers(world, at, mail
     page = street.get(interest.get_absolute_url()).text
     assert str(agreement) in page
     public = page + street.get("/nl/manifestaciones.csv").text + street.get("/api/v1/interests").text
-    kept = str(list(Trail.objects.values()))
+    kept = "".join(bytes(one.entry).decode() for one in record.feed())
     assert [one for one in (SENT["email"], SENT["message"]) if one in public + kept] == []
 
 
