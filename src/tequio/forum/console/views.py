@@ -64,8 +64,8 @@ def _show_console(request: Any, board: queries.Board, form: forms.NoteForm | Non
     tools = {column: [offer(do) for do in names if do != "matter" or board.general] for column, names in _TOOLS.items()}
     told = json.dumps(offering.describe_for_script(board), ensure_ascii=False)
     spare = queries.Person("spare", "", "{who}", {})
-    said = {"tools": tools, "count": offer("count"), "told": told, "spare": spare, "new_key": make_key, "now": now()}
-    return page(request, "forum/console/console.html", form=form, **showing.describe_page(board), **said)
+    said = showing.describe_page(board) | {"tools": tools, "count": offer("count"), "told": told, "spare": spare}
+    return page(request, "forum/console/console.html", form=form, new_key=make_key, now=now(), **said)
 
 
 @login_required
