@@ -124,7 +124,7 @@ class BodyForm(_RowForm):
         _("This office calls and runs its sessions, as the presidency and the coordination can."),
     )
     joined = forms.ModelMultipleChoiceField(
-        None,
+        Body.objects.none(),
         label=_("Bodies that meet in it"),
         help_text=_("Only for a national coordination space."),
         widget=forms.CheckboxSelectMultiple,
@@ -138,7 +138,7 @@ class BodyForm(_RowForm):
         public = {"state": Publicity.PUBLISHED, "plan__state": Publicity.PUBLISHED}
         cited = Q(**public) | Q(pk=body.commitment_id if body else None)
         self.offer("commitment", Commitment.objects.filter(cited, plan__jurisdiction=place))
-        others = Body.objects.filter(is_public=True, parent=None).exclude(pk=body.pk if body else None)
+        others = Body.objects.filter(is_public=True, parent=None).exclude(pk__in=[body.pk] if body else [])
         self.offer("joined", others.select_related("jurisdiction"))
         self.fields["joined"].label_from_instance = lambda one: f"{one.name} ({one.jurisdiction})"  # type: ignore[attr-defined]
         if body:

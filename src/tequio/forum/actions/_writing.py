@@ -81,7 +81,7 @@ def note_change(body: Body, reason: str, at: datetime, of: str = "") -> None:
 
 def state_change(body: Body, fact: Callable[..., Fact], actor: Actor, at: datetime, **data: str) -> None:
     """State a fact of a public body; of a draft, leave a trace."""
-    about = {"tenant": body.jurisdiction.urn, "subject": body.urn}
+    about: dict[str, Any] = {"tenant": body.jurisdiction.urn, "subject": body.urn}
     if body.is_public:
         record(fact(**about, text=write_text(body)[1], **data), actor=actor, at=at)
     else:

@@ -64,7 +64,7 @@ class Roll:
 
     @property
     def attended(self) -> int:
-        return sum(one.presence in SEATED for one in self.marks)
+        return sum(one.presence in (SeatPresence.TITULAR, SeatPresence.SUBSTITUTE) for one in self.marks)
 
     @property
     def share(self) -> Fraction:

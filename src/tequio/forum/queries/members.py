@@ -94,7 +94,7 @@ def ending_terms(officer: Officer, today: date) -> QuerySet[Holder]:
         own |= Q(seat__body__jurisdiction=officer.jurisdiction_id)
     lasting = Q(seat__ends_on=None) | Q(seat__ends_on__gte=today)
     soon = today + timedelta(days=TERM_WARNING_DAYS)
-    return public_holders().filter(own, lasting, standing=HolderState.ACCREDITED, term_ends_on__lte=soon)
+    return public_holders().filter(own, lasting, since__isnull=False, ended_at=None, term_ends_on__lte=soon)
 
 
 @dataclass(frozen=True)
