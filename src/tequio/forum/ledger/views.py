@@ -52,7 +52,7 @@ def justify_absence(request: Request, public_id: str, session_id: str) -> HttpRe
     seat = find_seat(request, public_id)
     require(can_keep_body(request.actor, seat.body))
     session = get_object_or_404(seat.body.sessions, public_id=session_id, state__in=queries.COUNTED)
-    said = {"reason": one.reason for one in Justification.objects.filter(session=session, seat=seat)}
+    said = {"reason": Justification.objects.filter(session=session, seat=seat).values_list("reason", flat=True).first()}
 
     def save(*, reason: str, **who: Any) -> None:
         """Do the one or the other."""
