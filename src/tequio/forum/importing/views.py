@@ -120,14 +120,15 @@ def _lay_out_review(form: ReviewForm, reading: ActReading) -> dict[str, Any]:
     act, source = reading.act, Source(reading)
     heading = (act.body, act.ordinal, act.day, act.opens, act.venue, *(one.title for one in act.agenda))
     rows = {
-        name: [(row, source.cut([row.initial.get("place")])) for row in table] for name, table in form.tables.items()
+        name: [(row, source.cut_out([row.initial.get("place")])) for row in table]
+        for name, table in form.tables.items()
     }
     return {
         "act": act,
         "doubts": reading.doubts,
         "lines": source.lines.values(),
-        "heading": source.cut(one and one.place for one in (*heading, act.basis, act.closes)),
-        "roll": source.cut(one.place for one in (*act.members, *act.absent, *act.guests, *act.signers)),
+        "heading": source.cut_out(one and one.place for one in (*heading, act.basis, act.closes)),
+        "roll": source.cut_out(one.place for one in (*act.members, *act.absent, *act.guests, *act.signers)),
         "rows": rows,
         "tables": list(form.tables.values()),
     }

@@ -215,8 +215,15 @@ def test_the_eighteenth_session_of_guanajuato_needs_no_correction(world: Any) ->
     by = {"actor": world.coordination, "at": AT}
     body = bodies.found_body(jurisdiction=world.jurisdiction, values={"kind": "secretariat", "name": "STL"}, **by)
     labels = (
-        *("Instituto de Acceso a la Información Pública", "Poder Ejecutivo", "Congreso del Estado", "Poder Judicial"),
-        *("Universidad de Guanajuato", "Municipio de León", "Gentileza es Unión", "Colores del Rincón", "Facilitación"),
+        "Instituto de Acceso a la Información Pública",
+        "Poder Ejecutivo",
+        "Congreso del Estado",
+        "Poder Judicial",
+        "Universidad de Guanajuato",
+        "Municipio de León",
+        "Gentileza es Unión",
+        "Colores del Rincón",
+        "Facilitación",
     )
     for label in labels:
         values = {"label": label, "sector": "academia", "facilitates": label == labels[-1]}

@@ -87,7 +87,7 @@ def read_agreements(
 
 def _read_code(paragraph: Paragraph) -> tuple[Quote, Paragraph] | None:
     found = _CODED.match(paragraph.flat) if paragraph.text[:1].isupper() else None
-    return (paragraph.quote(*found.span(found.lastgroup or 0)), paragraph.cut(found.end())) if found else None
+    return (paragraph.quote(*found.span(found.lastgroup or 0)), paragraph.cut_out(found.end())) if found else None
 
 
 def _count_codes(codes: Sequence[str]) -> list[int]:
@@ -150,7 +150,7 @@ def _read_table(rows: Sequence[Paragraph], agenda: Agenda, day: date | None, dou
     filled = (row for row in rows if columns and len(row.cells) > max(1, columns["text"]) and not _name_columns(row))
     for at, row in enumerate(filled, 1):
         edges = [-1, *(found.start() for found in re.finditer("\t", row.text)), len(row.text)]
-        cells = {name: row.cut(edges[n] + 1, edges[n + 1]) for name, n in columns.items() if n + 1 < len(edges)}
+        cells = {name: row.cut_out(edges[n] + 1, edges[n + 1]) for name, n in columns.items() if n + 1 < len(edges)}
         read = _read_block(_Block(Count(str(at), row.place, number=at), [cells["text"]]), agenda, day, doubts)
         due = _read_due(cells["due"], day, doubts) if "due" in cells else None
         if due is None and "due" in cells and cells["due"].text:
@@ -170,7 +170,7 @@ def _read_block(block: _Block, agenda: Agenda, day: date | None, doubts: Doubts)
     if is_decision and not votings:
         doubts.note("vote-unsaid", block.ordinal.place)
     sentences = [sentence for one in said for sentence in one.sentences]
-    terms = (one.cut(found.start()) for one in sentences if (found := _DUE.search(one.flat)))
+    terms = (one.cut_out(found.start()) for one in sentences if (found := _DUE.search(one.flat)))
     return Resolution(
         ordinal=block.ordinal,
         text=Quote("\n\n".join(one.quote().text for one in said), place),

@@ -73,7 +73,7 @@ def read_roll(paragraphs: Sequence[Paragraph]) -> Roll:
         if not which:
             at += 1
             continue
-        entries = [] if start is None else one.cut(start).split(_BETWEEN)
+        entries = [] if start is None else one.cut_out(start).split(_BETWEEN)
         below = at + (start is not None)
         rows = list(_take_entries(paragraphs[below : below + 200], is_open=not entries or one.text.endswith(";")))
         for person, capacity in _read_entries([*entries, *rows]):
@@ -177,7 +177,7 @@ def find_welcomed(paragraph: Paragraph) -> Iterator[Person]:
     """Yield the visitors whom a paragraph welcomes together, with the post that they share."""
     if found := _WELCOMED.search(paragraph.flat):
         title = paragraph.quote(*found.span("title")).text
-        for piece in paragraph.cut(*found.span("names")).split(re.compile(r"(?:, | [ye] )(?![^\[]*\])")):
+        for piece in paragraph.cut_out(*found.span("names")).split(re.compile(r"(?:, | [ye] )(?![^\[]*\])")):
             yield Person(_bare_name(piece.text), title, piece.quote().place)
 
 

@@ -74,7 +74,7 @@ def _find_kind(paragraph: Paragraph) -> Coded | None:
 
 def _find_venue(paragraph: Paragraph) -> Quote | None:
     if label := _VENUE_LABEL.match(paragraph.flat):
-        rest = paragraph.cut(label.end())
+        rest = paragraph.cut_out(label.end())
         words = rest.quote()
         if re.search("fecha|hora", label[0]):
             for other in (*find_days(rest, Doubts()), *find_hours(rest)):
@@ -89,7 +89,7 @@ def find_agenda(paragraphs: Sequence[Paragraph], doubts: Doubts) -> tuple[tuple[
     for at, one in enumerate(paragraphs):
         if not (found := AGENDA.search(one.flat)) or (one.label and found.start() > len(one.label) + 1):
             continue
-        inline = one.cut(found.end() - 1).split(_INLINE)[1:] or one.cut(found.end()).split(_INLINE)
+        inline = one.cut_out(found.end() - 1).split(_INLINE)[1:] or one.cut_out(found.end()).split(_INLINE)
         if points := list(_read_points(inline, doubts)) if len(inline) > 1 else []:
             return tuple(points), range(at, at + 1)
         first = [piece for piece in inline if piece.label]

@@ -80,9 +80,9 @@ class Paragraph:
     def unmarked(self) -> Paragraph:
         """Return it without its bullet and label."""
         found = MARK.match(self.flat)
-        return self.cut(found.end()) if found and found.end() else self
+        return self.cut_out(found.end()) if found and found.end() else self
 
-    def cut(self, start: int, end: int | None = None) -> Paragraph:
+    def cut_out(self, start: int, end: int | None = None) -> Paragraph:
         """Return the piece between two offsets; each line keeps its number."""
         end = len(self.text) if end is None else max(start, end)
         first = bisect_right(self._starts, start) - 1
@@ -92,21 +92,21 @@ class Paragraph:
 
     def quote(self, start: int = 0, end: int | None = None, *, without: str = "") -> Quote:
         """Return some words with their lines; `without` are signs that neither edge keeps."""
-        piece = self.cut(start, end)
+        piece = self.cut_out(start, end)
         said = [line.number for line in piece.lines if line.text.strip()] or [piece.lines[0].number]
         return Quote(" ".join(piece.text.split()).strip(f" {without}"), Place(said[0], said[-1]))
 
     def split(self, between: re.Pattern[str]) -> list[Paragraph]:
         """Return the pieces between the places where a pattern stands."""
         edges = [0, *(at for found in between.finditer(self.flat) for at in found.span()), len(self.text)]
-        return [piece for at in range(0, len(edges), 2) if (piece := self.cut(*edges[at : at + 2])).text.strip()]
+        return [piece for at in range(0, len(edges), 2) if (piece := self.cut_out(*edges[at : at + 2])).text.strip()]
 
     @cached_property
     def sentences(self) -> list[Paragraph]:
         """Return it sentence by sentence."""
         stops = (found.end() for found in re.finditer(r"\. (?=[A-ZÁÉÍÓÚ])", self.text))
         edges = [at for at in stops if not ABBREVIATION.search(self.flat, max(0, at - 9), at - 1)]
-        return [self.cut(start, end) for start, end in pairwise([0, *edges, len(self.text)])]
+        return [self.cut_out(start, end) for start, end in pairwise([0, *edges, len(self.text)])]
 
 
 def join_paragraphs(paragraphs: Sequence[Paragraph]) -> Paragraph:

@@ -49,7 +49,7 @@ class Agenda:
         key = self._by_number.get(read_label(paragraph.label)[1], "") if paragraph.label else ""
         if key and self._share(key, _find_stems(paragraph.flat[:300])) > 2 * _LEAST_SHARE:
             return key
-        return self.find_cited(paragraph.cut(0, min(90, len(paragraph.text))), Doubts())
+        return self.find_cited(paragraph.cut_out(0, min(90, len(paragraph.text))), Doubts())
 
     def name_point(self, key: str) -> str:
         """Return how the act labels a point: "IV c)"."""

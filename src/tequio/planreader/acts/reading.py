@@ -202,7 +202,7 @@ def _doubt_letters(act: DraftAct, doubts: Doubts) -> None:
 def _doubt_sequel(act: DraftAct, after: Sequence[Paragraph], doubts: Doubts) -> None:
     """Hold the foot of the signature sheet against the heading, and notice a second act."""
     for one in after:
-        ordinal = heading.find_ordinal(one.cut(0, min(300, len(one.text))))
+        ordinal = heading.find_ordinal(one.cut_out(0, min(300, len(one.text))))
         is_other = bool(ordinal and act.ordinal and ordinal.number != act.ordinal.number)
         if _TITLE.match(one.flat) and is_other:
             doubts.note("another-act", one.place)

@@ -33,7 +33,7 @@ class Source:
             if not one.is_blank or one.number in doubts
         }
 
-    def cut(self, places: Iterable[Place | None]) -> list[DoubtedLine]:
+    def cut_out(self, places: Iterable[Place | None]) -> list[DoubtedLine]:
         """Return the lines of some places, each once and in order."""
         numbers = {number for place in places if place for number in range(place.first, place.last + 1)}
         return [self.lines[number] for number in sorted(numbers) if number in self.lines]
