@@ -108,7 +108,12 @@ class KeyForm(_SigningForm):
         most=MOST_KEY_BYTES,
         required=False,
     )
-    key = BytesField(label=_("Private key (.key)"), accept=".key,.pem,.p12,.pfx", most=MOST_KEY_BYTES)
+    key = BytesField(
+        label=_("Your private key"),
+        help_text=_("The file that ends in <code>.key</code>."),
+        accept=".key,.pem,.p12,.pfx",
+        most=MOST_KEY_BYTES,
+    )
     password = forms.CharField(
         label=_("Password of the private key"),
         required=False,
