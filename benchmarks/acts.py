@@ -50,7 +50,7 @@ def main() -> int:
     return int(not (is_whole and is_quick and few["queries"] == many["queries"]))
 
 
-def measure() -> None:
+def measure() -> int:
     """Hold sessions, freeze the act of each, and say what it cost."""
     django.setup()
     from django.core.management import call_command
@@ -69,6 +69,7 @@ def measure() -> None:
         found = [_freeze(client, _hold(board, agreements)) for _round in range(rounds)]
         said.append({name: statistics.median(one[name] for one in found) for name in found[0]})
     print(json.dumps(said))
+    return 0
 
 
 def _hold(board: Any, agreements: int) -> Any:
@@ -84,6 +85,7 @@ def _hold(board: Any, agreements: int) -> Any:
         session = worlds_floor.opened(board, now())
         agreement = worlds_floor.agreed(board, session, now())
         vote, steps = agreement.vote, list(session.log.all())[-3:]
+        assert vote
         session.refresh_from_db()
         for number in range(2, agreements + 1):
             for row in (vote, agreement):

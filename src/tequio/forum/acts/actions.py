@@ -115,7 +115,7 @@ def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) 
     act.instrument = _put_to_signers(act, draft.document, draft.lines, actor, at)
     act.save()
     vote = draft.approval.vote.urn if draft.approval.vote else ""
-    said = {"session": session.urn, "vote": vote, "text": act.sha256, "pdf": act.instrument.sha256}
+    said: dict[str, Any] = {"session": session.urn, "vote": vote, "text": act.sha256, "pdf": act.instrument.sha256}
     record(events.ActFrozen(**_name_act(act), **said), actor=actor, at=at)
     return act
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any
 
 from django.conf import settings
@@ -11,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from tequio.files.models import File
+from tequio.formalities.correspondence import queries as letters
 from tequio.formalities.correspondence.models import Letter
 from tequio.forum.acts.papers import blocks
 from tequio.forum.acts.papers.blocks import Block, Run
@@ -41,6 +43,11 @@ class Annex:
         """The words that lead to it."""
         return blocks.make_link(f"{self.label}, {self.title.rstrip('.')}", self.anchor)
 
+    @cached_property
+    def text_sha256(self) -> str | None:
+        """The hash of the public text of a letter that has no scan."""
+        return letters.write_text(self.letter)[1] if self.letter and not self.file else None
+
     @property
     def public_data(self) -> dict[str, Any]:
         """What is frozen of it. `sha256` is of the copy that everybody may have; a private file has none."""
@@ -53,7 +60,7 @@ class Annex:
             "letter": self.letter.urn if self.letter else None,
             "url": self.url,
             "file": file.public_id if file else None,
-            "sha256": file.public_copy_id if file and not file.is_private else None,
+            "sha256": file.public_copy_id if file and not file.is_private else self.text_sha256,
             "original_sha256": file.original_id if file else None,
         }
 
@@ -84,7 +91,7 @@ def write_index(annexes: Iterable[Annex]) -> list[Block]:
     """Return the index of annexes, each with what proves that a file is that one; nothing without any."""
     rows = [
         {"label": one.label, "anchor": one.anchor, "title": one.title, "url": one.url}
-        | {"notes": _describe_annex(one), "hashes": _list_hashes(one.file)}
+        | {"notes": _describe_annex(one), "hashes": _list_hashes(one)}
         for one in annexes
     ]
     columns = [pgettext("act", "Annex"), pgettext("act", "Document")]
@@ -107,9 +114,9 @@ def _describe_annex(annex: Annex) -> list[str]:
     return said
 
 
-def _list_hashes(file: File | None) -> list[list[str]]:
-    if file is None:
-        return []
+def _list_hashes(annex: Annex) -> list[list[str]]:
+    if (file := annex.file) is None:
+        return [[_("SHA-256 of its text"), annex.text_sha256]] if annex.text_sha256 else []
     if file.is_private or file.public_copy_id == file.original_id:
         return [["SHA-256", file.original_id]]
     return [[_("SHA-256, public copy"), file.public_copy_id], [_("SHA-256, original"), file.original_id]]

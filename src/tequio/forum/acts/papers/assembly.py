@@ -129,8 +129,8 @@ def _describe_agreement(agreement: Agreement, course: Course) -> dict[str, Any]:
         "id": agreement.urn,
         "item": item.public_id if item else None,
         "vote": agreement.vote.urn if agreement.vote else None,
-        "cites": [one.urn for one in agreement.cited],
-        "annexes": [course.annexes.name_paper(one, item).number for one in agreement.annexed],
+        "cites": [one.urn for one in agreement.cites.all()],
+        "annexes": [course.annexes.name_paper(one, item).number for one in agreement.papers.all()],
         "responsible": agreement.responsible.urn if agreement.responsible else None,
     }
 

@@ -129,11 +129,11 @@ class Course:
             how = _("for information, without a vote")
         else:
             how = votes.say_result(agreement.vote) if agreement.vote else ""
-        annexed = [self.annexes.name_paper(one, item).link for one in agreement.annexed]
+        annexed = [self.annexes.name_paper(one, item).link for one in agreement.papers.all()]
         due, until = (say_day(one) if one else "" for one in (agreement.due_on, agreement.observations_until))
         for term, parts in (
             (pgettext("act", "Taken"), [item.cite if item else "", how]),
-            (pgettext("act", "It cites"), map(self._cite_agreement, agreement.cited)),
+            (pgettext("act", "It cites"), map(self._cite_agreement, agreement.cites.all())),
             (pgettext("act", "Responsible"), [agreement.responsible.name if agreement.responsible else ""]),
             (pgettext("act", "Due"), [due]),
             (_("Observations are received until"), [until]),

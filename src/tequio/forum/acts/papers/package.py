@@ -15,10 +15,13 @@ from django.utils.translation import gettext as _
 
 from tequio.files import queries as files
 from tequio.files.models import Blob, File
+from tequio.formalities.correspondence import queries as letters
+from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.signing import queries as signing
 from tequio.formalities.signing.models import Instrument
 from tequio.forum.acts.models import Act, Frozen
 from tequio.forum.acts.papers import printing
+from tequio.kit.urn import parse
 from tequio.paper.notice import read_notice
 from tequio.record.queries.beside import bundlers
 from tequio.tlog import bundle
@@ -85,19 +88,27 @@ def _list_annexes(act: Act) -> Iterator[Piece]:
     named = [one["file"] for one in annexes if one["file"]]
     found = File.objects.select_related("public_copy").in_bulk(named, field_name="public_id")
     public = files.visible([one.pk for one in found.values()], files.Anybody())
+    ids = [parse(one["letter"]).id for one in annexes if one["letter"] and not one["file"]]
+    texts = {one.urn: letters.write_text(one) for one in Letter.objects.filter(public_id__in=ids, is_public=True)}
     for one in annexes:
         stem, file = (
             f"anexos/{one['number']:02}-{slugify(one['title'])[:60].strip('-') or 'anexo'}",
             found.get(one["file"]),
         )
-        if not one["file"]:
+        if one["letter"] in texts:
+            text, sha256 = texts[one["letter"]]
+            yield Piece(f"{stem}.json", _describe_copy(one, sha256), text.encode())
+        elif not one["file"]:
             yield Piece(stem, f"{one['title']}. " + _("It is read at %(url)s") % {"url": one["url"]})
         elif file and file.pk in public:
-            is_same = file.public_copy_id == one["sha256"]
-            what = one["title"] if is_same else f"{one['title']}. " + _("This public copy was made after the act.")
-            yield Piece(_name_file(stem, file), what, file.public_copy)
+            yield Piece(_name_file(stem, file), _describe_copy(one, file.public_copy_id), file.public_copy)
         else:
             yield _withhold_file(stem, f"{one['title']}.", one["original_sha256"])
+
+
+def _describe_copy(annex: dict[str, Any], sha256: str) -> str:
+    later = "" if sha256 == annex["sha256"] else _("This public copy was made after the act.")
+    return f"{annex['title']}. {later}".strip()
 
 
 def _take_file(stem: str, what: str, file: File) -> Piece:

@@ -27,7 +27,8 @@ def write_pdf(document: Mapping[str, Any], *, is_draft: bool = False) -> bytes:
             "address": address,
             "qr": typeset.draw_qr(address, "svg").decode() if address else "",
         }
-        return typeset.fill_template(_TEMPLATE, paper)
+        # A signature is appended to these bytes, and PDF/A wants its first object to begin a line.
+        return typeset.fill_template(_TEMPLATE, paper).removesuffix(b"\n") + b"\n"
 
 
 def write_html(document: Mapping[str, Any]) -> bytes:

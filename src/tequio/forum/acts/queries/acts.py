@@ -67,8 +67,8 @@ def complete_steps(floor: Floor) -> list[Step]:
         [one.agreement for one in steps if one.agreement],
         "vote",
         "responsible",
-        Prefetch("cites", Agreement.objects.standing().select_related("session__body"), to_attr="cited"),
-        Prefetch("papers", Paper.objects.select_related("file", "letter__scan", "letter__jurisdiction"), "annexed"),
+        Prefetch("cites", Agreement.objects.standing().select_related("session__body")),
+        Prefetch("papers", Paper.objects.select_related("file", "letter__scan", "letter__jurisdiction")),
     )
     return steps
 
@@ -96,7 +96,7 @@ def list_duties(officer: Officer, at: datetime) -> list[Duty]:
 def show_originals(pks: Collection[int], actor: Actor) -> list[int]:
     """Keep the files that are acts signed on paper: everybody sees them."""
     del actor
-    return list(Act.objects.filter(original__in=pks).values_list("original", flat=True))
+    return [pk for pk in Act.objects.filter(original__in=pks).values_list("original_id", flat=True) if pk]
 
 
 def keep_originals(pks: Collection[int], actor: Actor) -> list[int]:

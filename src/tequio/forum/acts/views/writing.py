@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -104,8 +105,8 @@ def keep_paper_act(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_freeze_act(request.actor, act))
     form, session = forms.PaperForm(posted(request), request.FILES or None), act.session
     if form.is_valid():
-        said = {"title": str(session), "credit": str(session.body)[:200], "dated_on": find_day(session)}
-        by = {"actor": request.actor, "at": now()}
+        said: dict[str, Any] = {"title": str(session), "credit": str(session.body)[:200], "dated_on": find_day(session)}
+        by: dict[str, Any] = {"actor": request.actor, "at": now()}
         with form.showing_refusals(), transaction.atomic():
             file = files.keep_file(
                 **form.arguments, **said, licence=Licence.OFFICIAL_TEXT, tenant=act.jurisdiction.urn, **by
