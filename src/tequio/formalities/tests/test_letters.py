@@ -143,7 +143,7 @@ def test_the_public_version_has_no_mail_and_a_withdrawn_letter_is_gone(world, at
     assert "<b>Gracias" not in shown[0]
     assert street.get("/nl/oficios.json", {"text": mail}).json()["records"] == []
     assert mail in browse(world.coordination).get(url).text
-    assert [street.get(one.get_absolute_url()).status_code for one in (annex, private)] == [200, 403]
+    assert [street.head(one.get_absolute_url()).status_code for one in (annex, private)] == [200, 403]
 
     actions.withdraw_letter(letter=letter, reason="Tenía datos de más.", **who)
     assert [street.get(one).status_code for one in (url, annex.get_absolute_url())] == [410, 404]
