@@ -24,7 +24,7 @@ from tequio.planreader.acts.source import CAUSES, MOST_MEGABYTES
 from tequio.web.fields import DayInput, list_box
 from tequio.web.forms import RefusableForm
 
-_NONE = [("", "—")]
+_NONE: list[tuple[str, Any]] = [("", "—")]
 _NEEDED = forms.Field.default_error_messages["required"]
 
 
@@ -101,7 +101,7 @@ class RowForm(RefusableForm):
 class PersonForm(RowForm):
     """Somebody who came."""
 
-    needs = ("who",)
+    needs: tuple[str, ...] = ("who",)
     title = _ask_words(_("Post"))
     name = _ask_words(_("Name"), 200)
     who = forms.ChoiceField(label=_("Takes part as"), required=False)

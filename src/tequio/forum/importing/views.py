@@ -127,7 +127,7 @@ def _lay_out_review(form: ReviewForm, reading: ActReading) -> dict[str, Any]:
         "act": act,
         "doubts": reading.doubts,
         "lines": source.lines.values(),
-        "heading": source.cut_out(one and one.place for one in (*heading, act.basis, act.closes)),
+        "heading": source.cut_out(one.place for one in (*heading, act.basis, act.closes) if one),
         "roll": source.cut_out(one.place for one in (*act.members, *act.absent, *act.guests, *act.signers)),
         "rows": rows,
         "tables": list(form.tables.values()),

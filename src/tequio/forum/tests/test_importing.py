@@ -63,12 +63,12 @@ def list_errors(answer: Any) -> list[str]:
     return [one.text_content() for one in html.fromstring(answer.content.decode()).xpath("//*[@id='errors']//li")]
 
 
-def import_act(world: Any, data: bytes = ACT.encode(), **changes: str) -> Session:
+def import_act(world: Any, data: bytes = ACT.encode(), /, **changes: str) -> Any:
     assert list_errors(send(world, bring(world, data), **changes)) == []
     return Session.objects.get()
 
 
-OWED = {"agreements-2-due_on": ""}
+OWED: dict[str, Any] = {"agreements-2-due_on": ""}
 
 
 @pytest.mark.parametrize("kind", ["windows", "pdf"])
@@ -76,7 +76,9 @@ def test_an_act_becomes_its_session_with_attendance_votes_agreements_and_letters
     data = KINDS[kind](ACT)
     owed = {"agreements-2-responsible": world.liaison.office.institution.public_id}
     session = import_act(world, data, **owed)
-    floor, letter, act = read_floor(session), Letter.objects.get(), Act.objects.get()
+    floor: Any = read_floor(session)
+    act: Any = Act.objects.get()
+    letter = Letter.objects.get()
 
     assert (session.number, session.state, session.is_retold, session.called_at) == (7, "closed", True, None)
     assert (session.on, session.closed_at - session.opened_at) == (date(2021, 6, 18), timedelta(minutes=75))
@@ -146,7 +148,7 @@ def test_a_holder_who_is_missing_is_added_for_that_day_alone(world: Any) -> None
     holder, session = seat.holders.get(title="Enlace"), Session.objects.get()
     assert holder.sits_at(session.starts_at, world.jurisdiction)
     assert not holder.sits_at(session.starts_at + timedelta(days=1), world.jurisdiction)
-    assert read_floor(session).opening.frozen["present"] == 5
+    assert read_floor(session).of_kind("opening")[0].frozen["present"] == 5
 
 
 def test_nobody_is_noted_in_the_place_of_another_person(world: Any) -> None:
@@ -229,7 +231,7 @@ def test_the_eighteenth_session_of_guanajuato_needs_no_correction(world: Any) ->
         values = {"label": label, "sector": "academia", "facilitates": label == labels[-1]}
         bodies.add_seat(body=body, values=values, **by)
     world.body = bodies.publish_body(body=body, **by)
-    floor = read_floor(import_act(world, next(Path(folder).glob("spec/sources/001*.txt")).read_bytes()))
+    floor: Any = read_floor(import_act(world, next(Path(folder).glob("spec/sources/001*.txt")).read_bytes()))
 
     assert (floor.opening.frozen["present"], floor.opening.frozen["seats"], floor.quorum.present) == (7, 9, 8)
     assert [one.number for one in floor.agreements if one.kind == "informative"] == [2, 6, 7, 8]

@@ -147,7 +147,7 @@ def _read_row(row: Paragraph, columns: dict[str, list[int]]) -> tuple[Person, st
     where = columns or {"name": [0], "title": list(range(1, len(cells)))}
     said = {name: [cells[at] for at in places if at < len(cells) and cells[at]] for name, places in where.items()}
     name = _bare_name(" ".join(said.get("name", ())))
-    title = re.sub(r"/ ", ", ", ", ".join(said.get("title") or said.get("capacity", ())))
+    title = re.sub(r"/ ", ", ", ", ".join(said.get("title") or said.get("capacity") or []))
     is_missed = any(_MISSED.match(flat(cell)) for cell in said.get("came", ()))
     return Person(name, title, row.place), "absent" if is_missed else "guests" * ("invitad" in row.flat)
 

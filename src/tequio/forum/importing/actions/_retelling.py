@@ -113,7 +113,7 @@ class Retelling:
 
     def _annex_letter(self, letter: Letter, number: str, item: Item | None) -> None:
         if letter.pk not in self.papers:
-            said = {"title": _("Letter %(number)s") % {"number": number}, "letter": letter, "item": item}
+            said: Row = {"title": _("Letter %(number)s") % {"number": number}, "letter": letter, "item": item}
             self.papers[letter.pk] = sessions.add_paper(session=self.session, **said, **self.by)
 
     def _note_person(self, row: Row) -> None:
