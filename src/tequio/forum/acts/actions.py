@@ -6,10 +6,13 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
+from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
+from tequio.files.actions import keep_file
 from tequio.files.models import File
+from tequio.files.vocab import Licence
 from tequio.formalities.correspondence import actions as correspondence
 from tequio.formalities.signing import actions as signing
 from tequio.formalities.signing.models import Instrument
@@ -131,6 +134,18 @@ def keep_paper_act(*, session: Session, file: File, actor: Actor, at: datetime) 
     fact = events.PaperActKept(**_name_act(act), session=session.urn, text=act.sha256, original=file.original_id)
     record(fact, actor=actor, at=at)
     return act
+
+
+@transaction.atomic
+def bring_paper_act(*, session: Session, upload: UploadedFile[bytes], actor: Actor, at: datetime) -> Act:
+    """Keep the file of an act that was signed on paper, and publish it as the act: both, or nothing."""
+    require(policies.can_freeze_act(actor, _lock_act(session)))
+    place = session.jurisdiction
+    said: dict[str, Any] = {"title": str(session), "credit": str(session.body)[:200], "licence": Licence.OFFICIAL_TEXT}
+    file = keep_file(
+        upload=upload, dated_on=place.day_of(session.starts_at), tenant=place.urn, **said, actor=actor, at=at
+    )
+    return keep_paper_act(session=session, file=file, actor=actor, at=at)
 
 
 @transaction.atomic

@@ -8,7 +8,6 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.db import transaction
 from django.http import Http404, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
@@ -46,7 +45,7 @@ def run_session(request: Any, public_id: str) -> HttpResponse:
     if request.method != "POST":
         return _show_console(request, board)
     form = noting.read_note(board, request.POST)
-    with form.showing_refusals(), transaction.atomic():
+    with form.showing_refusals():
         noting.take_note(form, actor=request.actor, at=now())
     if request.headers.get("Accept") == "application/json":
         refusal = " ".join(str(one.text) for one in find_errors(form))

@@ -19,6 +19,16 @@ from tequio.forum.sessions.models import Item, Paper, Session
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 
+__all__ = [
+    "Floor",
+    "Quorum",
+    "all_agreements",
+    "read_floor",
+    "standing_agreements",
+    "standing_votes",
+    "write_agreement",
+]
+
 
 @dataclass
 class Floor:

@@ -21,7 +21,7 @@ from tequio.kit.policy import Refused
 from tequio.people.models import Institution
 from tequio.planreader.acts.draft import DraftAct
 from tequio.planreader.acts.source import CAUSES, MOST_MEGABYTES
-from tequio.web.fields import DayInput, list_box
+from tequio.web.fields import DayInput, NumberField, list_box
 from tequio.web.forms import RefusableForm
 
 _NONE: list[tuple[str, Any]] = [("", "—")]
@@ -47,8 +47,8 @@ def _ask_words(label: Any, most: int = LONGEST_TITLE, **more: Any) -> forms.Char
     return forms.CharField(label=label, max_length=most, required=False, **more)
 
 
-def _ask_count(label: Any, least: int = 0) -> forms.IntegerField:
-    return forms.IntegerField(label=label, min_value=least, max_value=MOST, required=False)
+def _ask_count(label: Any, least: int = 0) -> NumberField:
+    return NumberField(label=label, is_whole=True, min_value=least, max_value=MOST, required=False)
 
 
 class BringForm(RefusableForm):
@@ -193,7 +193,7 @@ class ReviewForm(RefusableForm):
     """The session of an act, with the `tables` of its people, agreements and letters."""
 
     kind = forms.ChoiceField(label=_("Kind of session"), choices=_NONE + SessionKind.choices)
-    number = forms.IntegerField(label=_("Number"), min_value=1, max_value=MOST)
+    number = NumberField(is_whole=True, label=_("Number"), min_value=1, max_value=MOST)
     on = _ask_day(_("Day"), required=True)
     opens = _ask_hour(_("It began at"), required=True)
     closes = _ask_hour(_("It ended at"))

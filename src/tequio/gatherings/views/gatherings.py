@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
@@ -122,7 +123,7 @@ def report(request: Request, public_id: str) -> HttpResponse:
             actions.report_gathering(gathering=found, **told, actor=request.actor, at=clock.now())
             messages.success(request, _("Published: everybody can read what happened."))
             return redirect(found)
-    people = queries.headcount(found).total + sum(sum(row.values()) for row in offered.values())
+    people = _count_people(found, offered)
     shown: dict[str, Any] = dict(zip(_PARTS, tables, strict=False), tables=tables, people=people, offered=offered)
     return page(request, "gatherings/report.html", gathering=found, form=form, **shown)
 
@@ -166,3 +167,7 @@ def _find_editable(request: Request, public_id: str) -> Gathering:
     found = _find_gathering(request, public_id)
     require(policies.can_edit_gathering(request.actor, found))
     return found
+
+
+def _count_people(gathering: Gathering, offered: Mapping[str, Mapping[str, int]]) -> int:
+    return queries.headcount(gathering).total + sum(sum(row.values()) for row in offered.values())

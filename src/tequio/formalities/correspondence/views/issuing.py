@@ -60,10 +60,7 @@ def draft_letter(request: Request, template_id: str = "") -> HttpResponse:
     template, back = _find_template(request, template_id), _link_stationery(request)
     if not queries.units_of(request.actor).exists():
         return redirect(back.url)
-    start = {"place": request.jurisdiction.name, "sender": request.actor.office.full_title}  # type: ignore[attr-defined]
-    offered = queries.letters_in_hand(request.actor, request.jurisdiction)
-    if asked := offered.filter(public_id=request.GET.get("responde", "").replace("\0", "")).first():
-        start |= {"answers": asked, "addressee": asked.sender, "subject": _("Answer to %(letter)s") % {"letter": asked}}
+    start = _offer_start(request)
     form = forms.DraftForm(
         posted(request), template=template, actor=request.actor, place=request.jurisdiction, initial=start
     )
@@ -137,3 +134,11 @@ def delete_template(request: Request, template_id: str) -> HttpResponse:
     template = get_object_or_404(request.jurisdiction.letter_templates, public_id=template_id)
     delete, back = partial(actions.delete_template, template=template), _link_stationery(request)
     return ask_to_delete(request, delete, name=template, back=back, then=back.url)
+
+
+def _offer_start(request: Request) -> dict[str, Any]:
+    start = {"place": request.jurisdiction.name, "sender": request.actor.office.full_title}  # type: ignore[attr-defined]
+    offered = queries.letters_in_hand(request.actor, request.jurisdiction)
+    if asked := offered.filter(public_id=request.GET.get("responde", "").replace("\0", "")).first():
+        start |= {"answers": asked, "addressee": asked.sender, "subject": _("Answer to %(letter)s") % {"letter": asked}}
+    return start

@@ -3,22 +3,17 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.db import transaction
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
-from tequio.files import actions as files
-from tequio.files.vocab import Licence
 from tequio.forum.acts import actions, forms, policies, queries
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers import addenda, assembly, sheet
-from tequio.forum.acts.papers.phrases import find_day
 from tequio.forum.acts.views.asked import find_asked
 from tequio.forum.acts.vocab import ActKind
 from tequio.forum.floor.queries import read_floor
@@ -103,15 +98,12 @@ def keep_paper_act(request: Request, public_id: str) -> HttpResponse:
     """Publish an act that was signed on paper in the place of the draft."""
     act = find_asked(request, public_id)
     require(policies.can_freeze_act(request.actor, act))
-    form, session = forms.PaperForm(posted(request), request.FILES or None), act.session
+    form = forms.PaperForm(posted(request), request.FILES or None)
     if form.is_valid():
-        said: dict[str, Any] = {"title": str(session), "credit": str(session.body)[:200], "dated_on": find_day(session)}
-        by: dict[str, Any] = {"actor": request.actor, "at": now()}
-        with form.showing_refusals(), transaction.atomic():
-            file = files.keep_file(
-                **form.arguments, **said, licence=Licence.OFFICIAL_TEXT, tenant=act.jurisdiction.urn, **by
+        with form.showing_refusals():
+            return redirect(
+                actions.bring_paper_act(session=act.session, **form.arguments, actor=request.actor, at=now())
             )
-            return redirect(actions.keep_paper_act(session=session, file=file, **by))
     title, lede = _("Publish an act signed on paper"), _("It takes the place of the draft, and changes no more.")
     return page(request, "web/form.html", form=form, title=title, button=title, lede=lede, back=_back_to(act))
 

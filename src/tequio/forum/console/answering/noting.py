@@ -74,9 +74,11 @@ def _read_seen(form: forms.NoteForm) -> list[str] | None:
 
 def _open_vote(form: forms.NoteForm, said: Said, how: Said) -> None:
     method, purpose = said["method"] or VoteMethod.UNANIMITY, said["purpose"] or VotePurpose.MATTER
-    step = actions.open_vote(question=said["question"], method=method, purpose=purpose, item=said["on"], **how)
-    if method == VoteMethod.UNANIMITY and step.vote:
-        actions.close_vote(vote=step.vote, seen=_read_seen(form), **how | {"key": how["key"] + SECOND_HALF})
+    asked = {"question": said["question"], "purpose": purpose, "item": said["on"], **how}
+    if method == VoteMethod.UNANIMITY:
+        actions.vote_unanimously(seen=_read_seen(form), closing_key=how["key"] + SECOND_HALF, **asked)
+    else:
+        actions.open_vote(method=method, **asked)
 
 
 def _count_vote(form: forms.CountForm, said: Said, how: Said) -> None:

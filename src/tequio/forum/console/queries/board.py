@@ -11,8 +11,7 @@ from django.utils.text import capfirst
 
 from tequio.forum.console.queries.saying import name_attendee, tell_outcome, tell_step
 from tequio.forum.floor.models import Agreement, Attendee, Step, Vote
-from tequio.forum.floor.queries import Floor
-from tequio.forum.floor.verdict import Quorum
+from tequio.forum.floor.queries import Floor, Quorum
 from tequio.forum.floor.vocab import Ballot, StepKind, VoteMethod
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Item, Session

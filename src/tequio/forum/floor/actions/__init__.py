@@ -19,7 +19,7 @@ from tequio.forum.floor.actions.course import (
 )
 from tequio.forum.floor.actions.presence import accredit_substitute, note_arrival, note_departure, note_recusal
 from tequio.forum.floor.actions.striking import strike_step
-from tequio.forum.floor.actions.votes import close_vote, open_vote
+from tequio.forum.floor.actions.votes import close_vote, open_vote, vote_unanimously
 
 __all__ = [
     "accredit_substitute",
@@ -38,4 +38,5 @@ __all__ = [
     "suspend_session",
     "take_agreement",
     "take_item",
+    "vote_unanimously",
 ]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Mapping
 from datetime import datetime
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -92,6 +93,23 @@ def close_vote(
     fact = events.VoteClosed(**pen.names, vote=vote.urn, present=quorum.present, needed=quorum.needed, **said)
     record(fact, actor=actor, at=at)
     return step
+
+
+@transaction.atomic
+def vote_unanimously(
+    *,
+    session: Session,
+    seen: Collection[str] | None = None,
+    closing_key: str = "",
+    actor: Actor,
+    at: datetime,
+    **asked: Any,
+) -> Step:
+    """Open a vote and close it by unanimity: both steps, or none. `asked` is what `open_vote` takes."""
+    require(can_run_session(actor, session))
+    by: dict[str, Any] = {"session": session, "actor": actor, "at": at}
+    vote = Vote.objects.get(steps=open_vote(method=VoteMethod.UNANIMITY, **asked, **by))
+    return close_vote(vote=vote, seen=seen, key=closing_key, when=asked.get("when"), **by)
 
 
 def _check_voters(pen: Pen, vote: Vote, seen: Collection[str] | None) -> verdict.Quorum:

@@ -96,11 +96,17 @@ def format(request: Request, public_id: str, slug: str, format_id: str) -> HttpR
         findings=queries.findings_of(found) if not found.is_approved else [],
         window=queries.window_of(found),
         approval=find_approval(found.urn) if found.is_public else None,
-        may_manage=policies.can_manage_formats(request.actor, request.jurisdiction),
-        may_delete=policies.can_delete_format(request.actor, found),
-        may_word=policies.can_word_format(request.actor, found),
+        **_ask_permissions(request, found),
         mark=record.about(found.plan.urn),
     )
+
+
+def _ask_permissions(request: Request, found: Any) -> dict[str, Any]:
+    return {
+        "may_manage": policies.can_manage_formats(request.actor, request.jurisdiction),
+        "may_delete": policies.can_delete_format(request.actor, found),
+        "may_word": policies.can_word_format(request.actor, found),
+    }
 
 
 def _find_shown_axis(request: Request, axes: Sequence[Commitment]) -> Commitment | None:
