@@ -80,7 +80,9 @@ class WordsForm(ValuesForm):
     def arguments(self) -> dict[str, Any]:
         """What the letter says, and beside it what only its action asks."""
         said = dict(self.cleaned_data)
-        apart = {name: said.pop(name) for name in ("revision", "reason", "scan", "is_other", "unit") if name in said}
+        apart: dict[str, Any] = {
+            name: said.pop(name) for name in ("revision", "reason", "scan", "is_other", "unit") if name in said
+        }
         return {"values": said, **apart}
 
 

@@ -23,7 +23,7 @@ def list_turned_letters(officer: people.Officer, _at: datetime) -> list[Duty]:
     return [
         Duty(
             uid=f"{one.letter.urn}:see-{one.public_id}",
-            kind=_("Letter turned to you"),
+            kind=str(_("Letter turned to you")),
             what=queries.title_letter(one.letter),
             url=one.letter.get_absolute_url(),
             due=one.due_on,

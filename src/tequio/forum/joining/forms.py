@@ -22,7 +22,9 @@ class JoiningForm(RefusableForm):
     def arguments(self) -> dict[str, Any]:
         """What was written."""
         said = dict(self.cleaned_data)
-        apart = {name: said.pop(name) for name in ("revision", "reason", "letter", "unit") if name in said}
+        apart: dict[str, Any] = {
+            name: said.pop(name) for name in ("revision", "reason", "letter", "unit") if name in said
+        }
         return {"values": said, **apart}
 
 
@@ -62,7 +64,7 @@ class LineForm(JoiningForm):
 class LetterLineForm(LineForm):
     """A line of the register that came by a letter."""
 
-    letter = forms.ModelChoiceField(None, label=_("The letter by which it came"), empty_label=_("Choose one…"))
+    letter: Any = forms.ModelChoiceField(None, label=_("The letter by which it came"), empty_label=_("Choose one…"))
     field_order = ["letter"]
 
     def __init__(self, data: Any, *, appeal: Appeal, actor: Actor) -> None:
@@ -89,7 +91,7 @@ class InterestForm(TrappedForm, LineForm):
 class AnswerLetterForm(JoiningForm):
     """The letter that answers an expression of interest."""
 
-    unit = forms.ModelChoiceField(None, label=_("Unit that gives the folio"), empty_label=None)
+    unit: Any = forms.ModelChoiceField(None, label=_("Unit that gives the folio"), empty_label=None)
     subject = forms.CharField(label=_("Subject of the letter"))
     place = forms.CharField(label=_("Where it is written"), required=False)
     sender = forms.CharField(label=_("Who sends it"), widget=list_box(2))

@@ -89,7 +89,7 @@ def express_interest(request: Request, public_id: str) -> HttpResponse:
         if rate.is_spent(request, "interests", most=MOST_PER_HOUR):
             return keep_for_later(request, form, _EXPRESS, seconds=rate.HOUR, **shown)
         with form.showing_refusals():
-            told = {"values": form.arguments, "language": get_language() or ""}
+            told: dict[str, Any] = {"values": form.arguments, "language": get_language() or ""}
             sent = actions.express_interest(appeal=appeal, **told, actor=request.actor, at=now())
             done = _("It was received, with the code %(code)s. The answer will come to your e-mail.")
             messages.success(request, done % {"code": sent.public_id})
