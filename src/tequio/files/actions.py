@@ -178,7 +178,7 @@ def forget_file(*, file: File, actor: Actor, at: datetime, tenant: str = "") -> 
     subject = record.urn("file", file.public_id)
     file.delete()
     # Rows first: the bytes that no row names go with the next sweep, a day after they were placed; none before.
-    Blob.objects.filter(pk__in=blobs, originals_of=None, copies_of=None).delete()
+    Blob.objects.filter(pk__in=blobs - queries.named_bytes(blobs)).delete()
     forget_traces(subject=subject)
     audit(FileForgotten(tenant=tenant or record.urn("site", record.site()), subject=subject), actor=actor, at=at)
 
@@ -277,7 +277,8 @@ def _share_copy(file: File, copy: bytes | None, *, is_private: bool, left_out: d
             file.cleaner, file.is_unclean = publiccopy.CLEANER, False
     file.is_private, file.left_out = is_private or file.is_unclean, left_out
     file.save(update_fields=["is_private", "left_out", "public_copy", "cleaner", "is_unclean"])
-    Blob.objects.filter(pk=old, originals_of=None, copies_of=None).delete()
+    if old != file.public_copy_id and not queries.named_bytes([old]):
+        Blob.objects.filter(pk=old).delete()
 
 
 def _check_description(*, title: str, credit: str, licence: str, dated_on: date | None, at: datetime) -> None:
