@@ -114,6 +114,8 @@ def sign_in_platform(
     line = _lock_line(signatory)
     require(policies.can_sign_line(actor, line))
     _check_shown(line, sha256)
+    if line.name and queries.took_over(actor, line):
+        raise Refused(None, _("This line is of %(name)s, who held your office before you.") % {"name": line.name})
     if factor.user != account_of(actor) or factor.last_used_at is None or factor.last_used_at < at - FRESH_FOR:
         raise Refused(None, _("Confirm with your second step again, and sign right after."))
     _settle_lines(line.instrument, [line], LineState.PLATFORM, actor, at)

@@ -16,6 +16,7 @@ from tequio.formalities.signing.vocab import InstrumentState, LineState, Match
 from tequio.kit.actor import Actor, System
 from tequio.kit.canonical import encode_document
 from tequio.kit.slot import Slot
+from tequio.people.models import Tenure
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
 from tequio.record import queries as record
@@ -71,6 +72,13 @@ def keeps(actor: Actor, instrument: Instrument) -> bool:
 def holds_line(actor: Actor, line: Signatory) -> bool:
     """Tell whether somebody acts for the office of a line."""
     return isinstance(actor, Officer) and actor.office.pk == line.office_id
+
+
+def took_over(actor: Actor, line: Signatory) -> bool:
+    """Tell whether the office of a line was held, on the day that it was frozen, by others and not by an actor."""
+    day = line.instrument.jurisdiction.day_of(line.instrument.frozen_at)
+    held = set(Tenure.objects.in_force(on=day).filter(office=line.office_id).values_list("user", flat=True))
+    return bool(held) and not (isinstance(actor, Officer) and actor.user.pk in held)
 
 
 def is_party(actor: Actor, instrument: Instrument) -> bool:

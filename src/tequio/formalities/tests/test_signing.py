@@ -31,6 +31,8 @@ from tequio.formalities.tests import worlds_signing as worlds
 from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
+from tequio.people.models import Tenure
+from tequio.people.queries import Officer
 from tequio.people.tests import worlds as people
 from tequio.record import queries as record
 from tequio.sendings.models import Sending
@@ -340,3 +342,17 @@ def test_a_line_that_waits_stands_on_its_desk_and_is_mailed(world: Any) -> None:
     assert url in sent.body
     assert url in enter(world.liaison).get("/escritorio/").text
     assert slots.list_duties(world.coordination, AT) == []
+
+
+def test_a_successor_does_not_sign_over_the_name_of_whoever_came_before(world: Any) -> None:
+    office, tomorrow = world.liaison.office, AT + timedelta(days=1)
+    lines = [{"title": "Representante", "name": name, "office": office} for name in ("Persona de Prueba", "")]
+    named, nameless = worlds.freeze(world, AT, signatories=lines).signatories.all()
+    successor = Officer(world.other_liaison.user, office)
+    Tenure.objects.create(office=office, user=successor.user, starts_on=tomorrow.date())
+
+    with pytest.raises(Refused, match="Persona de Prueba"):
+        worlds.sign(named, successor, tomorrow)
+
+    assert worlds.sign(nameless, successor, tomorrow).is_signed
+    assert worlds.sign(named, world.liaison, tomorrow).is_signed
