@@ -9,6 +9,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.files import queries as files
+from tequio.formalities.signing import queries as signing
 from tequio.forum.acts import policies, queries
 from tequio.forum.acts.lists import ACTS
 from tequio.forum.acts.vocab import HAS_ACT
@@ -38,6 +39,7 @@ def fill() -> None:
     files.visibility.add(queries.show_originals)
     files.originals.add(queries.keep_originals)
     files.judges.add(queries.keep_originals)
+    signing.keepers.add(queries.keeps_sheet)
     session_panels.add(show_act)
     waiting_matters.add(list_unapproved)
 

@@ -318,7 +318,10 @@ class SuspensionForm(NoteForm):
 
     text = _words(_("Why?"), 2, required=False)
     resumes_at = forms.DateTimeField(
-        label=_("When it is resumed"), required=False, widget=forms.DateTimeInput(attrs={"type": "datetime-local"})
+        label=_("When it is resumed"),
+        help_text=_("If it is on another day, write it: the roll is then called again."),
+        required=False,
+        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}),
     )
 
 

@@ -72,7 +72,9 @@ class Floor:
     @cached_property
     def arrivals(self) -> dict[int | None, Step]:
         """The last arrival of each attendee who is there now, by the attendee's key in the table."""
-        last = {one.attendee_id: one for one in self.of_kind(StepKind.ARRIVAL, StepKind.DEPARTURE)}
+        since = max((one.number for one in self.steps if self.adjourns(one)), default=0)
+        moves = self.of_kind(StepKind.ARRIVAL, StepKind.DEPARTURE)
+        last = {one.attendee_id: one for one in moves if one.number > since}
         return {who: one for who, one in last.items() if one.kind == StepKind.ARRIVAL}
 
     @cached_property
@@ -85,7 +87,8 @@ class Floor:
 
     @cached_property
     def room(self) -> Room:
-        return follow_moves(filter(None, map(_read_move, self.steps)))
+        moves = (Move(one.kind, 0) if self.adjourns(one) else _read_move(one) for one in self.steps)
+        return follow_moves(filter(None, moves))
 
     @property
     def item(self) -> Item | None:
@@ -115,6 +118,12 @@ class Floor:
         sitters = self.room.find_sitters(self.rules) | self.room.find_sitters(self.rules, _with_parent(item))
         by = {seat: keys[who] for seat, who in sitters.items()}
         return {**json_value(vars(quorum)), "present": quorum.present, "majority": str(self.rules.majority), "by": by}
+
+    def adjourns(self, step: Step) -> bool:
+        """Tell whether a step suspends the session until another day, on which the roll is called anew."""
+        if step.resumes_at is None:
+            return False
+        return self.session.jurisdiction.day_of(step.resumes_at) > self.session.jurisdiction.day_of(step.when)
 
     def of_kind(self, *kinds: str) -> list[Step]:
         """Return the steps of some kinds."""

@@ -49,7 +49,10 @@ class Rules:
 
 @dataclass(frozen=True)
 class Move:
-    """What a step does to who is in the room. `who` names one person, and `item` a point of the agenda."""
+    """What a step does to who is in the room. `who` names one person, and `item` a point of the agenda.
+
+    A suspension is a move only if it lasts until another day: everybody goes home.
+    """
 
     kind: str
     who: int
@@ -95,6 +98,8 @@ class Room:
             (self.accredited.add if move.is_accredited else self.accredited.discard)(move.who)
         elif move.kind == StepKind.DEPARTURE:
             self.present.pop(move.who, None)
+        elif move.kind == StepKind.SUSPENSION:
+            self.present.clear()
         elif move.kind == StepKind.RECUSAL:
             self.recusals.add((move.who, move.item))
         elif move.kind == StepKind.ACCREDITATION:

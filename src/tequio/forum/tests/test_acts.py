@@ -8,14 +8,20 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import translation
 
+from tequio.files.models import File
+from tequio.files.tasks import remove_leftovers
+from tequio.formalities.signing.policies import can_keep_sheet
+from tequio.formalities.signing.queries import read_pdf
 from tequio.forum.acts import actions, queries
 from tequio.forum.acts.vocab import Standing
 from tequio.forum.floor import actions as floor
 from tequio.forum.models import Body, Holder, Seat
+from tequio.forum.sessions.actions import add_paper, remove_paper, save_item
 from tequio.forum.sessions.models import Session
 from tequio.forum.tests import worlds, worlds_acts, worlds_floor
 from tequio.forum.tests.worlds_acts import CORRECTION, read_draft, read_words
@@ -164,6 +170,41 @@ def test_a_later_session_approves_it(board: Any) -> None:
     assert standing(second) == Standing.UNVOTED
     said = read_words(actions.freeze_act(**noting(board, first, next_month)).document)
     assert "aprobado por unanimidad de votos en la II sesión ordinaria, del 24 de julio de 2024." in said
+    with pytest.raises(Refused, match="ya se publicó"):
+        floor.strike_step(step=second.log.get(kind="result"), text="Error.", **noting(board, second, next_month))
+
+
+def test_an_agenda_that_changes_after_the_vote_needs_another(board: Any) -> None:
+    session = worlds_floor.opened(board, AT)
+    worlds_acts.approve(board, session, AT)
+    general = session.items.get(kind="general")
+
+    save_item(values={"text": "Algo que nadie oyó"}, parent=general, **noting(board, session, later(1)))
+
+    assert standing(session) == Standing.CHANGED
+    worlds_acts.approve(board, session, later(2))
+    assert standing(session) == Standing.APPROVED
+
+
+def test_the_secretary_keeps_the_sheet_whoever_published_the_act(world: Any, board: Any) -> None:
+    Body.objects.update(secretary=world.liaison.office)
+    instrument = worlds_acts.frozen(board, AT).instrument
+
+    assert can_keep_sheet(world.liaison, instrument)
+    assert not can_keep_sheet(world.other_liaison, instrument)
+
+
+def test_its_pdf_outlasts_a_file_with_the_same_bytes_that_is_taken_back(board: Any) -> None:
+    frozen = worlds_acts.frozen(board, AT).instrument.pdf
+    data, by = read_pdf(frozen), {"actor": board.keeper, "at": AT}
+    upload = SimpleUploadedFile("acta.pdf", data)
+    paper = add_paper(session=worlds.called(board, AT), title="Acta anterior", upload=upload, **by)
+
+    remove_paper(paper=paper, reason="Se subió por error.", **by)
+
+    assert not File.objects.filter(pk=paper.file_id).exists()
+    remove_leftovers(datetime.max.replace(tzinfo=UTC))
+    assert read_pdf(frozen) == data
 
 
 def test_a_frozen_act_changes_no_more_and_is_corrected_beside(world: Any, board: Any) -> None:

@@ -166,6 +166,18 @@ def test_a_suspended_session_takes_no_vote_and_goes_on_only_with_quorum(room, at
     assert actions.resume_session(**room.by).frozen["present"] == 5
 
 
+def test_suspended_until_another_day_the_roll_is_called_again(room, at):
+    actions.strike_step(step=actions.suspend_session(resumes_at=at + timedelta(days=2), **room.by), **room.by)
+    assert floor_of(room.session).quorum.present == 7
+    actions.suspend_session(resumes_at=at + timedelta(days=7), **room.by)
+    by = room.by | {"at": at + timedelta(days=7)}
+    with pytest.raises(Refused, match="quórum"):
+        actions.resume_session(**by)
+    for holder in room.board.titulars[2:7]:
+        actions.note_arrival(holder=holder, **by)
+    assert actions.resume_session(**by).frozen["present"] == len(floor_of(room.session).arrivals) == 5
+
+
 def test_once_its_act_is_frozen_nothing_of_a_session_changes(db, at):
     board = worlds.secretariat(worlds.nuevo_leon(at), at)
     session = held(board, at)

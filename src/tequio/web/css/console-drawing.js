@@ -19,6 +19,7 @@ export function reckon({ rules, people, items, log }, item) {
       present.set(step.who, step);
       accredited[step.sits ? "add" : "delete"](step.who);
     } else if (step.kind === "departure") present.delete(step.who);
+    else if (step.adjourns) present.clear();
     else if (step.kind === "recusal") recusals.add(`${step.who} ${step.item}`);
     else if (step.kind === "accreditation") {
       for (const one of people) if (one.seat === known.get(step.who)?.seat && one.capacity === "substitute") accredited.delete(one.id);

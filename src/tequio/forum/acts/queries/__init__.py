@@ -6,6 +6,7 @@ from tequio.forum.acts.queries.acts import (
     find_unapproved,
     findable_acts,
     keep_originals,
+    keeps_sheet,
     list_agenda,
     list_duties,
     listed_acts,

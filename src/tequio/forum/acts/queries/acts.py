@@ -9,6 +9,7 @@ from django.db.models import Prefetch, Q, QuerySet, prefetch_related_objects
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext, pgettext_lazy
 
+from tequio.formalities.signing.models import Instrument
 from tequio.forum import queries as bodies
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.queries.approval import find_approval
@@ -103,6 +104,11 @@ def keep_originals(pks: Collection[int], actor: Actor) -> list[int]:
     """Keep those of them whose body an actor keeps."""
     found = public_acts().filter(original__in=pks)
     return [one.original_id for one in found if one.original_id and bodies.keeps(actor, one.session.body)]
+
+
+def keeps_sheet(actor: Actor, instrument: Instrument) -> bool:
+    """Tell whether an actor keeps the body whose act, or addendum, an instrument is."""
+    return any(bodies.keeps(actor, one.session.body) for one in _find_by_urn([instrument.about]))
 
 
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:

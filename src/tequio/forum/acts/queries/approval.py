@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from django.db.models import Max, Q
+from django.db.models import Exists, Max, Q
 
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.vocab import Standing
 from tequio.forum.floor.models import Step, Vote
 from tequio.forum.floor.vocab import StepKind, VotePurpose
+from tequio.forum.sessions.models import Amendment, Session
+from tequio.forum.sessions.vocab import Change
 from tequio.record import queries as record
 
 # What a body has heard when it approves an act. Arrivals, departures and the closing hour come after that by nature.
@@ -21,6 +23,7 @@ _SUBSTANCE = (
     StepKind.ACCREDITATION,
     StepKind.CORRECTION,
 )
+_OF_THE_AGENDA = (Change.ADDED, Change.REWORDED, Change.WITHDRAWN)
 
 
 @dataclass(frozen=True)
@@ -68,7 +71,9 @@ def _has_happened_since(act: Act, opening: Step) -> bool:
     added = Q(kind__in=_SUBSTANCE) & ~Q(vote=opening.vote_id, kind=StepKind.RESULT)
     added &= ~Q(agreement__vote=opening.vote_id, kind=StepKind.AGREEMENT)
     later = Step.objects.filter(session=act.session, pk__gt=opening.pk, is_struck=False)
-    return later.filter(added | Q(strikes__pk__lt=opening.pk)).exists()
+    noted = Exists(later.filter(added | Q(strikes__pk__lt=opening.pk)))
+    amended = Exists(Amendment.objects.filter(session=act.session, change__in=_OF_THE_AGENDA, at__gt=opening.noted_at))
+    return Session.objects.filter(noted | amended, pk=act.session.pk).exists()
 
 
 def _was_written_since(act: Act, opening: Step, vote: Vote) -> bool:

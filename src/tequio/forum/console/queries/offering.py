@@ -67,7 +67,11 @@ def describe_for_script(board: Board) -> dict[str, Any]:
         "general": general and general.public_id,
         "zone": board.session.jurisdiction.time_zone,
         "keys": [one.key for one in board.floor.log],
-        "log": [_describe_step(one, holders, votes) for one in board.floor.steps if one.kind != StepKind.STRIKE],
+        "log": [
+            _describe_step(one, holders, votes) | ({"adjourns": True} if board.floor.adjourns(one) else {})
+            for one in board.floor.steps
+            if one.kind != StepKind.STRIKE
+        ],
         "words": {one.key: shorten_words(one.words) for one in board.strikable},
         "decision": _("Decision, by the vote on:"),
     }

@@ -19,6 +19,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit, record
+from tequio.record.queries import urn
 
 _PRESENCE = (StepKind.ARRIVAL, StepKind.DEPARTURE, StepKind.RECUSAL)
 # What no later step depends on, and what tells no fact.
@@ -76,6 +77,8 @@ def _find_loose(pen: Pen, asked: Step) -> Step:
         raise Refused("step", _("This note cannot be struck out: note again what is right."))
     if step.kind == StepKind.NOT_HELD and Session.objects.filter(first_call=pen.session).exists():
         raise Refused("step", _("Its second call is written already."))
+    if step.kind == StepKind.RESULT and step.vote and _approved_frozen_act(step.vote):
+        raise Refused("step", _("This vote is on an act that was published since: only an addendum corrects that."))
     for later in reversed(pen.floor.steps):
         if later.number > step.number and later.kind != StepKind.STRIKE and _rests_on(later, step):
             said = {"kind": later.get_kind_display(), "number": later.number}
@@ -83,6 +86,14 @@ def _find_loose(pen: Pen, asked: Step) -> Step:
                 "step", _("A later note rests on this one (%(number)s: %(kind)s): strike that out first.") % said
             )
     return step
+
+
+def _approved_frozen_act(vote: Vote) -> bool:
+    """Tell whether a vote approved the act of an earlier session, which is frozen; an act has its session's id."""
+    if not (vote.purpose == VotePurpose.ACT and vote.is_approved and vote.item):
+        return False
+    named = vote.item.matter.removeprefix(urn("act", ""))
+    return Session.objects.filter(public_id=named, sealed_at__isnull=False).exists()
 
 
 def _rests_on(later: Step, step: Step) -> bool:
