@@ -128,24 +128,20 @@ def keep_paper_act(*, session: Session, file: File, actor: Actor, at: datetime) 
     """Publish an act that was signed on paper, with an extract of what is noted of its session, and seal that."""
     act = _lock_act(session)
     require(policies.can_freeze_act(actor, act))
-    act.kind, act.original = ActKind.PAPER, file
-    _seal_act(act, assembly.assemble_act(act), at)
-    act.save()
-    fact = events.PaperActKept(**_name_act(act), session=session.urn, text=act.sha256, original=file.original_id)
-    record(fact, actor=actor, at=at)
-    return act
+    return _publish_paper(act, file, actor, at)
 
 
 @transaction.atomic
 def bring_paper_act(*, session: Session, upload: UploadedFile[bytes], actor: Actor, at: datetime) -> Act:
     """Keep the file of an act that was signed on paper, and publish it as the act: both, or nothing."""
-    require(policies.can_freeze_act(actor, _lock_act(session)))
+    act = _lock_act(session)
+    require(policies.can_freeze_act(actor, act))
     place = session.jurisdiction
     said: dict[str, Any] = {"title": str(session), "credit": str(session.body)[:200], "licence": Licence.OFFICIAL_TEXT}
     file = keep_file(
         upload=upload, dated_on=place.day_of(session.starts_at), tenant=place.urn, **said, actor=actor, at=at
     )
-    return keep_paper_act(session=session, file=file, actor=actor, at=at)
+    return _publish_paper(act, file, actor, at)
 
 
 @transaction.atomic
@@ -188,6 +184,15 @@ def _take_words(session: Session, words: Mapping[str, str]) -> dict[str, str]:
         if length(text) > LONGEST_PLACE:
             raise Refused(place, _("This is too long for an act. Annex it as a document."))
     return {place: tidy(text) for place, text in words.items()}
+
+
+def _publish_paper(act: Act, file: File, actor: Actor, at: datetime) -> Act:
+    act.kind, act.original = ActKind.PAPER, file
+    _seal_act(act, assembly.assemble_act(act), at)
+    act.save()
+    fact = events.PaperActKept(**_name_act(act), session=act.session.urn, text=act.sha256, original=file.original_id)
+    record(fact, actor=actor, at=at)
+    return act
 
 
 def _seal_act(act: Act, draft: assembly.Draft, at: datetime) -> None:

@@ -95,10 +95,8 @@ def test_from_the_draft_to_its_addendum_by_the_pages(board: Any, keeper: Client,
         )
 
 
-def test_the_package_holds_what_is_public_and_proves_it(
-    board: Any, client: Client, settings: Any, tmp_path: Path
-) -> None:
-    settings.LOG_ROOT, settings.KEYS_ROOT, settings.LOG_ORIGIN = tmp_path / "log", tmp_path / "keys", "log.example/b"
+def sign_with_annexes(board: Any) -> tuple[Any, list[Any]]:
+    """Freeze, sign and correct an act that annexes a public file, a private one and a letter."""
     session, who = worlds_floor.opened(board, AT), {"actor": board.keeper, "at": AT}
     by, letter = noting(board, session, AT), worlds_letters.registered(board.world, AT)
     papers = [
@@ -117,6 +115,14 @@ def test_the_package_holds_what_is_public_and_proves_it(
     )
     worlds_signing.scan(act.instrument, **who)
     actions.add_addendum(act=act, values=CORRECTION | {"says": ""}, **who)
+    return act, papers
+
+
+def test_the_package_holds_what_is_public_and_proves_it(
+    board: Any, client: Client, settings: Any, tmp_path: Path
+) -> None:
+    settings.LOG_ROOT, settings.KEYS_ROOT, settings.LOG_ORIGIN = tmp_path / "log", tmp_path / "keys", "log.example/b"
+    act, papers = sign_with_annexes(board)
     log.settle()
 
     def unpack(folder: Path) -> dict[str, bytes]:
@@ -140,7 +146,7 @@ def test_the_package_holds_what_is_public_and_proves_it(
     assert papers[1].file.original_id in held["LEEME.txt"].decode()
     assert papers[1].file.original_id in held["acta.html"].decode()
     assert b"<script" not in held["acta.html"]
-    assert client.get(letter.get_absolute_url()).status_code == 200
+    assert client.get(papers[2].letter.get_absolute_url()).status_code == 200
     for name in ("acta.pdf", "adendas/adenda-1.pdf"):
         for profile in (page.ValidationProfile.PDF_UA_1, page.ValidationProfile.PDF_A_2A):
             assert [one.message for one in page.validate_pdf_bytes(held[name], profile=profile).failures] == []

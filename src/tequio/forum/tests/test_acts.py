@@ -50,7 +50,8 @@ def standing(session: Session) -> Standing:
     return queries.find_approval(queries.find_act(session)).standing
 
 
-def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, board: Any) -> None:
+def hold_eventful(world: Any, board: Any) -> Session:
+    """Hold a session of two days, with a step of nearly every kind."""
     session = worlds_floor.opened(board, AT)
     item, came = session.items.get(order=4), list(session.attendees.all())
     seats = [one.public_id for one in board.seats]
@@ -76,7 +77,11 @@ def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, boa
     actions.write_act(
         words={item.public_id: "Hubo debate.", "legal_basis": "el art. 13,  fracc. II"}, **by(60 * 24 + 3)
     )
-    worlds_acts.close(board, session, later(60 * 24 + 4))
+    return worlds_acts.close(board, session, later(60 * 24 + 4))
+
+
+def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, board: Any) -> None:
+    session = hold_eventful(world, board)
 
     with translation.override("en"):
         document = read_draft(session)
