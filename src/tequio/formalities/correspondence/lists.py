@@ -58,14 +58,18 @@ def _find_in_hand(place: Jurisdiction, *, is_internal: bool, reader: Actor, **as
 
 
 def _make_word_columns(*, is_whole: bool) -> list[Column]:
-    def make(name: str, heading: Any, where: Any = DATA) -> Column:
+    def make(name: str, heading: Any, where: Any = DATA, called: str = "") -> Column:
         return Column(
-            name, heading, value=lambda one: (str if is_whole else cut_private)(getattr(one, name)), where=where
+            called or name,
+            heading,
+            value=lambda one: (str if is_whole else cut_private)(getattr(one, name)),
+            where=where,
         )
 
     return [
         make("subject", _("Subject of the letter"), PAGE | DATA),
-        make("place", _("Where it is written")),
+        make("place", _("Where it is written"), API),
+        make("place", _("Where it is written"), FILES, "written_in"),  # `place` is whose the table is
         make("sender", _("Who sends it"), PAGE | DATA),
         make("addressee", _("To whom it is addressed")),
         make("text", _("What the letter says")),

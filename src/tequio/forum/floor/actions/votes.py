@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Mapping
 from datetime import datetime
-from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -41,15 +40,7 @@ def open_vote(
     require(can_run_session(actor, pen.session))
     if done := pen.find_repeat(StepKind.VOTING):
         return done
-    pen.expect(SessionState.OPEN)
-    if other := pen.floor.open_vote:
-        raise Refused(None, _("Another vote is open: «%(question)s». Close it first.") % {"question": other.question})
-    if method not in VoteMethod.values or purpose not in VotePurpose.values:
-        raise Refused("method", _("Say how the vote is taken."))
-    pen.expect_quorum(item := pen.choose_item(item))
-    said = {"question": take_words("question", question), "method": method, "purpose": purpose}
-    vote = Vote.objects.create(session=pen.session, key=pen.key, item=item, **said)
-    step = pen.write(StepKind.VOTING, vote=vote, item=item)
+    step = _put_question(pen, question, method, purpose, item)
     audit(pen.trace(step), actor=actor, at=at)
     return step
 
@@ -83,14 +74,7 @@ def close_vote(
     quorum = _check_voters(pen, vote, seen)
     _count_ballots(vote, quorum.voters, ballots or {}, totals)
     _judge_vote(vote, pen.floor.rules, quorum, casting)
-    vote.frozen, vote.closed_at = pen.floor.freeze(vote.item), pen.when
-    vote.save()
-    if vote.purpose == VotePurpose.AGENDA and vote.is_approved:
-        pen.session.agenda_approved_at = pen.session.agenda_approved_at or pen.when
-    step = pen.write(StepKind.RESULT, vote=vote, item=vote.item, frozen=vote.frozen)
-    said = {name: getattr(vote, name) for name in ("yes", "no", "abstain", "casting", "result")}
-    said |= {"question": hash_text(vote.question), "ballots": encode_document(vote.ballots)[1]}
-    fact = events.VoteClosed(**pen.names, vote=vote.urn, present=quorum.present, needed=quorum.needed, **said)
+    step, fact = _freeze_result(pen, vote, quorum)
     record(fact, actor=actor, at=at)
     return step
 
@@ -98,18 +82,53 @@ def close_vote(
 @transaction.atomic
 def vote_unanimously(
     *,
-    session: Session,
+    question: str,
+    purpose: str = VotePurpose.MATTER,
+    item: Item | None = None,
     seen: Collection[str] | None = None,
     closing_key: str = "",
+    session: Session,
+    key: str = "",
+    when: datetime | None = None,
     actor: Actor,
     at: datetime,
-    **asked: Any,
 ) -> Step:
-    """Open a vote and close it by unanimity: both steps, or none. `asked` is what `open_vote` takes."""
-    require(can_run_session(actor, session))
-    by: dict[str, Any] = {"session": session, "actor": actor, "at": at}
-    vote = Vote.objects.get(steps=open_vote(method=VoteMethod.UNANIMITY, **asked, **by))
-    return close_vote(vote=vote, seen=seen, key=closing_key, when=asked.get("when"), **by)
+    """Put a question and count it as unanimous: both steps or none, the second named by `closing_key`."""
+    pen = take_pen(session, key, when, at)
+    require(can_run_session(actor, pen.session))
+    if done := pen.find_repeat(StepKind.VOTING):
+        return done
+    vote = Vote.objects.get(steps=_put_question(pen, question, VoteMethod.UNANIMITY, purpose, item))
+    pen = take_pen(session, closing_key, when, at)
+    quorum = _check_voters(pen, vote, seen)
+    _count_ballots(vote, quorum.voters, {}, None)
+    _judge_vote(vote, pen.floor.rules, quorum, "")
+    step, fact = _freeze_result(pen, vote, quorum)
+    record(fact, actor=actor, at=at)
+    return step
+
+
+def _put_question(pen: Pen, question: str, method: str, purpose: str, item: Item | None) -> Step:
+    pen.expect(SessionState.OPEN)
+    if other := pen.floor.open_vote:
+        raise Refused(None, _("Another vote is open: «%(question)s». Close it first.") % {"question": other.question})
+    if method not in VoteMethod.values or purpose not in VotePurpose.values:
+        raise Refused("method", _("Say how the vote is taken."))
+    pen.expect_quorum(item := pen.choose_item(item))
+    said = {"question": take_words("question", question), "method": method, "purpose": purpose}
+    vote = Vote.objects.create(session=pen.session, key=pen.key, item=item, **said)
+    return pen.write(StepKind.VOTING, vote=vote, item=item)
+
+
+def _freeze_result(pen: Pen, vote: Vote, quorum: verdict.Quorum) -> tuple[Step, events.VoteClosed]:
+    vote.frozen, vote.closed_at = pen.floor.freeze(vote.item), pen.when
+    vote.save()
+    if vote.purpose == VotePurpose.AGENDA and vote.is_approved:
+        pen.session.agenda_approved_at = pen.session.agenda_approved_at or pen.when
+    step = pen.write(StepKind.RESULT, vote=vote, item=vote.item, frozen=vote.frozen)
+    said = {name: getattr(vote, name) for name in ("yes", "no", "abstain", "casting", "result")}
+    said |= {"question": hash_text(vote.question), "ballots": encode_document(vote.ballots)[1]}
+    return step, events.VoteClosed(**pen.names, vote=vote.urn, present=quorum.present, needed=quorum.needed, **said)
 
 
 def _check_voters(pen: Pen, vote: Vote, seen: Collection[str] | None) -> verdict.Quorum:
