@@ -97,11 +97,11 @@ def list_lines(instrument: Instrument) -> list[Signatory]:
     return list(instrument.signatories.all() if is_read else _whole_lines().filter(instrument=instrument))
 
 
-def read_sheet(instrument: Instrument, actor: Actor) -> Sheet:
-    """Return who signed an instrument, how and when, and what a reader may do about it."""
+def read_sheet(instrument: Instrument, actor: Actor, *, is_keeper: bool | None = None) -> Sheet:
+    """Return who signed an instrument, how and when, and what a reader may do; a room may know who `is_keeper`."""
     lines, is_open = list_lines(instrument), instrument.state == InstrumentState.OPEN
     mine = [one for one in lines if is_open and not one.is_signed and holds_line(actor, one)]
-    return Sheet(instrument, lines, mine, is_open and keeps(actor, instrument))
+    return Sheet(instrument, lines, mine, is_open and (keeps(actor, instrument) if is_keeper is None else is_keeper))
 
 
 def read_pdf(blob: Blob) -> bytes:

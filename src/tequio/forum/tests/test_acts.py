@@ -114,6 +114,17 @@ def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, boa
     assert (document["quorum"]["present"], len(document["signatories"])) == (7, 8)
 
 
+def test_it_says_no_more_of_a_vote_than_was_noted(board: Any) -> None:
+    session = worlds_floor.opened(board, AT)
+    worlds_floor.agreed(board, session, AT)
+    floor.take_agreement(values={"text": "Se da la bienvenida."}, **noting(board, session, AT))
+
+    said = read_words(read_draft(session))
+
+    assert "Votación, a las 10:00 horas: a favor, 7;" in said
+    assert "De ello derivó el acuerdo Primero.\nQuedó asentado el acuerdo Segundo." in said
+
+
 def test_only_what_was_approved_is_frozen(board: Any) -> None:
     session = worlds_floor.opened(board, AT)
     by = noting(board, session, AT)

@@ -140,7 +140,9 @@ class Course:
             (pgettext("act", "Annexed"), annexed),
         ):
             self.agreements += blocks.make_note(term, parts)
-        before, _name, after = _("This gave rise to agreement {name}.").partition("{name}")
+        # One that only informs may follow a vote, and does not come of it.
+        taken = _("This gave rise to agreement {name}.") if agreement.vote else _("Agreement {name} was put on record.")
+        before, _name, after = taken.partition("{name}")
         return [blocks.make_paragraph(before, blocks.make_link(agreement.ordinal, _anchor_agreement(agreement)), after)]
 
     def _cite_agreement(self, cited: Agreement) -> str | blocks.Run:

@@ -42,7 +42,8 @@ def note_count(session: Session, vote: Vote) -> list[Block]:
     how = {
         VoteMethod.ROLL_CALL: pgettext("act", "Vote by roll call"),
         VoteMethod.SECRET: pgettext("act", "Vote by secret ballot"),
-    }.get(VoteMethod(vote.method), pgettext("act", "Vote by show of hands"))
+        VoteMethod.TOTALS: pgettext("act", "Vote by show of hands"),
+    }.get(VoteMethod(vote.method), pgettext("act", "Vote"))
     term = f"{how}, {say_hour(session, vote.closed_at)}" if vote.closed_at and not session.is_retold else how
     if not vote.frozen:
         return blocks.make_note(term, [totals])

@@ -34,15 +34,16 @@ def show_act(request: Request, public_id: str) -> HttpResponse:
     if not act.is_public:
         return keep_private(page(request, "forum/acts/draft.html", **_describe_draft(request, act)))
     addenda = list(act.addenda.select_related("instrument__jurisdiction"))
+    keeps = policies.can_correct_act(request.actor, act)
     return page(
         request,
         "forum/acts/act.html",
         act=act,
         document=act.document,
         addenda=addenda,
-        sheet=signing.read_sheet(act.instrument, request.actor) if act.instrument else None,
+        sheet=signing.read_sheet(act.instrument, request.actor, is_keeper=bool(keeps)) if act.instrument else None,
         board=ACTS.link(request),
-        may_correct=policies.can_correct_act(request.actor, act),
+        may_correct=keeps,
         mark=record.about(act.urn, *(one.instrument.urn for one in (act, *addenda) if one.instrument)),
     )
 
