@@ -91,7 +91,7 @@ def test_the_eighteenth_session_ends_in_an_act_that_eight_have_signed(
         take_last_agreements(desk)
         read_the_act(desk)
     with clock.frozen(CLOSED):
-        desk.goto(console)
+        desk.click("main a.btn[href$='/conducir/']")
         approve_and_close(desk)
         act = desk.url
         sign_the_act(desk)
@@ -197,20 +197,21 @@ def agree(desk: Page, text: str, *annexes: str, is_voted: bool = True) -> None:
     """Take a vote by unanimity, or none, and write the agreement: by the keyboard, but for its annexes."""
     if is_voted:
         note(desk, "u", "Enter")
+        assert not desk.is_visible("[value=unanimity]"), "a second Enter would vote again"
     desk.keyboard.press("a")
     desk.keyboard.insert_text(text)
     if annexes and not desk.is_visible("#agree-papers"):
         desk.click("#form-agree > details > summary")
     for title in annexes:
         desk.check(f"#agree-papers label:has-text('{title}') input")
-    desk.focus("#agree-text")
     note(desk, "Control+Enter")
 
 
-def accredit(desk: Page, who: str) -> None:
+def accredit(desk: Page, who: str = "") -> None:
+    """Note an accreditation. The vote on the point is chosen already, and so is a substitute whom the point names."""
     desk.click("#tool-accredit summary")
-    choose(desk, "#accredit-who", who)
-    desk.select_option("#accredit-vote", index=desk.locator("#accredit-vote option").count() - 1)
+    if who:
+        choose(desk, "#accredit-who", who)
     note(desk, button="[value=accredit]")
 
 
@@ -247,7 +248,9 @@ def take_first_agreements(desk: Page) -> None:
     agree(desk, "Se da la bienvenida a cuatro integrantes del Comité de Participación Ciudadana.", is_voted=False)
     go_on(desk, "IV", "IV, inciso a)")
     agree(desk, "Se reconoce al Comisionado como suplente, conforme al artículo 13.")
-    accredit(desk, "Comisionado")
+    assert "anota abajo la acreditación" in desk.inner_text("#now")
+    accredit(desk)
+    assert "anota abajo la acreditación" not in desk.inner_text("#now")
     wait_for(desk, "#quorum", "7 de 9")
 
 
@@ -264,16 +267,16 @@ def take_last_agreements(desk: Page) -> None:
     accredit(desk, "Coordinadora")
     wait_for(desk, "#quorum", "8 de 9")
     go_on(desk, "VI")
+    assert desk.evaluate("document.activeElement.id") == "now", "one Enter too many would approve the act unread"
     wait_for(desk, "#line", "Todo guardado")
 
 
 def read_the_act(desk: Page) -> None:
-    desk.click("text=Abrir el acta para darle lectura")
-    assert "Noveno" in desk.inner_text(".aloud")
-    desk.click("main a:text-is('Volver')")
     desk.click("text=Escribir en el acta")
     desk.get_by_label("Fundamento").fill(BASIS)
     send(desk)
+    desk.click("text=Leerla en voz alta")
+    assert "Noveno" in desk.inner_text(".aloud")
 
 
 def approve_and_close(desk: Page) -> None:

@@ -7,6 +7,7 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.files.vocab import ACCEPT, TITLE_LENGTH
 from tequio.formalities.correspondence import queries
@@ -95,7 +96,7 @@ class FiledForm(WordsForm):
     number = forms.CharField(
         label=_("Number of the letter"), help_text=_("As it is written. Any spelling will find it."), required=False
     )
-    dated_on = forms.DateField(label=_("Day of the letter"), widget=DayInput(), required=False)
+    dated_on = forms.DateField(label=pgettext_lazy("letter", "Day of the letter"), widget=DayInput(), required=False)
     cited_in = LetterChoice(
         None, label=_("It is only known because this letter cites it"), required=False, empty_label="–"
     )

@@ -10,6 +10,7 @@ from typing import Any
 from django.db.models import CharField, Exists, IntegerField, OuterRef, QuerySet
 from django.db.models.functions import Cast, ExtractYear
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.formalities.correspondence import policies, queries
 from tequio.formalities.correspondence.models import Letter
@@ -105,7 +106,7 @@ _HEAD = (
     Column("number", _("Number of the letter"), cell=lambda one: one.number or _("Letter without a number")),
 )
 _DAYS = (
-    Column("dated_on", _("Day of the letter"), date | None),
+    Column("dated_on", pgettext_lazy("letter", "Day of the letter"), date | None),
     Column("received_on", _("Received on"), date | None, lambda one: _find_first_day(one.stamps), where=PAGE | FILES),
     Column("routed_on", _("Turned on"), date | None, lambda one: _find_first_day(one.routings), where=PAGE | FILES),
     Column("state", _("Whether the letter counts"), LetterState, where=DATA),

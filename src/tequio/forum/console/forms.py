@@ -309,6 +309,8 @@ class AccreditationForm(NoteForm):
         waiting = [(one.id, one.label) for one in holders if one.holder and one.holder.is_waiting]
         self.pick("who").offer({one.id: one for one in holders}, waiting)
         self.offer_votes("—")
+        self.initial["vote"] = next((one.key for one in reversed(self.board.approvals)), None)
+        self.initial["who"] = (nominee := self.board.find_nominee(self.board.item)) and nominee.id
 
 
 class SuspensionForm(NoteForm):
@@ -351,5 +353,5 @@ class ClosingForm(NoteForm):
     """The session ends."""
 
     heading, button = _("End the session"), _("Close the session now")
-    lede = _("The hour of closing is noted. Then the act is ready to be frozen and signed.")
+    lede = _("Put the act to a vote first. If you close without its approval, it waits for the next session.")
     shown_if, is_final = "closes", True

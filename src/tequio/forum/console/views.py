@@ -30,8 +30,8 @@ from tequio.web.ways import Link
 
 # The forms that are folded under each column.
 _TOOLS = {
-    "roll": ("guest", "accredit", "recuse"),
-    "middle": ("vote", "agree", "speak", "fail"),
+    "roll": ("guest", "recuse"),
+    "middle": ("vote", "agree", "accredit", "speak", "fail"),
     "agenda": ("matter", "suspend", "strike", "close"),
 }
 

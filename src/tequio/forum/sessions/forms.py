@@ -154,7 +154,9 @@ class PaperForm(RefusableForm):
     upload = forms.FileField(
         label=_("File"), help_text=_("It is searched for personal data before anybody reads it."), required=False
     )
-    letter = _LetterField(Letter.objects.none(), label=_("Or a letter"), to_field_name="public_id", required=False)
+    letter = _LetterField(
+        Letter.objects.none(), label=_("Or a letter"), to_field_name="public_id", required=False, empty_label="–"
+    )
     url = forms.CharField(label=_("Or the address of a page of this site"), max_length=LONGEST_LINE, required=False)
 
     def __init__(self, data: Any, files: Any, *, letters: QuerySet[Letter]) -> None:

@@ -15,6 +15,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from tequio.forum.console.answering import pulse
+from tequio.forum.console.queries import read_board
 from tequio.forum.floor.queries import read_floor
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Session
@@ -93,6 +94,29 @@ def test_a_whole_session_is_run_without_a_script(board: SimpleNamespace, client:
     assert "Voto de calidad de la presidencia: a favor" in public
     assert "Pide &lt;b&gt;informes&lt;/b&gt;." in public
     assert "Sobra" not in public
+
+
+def test_a_point_that_names_a_substitute_asks_for_her_accreditation(board: SimpleNamespace, client: Client) -> None:
+    session = worlds_floor.opened(board, AT)
+    substitute = Holder.objects.create(seat=board.seats[8], capacity="substitute", title="Suplente del noveno")
+    session.items.filter(kind="specific").update(matter=substitute.urn)
+
+    def read_shown() -> set[str]:
+        hide = read_board(Session.objects.get(pk=session.pk)).hide
+        return {one for one in ("nominated", "unanimous", "settled") if not hide[one]}
+
+    note(client, session, "item", item=session.items.get(kind="specific").public_id)
+    assert read_shown() == {"nominated", "unanimous"}
+    vote = note(client, session, "unanimity")
+    note(client, session, "agree", text="Se reconoce a la suplente.", vote=vote)
+    assert read_shown() == {"nominated", "settled"}
+    chosen = re.findall(r'value="([^"]+)" selected', client.get(session.address("console")).text)
+    assert {substitute.public_id, vote} <= set(chosen)
+    note(client, session, "accredit", who=substitute.public_id, vote=vote)
+    assert read_shown() == {"settled"}
+    note(client, session, "item", item=session.items.get(kind="act").public_id)
+    note(client, session, "unanimity")
+    assert read_shown() == {"unanimous"}
 
 
 def test_what_is_refused_stays_in_its_form_and_leaves_nothing(board: SimpleNamespace, client: Client) -> None:

@@ -77,12 +77,15 @@ function take(board, { key, fields, words }) {
   board.words[key + SECOND_HALF] = words;
 }
 
-function flagsOf({ state, vote, item, coming, last, isMet, board }) {
+function flagsOf({ state, vote, item, coming, last, isMet, board, approved }) {
+  const isSettled = item && item.kind !== "act" && approved.some((one) => one.item === item.id && one.question === item.text);
   const isOpen = state === "open", idle = isOpen && !vote, named = ["roll-call", "unanimity"].includes(vote?.method);
   return {
     [state]: true, scripted: true, running: ["called", "open", "suspended"].includes(state), met: isMet, unmet: !isMet,
     opens: state === "called" && isMet, fails: state === "called" && !isMet, voting: vote, named, summed: !named, idle,
-    votable: idle && isMet, unanimous: idle && isMet && item, next: idle && coming, closes: (isOpen || state === "suspended") && !vote,
+    votable: idle && isMet, unanimous: idle && isMet && item && !isSettled, settled: isOpen && isSettled,
+    nominated: isOpen && board.people.some((one) => one.waits && one.id === item?.nominee),
+    next: idle && coming, closes: (isOpen || state === "suspended") && !vote,
     reading: isOpen && item?.kind === "act", undoable: last, blank: !board.keys.length && !last,
     accredits: isOpen && board.people.some((one) => one.waits),
   };
@@ -169,12 +172,12 @@ function drawAgenda(page, { board, item, past }, { idle, running }) {
   }
 }
 
-function drawChoices(page, { board, room, approved, fresh }) {
+function drawChoices(page, { board, room, item, approved, fresh }) {
   const people = (holds) => board.people.filter(holds).map((one) => [one.id, one.label]);
   offer(page, "#speak-who", people((one) => room.present.has(one.id)));
   offer(page, "#recuse-who", people((one) => room.present.has(one.id) && one.seat));
-  offer(page, "#accredit-who", people((one) => one.waits));
-  offer(page, "#accredit-vote", approved.map((one) => [one.vote, one.question]), fresh);
+  offer(page, "#accredit-who", people((one) => one.waits), item?.nominee);
+  offer(page, "#accredit-vote", approved.map((one) => [one.vote, one.question]), item && approved.findLast((one) => one.item === item.id)?.vote);
   offer(page, "#agree-vote", approved.map((one) => [one.vote, `${board.decision} ${one.question}`]), fresh);
   offer(page, "#strike-step", board.log.filter((one) => one.key in board.words).map((one) => [one.key, board.words[one.key]]).reverse());
   for (const { key, text } of board.log.filter((one) => one.isNew && one.kind === "agreement")) {
@@ -232,7 +235,7 @@ function drawLine(page, steps, line) {
   });
   page.querySelector("#signed-out").hidden = line !== "out";
   // The act is made of what the site has.
-  if (count) for (const link of page.querySelectorAll("#now a.btn")) link.hidden = true;
+  if (count) for (const link of page.querySelectorAll("#now a")) link.hidden = true;
 }
 
 export function draw(page, steps, line) {

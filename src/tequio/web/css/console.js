@@ -62,9 +62,10 @@ function show() {
   next.classList.toggle("has-keys", localStorage.keys !== "off");
   morph(root, next);
   if (!around || (focus.isConnected && !focus.closest("[hidden]"))) return;
-  // What was pressed is gone: whoever uses the keyboard goes on from what took its place.
+  // What was pressed is gone: whoever uses the keyboard goes on from what took its place, but never from a vote.
   const near = [...around, "now"].map((id) => id && document.getElementById(id)).filter(Boolean);
-  near.map((one) => findSeen("[type=submit]:not(details *), a.btn", one)).find(Boolean)?.focus();
+  const found = near.map((one) => findSeen("[type=submit]:not(details *, [value=unanimity]), a.btn", one)).find(Boolean);
+  (found ?? near.at(-1)).focus();
 }
 
 // ---- The line -------------------------------------------------------------------------------------------------------
@@ -224,7 +225,7 @@ root.addEventListener("change", ({ target }) => {
 addEventListener("keydown", (event) => {
   const { key, target } = event, isTyping = target.matches("textarea, select, input:not([type=checkbox], [type=radio])");
   if (key === "Enter" && event.repeat && target.matches("button")) return event.preventDefault();
-  if (key === "Enter" && (event.ctrlKey || event.metaKey) && isTyping) {
+  if (key === "Enter" && (event.ctrlKey || event.metaKey) && target.form && !target.matches("button")) {
     return target.form.requestSubmit(findSeen("[type=submit]", target.form));
   }
   if (key === "Escape" && isTyping) return target.closest("details")?.querySelector("summary").focus();

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from tequio.forum.console.queries import Board
 
-_ADDRESSES = ("console", "live", "pulse", "act", "act_reading", "second_call")
+_ADDRESSES = ("console", "live", "pulse", "act", "act_reading", "write_act", "second_call")
 
 
 def describe_page(board: Board) -> dict[str, Any]:

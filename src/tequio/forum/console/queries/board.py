@@ -177,6 +177,15 @@ class Board:
         return next((one.item for one in self.points if one.item.kind == ItemKind.GENERAL), None)
 
     @property
+    def approvals(self) -> list[Vote]:
+        """The votes that approved something on the point at hand."""
+        return [one for one in self.floor.votes if self.item and one.item_id == self.item.pk and one.is_approved]
+
+    def find_nominee(self, item: Item | None) -> Person | None:
+        """Return the substitute whose nomination a point deals with."""
+        return next((one for one in self.people if item and one.holder and one.holder.urn == item.matter), None)
+
+    @property
     def agreements(self) -> list[Agreement]:
         return self.floor.agreements
 
@@ -224,6 +233,9 @@ class Board:
         """What holds now, as `flagsOf` of the script says it."""
         state, is_met = self.session.state, self.quorum.is_met
         is_open, is_named = state == SessionState.OPEN, self.vote and self.vote.method in ("roll-call", "unanimity")
+        item, nominee = self.item, self.find_nominee(self.item)
+        # An act is voted again whenever its words change.
+        is_settled = item and item.kind != ItemKind.ACT and any(one.question == item.text for one in self.approvals)
         return mark_hidden(
             running=self.is_running,
             called=state == SessionState.CALLED,
@@ -240,10 +252,12 @@ class Board:
             summed=not is_named,
             idle=is_open and not self.vote,
             votable=is_open and not self.vote and is_met,
-            unanimous=is_open and not self.vote and is_met and self.item,
+            unanimous=is_open and not self.vote and is_met and item and not is_settled,
+            settled=is_open and is_settled,
+            nominated=is_open and nominee and nominee.holder and nominee.holder.is_waiting,
             next=is_open and not self.vote and self.coming,
             closes=state in _RUNNING[1:] and not self.vote,
-            reading=is_open and self.item and self.item.kind == ItemKind.ACT,
+            reading=is_open and item and item.kind == ItemKind.ACT,
             undoable=self.last and not self.session.sealed_at,
             blank=not self.notes,
             accredits=is_open and any(one.holder and one.holder.is_waiting for one in self.people),

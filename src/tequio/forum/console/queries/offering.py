@@ -61,7 +61,7 @@ def describe_for_script(board: Board) -> dict[str, Any]:
         ],
         "items": [
             {"id": one.public_id, "parent": one.parent and one.parent.public_id, "text": one.text, "kind": one.kind}
-            | {"cite": one.cite}
+            | {"cite": one.cite, "nominee": (nominee := board.find_nominee(one)) and nominee.id}
             for one, _is_past in board.points
         ],
         "general": general and general.public_id,
