@@ -70,6 +70,8 @@ OTHERS = {
     "questionnaires.can_answer_now": "asks only for the day",
     "consultations.can_judge_proposal": "asked through can_answer_proposal and can_score_proposal",
     "contributions.can_moderate": "hides at once what harms somebody, with a public reason; it rules on nothing",
+    "formalities.can_settle_line": "brings a signer's own PDF, or notes that a line stays unsigned",
+    "formalities.can_settle_routing": "says that a letter was seen to, in the name of whom it was turned to",
     "forum.can_settle_agreement": "opens the form; closing without a decision of the body asks can_confirm_fulfilment",
     "gatherings.can_settle_recommendation": "reports what was done, in the name of who was asked",
     "tracking.can_judge_commitment": "asked through can_assess_commitment and can_score_evaluation",

@@ -24,11 +24,15 @@ UNLINKED = {
     "ancestor::pre or ancestor::code": "the signed bytes of the record are shown as they are",
     "ancestor::*[@class='fact']": "a sentence of the record; who acted stands beneath it, with its link",
     "ancestor::*[@class='prose']": "what people wrote stays as they wrote it",
+    "ancestor::*[@class='act' or @class='official-letter' or @class='signatures']": "a signed paper keeps its words",
+    "ancestor::*[contains(@class, 'letter-stamp')]": "so does the stamp on a letter",
     "contains(., '?')": "the wording of a question, into which a format sets the name",
 }
 LEFT_OUT = {
     "portal:card": "a card stands in other sites as its picture does, with one link: to the page that has the names",
     "web:gallery": "its examples are invented words, which happen to be those of the world",
+    "forum:live": "it tells seats in the frozen words of that day, as the act does; its body's page has the links",
+    "formalities:letters": "a sender is what a letter says, word for word",
     "plans:review": "it shows the frozen text of a draft, which reaches nothing of today's tables",
 }
 PUBLIC = [row for row in ROWS if row["method"] == "GET" and row["anonymous"] == "200" and row["name"] not in LEFT_OUT]

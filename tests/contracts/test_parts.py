@@ -132,10 +132,23 @@ def test_nothing_leads_to_what_a_place_does_without(
 
 
 def test_a_room_that_a_place_may_do_without_closes_whole(standing: SimpleNamespace, db: None) -> None:
-    """No address of a room stands outside the routes of its part."""
+    """No address of a room stands outside the routes of its part, or of a smaller one that closes with it."""
     of_rooms = [(row["name"].partition(":")[0], asked(row, standing)[0]) for row in ROWS if not _is_of_site(row)]
 
-    nobody(f"{url} is not of the part {room}" for room, url in of_rooms if room in PARTS and not _is_of(url, room))
+    own = {
+        room: [
+            one.code
+            for one in PARTS.values()
+            if one.code == room or (one.needs == room and one.code not in dict(of_rooms))
+        ]
+        for room in PARTS
+    }
+
+    nobody(
+        f"{url} is not of the part {room}"
+        for room, url in of_rooms
+        if room in own and not any(_is_of(url, one) for one in own[room])
+    )
 
 
 def _is_of_site(row: dict[str, str]) -> bool:

@@ -25,6 +25,7 @@ from tequio.diagnostics import actions as diagnostics
 from tequio.drafting import actions as drafting
 from tequio.formalities.correspondence import actions as correspondence
 from tequio.forum import actions as forum
+from tequio.forum.floor import actions as floor
 from tequio.forum.joining import actions as joining
 from tequio.forum.sessions import actions as sessions
 from tequio.gatherings import actions as gatherings
@@ -230,6 +231,9 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("formalities.letter-amended", "change_letter"): lambda world, by: correspondence.change_letter(
         letter=world.oficio, values={"subject": " Otro asunto "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("forum.agreement-corrected", "correct_agreement"): lambda world, by: floor.correct_agreement(
+        session=world.followed_agreement.session, agreement=world.followed_agreement, values={"text": " Otro. "}, **by
     ),
     ("forum.appeal-corrected", "change_appeal"): lambda world, by: joining.change_appeal(
         appeal=world.appeal, values={"title": " Otro título "}, reason=f"Otra razón: {by['at']}", **by

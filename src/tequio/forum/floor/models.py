@@ -72,6 +72,9 @@ class Vote(models.Model):
     def __str__(self) -> str:
         return self.question
 
+    def get_absolute_url(self) -> str:
+        return self.session.get_absolute_url()
+
     @property
     def urn(self) -> str:
         return record.urn("vote", self.public_id)

@@ -42,6 +42,10 @@ def _link_responsible(agreement: Any) -> Link | str:
     return Link(str(agreement.responsible), agreement.responsible.name_url) if agreement.responsible else ""
 
 
+def _link_seat(note: Any) -> Link | str:
+    return Link(note.seat.label, note.seat.get_absolute_url()) if note.seat else ""
+
+
 _SESSION = (
     Column("body", _("Body"), value=lambda one: str(one.session.body), where=PAGE | FILES),
     Column("session", _("Session (urn)"), Urn, lambda one: one.session.urn, where=DATA),
@@ -123,7 +127,7 @@ NOTES = PublicList(
         Column("agreement", _("Agreement (urn)"), Urn, lambda one: one.agreement.urn, where=DATA),
         Column("kind", _("What it is"), NoteKind),
         Column("text", _("What was said")),
-        Column("seat", _("Seat that observes"), value=lambda one: one.seat.label if one.seat else ""),
+        Column("seat", _("Seat that observes"), value=lambda one: one.seat.label if one.seat else "", cell=_link_seat),
         Column("on", _("Last day of a milestone, or day of an observation"), date | None, where=DATA),
         Column("is_late", _("It came after the period"), bool, where=DATA),
         Column("proof", _("Where it can be seen"), where=DATA),

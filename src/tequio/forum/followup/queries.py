@@ -70,7 +70,12 @@ def name_agreement(agreement: Agreement) -> str:
 def all_notes() -> QuerySet[Note]:
     """Return all that was said of agreements."""
     return Note.objects.select_related(
-        f"agreement__{_WAY}", f"decision__{_WAY}", "office__institution__jurisdiction", "seat", "ends", "ended_by"
+        f"agreement__{_WAY}",
+        f"decision__{_WAY}",
+        "office__institution__jurisdiction",
+        "seat__body__jurisdiction",
+        "ends",
+        "ended_by",
     )
 
 

@@ -24,7 +24,6 @@ from tequio.forum.standards import vocab
 from tequio.forum.standards.verdict import Pace, judge_pace
 from tequio.gatherings.models import Attendance, Gathering
 from tequio.gatherings.vocab import State
-from tequio.kit.part import keep_used
 from tequio.kit.requirement import Light, Requirement, Showing, Standing, standings
 from tequio.kit.text import natural
 from tequio.people.models import Jurisdiction
@@ -71,8 +70,7 @@ def read_meetings(place: Jurisdiction, today: date) -> list[Meeting]:
     reported = Gathering.objects.filter(somebody, jurisdiction=place, state=State.REPORTED, on_implementation=True)
     gatherings = _select_meeting(reported, F("on"), Value(0), F("pk"), Value(False), Value(False), Value(True))
     found = (Meeting(*row) for row in sessions.union(gatherings, all=True))
-    is_used = "gatherings" not in place.unused_parts
-    return sorted((one for one in found if one.on <= today and (one.body or is_used)), reverse=True)
+    return sorted((one for one in found if one.on <= today), reverse=True)
 
 
 def _list_spaces(today: date) -> QuerySet[Body]:
@@ -111,7 +109,7 @@ def read_standings(place: Jurisdiction, today: date) -> list[Standing]:
         pace, evidence = judge_meetings(counted[asked], asked, today), counted[asked][: vocab.MOST_SHOWN]
         gap = _("It lapsed before: a meeting was due by %(due)s, and the next was on %(held)s.")
         notes = [gap % {"due": day(pace.gap[0]), "held": day(pace.gap[1])}] if pace.gap else []
-        return Standing(asked, pace.light, says, keep_used(shown[one] for one in evidence), pace.due, notes)
+        return Standing(asked, pace.light, says, [shown[one] for one in evidence], pace.due, notes)
 
     count = judge_meetings(talks, vocab.IMPLEMENTATION, today).count
     talked = ngettext("%(n)s meeting in the last twelve months.", "%(n)s meetings in the last twelve months.", count)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from typing import Any
 
 from django.conf import settings
@@ -13,6 +14,7 @@ from tequio.forum.standards import queries
 from tequio.forum.standards.vocab import LIGHTS, WARNING_DAYS
 from tequio.kit.clock import now
 from tequio.kit.event import json_value
+from tequio.kit.part import keep_used
 from tequio.kit.requirement import Light, Standing
 from tequio.people.queries import Request
 from tequio.web.downloads import answer_file
@@ -24,7 +26,7 @@ def show_standards(request: Request) -> HttpResponse:
     """Show each requirement with its light and its evidence."""
     today = request.jurisdiction.day_of(now())
     found = queries.list_standings(request.jurisdiction, today)
-    lights = [(one, *LIGHTS[one.light]) for one in found]
+    lights = [(replace(one, evidence=keep_used(one.evidence)), *LIGHTS[one.light]) for one in found]
     met = sum(one.light != Light.UNMET for one in found)
     return page(request, "forum/standards/standards.html", lights=lights, met=met, today=today, warning=WARNING_DAYS)
 

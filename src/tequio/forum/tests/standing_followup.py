@@ -15,7 +15,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     owed = {"responsible": world.institutions.culture, "due_on": day, "observations_until": day}
     world.followed_agreement = agreement = worlds_floor.held(board, at, **owed).agreements.get()
     by = {"agreement": agreement, "actor": world.liaison, "at": at}
-    actions.set_milestone(text="Enviar el borrador", on=day, **by)
+    world.followed_note = actions.set_milestone(text="Enviar el borrador", on=day, **by)
     actions.report_agreement(kind="progress", text="Ya hay un índice.", proof="https://example.org/indice", **by)
-    world.followed_seat = board.seats[1]
+    world.followed_seat, world.followed_vote = board.seats[1], agreement.vote
     actions.observe_agreement(seat=board.seats[1], text="Falta una columna.", **by)

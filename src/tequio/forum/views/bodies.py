@@ -190,5 +190,7 @@ def link_body(body: Body) -> Link:
 
 def _find_to_change(request: Request, public_id: str) -> Body:
     body = queries.find_body(request, public_id)
+    if not leads_on(body.get_absolute_url()):  # a commission, where the place does without them
+        raise Http404
     require(policies.can_change_body(request.actor, body))
     return body

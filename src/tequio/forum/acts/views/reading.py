@@ -53,7 +53,8 @@ def show_aloud(request: Request, public_id: str) -> HttpResponse:
     """Show an act in large letters, to be read to the room."""
     act = find_asked(request, public_id)
     document = act.document if act.is_public else assembly.assemble_act(act).document
-    return keep_private(page(request, "forum/acts/aloud.html", act=act, document=document))
+    shown = page(request, "forum/acts/aloud.html", act=act, document=document)
+    return shown if act.is_public else keep_private(shown)
 
 
 @require_safe
