@@ -111,7 +111,7 @@ def owed_by(officer: Officer, today: date) -> QuerySet[Any]:
     if officer.role in KEEPERS:
         kept |= Q(**{_WAY: officer.jurisdiction_id})
     milestones = Note.objects.filter(agreement=OuterRef("pk"), kind=NoteKind.MILESTONE, ended_by=None).order_by("on")
-    found = open_agreements().annotate(
+    found: QuerySet[Any] = open_agreements().annotate(
         is_owed=Case(When(mine, state=AgreementState.PENDING, then=True), default=False),
         may_observe=Case(When(asked, then=True), default=False),
         may_close=Case(When(kept, state=AgreementState.REPORTED, then=True), default=False),

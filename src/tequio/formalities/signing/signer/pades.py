@@ -49,7 +49,7 @@ class _Writer(IncrementalPdfFileWriter):
 def sign_pdf(pdf: bytes, credential: Credential, *, number: int, title: str) -> bytes:
     """Append a signature that draws nothing. Its box lies beside the page, where PDF/UA asks for no tag."""
     opened = credential.key.private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption())
-    chain = SimpleCertificateStore()
+    chain = SimpleCertificateStore()  # type: ignore[no-untyped-call]
     chain.register_multiple(map(x509.Certificate.load, credential.chain))
     signer = signers.SimpleSigner(
         signing_cert=x509.Certificate.load(credential.certificate),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -64,8 +65,16 @@ def strike_step(
     if step.kind in _TRACED:
         audit(pen.trace(struck), actor=actor, at=at)
         return struck
-    gone = {"vote": step.vote.urn if step.vote else None, "agreement": step.agreement.urn if step.agreement else None}
-    said = {"step": step.number, "kind": step.kind, "state": str(pen.session.state), "why": hash_text(words)}
+    gone: dict[str, Any] = {
+        "vote": step.vote.urn if step.vote else None,
+        "agreement": step.agreement.urn if step.agreement else None,
+    }
+    said: dict[str, Any] = {
+        "step": step.number,
+        "kind": step.kind,
+        "state": str(pen.session.state),
+        "why": hash_text(words),
+    }
     record(events.StepStruck(**pen.names, **gone, **said), actor=actor, at=at)
     return struck
 
