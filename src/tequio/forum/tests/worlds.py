@@ -10,9 +10,9 @@ from datetime import datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
-from tequio.forum.models import Body, Holder, Seat
-from tequio.forum.sessions.models import Item, Session
-from tequio.forum.sessions.vocab import ItemKind
+from tequio.forum import actions
+from tequio.forum.sessions import actions as sessions
+from tequio.forum.sessions.models import Session
 from tequio.people.tests import worlds as people
 
 STRANGER = people.STRANGER
@@ -21,28 +21,27 @@ nuevo_leon = people.nuevo_leon
 
 def secretariat(world: SimpleNamespace, at: datetime, *, seats: int = 9, **procedure: Any) -> SimpleNamespace:
     """Found a public body. The offices of the world hold its first four seats: coordination presides."""
-    name = "Secretariado Técnico Local"
-    body = Body.objects.create(
-        jurisdiction=world.jurisdiction, kind="secretariat", name=name, is_public=True, **procedure
-    )
+    who, others = {"actor": world.coordination, "at": at}, world.jurisdiction.bodies.filter(kind="secretariat").count()
+    said = {"kind": "secretariat", "name": "Secretariado Técnico Local" + (f" {others + 1}" if others else "")}
+    body = actions.found_body(jurisdiction=world.jurisdiction, values=said | procedure, **who)
     offices = [one.office for one in (world.coordination, world.liaison, world.other_liaison, world.civil_society)]
-    board = SimpleNamespace(body=body, seats=[], titulars=[], keeper=world.coordination)
+    board = SimpleNamespace(seats=[], titulars=[], keeper=world.coordination)
     for order, office in enumerate([*offices, *[None] * seats][:seats], 1):
-        institution = office.institution if office else None
-        label, sector = (str(institution), institution.sector) if institution else (f"Asiento {order}", "academia")
-        seat = Seat.objects.create(
-            body=body, order=order, label=label, institution=institution, sector=sector, presides=order == 1
-        )
+        whose = {"institution": office.institution} if office else {"label": f"Asiento {order}", "sector": "academia"}
+        board.seats.append(actions.add_seat(body=body, values=whose | {"presides": order == 1}, **who))
         sitting = {"title": f"Representante {order}", "office": office, "since": at - timedelta(days=400)}
-        board.seats.append(seat)
-        board.titulars.append(Holder.objects.create(seat=seat, capacity="titular", **sitting))
+        board.titulars.append(actions.seat_holder(seat=board.seats[-1], values=sitting, **who))
+    board.body = actions.publish_body(body=body, **who)
     return board
 
 
-def called(board: SimpleNamespace, at: datetime, **values: Any) -> Session:
-    """Call the next ordinary session, for that very instant."""
+def called(board: SimpleNamespace, at: datetime, *, is_retold: bool = False, **values: Any) -> Session:
+    """Call the next ordinary session, ten days before, for that very instant; its agenda has only its six points."""
     said = {"number": board.body.sessions.count() + 1, "starts_at": at, "venue": "Sala de juntas"} | values
-    session = Session.objects.create(body=board.body, state="called", called_at=at - timedelta(days=10), **said)
-    for order, kind in enumerate(list(ItemKind)[:6], 1):
-        Item.objects.create(session=session, order=order, kind=kind, text=str(kind.label))
-    return session
+    who = {"actor": board.keeper, "at": at - timedelta(days=10)}
+    session = sessions.draft_session(body=board.body, values=said, **who)
+    session.papers.all().delete()
+    session.items.exclude(parent=None).delete()
+    if is_retold:
+        return sessions.retell_session(session=session, actor=board.keeper, at=at)
+    return sessions.call_session(session=session, **who)

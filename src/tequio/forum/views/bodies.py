@@ -184,13 +184,12 @@ def delete_body(request: Request, public_id: str) -> HttpResponse:
 
 
 def link_body(body: Body) -> Link:
-    """Return the way back to a body."""
-    return Link(body, body.get_absolute_url())
+    """Return the way back to a body; to the one that it works for, where the place does without commissions."""
+    shown = body if leads_on(body.get_absolute_url()) else body.parent or body
+    return Link(shown, shown.get_absolute_url())
 
 
 def _find_to_change(request: Request, public_id: str) -> Body:
     body = queries.find_body(request, public_id)
-    if not leads_on(body.get_absolute_url()):  # a commission, where the place does without them
-        raise Http404
     require(policies.can_change_body(request.actor, body))
     return body
