@@ -38,6 +38,7 @@ from tequio.formalities.tests.worlds_signing import (
     verify_all,
 )
 from tequio.kit.policy import Refused
+from tests.archival import find_faults
 from tests.chance import dice, tries
 
 AT = datetime(2024, 6, 24, 18, tzinfo=UTC)
@@ -146,7 +147,7 @@ def test_signatures_one_after_another_all_verify_and_keep_the_pdf_accessible(set
     assert second.startswith(first)
     assert first.startswith(make_pdf())
     assert page.validate_pdf_bytes(second, profile=page.ValidationProfile.PDF_UA_1).is_compliant
-    assert page.validate_pdf_bytes(first, profile=page.ValidationProfile.PDF_A_2A).is_compliant
+    assert find_faults(first, page.ValidationProfile.PDF_A_2A) == []
 
     settings.TRUST_ROOT = tmp_path
     told = signer.check_signature(first, second, at=AT)

@@ -31,6 +31,7 @@ from tequio.kit.policy import Denied
 from tequio.paper.pdf import read_pages
 from tequio.record import keeper as log
 from tequio.tlog import verify
+from tests.archival import find_faults
 
 AT = datetime(2024, 6, 24, 16, 0, tzinfo=UTC)
 HOSTILE = '<script>alert(1)</script> #pagebreak() *no* $x$ {page} %(a)s 🙂 "fin"'
@@ -149,7 +150,7 @@ def test_the_package_holds_what_is_public_and_proves_it(
     assert client.get(papers[2].letter.get_absolute_url()).status_code == 200
     for name in ("acta.pdf", "adendas/adenda-1.pdf"):
         for profile in (page.ValidationProfile.PDF_UA_1, page.ValidationProfile.PDF_A_2A):
-            assert [one.message for one in page.validate_pdf_bytes(held[name], profile=profile).failures] == []
+            assert find_faults(held[name], profile) == []
 
     File.objects.filter(pk=papers[0].file_id).update(is_private=True)
     assert "anexos/01-informe-anual.txt" not in unpack(tmp_path / "second")
