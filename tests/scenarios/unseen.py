@@ -176,6 +176,7 @@ UNSEEN = (
 
 _DERIVED = "It follows from what facts tell."
 UNHELD = {
+    "acts": {"body held_on package_url": _DERIVED},  # its session's
     "approaches": {"happened_on role state organisation": _DIRECTORIES, "jurisdiction": _DERIVED},
     "assessments": {"references source_on source_url": _SOURCES},
     "citizen-proposals": {"answer answer_by proposed_on ruling standing text title": _DERIVED},  # its contribution's
@@ -192,6 +193,7 @@ UNHELD = {
     "holdings": {"existence": _DERIVED},
     "indicator-evidence": {"title is_shown": _EVIDENCE},
     "institutions": {"aliases branch is_obliged short_name": _DIRECTORIES},
+    "instruments": {"is_shown": _DERIVED},
     "lessons": {"precision": _DERIVED},
     "milestones": {"is_late responsible status_name": _DERIVED},
     "moves": {"days first_ends_on": _DERIVED},

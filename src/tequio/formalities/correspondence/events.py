@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.formalities.correspondence.vocab import WORDS
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text
+from tequio.kit.shown import Shown, Text, tenant
 from tequio.kit.topic import Topic
 
 _SAID = (*WORDS, "direction", "state", "dated_on", "answers", "stamps", "routings", "annexes", "reason")
@@ -66,7 +66,7 @@ class LetterPublished(Fact):
     name = "formalities.letter-published"
     topic = Topic.RULES
     sentence = _("%(actor)s published a letter.")
-    shown = (Shown("letters", is_listed=True, text=_TEXT),)
+    shown = (Shown("letters", is_listed=True, says={"jurisdiction": tenant}, text=_TEXT),)
 
     text: str
 

@@ -11,14 +11,14 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.formalities.signing.vocab import LineState
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import File, Shown, Text
+from tequio.kit.shown import File, Shown, Text, tenant
 from tequio.kit.topic import Topic
 
 _TEXT = Text(
     says={name: name for name in ("title", "about", "sha256", "signed_sha256", "state", "reason", "lines")},
     files=(File("{url}/original.pdf", itemgetter("sha256")), File("{url}/firmado.pdf", itemgetter("signed_sha256"))),
 )
-_SHOWN = (Shown("instruments", is_listed=True, text=_TEXT),)
+_SHOWN = (Shown("instruments", is_listed=True, says={"jurisdiction": tenant}, text=_TEXT),)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -34,7 +34,13 @@ INSTRUMENTS = PublicList(
         Column("instrument", _("Permanent name"), Urn, attrgetter("urn"), where=FILES),
         Column("title", _("Document")),
         Column("about", _("What it is the paper of (urn)"), where=DATA),
-        Column("frozen_on", _("Put to signature"), date, lambda one: one.jurisdiction.day_of(one.frozen_at)),
+        Column(
+            "frozen_on",
+            _("Put to signature"),
+            date,
+            lambda one: one.jurisdiction.day_of(one.frozen_at),
+            where=PAGE | FILES,
+        ),
         Column("signatures", _("Signatures"), int, _count_signed, where=PAGE | FILES),
         Column("signatories", _("Lines of the sheet"), int, _count_lines, where=PAGE | FILES),
         Column(

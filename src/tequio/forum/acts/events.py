@@ -7,10 +7,11 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text
+from tequio.kit.shown import Shown, Sources, Text, at, tenant
 from tequio.kit.topic import Topic
 
 _TEXT = Text(says={"title": "title", "kind": "kind"})
+_FROZEN: Sources = {"jurisdiction": tenant, "frozen_at": at, "session": "session", "sha256": "text"}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -36,7 +37,7 @@ class ActFrozen(Fact):
     name = "forum.act-frozen"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s published an act, which changes no more.")
-    shown = (Shown("acts", is_listed=True, says={"session": "session", "sha256": "text", "paper": "pdf"}, text=_TEXT),)
+    shown = (Shown("acts", is_listed=True, says={**_FROZEN, "paper": "pdf"}, text=_TEXT),)
 
     session: str
     vote: str
@@ -51,9 +52,7 @@ class PaperActKept(Fact):
     name = "forum.paper-act-kept"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s published an act that was signed on paper.")
-    shown = (
-        Shown("acts", is_listed=True, says={"session": "session", "sha256": "text", "paper": "original"}, text=_TEXT),
-    )
+    shown = (Shown("acts", is_listed=True, says={**_FROZEN, "paper": "original"}, text=_TEXT),)
 
     session: str
     text: str

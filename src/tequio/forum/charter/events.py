@@ -8,11 +8,19 @@ from datetime import date
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text
+from tequio.kit.shown import Shown, Text, tenant
 from tequio.kit.topic import Topic
 
 _SAID = ("body", "number", "title", "changes", "state", "in_force_on", "agreement", "basis", "instrument", "reason")
-_RULES = (Shown("charters", is_listed=True, under="", text=Text(says={name: name for name in _SAID})),)
+_RULES = (
+    Shown(
+        "charters",
+        is_listed=True,
+        says={"jurisdiction": tenant},
+        under="",
+        text=Text(says={name: name for name in _SAID}),
+    ),
+)
 _TOLD = Text(says={name: name for name in ("body", "title", "considerations", "state", "meetings", "topics")})
 
 
@@ -109,7 +117,7 @@ class ReformTold(Fact):
     name = "forum.reform-told"
     topic = Topic.RULES
     sentence = _("%(actor)s published how a reform of the rules of %(body)s stands.")
-    shown = (Shown("reforms", is_listed=True, under="", text=_TOLD),)
+    shown = (Shown("reforms", is_listed=True, says={"jurisdiction": tenant}, under="", text=_TOLD),)
 
     body: str
     text: str

@@ -10,10 +10,10 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.floor.vocab import StepKind, VoteResult
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text, just
+from tequio.kit.shown import SUBJECT, Shown, Text, just, tenant
 from tequio.kit.topic import Topic
 
-_COUNTS = ("yes", "no", "abstain", "result", "present", "needed", "casting")
+_COUNTS = ("method", "yes", "no", "abstain", "result", "present", "needed", "casting")
 _WORDS = ("session", "number", "kind", "text", "responsible", "due_on", "observations_until")
 _TEXT = Text(says={name: name for name in _WORDS})
 
@@ -102,7 +102,7 @@ class VoteClosed(Fact):
         Shown(
             "votes",
             key={"urn": "vote"},
-            says={name: name for name in _COUNTS},
+            says={"jurisdiction": tenant, "session": SUBJECT, **{name: name for name in _COUNTS}},
             cites={"question": "question", "ballots": "ballots"},
             is_listed=True,
         ),
@@ -111,6 +111,7 @@ class VoteClosed(Fact):
     vote: str
     question: str
     ballots: str
+    method: str
     yes: int
     no: int
     abstain: int
@@ -127,7 +128,7 @@ class AgreementTaken(Fact):
     name = "forum.agreement-taken"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s noted agreement %(number)s of a session.")
-    shown = (Shown("agreements", key={"urn": "agreement"}, is_listed=True, text=_TEXT),)
+    shown = (Shown("agreements", key={"urn": "agreement"}, is_listed=True, says={"jurisdiction": tenant}, text=_TEXT),)
 
     agreement: str
     number: int

@@ -106,10 +106,11 @@ def _add_note(agreement: Agreement, kind: str, text: str, actor: Actor, at: date
         note=note.urn,
         kind=note.kind,
         state=queries.state_of(agreement),
+        seat=note.seat.urn if note.seat else None,
         on=note.on,
         is_late=note.is_late,
         text=hash_text(note.text),
-        proof=hash_text(note.proof),
+        proof=hash_text(note.proof) if note.proof else "",
     )
     record(fact, actor=actor, at=at)
     return note

@@ -11,8 +11,10 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.followup.vocab import NoteKind
 from tequio.kit.event import Fact
-from tequio.kit.shown import Shown
+from tequio.kit.shown import Shown, at, tenant
 from tequio.kit.topic import Topic
+
+_SAID = ("agreement", "kind", "seat", "on", "is_late")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -28,7 +30,7 @@ class AgreementFollowed(Fact):
         Shown(
             "agreement_notes",
             key={"urn": "note"},
-            says={name: name for name in ("agreement", "kind", "on", "is_late")},
+            says={"jurisdiction": tenant, "noted_at": at, **{name: name for name in _SAID}},
             cites={"text": "text", "proof": "proof"},
             is_listed=True,
         ),
@@ -39,6 +41,7 @@ class AgreementFollowed(Fact):
     note: str
     kind: str
     state: str
+    seat: str | None
     on: date | None
     is_late: bool
     text: str

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text
+from tequio.kit.shown import Shown, Text, tenant
 from tequio.kit.topic import Topic
 
 _CALL = Text(says={name: name for name in ("body", "title", "text", "legal_basis", "closes_on", "reason")})
@@ -31,7 +31,7 @@ class AppealPublished(Fact):
     name = "forum.appeal-published"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s published a call to civil society.")
-    shown = (Shown("appeals", is_listed=True, text=_CALL),)
+    shown = (Shown("appeals", is_listed=True, says={"jurisdiction": tenant}, text=_CALL),)
 
     text: str
 
@@ -55,7 +55,7 @@ class InterestListed(Fact):
     name = "forum.interest-listed"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s entered an expression of interest in the register.")
-    shown = (Shown("interests", is_listed=True, text=_LINE),)
+    shown = (Shown("interests", is_listed=True, says={"jurisdiction": tenant}, text=_LINE),)
 
     text: str
 

@@ -8,11 +8,11 @@ from datetime import date
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text
+from tequio.kit.shown import Shown, Text, tenant
 from tequio.kit.topic import Topic
 
 _TEXT = Text(says={name: name for name in ("body", "months", "duties", "turns", "reason")})
-_SHOWN = (Shown("rotations", is_listed=True, under="", text=_TEXT),)
+_SHOWN = (Shown("rotations", is_listed=True, says={"jurisdiction": tenant}, under="", text=_TEXT),)
 
 
 @dataclass(frozen=True, kw_only=True)

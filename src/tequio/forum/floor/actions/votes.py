@@ -126,7 +126,7 @@ def _freeze_result(pen: Pen, vote: Vote, quorum: verdict.Quorum) -> tuple[Step, 
     if vote.purpose == VotePurpose.AGENDA and vote.is_approved:
         pen.session.agenda_approved_at = pen.session.agenda_approved_at or pen.when
     step = pen.write(StepKind.RESULT, vote=vote, item=vote.item, frozen=vote.frozen)
-    said = {name: getattr(vote, name) for name in ("yes", "no", "abstain", "casting", "result")}
+    said = {name: getattr(vote, name) for name in ("method", "yes", "no", "abstain", "casting", "result")}
     said |= {"question": hash_text(vote.question), "ballots": encode_document(vote.ballots)[1]}
     return step, events.VoteClosed(**pen.names, vote=vote.urn, present=quorum.present, needed=quorum.needed, **said)
 
