@@ -245,6 +245,7 @@ def test_the_table_of_who_may_do_what_is_what_the_rules_say(
     assert [what for what, cells in list(table.items())[2:] if cells["Enlace"]] == [
         "Publicar, retirar y borrar los conjuntos de datos de su institución",
         "Escribir el inventario de datos de una institución",
+        "Registrar y redactar oficios",
         "Reportar los hitos de los que responde su institución y entregar su evidencia",
     ]
     reviews = table["Revisar la evidencia que entrega la coordinación"]
