@@ -272,7 +272,7 @@ function settleSent() {
 
 // ---- Without a line -------------------------------------------------------------------------------------------------
 
-// Keep a page as it came, with what it is drawn with, for the worker to show while the site can't be reached.
+// Keep a page as it came, with its files, for the worker to show without a line.
 export async function keepPage(copy) {
   if (!(await navigator.serviceWorker.register("/trabajador.js"))) return;
   copy.dataset.kept = Date.now();
