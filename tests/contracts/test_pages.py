@@ -44,6 +44,8 @@ IS_ACCEPTED = os.environ.get("TEQUIO_ACCEPT") == "1" and not IS_SECOND  # which 
 REFUSALS = {"login", "403", "404"}
 ASKS_FOR_THE_HEAD = "citizen"  # our own pages: allauth takes that for another try to sign in
 READS_ENGLISH = ("liaison", "civil_society", "foreign")
+# Deleting a file asks the table of evidence/tests/exhibits.py too, but only in a run that has collected those tests.
+UNCOUNTED = ("SAVEPOINT", '"evidence_exhibit"')
 _TOKEN = {"csrfmiddlewaretoken": "unchecked"}
 HEAD = ["name", "method", "arguments", *worlds.ROLES, "queries"]
 
@@ -130,7 +132,8 @@ def answer(row: Row, role: str, world: SimpleNamespace, language: str) -> tuple[
             b"".join(response)  # type: ignore[arg-type]
         transaction.set_rollback(True)
     is_page = not response.streaming and response.get("Content-Type", "").startswith("text/html")
-    return said(response), sum("SAVEPOINT" not in one for one in statements), response.text if is_page else ""
+    count = sum(not any(word in one for word in UNCOUNTED) for one in statements)
+    return said(response), count, response.text if is_page else ""
 
 
 def judge_words(row: Row, pages: dict[str, str], world: SimpleNamespace) -> Iterator[str]:
