@@ -11,6 +11,7 @@ from tequio.forum.acts import slots as acts
 from tequio.forum.approvals import slots as approvals
 from tequio.forum.charter import slots as charter
 from tequio.forum.console import slots as console
+from tequio.forum.floor import slots as floor
 from tequio.forum.followup import slots as followup
 from tequio.forum.importing import slots as importing
 from tequio.forum.joining import slots as joining
@@ -96,6 +97,7 @@ def fill() -> None:
     """Speak in the slots of the rooms below."""
     _fill_for_bodies()
     sessions.fill()
+    floor.fill()
     approvals.fill()
     followup.fill()
     joining.fill()

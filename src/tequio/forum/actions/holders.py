@@ -9,7 +9,7 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.forum import events, policies
+from tequio.forum import events, policies, queries
 from tequio.forum.actions._seating import PRIVATE, check_term, end_term, fill_holder, take_place
 from tequio.forum.actions._writing import begin_day, lock_holder, lock_seat, note_change, state_holder
 from tequio.forum.models import Holder, Seat
@@ -51,6 +51,8 @@ def correct_holder(*, holder: Holder, values: Mapping[str, Any], why: str = "", 
         return holder
     check_term(holder)
     holder.save()
+    if changed & {"name", "title"}:
+        queries.correctors.ask(holder)
     if changed <= set(PRIVATE):
         after = {"holder": holder.urn, "office": holder.office.urn if holder.office else ""}
         audit(events.HolderReached(tenant=body.jurisdiction.urn, subject=body.urn, after=after), actor=actor, at=at)

@@ -17,7 +17,9 @@ from django.test.utils import CaptureQueriesContext
 from tequio.forum import actions
 from tequio.forum.models import Body, Holder
 from tequio.forum.queries import findable
+from tequio.forum.tests import worlds_acts
 from tequio.forum.tests import worlds_bodies as worlds
+from tequio.forum.tests.worlds import secretariat
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.queries import duties_of
@@ -169,6 +171,20 @@ def test_a_name_is_erased_from_every_page_and_an_address_changes_in_private(worl
 
     assert not any("Persona Dos" in read(one) for one in pages)
     assert Holder.objects.get(pk=board.titulars[1].pk).ended_at == AT
+
+
+def test_a_misspelt_name_is_mended_in_a_draft_act_and_in_no_frozen_one(world: SimpleNamespace) -> None:
+    board = secretariat(world, AT)
+    who = {"holder": board.titulars[1], "why": "Errata.", **world.who}
+    actions.correct_holder(values={"name": "Presona Dos"}, **who)
+    act, later = worlds_acts.frozen(board, AT), worlds_acts.approved(board, AT + DAY)
+
+    actions.correct_holder(values={"name": "Persona Dos", "title": "Vocalía Segunda"}, **who)
+
+    draft = worlds_acts.read_words(worlds_acts.read_draft(later))
+    assert "Persona Dos Vocalía Segunda" in draft
+    assert "Presona" not in draft
+    assert act.session.attendees.get(holder=board.titulars[1]).name == "Presona Dos"
 
 
 def test_the_presidency_adds_a_commission_and_a_place_can_do_without_them(world: SimpleNamespace) -> None:
