@@ -10,19 +10,15 @@ from tequio.forum import queries as bodies
 from tequio.forum.ledger.lists import ATTENDANCE
 from tequio.forum.models import Body, Holder
 from tequio.forum.sessions.queries import Matter, waiting_matters
-from tequio.forum.sessions.vocab import SessionState
 from tequio.gatherings.queries import Panel
 from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 
-_UNDER_WAY = (SessionState.CALLED, SessionState.OPEN, SessionState.SUSPENDED)
-
 
 def fill() -> None:
     """Speak in the slots below."""
     bodies.body_panels.add(lead_to_attendance)
-    bodies.unfinished.add(lambda body: [str(one) for one in body.sessions.filter(state__in=_UNDER_WAY)])
     waiting_matters.add(list_nominations)
     dictionaries.add(lambda: ATTENDANCE.fields)
     open_tables.add(lambda: [ATTENDANCE.open_table(part="forum")])
