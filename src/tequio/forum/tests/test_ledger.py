@@ -129,9 +129,10 @@ def test_a_nomination_waits_for_the_next_agenda_and_a_called_session_keeps_the_b
     assert ["SC/12/2023" in one for one in waiting()] == [True]
     bodies.withdraw_nomination(holder=named, reason="Errata.", **world.who)
     assert waiting() == []
-    worlds.called(world.board, AT + DAY)
-    with pytest.raises(Refused):
+    session = worlds.called(world.board, AT + DAY)
+    with pytest.raises(Refused) as refused:
         bodies.dissolve_body(body=world.board.body, reason="Terminó.", **world.who)
+    assert str(refused.value).count(session.name) == 1
 
 
 @pytest.fixture
