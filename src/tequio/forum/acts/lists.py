@@ -19,10 +19,16 @@ def _is_signed(act: Act) -> bool:
     return act.instrument is None or act.instrument.completed_at is not None
 
 
-def _signing_badge(act: Act) -> Badge:
+def _signing_badge(act: Any) -> Badge:
     if act.instrument is None:
         return Badge(pgettext_lazy("act", "Signed on paper"), "done")
-    return Badge(pgettext_lazy("act", "Signed"), "done") if _is_signed(act) else Badge(_("Signatures are missing"))
+    if not _is_signed(act):
+        return Badge(_("Signatures are missing"))
+    return (
+        Badge(_("Closed without all signatures"))
+        if act.lacks_signature
+        else Badge(pgettext_lazy("act", "Signed"), "done")
+    )
 
 
 def _hash_paper(act: Act) -> str:

@@ -173,3 +173,14 @@ def test_an_act_that_was_signed_on_paper_is_kept_as_it_is(board: Any, keeper: Cl
     assert names == ["LEEME.txt", "acta-firmada.pdf", "acta.json", "acta.html", "SHA256SUMS"]
     made = actions.add_addendum(act=queries.find_act(session), values=CORRECTION, actor=board.keeper, at=AT)
     assert made.instrument.signatories.first().office == board.keeper.office
+
+
+def test_the_list_does_not_call_an_act_signed_that_somebody_did_not_sign(board: Any, client: Client) -> None:
+    sheet = worlds_acts.frozen(board, AT).instrument
+    *signers, last = sheet.signatories.all()
+    worlds_signing.scan(sheet, board.keeper, AT, [one.order for one in signers])
+    assert "Faltan firmas" in read_page(client.get("/nl/actas/"))
+
+    signing.note_unsigned(signatory=last, reason="Dejó el cargo.", actor=board.keeper, at=AT)
+
+    assert "Cerrada sin todas las firmas" in read_page(client.get("/nl/actas/"))

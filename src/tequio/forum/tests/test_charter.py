@@ -13,6 +13,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
+from tequio.formalities.signing.actions import note_unsigned
 from tequio.formalities.signing.queries import read_pdf
 from tequio.formalities.tests.worlds_signing import scan
 from tequio.forum.charter import actions, exports
@@ -101,6 +102,16 @@ def test_rules_are_in_force_once_all_the_parties_have_signed_the_very_clauses(wo
     assert rules_in_force(world.board.body) == charter
     assert rules_in_force(world.board.body, date(2024, 3, 10)) is None
     assert is_cited(charter)
+
+
+def test_signatures_put_no_rules_in_force_while_a_party_has_declined(world: Any) -> None:
+    charter = actions.ask_signatures(charter=propose_rules(world.board, AT), **world.by)
+    *signers, last = charter.sheet.signatories.all()
+    scan(charter.sheet, world.coordination, AT, [one.order for one in signers])
+    assert note_unsigned(signatory=last, reason="No está de acuerdo.", **world.by).instrument.completed_at
+
+    with pytest.raises(Refused):
+        actions.enact_charter(charter=charter, in_force_on=AT.date(), **world.by)
 
 
 def test_rules_return_to_each_agenda_until_a_session_approves_them(world: Any, client: Client) -> None:

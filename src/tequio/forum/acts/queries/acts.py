@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from datetime import datetime
 
-from django.db.models import Prefetch, Q, QuerySet, prefetch_related_objects
+from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet, prefetch_related_objects
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext, pgettext_lazy
 
-from tequio.formalities.signing.models import Instrument
+from tequio.formalities.signing.models import Instrument, Signatory
+from tequio.formalities.signing.vocab import SIGNED
 from tequio.forum import queries as bodies
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.queries.approval import find_approval
@@ -50,8 +51,10 @@ def public_acts() -> QuerySet[Act]:
 
 
 def listed_acts() -> QuerySet[Act]:
-    """Return the same with what their list tells."""
-    return public_acts().select_related("instrument", "original").prefetch_related("addenda__instrument")
+    """Return the same with what their list tells; `lacks_signature`: some line of its sheet has none."""
+    unsigned = Signatory.objects.filter(instrument=OuterRef("instrument")).exclude(state__in=SIGNED)
+    found = public_acts().select_related("instrument", "original").prefetch_related("addenda__instrument")
+    return found.annotate(lacks_signature=Exists(unsigned))
 
 
 def list_agenda(session: Session) -> list[Item]:

@@ -206,7 +206,8 @@ def _fill_charter(charter: Charter, values: Mapping[str, Any], actor: Actor, at:
 
 def _check_approval(charter: Charter, day: date) -> None:
     agreement = charter.agreement
-    if agreement is None and not charter.basis and not (charter.sheet and charter.sheet.completed_at):
+    is_signed = charter.sheet and all(one.is_signed for one in charter.sheet.signatories.all())
+    if agreement is None and not charter.basis and not is_signed:
         raise Refused(
             "agreement", _("Choose the agreement that approved them, wait for all signatures, or say how it was done.")
         )
