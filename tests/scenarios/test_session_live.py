@@ -15,7 +15,7 @@ from django.contrib.sessions.models import Session as SignIn
 from django.core.cache import cache
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
-from tequio.forum.floor import verdict
+from tequio.forum.floor import actions, verdict
 from tequio.forum.floor.queries import read_floor
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Session
@@ -183,3 +183,52 @@ def test_two_secretaries_close_one_vote_and_it_counts_once(board: SimpleNamespac
     dice = chance.dice(21)
     cases, verdicts = zip(*(make_case(dice) for _ in range(300)), strict=True)
     assert one.evaluate(RECKON, list(cases)) == list(verdicts)
+
+
+def test_a_refused_note_is_corrected_on_its_own_point_or_sent_again(board: SimpleNamespace, visit: Visit) -> None:
+    session = worlds_floor.opened(board, AT)
+    first, second = (session.items.get(kind=kind) for kind in ("agenda", "specific"))
+    page = visit(session.address("console"), cookies=cookies_of(board.keeper))
+    wait_for(page, "#line", "Todo guardado")
+    page.context.set_offline(True)
+    press(page, f"#item-{first.public_id} button")
+    page.click("#tool-agree > summary")
+    page.fill("#agree-text", "Se enviará el informe.")
+    page.click("#form-agree summary")
+    page.fill("#agree-due_on", "2023-07-01")
+    press(page, "[value=agree]")
+    press(page, f"#item-{second.public_id} button")
+    press(page, "#form-now [value=unanimity]")
+    actions.note_arrival(holder=board.titulars[7], **worlds_floor.noting(board, session, AT))
+    page.context.set_offline(False)
+
+    wait_for(page, "#refusals", "Se enviará el informe.")
+    page.get_by_role("button", name="Corregir la nota").click()
+    expect(page.locator(":focus")).to_have_value("Se enviará el informe.")
+    page.select_option("#agree-responsible", index=1)
+    page.click("[value=agree]")
+    wait_for(page, "#refusals", "Aprobado por unanimidad")
+    page.get_by_role("button", name="Enviar de nuevo").click()
+    wait_for(page, "#line", "Todo guardado")
+    until(lambda: not page.locator("#log .is-waiting").count())
+
+    assert [(one.item, str(one.due_on)) for one in session.agreements.all()] == [(first, "2023-07-01")]
+    assert [(one.item, one.yes) for one in session.votes.all()] == [(second, 8)]
+    assert [one.kind for one in session.log.all()][9:] == ["item", "agreement", "item", "voting", "result"]
+
+
+def test_without_a_line_the_roll_is_called_again_on_another_day(board: SimpleNamespace, visit: Visit) -> None:
+    session = worlds_floor.opened(board, AT)
+    actions.suspend_session(**worlds_floor.noting(board, session, AT))
+    page = visit(session.address("console"), cookies=cookies_of(board.keeper))
+    wait_for(page, "#line", "Todo guardado")
+    page.context.set_offline(True)
+    wait_for(page, "#line", "Sin conexión")
+    wait_for(page, "#quorum", "7 de 9")
+
+    page.evaluate("localStorage.drift = Number(localStorage.drift) + 24 * 3600 * 1000")
+
+    wait_for(page, "#now", "Pasa lista de nuevo")
+    for one in board.titulars[:2]:
+        press(page, f"#who-{one.public_id} [value=arrive]")
+    wait_for(page, "#quorum", "2 de 9")

@@ -12,7 +12,9 @@ from tequio.files import queries as files
 from tequio.formalities.signing import queries as signing
 from tequio.forum.acts import policies, queries
 from tequio.forum.acts.lists import ACTS
+from tequio.forum.acts.models import Addendum
 from tequio.forum.acts.vocab import HAS_ACT
+from tequio.forum.floor.queries import session_addenda
 from tequio.forum.models import Body
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.queries import AGENDA, Matter, session_panels, waiting_matters
@@ -24,6 +26,7 @@ from tequio.kit.dictionary import dictionaries
 from tequio.people import queries as people
 from tequio.record import queries as record
 from tequio.web import page
+from tequio.web.ways import Link
 
 
 def fill() -> None:
@@ -41,6 +44,7 @@ def fill() -> None:
     files.judges.add(queries.keep_originals)
     signing.keepers.add(queries.keeps_sheet)
     session_panels.add(show_act)
+    session_addenda.add(list_addenda)
     waiting_matters.add(list_unapproved)
 
 
@@ -53,6 +57,13 @@ def show_act(session: Session, actor: Actor, at: datetime) -> Panel | None:
     may_write = policies.can_write_act(actor, act)
     is_told = may_write or session.closed_at
     return Panel(AGENDA - 10, "forum/acts/_panel.html", {"act": act, "may_write": may_write}) if is_told else None
+
+
+def list_addenda(session: Session) -> list[Link]:
+    """Name each addendum to the act of a session, with the part that it corrects."""
+    found = Addendum.objects.filter(act__session=session).select_related("act__session__body__jurisdiction")
+    found = found.defer("act__text") if session.sealed_at else found.none()
+    return [Link(f"{one}: {one.document['correction']['part']}", one.get_absolute_url()) for one in found]
 
 
 def list_unapproved(body: Body, at: datetime) -> list[Matter]:

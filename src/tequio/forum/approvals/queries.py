@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from tequio.consultations.cocreation.models import Origin
-from tequio.forum.approvals.vocab import OF_AXIS, OF_PLAN, STEERING
+from tequio.forum.approvals.vocab import APPROVABLE, OF_AXIS, OF_PLAN, STEERING
 from tequio.forum.floor.models import Agreement
 from tequio.forum.floor.vocab import AgreementKind, VotePurpose, VoteResult
 from tequio.forum.models import Body
@@ -43,6 +43,11 @@ def list_unapproved(body: Body, at: datetime) -> list[Matter]:
     return [one for one in found if one.urn not in approved]
 
 
+def is_approvable(matter: str) -> bool:
+    """Tell whether a decision on the point of a matter may count as its approval."""
+    return matter.startswith(tuple(record.urn(kind, "") for kind in APPROVABLE))
+
+
 def list_approvals(urn: str) -> list[Approval]:
     """Return the last approval of a thing. The mechanisms of an axis have that of their plan or their workshop."""
     named = parse(urn)
@@ -66,7 +71,7 @@ def list_approvals(urn: str) -> list[Approval]:
 
 
 def _approving(urns: Collection[str]) -> QuerySet[Agreement]:
-    """Return the decisions on items of some matters; one that opens a period of observations approves nothing yet."""
+    """Return the decisions whose vote was on some matters themselves; one that opens observations approves none."""
     return Agreement.objects.standing().filter(
         item__matter__in=urns,
         kind=AgreementKind.DECISION,

@@ -8,3 +8,5 @@ from tequio.forum.vocab import BodyKind
 STEERING = (BodyKind.SECRETARIAT, BodyKind.COALITION, BodyKind.COMMITTEE)
 # The kinds of urn of the monitoring mechanisms of a whole plan, and of one axis; the ids are theirs.
 OF_PLAN, OF_AXIS = "mechanisms", "axis-mechanisms"
+# The kinds of urn of what a decision on its point approves.
+APPROVABLE = ("indicator-format", "gathering", OF_PLAN)

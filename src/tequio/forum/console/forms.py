@@ -9,6 +9,7 @@ from django import forms
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
+from tequio.forum.approvals.queries import is_approvable
 from tequio.forum.console.queries import Board, offering
 from tequio.forum.floor.vocab import Ballot, StepKind, VoteMethod, VotePurpose
 from tequio.forum.sessions.vocab import ItemKind
@@ -42,12 +43,18 @@ def _words(label: Any, rows: int = 3, most: int = LONGEST_TEXT, **more: Any) -> 
     return forms.CharField(label=label, max_length=most, widget=forms.Textarea(attrs={"rows": rows}), **more)
 
 
+def _ask_hour(label: Any, help_text: Any) -> forms.DateTimeField:
+    widget = forms.DateTimeInput(attrs={"type": "datetime-local"})
+    return forms.DateTimeField(label=label, help_text=help_text, required=False, widget=widget)
+
+
 class NoteForm(RefusableForm):
     """What every note has: its key, its hour if it waited, and the point that was at hand on its page."""
 
     heading: ClassVar[Any] = ""
     button: ClassVar[Any] = ""
     lede: ClassVar[Any] = ""
+    caution: ClassVar[Any] = ""  # only on a point that waits for approval
     shown_if, shortcut, is_final = "open", "", False
     further: ClassVar[tuple[str, ...]] = ()
     further_heading: ClassVar[Any] = ""
@@ -174,6 +181,7 @@ class VoteForm(NoteForm):
     """A question is put. Without words, it is the point at hand."""
 
     heading, button, shortcut, shown_if = _("Put something to a vote"), _("Open the vote"), "v", "votable"
+    caution = _("This matter waits for approval. If you write a question, say below what it would approve.")
 
     question = _words(_("What is voted"), 2, required=False, help_text=_("If it stays empty: the point at hand."))
     method = forms.ChoiceField(
@@ -188,7 +196,11 @@ class VoteForm(NoteForm):
 
     def clean(self) -> dict[str, Any]:
         said = self.cleaned_data
-        if item := said.get("on") or self.board.item:
+        if said.get("purpose") == VotePurpose.OTHER and not said.get("question"):
+            self.add_error("question", _("Write what is voted: that it is postponed, say."))
+        elif item := said.get("on") or self.board.item:
+            if is_approvable(item.matter) and said.get("question") and not said.get("purpose"):
+                self.add_error("purpose", _("Say whether it approves the matter, or postpones, rejects or returns it."))
             of_act = item.kind == ItemKind.ACT or ":act:" in item.matter
             usual = VotePurpose.ACT if of_act else VotePurpose.AGENDA if item.kind == ItemKind.AGENDA else ""
             said["question"], said["purpose"] = said.get("question") or item.text, said.get("purpose") or usual
@@ -237,6 +249,10 @@ class AgreementForm(NoteForm):
     """What was agreed."""
 
     heading, button, shortcut = _("Write down an agreement"), _("Save the agreement"), "a"
+    caution = _(
+        "A decision here is published as the approval of this matter, whatever its words say. If it is postponed, "
+        "rejected or sent back, first put that to a vote as “To postpone, reject or send back”, and choose that vote."
+    )
     further = ("responsible", "due_on", "observations_until", "cites", "papers")
     further_heading = _("Who owes it, by when, annexes and citations")
 
@@ -319,12 +335,7 @@ class SuspensionForm(NoteForm):
     heading, button, shown_if = _("Call a recess, or suspend"), _("Suspend the session"), "idle"
 
     text = _words(_("Why?"), 2, required=False)
-    resumes_at = forms.DateTimeField(
-        label=_("When it is resumed"),
-        help_text=_("If it is on another day, write it: the roll is then called again."),
-        required=False,
-        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}),
-    )
+    resumes_at = _ask_hour(_("When it is resumed"), _("On another day the roll is always called again."))
 
 
 class StrikeForm(NoteForm):
@@ -355,3 +366,5 @@ class ClosingForm(NoteForm):
     heading, button = _("End the session"), _("Close the session now")
     lede = _("Put the act to a vote first. If you close without its approval, it waits for the next session.")
     shown_if, is_final = "closes", True
+
+    ended_at = _ask_hour(_("When it ended"), _("Only if it was earlier: you forgot to close it, or undid the closing."))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from functools import cached_property
 from typing import Any
 
@@ -16,28 +17,39 @@ from tequio.forum.models import Seat
 from tequio.forum.queries import seats_on
 from tequio.forum.queries.procedure import count_needed
 from tequio.forum.sessions.models import Item, Paper, Session
+from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
+from tequio.kit.slot import Slot
+from tequio.web.ways import Link
 
 __all__ = [
     "Floor",
     "Quorum",
     "all_agreements",
     "read_floor",
+    "session_addenda",
     "standing_agreements",
     "standing_votes",
+    "undoers",
     "write_agreement",
 ]
+
+# Whoever rested something on an agreement undoes that, in the transaction that strikes it out.
+undoers: Slot[[Agreement, Actor, datetime], None] = Slot("forum.undoers")
+# What corrects the frozen act of a session.
+session_addenda: Slot[[Session], Sequence[Link]] = Slot("forum.session_addenda")
 
 
 @dataclass
 class Floor:
     """A session as its steps leave it. Each part is read when it is first asked for; nothing struck out is in any.
 
-    Only `log` has every step. `quorum` is that of this moment, for the point at hand.
+    Only `log` has every step. `quorum` is that of the last step, or of a later `moment`, for the point at hand.
     """
 
     session: Session
+    moment: datetime | None = None
 
     @cached_property
     def log(self) -> list[Step]:
@@ -72,7 +84,7 @@ class Floor:
     @cached_property
     def arrivals(self) -> dict[int | None, Step]:
         """The last arrival of each attendee who is there now, by the attendee's key in the table."""
-        since = max((one.number for one in self.steps if self.adjourns(one)), default=0)
+        since = max(self.adjournments, default=0)
         moves = self.of_kind(StepKind.ARRIVAL, StepKind.DEPARTURE)
         last = {one.attendee_id: one for one in moves if one.number > since}
         return {who: one for who, one in last.items() if one.kind == StepKind.ARRIVAL}
@@ -87,8 +99,21 @@ class Floor:
 
     @cached_property
     def room(self) -> Room:
-        moves = (Move(one.kind, 0) if self.adjourns(one) else _read_move(one) for one in self.steps)
+        moves: list[Move | None] = []
+        for one in self.steps:
+            moves += [_read_move(one), Move(StepKind.SUSPENSION, 0) if one.number in self.adjournments else None]
         return follow_moves(filter(None, moves))
+
+    @cached_property
+    def adjournments(self) -> set[int]:
+        """The numbers of the steps after which the roll is called anew: another day is named, or comes, in a pause."""
+        day_of, found, is_paused = self.session.jurisdiction.day_of, set(), False
+        for step, following in zip(self.steps, [*(one.when for one in self.steps), self.moment][1:], strict=True):
+            if step.kind in (StepKind.SUSPENSION, StepKind.RESUMPTION, StepKind.CLOSING):
+                is_paused = step.kind == StepKind.SUSPENSION
+            if is_paused and any(one and day_of(one) > day_of(step.when) for one in (following, step.resumes_at)):
+                found.add(step.number)
+        return found
 
     @property
     def item(self) -> Item | None:
@@ -118,12 +143,6 @@ class Floor:
         sitters = self.room.find_sitters(self.rules) | self.room.find_sitters(self.rules, _with_parent(item))
         by = {seat: keys[who] for seat, who in sitters.items()}
         return {**json_value(vars(quorum)), "present": quorum.present, "majority": str(self.rules.majority), "by": by}
-
-    def adjourns(self, step: Step) -> bool:
-        """Tell whether a step suspends the session until another day, on which the roll is called anew."""
-        if step.resumes_at is None:
-            return False
-        return self.session.jurisdiction.day_of(step.resumes_at) > self.session.jurisdiction.day_of(step.when)
 
     def of_kind(self, *kinds: str) -> list[Step]:
         """Return the steps of some kinds."""

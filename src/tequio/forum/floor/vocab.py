@@ -43,6 +43,7 @@ class VotePurpose(models.TextChoices):
     MATTER = "matter", _("A matter")
     AGENDA = "agenda", _("The agenda")
     ACT = "act", _("An act")
+    OTHER = "other", _("To postpone, reject or send back")
 
 
 class Ballot(models.TextChoices):

@@ -5,13 +5,15 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Any
 
+from django.conf import settings
 from django.db import transaction
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.forum.floor.models import Agreement
 from tequio.forum.followup import events, policies, queries
 from tequio.forum.followup.models import Note
-from tequio.forum.followup.vocab import OPEN, NoteKind
+from tequio.forum.followup.vocab import MOVING, OPEN, NoteKind
 from tequio.forum.models import Seat
 from tequio.forum.policies import can_keep_body
 from tequio.kit.actor import Actor
@@ -86,6 +88,18 @@ def settle_agreement(
     if not decision and kind == NoteKind.FULFILLED and not policies.can_confirm_fulfilment(actor, agreement):
         raise Refused("decision", _("Your institution owes this agreement: choose the decision that closed it."))
     return _add_note(agreement, kind, text, actor, at, decision=decision)
+
+
+@transaction.atomic
+def reopen_agreement(*, agreement: Agreement, decision: Agreement, actor: Actor, at: datetime) -> Note | None:
+    """Say that an agreement is pending again, if what keeps it closed is a decision that is being struck out."""
+    agreement, state = _lock_agreement(agreement)
+    require(can_keep_body(actor, agreement.session.body))
+    if state in OPEN or agreement.notes.filter(kind__in=MOVING).latest("pk").decision_id != decision.pk:
+        return None
+    with translation.override(settings.LANGUAGE_CODE):
+        text = _("The decision that closed it was struck out.")
+    return _add_note(agreement, NoteKind.PENDING, text, actor, at, decision=decision)
 
 
 def _lock_agreement(agreement: Agreement) -> tuple[Agreement, str]:

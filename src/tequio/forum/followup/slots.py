@@ -10,7 +10,9 @@ from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from tequio.forum.followup import queries
+from tequio.forum.floor.models import Agreement
+from tequio.forum.floor.queries import undoers
+from tequio.forum.followup import actions, queries
 from tequio.forum.followup.lists import AGREEMENTS, NOTES, VOTES, show_state
 from tequio.forum.models import Body
 from tequio.forum.queries import body_panels
@@ -47,6 +49,13 @@ def fill() -> None:
     session_panels.add(show_agreed)
     body_panels.add(show_pending)
     commitment_aspects.add(tell_suggestions)
+    undoers.add(reopen_what_it_closed)
+
+
+def reopen_what_it_closed(decision: Agreement, actor: Actor, at: datetime) -> None:
+    """Leave no agreement closed by a decision that is struck out."""
+    for one in Agreement.objects.filter(notes__decision=decision).distinct().order_by("pk"):
+        actions.reopen_agreement(agreement=one, decision=decision, actor=actor, at=at)
 
 
 def list_agreements_owed(officer: Officer, at: datetime) -> list[Duty]:

@@ -1110,7 +1110,12 @@ class Migration(migrations.Migration):
                 (
                     "purpose",
                     models.CharField(
-                        choices=[("matter", "A matter"), ("agenda", "The agenda"), ("act", "An act")],
+                        choices=[
+                            ("matter", "A matter"),
+                            ("agenda", "The agenda"),
+                            ("act", "An act"),
+                            ("other", "To postpone, reject or send back"),
+                        ],
                         default="matter",
                         max_length=8,
                     ),

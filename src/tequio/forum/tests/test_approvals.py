@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from django.test import Client
 from django.urls import reverse
+from lxml import html
 
 from tequio.consultations.cocreation.actions import link_origin
 from tequio.forum.floor import actions as floor
@@ -84,6 +85,33 @@ def test_an_agreement_that_opens_observations_approves_nothing(world: SimpleName
     made = propose_format(world)
     decide_on(world, worlds_calling.drafted(world.board, AT), observations_until=date(2024, 3, 1))
     assert find_approval(made.urn) is None
+
+
+@pytest.mark.parametrize(("purpose", "approves"), [("other", False), ("matter", True)])
+def test_the_secretary_says_whether_her_own_question_approves_the_matter(
+    world: SimpleNamespace, purpose: str, approves: bool
+) -> None:
+    made = propose_format(world)
+    session = worlds_floor.opened(world.board, AT + 15 * DAY)
+    session.items.filter(kind="specific").update(matter=made.urn)
+    with clock.frozen(session.starts_at):
+        secretary, console = worlds_forum.browser(world.coordination), session.address("console")
+
+        def count_cautions() -> int:
+            return len(html.fromstring(secretary.get(console).text).xpath("//*[@data-if='approvable'][not(@hidden)]"))
+
+        assert count_cautions() == 0
+        secretary.post(console, {"do": "item", "key": "i", "item": session.items.get(kind="specific").public_id})
+        assert count_cautions() == 2
+        vote = {"do": "vote", "key": "v", "question": "Lo que propone Cultura", "method": "unanimity"}
+        for unclear in (vote, vote | {"question": "", "purpose": "other"}):
+            assert secretary.post(console, unclear).status_code == 422
+        secretary.post(console, vote | {"purpose": purpose})
+        secretary.post(console, {"do": "agree", "key": "a", "vote": "v", "text": "Se hace así."})
+
+    assert session.agreements.get().kind == "decision"
+    assert (find_approval(made.urn) is not None) == approves
+    assert (made.urn in list_matters(worlds_calling.drafted(world.board, AT, starts_at=AT + 40 * DAY))) != approves
 
 
 def test_the_document_of_a_workshop_approves_the_mechanisms_that_came_from_it(world: SimpleNamespace) -> None:

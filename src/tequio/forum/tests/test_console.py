@@ -192,3 +192,20 @@ def test_nobody_follows_a_draft(board: SimpleNamespace) -> None:
     Session.objects.filter(pk=session.pk).update(state="draft")
 
     assert [Client().get(session.address(one)).status_code for one in ("live", "pulse")] == [404, 404]
+
+
+def test_a_session_that_ended_tells_its_quorum_in_the_past_and_its_true_hour(
+    board: SimpleNamespace, client: Client
+) -> None:
+    session, empty = worlds_floor.opened(board, AT - timedelta(hours=2)), worlds.called(board, AT)
+    for one in board.titulars[:4]:
+        note(client, session, "depart", who=one.public_id, when=(AT - timedelta(hours=1)).isoformat())
+    note(client, session, "strike", step=note(client, session, "close"), text="Fue antes")
+    note(client, session, "close", ended_at="2023-06-12T09:15")
+    note(client, empty, "fail")
+
+    assert Session.objects.get(pk=session.pk).closed_at == AT - timedelta(minutes=45)
+    for one, said in ((session, "Hubo quórum al abrir: 7 de 9"), (empty, "No hubo quórum: 0 de 9")):
+        for address in (one.get_absolute_url(), one.address("live")):
+            page = Client().get(address).text
+            assert (said in page, 'id="quorum"' in page) == (True, False)

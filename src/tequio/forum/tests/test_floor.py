@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 from datetime import timedelta
 from types import SimpleNamespace
+from zoneinfo import ZoneInfo
 
 import pytest
 from django.db import connection
@@ -176,6 +177,35 @@ def test_suspended_until_another_day_the_roll_is_called_again(room, at):
     for holder in room.board.titulars[2:7]:
         actions.note_arrival(holder=holder, **by)
     assert actions.resume_session(**by).frozen["present"] == len(floor_of(room.session).arrivals) == 5
+
+
+@pytest.mark.parametrize("named", [None, timedelta(minutes=10)])
+def test_resumed_on_another_day_of_the_place_the_roll_is_called_again_whatever_was_foreseen(room, at, named):
+    midnight = at.astimezone(ZoneInfo(room.session.jurisdiction.time_zone)).replace(hour=0, minute=0) + timedelta(1)
+    actions.suspend_session(**room.by)
+    late = room.by | {"at": midnight - timedelta(minutes=20)}
+    assert actions.resume_session(**late).frozen["present"] == 7
+    actions.suspend_session(resumes_at=named and late["at"] + named, **late)
+    actions.note_arrival(holder=room.board.titulars[8], **late)
+    by = room.by | {"at": midnight + timedelta(hours=9)}
+    with pytest.raises(Refused, match="quórum"):
+        actions.resume_session(**by)
+    for holder in room.board.titulars[2:7]:
+        actions.note_arrival(holder=holder, **by)
+    assert actions.resume_session(**by).frozen["present"] == len(floor_of(room.session).arrivals) == 5
+    assert voted(room.board, room.session, midnight + timedelta(hours=25)).yes == 5
+
+
+def test_a_session_is_closed_at_its_true_hour_but_never_before_what_happened_in_it(room, at):
+    voted(room.board, room.session, at + timedelta(minutes=30, seconds=20))
+    later = room.by | {"at": at + timedelta(days=1)}
+    actions.strike_step(step=actions.close_session(**later), **later)
+    for wrong in (at + timedelta(minutes=29), at + timedelta(days=2)):
+        with pytest.raises(Refused):
+            actions.close_session(ended_at=wrong, **later)
+    step = actions.close_session(ended_at=at + timedelta(minutes=30), **later)
+    assert floor_of(room.session).session.closed_at == step.when == at + timedelta(minutes=30, seconds=20)
+    assert step.noted_at == later["at"]
 
 
 def test_once_its_act_is_frozen_nothing_of_a_session_changes(db, at):

@@ -7,10 +7,11 @@ from types import SimpleNamespace
 
 import pytest
 
+from tequio.forum.acts.actions import add_addendum
 from tequio.forum.floor import actions as floor
 from tequio.forum.followup import actions, queries, slots
-from tequio.forum.tests import worlds
-from tequio.forum.tests.worlds_floor import held, noting, opened
+from tequio.forum.tests import worlds, worlds_acts
+from tequio.forum.tests.worlds_floor import agreed, held, noting, opened
 from tequio.kit.policy import Denied, Refused
 from tequio.notices.tasks.reminders import gather_duties
 from tequio.tracking.tests import worlds as plans
@@ -69,6 +70,35 @@ def test_nobody_closes_their_own_and_only_the_body_leaves_one_without_effect(owe
         actions.settle_agreement(decision=decision, **by)
         assert queries.state_of(agreement) == kind
     assert queries.state_of(decision) == "on-record"
+
+
+@pytest.mark.parametrize(("kind", "is_closed_anew"), [("dropped", False), ("fulfilled", False), ("fulfilled", True)])
+def test_striking_the_decision_that_closed_it_opens_it_again(owed, at, client, kind, is_closed_anew):
+    later = at + 2 * DAY
+    session = opened(owed.board, later)
+    decision = agreed(owed.board, session, later)
+    by = {"agreement": owed.agreement, "text": "Así fue.", "actor": owed.world.coordination, "at": later}
+    actions.settle_agreement(kind=kind, decision=decision, **by)
+    for again in ("pending", "fulfilled") if is_closed_anew else ():
+        actions.settle_agreement(kind=again, **by)
+
+    floor.strike_step(step=decision.steps.get(), text="No se votó eso.", **noting(owed.board, session, later))
+
+    assert queries.state_of(owed.agreement) == ("fulfilled" if is_closed_anew else "pending")
+    assert ("Se tachó la decisión" in client.get(owed.agreement.get_absolute_url()).text) != is_closed_anew
+
+
+def test_its_page_leads_to_the_addenda_of_its_act(db, at, client):
+    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    act = worlds_acts.frozen(board, at)
+    address = act.session.agreements.get().get_absolute_url()
+    before = client.get(address)
+    addendum = add_addendum(act=act, values=worlds_acts.CORRECTION, number=1, actor=board.keeper, at=at)
+
+    after = client.get(address)
+
+    assert "adenda" not in before.text
+    assert f'<a href="{addendum.get_absolute_url()}">{addendum}: Acuerdo Primero</a>' in after.text
 
 
 def test_an_observation_after_the_period_is_kept_and_marked_and_the_matter_enters_the_next_agenda(db, at):

@@ -19,12 +19,12 @@ export function reckon({ rules, people, items, log }, item) {
       present.set(step.who, step);
       accredited[step.sits ? "add" : "delete"](step.who);
     } else if (step.kind === "departure") present.delete(step.who);
-    else if (step.adjourns) present.clear();
     else if (step.kind === "recusal") recusals.add(`${step.who} ${step.item}`);
     else if (step.kind === "accreditation") {
       for (const one of people) if (one.seat === known.get(step.who)?.seat && one.capacity === "substitute") accredited.delete(one.id);
       accredited.add(step.who);
     }
+    if (step.adjourns) present.clear();
   }
   const points = [item, items.find((one) => one.id === item)?.parent].filter(Boolean);
   const isRecused = (who) => points.some((one) => recusals.has(`${who} ${one}`));
@@ -49,9 +49,24 @@ function addMatter(board, words) {
   items.splice(at + 1, 0, { id: BY_WORDS + text, parent: general, text, cite: "", after: items[at].id });
 }
 
+function stateOf({ log }) {
+  return STATES[log.findLast((one) => one.kind in STATES)?.kind] ?? "called";
+}
+
+function dayOf({ zone }, when) {
+  return new Date(when).toLocaleDateString("sv", { timeZone: zone }); // 2023-06-12
+}
+
+// Go on to an hour. If another day comes while the session is suspended, everybody has gone home.
+function passTime(board, when) {
+  if (stateOf(board) === "suspended" && dayOf(board, when) > dayOf(board, board.when)) board.log.at(-1).adjourns = true;
+  board.when = when;
+}
+
 // Add a step that waits to the log, as the site would.
-function take(board, { key, fields, words }) {
+function take(board, { key, fields, words, when }) {
   const said = Object.fromEntries(fields), kind = KINDS[said.do];
+  passTime(board, when);
   if (said.do === "strike") return strike(board, said.step);
   if (said.do === "matter") return addMatter(board, said.text);
   const named = said.do === "item" ? said.item : said.on;
@@ -62,6 +77,7 @@ function take(board, { key, fields, words }) {
   board.log.push(step);
   if (said.do === "guest") board.people.push({ id: (step.who = key), label: [said.name, said.title].filter(Boolean).join(", "), isNew: true });
   if (kind === "arrival") Object.assign(step, { isRemote: said.do === "connect" || "is_remote" in said, sits: person?.seat && !person.waits && !person.isReplaced });
+  if (kind === "suspension") step.adjourns = said.resumes_at?.slice(0, 10) > dayOf(board, when);
   if (kind === "accreditation" && person) {
     for (const one of board.people) one.isReplaced ||= one !== person && one.seat === person.seat && one.capacity === "substitute";
     person.waits = false;
@@ -80,11 +96,12 @@ function take(board, { key, fields, words }) {
 function flagsOf({ state, vote, item, coming, last, isMet, board, approved }) {
   const isSettled = item && item.kind !== "act" && approved.some((one) => one.item === item.id && one.question === item.text);
   const isOpen = state === "open", idle = isOpen && !vote, named = ["roll-call", "unanimity"].includes(vote?.method);
+  const running = ["called", "open", "suspended"].includes(state);
   return {
-    [state]: true, scripted: true, running: ["called", "open", "suspended"].includes(state), met: isMet, unmet: !isMet,
+    [state]: true, scripted: true, running, over: !running, met: isMet, unmet: !isMet,
     opens: state === "called" && isMet, fails: state === "called" && !isMet, voting: vote, named, summed: !named, idle,
     votable: idle && isMet, unanimous: idle && isMet && item && !isSettled, settled: isOpen && isSettled,
-    nominated: isOpen && board.people.some((one) => one.waits && one.id === item?.nominee),
+    approvable: item?.isApprovable, nominated: isOpen && board.people.some((one) => one.waits && one.id === item?.nominee),
     next: idle && coming, closes: (isOpen || state === "suspended") && !vote,
     reading: isOpen && item?.kind === "act", undoable: last, blank: !board.keys.length && !last,
     accredits: isOpen && board.people.some((one) => one.waits),
@@ -93,7 +110,7 @@ function flagsOf({ state, vote, item, coming, last, isMet, board, approved }) {
 
 function readStanding(board) {
   const of = (...kinds) => board.log.filter((one) => kinds.includes(one.kind));
-  const state = STATES[of(...Object.keys(STATES)).at(-1)?.kind] ?? "called";
+  const state = stateOf(board);
   const results = new Map(of("result").map((one) => [one.vote, one]));
   const vote = of("voting").find((one) => !results.has(one.vote));
   const at = board.items.findIndex((one) => one.id === of("item").at(-1)?.item), item = board.items[at];
@@ -238,7 +255,7 @@ function drawLine(page, steps, line) {
   if (count) for (const link of page.querySelectorAll("#now a")) link.hidden = true;
 }
 
-export function draw(page, steps, line) {
+export function draw(page, steps, line, now) {
   const board = JSON.parse(page.dataset.board);
   const waiting = steps.filter((one) => !one.refusal && !board.keys.includes(one.key));
   for (const step of waiting) {
@@ -247,6 +264,7 @@ export function draw(page, steps, line) {
     const words = make("p", {}, board.words[step.key] ?? step.words, ...(step.isTaken ? [] : [" ", make("em", {}, `(${say(page, "waits")})`)]));
     page.querySelector("#log").prepend(make("li", { id: `note-${step.key}`, className: "is-waiting" }, make("time", {}, time), words));
   }
+  passTime(board, now);
   if (!board.isShut) drawStanding(page, board);
   for (const step of steps) if (step.refusal) drawRefusal(page, step);
   drawLine(page, steps, line);

@@ -56,7 +56,7 @@ function findSeen(selector, within = root) {
 function show() {
   const next = given.cloneNode(true), focus = document.activeElement;
   const around = root.contains(focus) && [focus.closest("[data-who]")?.id, focus.closest("section[id]")?.id];
-  draw(next, steps, line);
+  draw(next, steps, line, tellTime());
   const [before, after] = [root, next].map((one) => one.querySelector("#ballot [name=vote]").value);
   if (before !== after) root.querySelector("#form-count").reset();
   next.classList.toggle("has-keys", localStorage.keys !== "off");
@@ -150,14 +150,18 @@ function empty(form) {
 }
 
 async function note(form, button) {
-  const typed = [...new FormData(form, button)].filter(([name]) => !OF_THE_PAGE.includes(name));
+  const data = new FormData(form, button), mended = mending.get(form.id), point = new Map(mended?.fields).get("on");
+  // A corrected note stays on its point, and before those that wait: the page shows what comes after them.
+  if (point) data.set("on", point);
+  if (mended?.holds) data.delete("seen");
+  const typed = [...data].filter(([name]) => !OF_THE_PAGE.includes(name));
   const fields = typed.filter(([name]) => !name.startsWith("seat-") || form.elements[name][0].closest("[hidden]") === null);
   const chosen = form.querySelector("select[name=who], select[name=step]")?.selectedOptions[0]?.text ?? form.querySelector("#last")?.textContent;
   const texts = ["title", "question", "text"].map((name) => new Map(fields).get(name));
   const words = [button?.dataset.says ?? form.dataset.says, chosen, ...texts].filter(Boolean).join(" · ");
   // What never left this machine is undone here, and nobody hears of it.
   const last = steps.at(-1), isTakenBack = form.id === "undo" && last?.isUnsent && form.step.value.startsWith(last.key);
-  const { id, when = tellTime(), key = makeKey() } = mending.get(form.id) ?? {};
+  const { id, when = tellTime(), key = makeKey() } = mended ?? {};
   mending.delete(form.id);
   const step = { ...(id && { id }), whose, key, when, fields, form: form.id, words, isUnsent: line !== "up" };
   await change((store) => (isTakenBack ? store.delete(last.id) : store.put(step)));
@@ -169,7 +173,7 @@ async function note(form, button) {
   }
   show();
   if (form.id === "form-vote") findSeen("#ballot input:not([type=hidden])")?.focus();
-  announce(`${words}. ${root.querySelector(".quorum p").innerText}`);
+  announce(`${words}. ${findSeen(".quorum p")?.innerText ?? ""}`);
   work();
 }
 

@@ -136,5 +136,5 @@ NOTES = {
     "count": Kind(forms.CountForm, _count_vote),
     "agree": Kind(forms.AgreementForm, _take_agreement),
     "strike": Kind(forms.StrikeForm, _pass_on(actions.strike_step, "step", "text")),
-    "close": Kind(forms.ClosingForm, _pass_on(actions.close_session)),
+    "close": Kind(forms.ClosingForm, _pass_on(actions.close_session, "ended_at")),
 }

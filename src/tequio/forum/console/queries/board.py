@@ -9,7 +9,8 @@ from typing import NamedTuple
 
 from django.utils.text import capfirst
 
-from tequio.forum.console.queries.saying import name_attendee, tell_outcome, tell_step
+from tequio.forum.approvals.queries import is_approvable
+from tequio.forum.console.queries.saying import name_attendee, tell_outcome, tell_quorum, tell_step
 from tequio.forum.floor.models import Agreement, Attendee, Step, Vote
 from tequio.forum.floor.queries import Floor, Quorum
 from tequio.forum.floor.vocab import Ballot, StepKind, VoteMethod
@@ -98,7 +99,7 @@ class Board:
     """What is shown of a session."""
 
     def __init__(self, session: Session) -> None:
-        self.session, self.floor = session, Floor(session)
+        self.session, self.floor = session, Floor(session, now())
         self.is_running = session.state in _RUNNING and not session.sealed_at
         self.has_remote = session.mode != SessionMode.IN_PERSON
 
@@ -126,6 +127,11 @@ class Board:
     @property
     def cite(self) -> str:
         return f"· {self.item.cite}" if self.item else ""
+
+    @property
+    def past_quorum(self) -> str:
+        """What the roll call found: of a session that has ended, whoever left later changes nothing of that."""
+        return tell_quorum(self.floor.opening) if self.floor.opening else ""
 
     @property
     def pause(self) -> str:
@@ -238,6 +244,7 @@ class Board:
         is_settled = item and item.kind != ItemKind.ACT and any(one.question == item.text for one in self.approvals)
         return mark_hidden(
             running=self.is_running,
+            over=not self.is_running,
             called=state == SessionState.CALLED,
             open=is_open,
             suspended=state == SessionState.SUSPENDED,
@@ -254,6 +261,7 @@ class Board:
             votable=is_open and not self.vote and is_met,
             unanimous=is_open and not self.vote and is_met and item and not is_settled,
             settled=is_open and is_settled,
+            approvable=item and is_approvable(item.matter),
             nominated=is_open and nominee and nominee.holder and nominee.holder.is_waiting,
             next=is_open and not self.vote and self.coming,
             closes=state in _RUNNING[1:] and not self.vote,

@@ -8,10 +8,10 @@ from typing import Any
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
+from tequio.forum.approvals.queries import is_approvable
 from tequio.forum.console.queries.board import Board
 from tequio.forum.console.vocab import BY_WORDS, MOST_CITED
 from tequio.forum.floor.models import Agreement, Step, Vote
-from tequio.forum.floor.vocab import StepKind
 from tequio.forum.sessions.models import Item
 from tequio.kit.actor import SYSTEM
 from tequio.plans.models import Commitment
@@ -62,15 +62,16 @@ def describe_for_script(board: Board) -> dict[str, Any]:
         "items": [
             {"id": one.public_id, "parent": one.parent and one.parent.public_id, "text": one.text, "kind": one.kind}
             | {"cite": one.cite, "nominee": (nominee := board.find_nominee(one)) and nominee.id}
+            | {"isApprovable": is_approvable(one.matter)}
             for one, _is_past in board.points
         ],
         "general": general and general.public_id,
         "zone": board.session.jurisdiction.time_zone,
+        "when": next((one.when.isoformat() for one in board.floor.steps[-1:]), None),
         "keys": [one.key for one in board.floor.log],
         "log": [
-            _describe_step(one, holders, votes) | ({"adjourns": True} if board.floor.adjourns(one) else {})
+            _describe_step(one, holders, votes) | ({"adjourns": True} if one.number in board.floor.adjournments else {})
             for one in board.floor.steps
-            if one.kind != StepKind.STRIKE
         ],
         "words": {one.key: shorten_words(one.words) for one in board.strikable},
         "decision": _("Decision, by the vote on:"),

@@ -27,6 +27,15 @@ def tell_outcome(vote: Vote) -> str:
     return words
 
 
+def tell_quorum(opening: Step) -> str:
+    """Say afterwards whether there was quorum when the roll was called."""
+    if opening.kind == StepKind.OPENING:
+        return (
+            _("There was quorum at the opening: %(present)s of %(seats)s seats; needed: %(needed)s.") % opening.frozen
+        )
+    return _("There was no quorum: %(present)s of %(seats)s seats; needed: %(needed)s.") % opening.frozen
+
+
 def tell_step(step: Step) -> str:
     """Say what a step notes, and the words that were kept with it."""
     kind = step.get_kind_display()

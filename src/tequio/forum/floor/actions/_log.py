@@ -99,7 +99,7 @@ def take_pen(session: Session, key: str, when: datetime | None, at: datetime) ->
         raise Refused(None, _("This form was used for another note: load the page again."))
     locked = Session.objects.select_for_update(of=("self",)).select_related("body__jurisdiction").get(pk=session.pk)
     floor = Floor(locked)
-    hour = max([min(when or at, at), *(one.when for one in floor.steps[-1:])])
+    floor.moment = hour = max([min(when or at, at), *(one.when for one in floor.steps[-1:])])
     return Pen(locked, floor, key or ids.public_id(), hour, at)
 
 

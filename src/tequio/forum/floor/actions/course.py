@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -144,14 +145,24 @@ def resume_session(
 
 
 @transaction.atomic
-def close_session(*, session: Session, key: str = "", when: datetime | None = None, actor: Actor, at: datetime) -> Step:
-    """End a session, with or without quorum. Raises Refused while a vote is open."""
+def close_session(
+    *,
+    ended_at: datetime | None = None,
+    session: Session,
+    key: str = "",
+    when: datetime | None = None,
+    actor: Actor,
+    at: datetime,
+) -> Step:
+    """End a session, with or without quorum, now or as it `ended_at`. Raises Refused while a vote is open."""
     pen = take_pen(session, key, when, at)
     require(can_run_session(actor, pen.session))
     if done := pen.find_repeat(StepKind.CLOSING) or next(iter(pen.floor.of_kind(StepKind.CLOSING)), None):
         return done
     pen.expect(SessionState.OPEN, SessionState.SUSPENDED)
     _expect_no_vote(pen)
+    if ended_at:
+        pen.when = pen.floor.moment = _check_ending(pen, ended_at)
     pen.session.state, pen.session.closed_at = SessionState.CLOSED, pen.when
     step = pen.write(StepKind.CLOSING, frozen=pen.floor.freeze(None))
     agreements = len(pen.floor.of_kind(StepKind.AGREEMENT))
@@ -168,6 +179,18 @@ def _declare_quorum(pen: Pen, kind: str, state: str) -> Step:
 def _count_seats(step: Step) -> dict[str, Any]:
     counts = {name: step.frozen[name] for name in ("present", "seats", "needed")}
     return counts | {"counted": hash_text(" ".join(step.frozen["counted"]))}
+
+
+def _check_ending(pen: Pen, ended_at: datetime) -> datetime:
+    """Return an hour that was typed, if nothing happened after its minute. What only mends the log did not happen."""
+    last = [one for one in pen.floor.steps if one.kind not in (StepKind.STRIKE, StepKind.CORRECTION)][-1]
+    if ended_at > pen.when:
+        raise Refused("ended_at", _("That hour has not come yet."))
+    if ended_at < last.when.replace(second=0, microsecond=0):
+        hour = last.when.astimezone(ZoneInfo(pen.session.jurisdiction.time_zone))
+        said = {"kind": last.get_kind_display(), "moment": f"{hour:%d/%m/%Y %H:%M}"}
+        raise Refused("ended_at", _("It cannot have ended before its last note (%(kind)s, %(moment)s).") % said)
+    return max(ended_at, last.when)
 
 
 def _expect_no_vote(pen: Pen) -> None:

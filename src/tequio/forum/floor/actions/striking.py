@@ -13,6 +13,7 @@ from tequio.forum.floor import events
 from tequio.forum.floor.actions._log import Pen, take_pen, take_words
 from tequio.forum.floor.models import Agreement, Step, Vote
 from tequio.forum.floor.policies import can_run_session
+from tequio.forum.floor.queries import undoers
 from tequio.forum.floor.vocab import StepKind, VotePurpose
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import SessionState
@@ -60,6 +61,8 @@ def strike_step(
         raise Refused("text", _("Say why: the reason is published beside the change."))
     if step.kind == StepKind.ACCREDITATION and step.holder:
         reopen_nomination(holder=step.holder, actor=actor, at=at)
+    if step.kind == StepKind.AGREEMENT and step.agreement:
+        undoers.ask(step.agreement, actor, at)
     _undo_step(pen, step)
     struck = pen.write(StepKind.STRIKE, strikes=step, text=words)
     if step.kind in _TRACED:
