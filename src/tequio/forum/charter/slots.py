@@ -11,6 +11,8 @@ from tequio.formalities.signing import queries as signing
 from tequio.forum import queries as bodies
 from tequio.forum.charter.lists import CHARTERS, REFORMS
 from tequio.forum.charter.queries import charters, names
+from tequio.forum.floor.models import Agreement
+from tequio.forum.floor.queries import undoers
 from tequio.forum.models import Body
 from tequio.forum.sessions.queries import Matter, waiting_matters
 from tequio.gatherings import queries as gatherings
@@ -21,6 +23,7 @@ from tequio.kit import finding
 from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
+from tequio.kit.policy import Refused
 from tequio.people import queries as people
 from tequio.record import queries as record
 from tequio.web.lists import SHAPES
@@ -30,6 +33,7 @@ def fill() -> None:
     """Speak in the slots below."""
     bodies.body_panels.add(tell_rules)
     waiting_matters.add(offer_rules)
+    undoers.add(hold_approval)
     gatherings.concerned.add(name_reforms)
     files.visibility.add(charters.files_shown)
     files.judges.add(charters.files_judged)
@@ -59,6 +63,14 @@ def offer_rules(body: Body, at: datetime) -> list[Matter]:
         Matter(one.urn, _("Discussion and approval of “%(rules)s”") % {"rules": one}, one.get_absolute_url(), str(one))
         for one in charters.charters_waiting(body)
     ]
+
+
+def hold_approval(agreement: Agreement, actor: Actor, at: datetime) -> None:
+    """Refuse that an agreement is struck out while rules are in force by it."""
+    del actor, at
+    if charter := charters.charters().filter(agreement=agreement).first():
+        said = _("“%(rules)s” is in force by this agreement: first correct there how it was approved.")
+        raise Refused("step", said % {"rules": charter})
 
 
 def name_reforms(gathering: Gathering, actor: Actor) -> list[tuple[str, str]]:

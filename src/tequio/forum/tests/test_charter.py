@@ -58,12 +58,12 @@ def is_cited(thing: Charter | Reform) -> bool:
     return bool(hashlib.sha256(file_of(thing, "json").content).hexdigest().encode() in bytes(newest.entry))
 
 
-def vote_on(world: Any, charter: Charter, ballot: str) -> dict[str, Any]:
+def vote_on(world: Any, charter: Charter, ballot: str, purpose: str = "matter") -> dict[str, Any]:
     """Open a session that votes on a version, and agrees if it passes; return what closes it."""
     session = opened(world.board, AT)
     item = session.items.create(order=7, text="Reglas", matter=charter.urn)
     by = noting(world.board, session, AT)
-    vote: Any = floor.open_vote(question="¿Se aprueban?", method="roll-call", item=item, **by).vote
+    vote: Any = floor.open_vote(question="¿Se aprueban?", method="roll-call", purpose=purpose, item=item, **by).vote
     vote = floor.close_vote(vote=vote, ballots={one.public_id: ballot for one in world.board.seats}, **by).vote
     if ballot == "yes":
         floor.take_agreement(values={"text": "Se aprueban las reglas.", "item": item}, vote=vote, **by)
@@ -137,6 +137,26 @@ def test_rules_return_to_each_agenda_until_a_session_approves_them(world: Any, c
     page = client.get(charter.get_absolute_url()).content.decode()
     assert agreement.get_absolute_url() in page
     assert "Vigentes a partir del 12/03/2024" in page
+
+
+def test_the_agreement_by_which_rules_are_in_force_is_not_struck_out(world: Any) -> None:
+    charter = propose_rules(world.board, AT)
+    noted = vote_on(world, charter, "yes")
+    closing, agreement = floor.close_session(**noted), Agreement.objects.get()
+    actions.enact_charter(charter=charter, in_force_on=AT.date(), agreement=agreement, **world.by)
+    floor.strike_step(step=closing, **noted)
+
+    with pytest.raises(Refused, match="versión 1"):
+        floor.strike_step(step=agreement.steps.get(), text="Error.", **noted)
+
+
+def test_a_vote_that_postpones_rules_does_not_approve_them(world: Any) -> None:
+    charter = propose_rules(world.board, AT)
+    floor.close_session(**vote_on(world, charter, "yes", purpose="other"))
+
+    assert charter.urn in {one.urn for answer in waiting_matters.ask(world.board.body, AT) for one in answer}
+    with pytest.raises(Refused):
+        actions.enact_charter(charter=charter, in_force_on=AT.date(), agreement=Agreement.objects.get(), **world.by)
 
 
 def test_an_earlier_version_stays_and_the_new_one_says_what_changed(world: Any, client: Client) -> None:

@@ -16,7 +16,7 @@ from tequio.forum import queries as bodies
 from tequio.forum.charter.models import Charter, CharterQuerySet
 from tequio.forum.charter.vocab import CharterState
 from tequio.forum.floor.models import Agreement
-from tequio.forum.floor.vocab import VoteResult
+from tequio.forum.floor.vocab import VotePurpose, VoteResult
 from tequio.forum.models import Body
 from tequio.kit.actor import Actor
 from tequio.kit.clock import now
@@ -76,7 +76,11 @@ def find_earlier(charter: Charter) -> Charter | None:
 def approvals_of(body: Body | int) -> QuerySet[Agreement]:
     """Return the agreements that can put rules in force: voted and approved, in a session of the body that closed."""
     found = Agreement.objects.standing().filter(
-        session__body=body, session__closed_at__isnull=False, vote__result=VoteResult.APPROVED, vote__is_struck=False
+        session__body=body,
+        session__closed_at__isnull=False,
+        vote__purpose=VotePurpose.MATTER,
+        vote__result=VoteResult.APPROVED,
+        vote__is_struck=False,
     )
     return found.select_related("session", "item").order_by("-session__starts_at", "number")
 
