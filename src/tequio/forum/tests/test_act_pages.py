@@ -134,7 +134,7 @@ def test_the_package_holds_what_is_public_and_proves_it(
     stems = ("acta", "adendas/adenda-1")
     named = {f"{stem}{end}" for stem in stems for end in (".pdf", ".json", ".html", "-firmas.json")}
     named |= {"LEEME.txt", "SHA256SUMS", "acta-firmada.pdf", "acta-escaneo-1.pdf", "anexos/01-informe-anual.txt"}
-    named |= {"anexos/03-carta.json"}
+    named |= {"anexos/03-carta.json", "anexos/03-carta.txt"}
     assert {one for one in held if not one.startswith("prueba/")} == named
     sums = dict(line.split("  ")[::-1] for line in held["SHA256SUMS"].decode().splitlines())
     assert sums == {name: hashlib.sha256(data).hexdigest() for name, data in held.items() if name != "SHA256SUMS"}
@@ -144,6 +144,7 @@ def test_the_package_holds_what_is_public_and_proves_it(
     annexes = json.loads(held["acta.json"])["annexes"]
     assert annexes[0]["sha256"] == sums["anexos/01-informe-anual.txt"]
     assert annexes[2]["sha256"] == sums["anexos/03-carta.json"]
+    assert json.loads(held["anexos/03-carta.json"])["text"] in held["anexos/03-carta.txt"].decode()
     assert papers[1].file.original_id in held["LEEME.txt"].decode()
     assert papers[1].file.original_id in held["acta.html"].decode()
     assert b"<script" not in held["acta.html"]

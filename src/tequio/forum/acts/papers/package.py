@@ -89,21 +89,28 @@ def _list_annexes(act: Act) -> Iterator[Piece]:
     found = File.objects.select_related("public_copy").in_bulk(named, field_name="public_id")
     public = files.visible([one.pk for one in found.values()], files.Anybody())
     ids = [parse(one["letter"]).id for one in annexes if one["letter"] and not one["file"]]
-    texts = {one.urn: letters.write_text(one) for one in Letter.objects.filter(public_id__in=ids, is_public=True)}
+    written = {one.urn: one for one in Letter.objects.filter(public_id__in=ids, is_public=True)}
     for one in annexes:
         stem, file = (
             f"anexos/{one['number']:02}-{slugify(one['title'])[:60].strip('-') or 'anexo'}",
             found.get(one["file"]),
         )
-        if one["letter"] in texts:
-            text, sha256 = texts[one["letter"]]
+        if letter := written.get(one["letter"]):
+            text, sha256 = letters.write_text(letter)
             yield Piece(f"{stem}.json", _describe_copy(one, sha256), text.encode())
+            yield Piece(f"{stem}.txt", _("The same letter, to be read."), _write_letter(letter))
         elif not one["file"]:
             yield Piece(stem, f"{one['title']}. " + _("It is read at %(url)s") % {"url": one["url"]})
         elif file and file.pk in public:
             yield Piece(_name_file(stem, file), _describe_copy(one, file.public_copy_id), file.public_copy)
         else:
             yield _withhold_file(stem, f"{one['title']}.", one["original_sha256"])
+
+
+def _write_letter(letter: Letter) -> bytes:
+    said = letters.read_words(letter) | {"dateline": letters.write_dateline(letter)}
+    parts = ("number", "dateline", "subject", "addressee", "text", "legal_basis", "sender")
+    return ("\n\n".join(said[name] for name in parts if said[name]) + "\n").encode()
 
 
 def _describe_copy(annex: dict[str, Any], sha256: str) -> str:
