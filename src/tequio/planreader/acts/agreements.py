@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import pairwise
 
-from tequio.paper.text import flat
+from tequio.paper.text import Line, flat
 from tequio.planreader.acts.attendance import split_person
 from tequio.planreader.acts.doubts import Doubts
 from tequio.planreader.acts.draft import Count, Person, Remark, Resolution
@@ -34,6 +34,7 @@ _INFORMS = re.compile(
 )
 _ANNEX = re.compile(r"\b(?:se (?:anexa|adjunta|agrega)n?|anex[oa]s?\b(?: (?:\d{1,2}|[ivx]{1,4}|unico)\b)?)")
 _DUE = re.compile(r"\b(?:a mas tardar|plazo|fecha (?:limite|compromiso|de entrega)|antes del|hasta el)\b")
+_NO_END = re.compile(r"(?:a partir del?|desde el|de fecha|vencia el)(?: dia)? $")
 _TERM = re.compile(rf"{NUMBER} (?:dias?(?: habiles| naturales)?|semanas?|mes(?:es)?)\b")
 _RESPONSIBLE = re.compile(r"\bresponsables?: ?(.{2,160}?)(?=[.;](?: |$)| fecha|$)")
 _SPEAKS = re.compile(
@@ -164,7 +165,8 @@ def _read_block(block: _Block, agenda: Agenda, day: date | None, doubts: Doubts)
     place = Place(block.ordinal.place.first, said[-1].place.last)
     words = " ".join(one.flat for one in said)
     votings = find_votings(said, doubts) or find_votings(block.before[-1:], doubts)
-    if len({(one.way, one.in_favour) for one in votings if one.in_favour or one.way != "unanimous"}) > 1:
+    counts = {one.in_favour for one in votings if one.in_favour}
+    if len(counts) > 1 or len({one.way == "rejected" or bool(one.against or one.abstaining) for one in votings}) > 1:
         doubts.note("votes-several", votings[-1].place)
     is_decision = bool(votings or _DECIDES.search(words) or not _INFORMS.search(words))
     if is_decision and not votings:
@@ -198,9 +200,15 @@ def _choose_point(block: _Block, words: str, agenda: Agenda, doubts: Doubts) -> 
 
 
 def _read_due(words: Paragraph, day: date | None, doubts: Doubts) -> Day | None:
-    due = next(find_days(words, doubts, day.year if day else None), None)
+    days = find_days(words, doubts, day.year if day else None)
+    due, *others = [one for one in days if not _NO_END.search(flat(words.text.partition(one.text)[0]))] or [None]
+    for other in filter(None, others):
+        doubts.note("several", other.place, said=other.text)
     if due and due.on and day and due.on < day:
-        doubts.note("due-early", due.place, said=due.text)
+        # In October, "el 15 de enero" is the next one.
+        later = next(find_days(Paragraph((Line(due.place.first, due.text),)), Doubts(), day.year + 1), due)
+        doubts.note("due-early" if later.on == due.on else "due-next-year", due.place, said=due.text)
+        due = replace(due, on=later.on)
     if due is None and (term := _TERM.search(words.flat)):
         said = words.quote(*term.span())
         doubts.note("due-in-words", said.place, said=said.text)

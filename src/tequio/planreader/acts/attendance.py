@@ -19,7 +19,7 @@ _COURTESY = re.compile(
 )
 _ROLE = re.compile(
     rf"{lexicon.POST.pattern}|secretari[oa]\b|consejer[oa]|suplente|sindic[oa]|contralor|magistrad|diputad|rector|"
-    r"invitad|en (?:representacion|suplencia)|miembro"
+    r"invitad|en (?:representacion|suplencia)|miembro|\w+ (?:regidor|sindic[oa]|vocal)"
 )
 _LISTS = (
     ("absent", r"ausentes?|ausencias?|inasistencias?|no asisti\w+|faltaron"),
@@ -31,9 +31,21 @@ _COLUMNS = {
     "title": r"cargo|puesto|institucion|dependencia|organizacion|representa",
     "capacity": r"calidad|caracter",
     "came": r"asist(?:encia|io)|presente",
+    "missed": r"ausen|inasist|falt|no asist",
     "signs": r"firma|rubrica",
 }
 _MISSED = re.compile(r"no\b|ausen|falt|inasist|justific")
+_ABSENCE = re.compile(
+    r"\b(?:ausente|(?<!en )(?<!por )(?<!ante la )ausencia|inasistencia|"
+    r"no (?:asisti|se present|estuvo)|falt[ao]\b|justific)"
+)
+_TICK = re.compile(r"\W+(?:presente|asistio)\W*$")
+# Where a list in prose ends and the act goes on.
+_SEQUEL = re.compile(
+    r"(?<=\.) (?=(?:se|el|la|l[oa]s|en|por|con|acto|asimismo|una vez) )|, (?:por lo (?:que|cual|tanto)|quienes)\b|"
+    r",? (?:y )?(?:con la (?:ausencia|inasistencia)|faltando)\b"
+)
+_ANOTHER_LIST = re.compile(r"(?<=[.;]) (?=[^.;:]{0,60}\b(?:ausen|inasist|no asisti|faltaron|invitad)[^.;:]{0,60}:)")
 _BETWEEN = re.compile(r"; ?|,? [ye] (?=(?:el|la) (?:lic|mtr[oa]|dra?|ing|c)\.)")
 _WELCOMED = re.compile(
     r"\b(?:asistencia|presencia|bienvenida)\b[^.;]{0,40}?\bcc\. (?P<names>.{5,600}?), "
@@ -67,6 +79,7 @@ def says_quorum(paragraphs: Sequence[Paragraph]) -> tuple[bool | None, list[Plac
 def read_roll(paragraphs: Sequence[Paragraph]) -> Roll:
     """Read each list of people that a heading or a sentence announces."""
     roll, at = Roll(), 0
+    paragraphs = [part for one in paragraphs for part in ([one] if "\t" in one.text else one.split(_ANOTHER_LIST))]
     while at < len(paragraphs):
         one = paragraphs[at]
         which, start = _find_announcement(one)
@@ -130,25 +143,41 @@ def _is_entry(piece: Paragraph) -> bool:
 def _read_entries(entries: Sequence[Paragraph]) -> Iterator[tuple[Person, str]]:
     """Yield each person, and the list to which her own row sends her."""
     columns: dict[str, list[int]] = {}
-    for entry in entries:
+    is_ticked = False
+    for at, entry in enumerate(entries, 1):
         if header := _name_columns(entry):
             columns = header
+            is_ticked = any(any(row.cells[n : n + 1]) for row in entries[at:] for n in header.get("came", ()))
         elif "\t" in entry.text:
-            yield _read_row(entry, columns)
+            yield _read_row(entry, columns, is_ticked=is_ticked)
         else:
             for piece in entry.unmarked.split(_BETWEEN) if entry.label.lower() != "c." else [entry]:
-                name, title = split_person(piece.text)
-                if title or 1 < len(name.split()) <= _LONGEST_NAME:
-                    yield Person(name, title, piece.quote().place), "guests" * ("invitad" in piece.flat)
+                yield from _read_piece(piece)
 
 
-def _read_row(row: Paragraph, columns: dict[str, list[int]]) -> tuple[Person, str]:
+def _read_piece(piece: Paragraph) -> Iterator[tuple[Person, str]]:
+    if sequel := _SEQUEL.search(piece.flat):
+        piece = piece.cut_out(0, sequel.start())
+    absence = _ABSENCE.search(piece.flat)
+    mark = absence or _TICK.search(piece.flat)
+    own = piece.text[: mark.start()].rstrip(" ,:(-–—") if mark else piece.text
+    name, title = split_person(own if "," in own or not absence else piece.text)
+    if title or 1 < len(name.split()) <= _LONGEST_NAME:
+        yield Person(name, title, piece.quote().place), "absent" if absence else "guests" * ("invitad" in piece.flat)
+
+
+def _read_row(row: Paragraph, columns: dict[str, list[int]], *, is_ticked: bool) -> tuple[Person, str]:
     cells = row.cells if columns else [cell for cell in row.cells if not cell.strip(".").isdecimal()]
     where = columns or {"name": [0], "title": list(range(1, len(cells)))}
     said = {name: [cells[at] for at in places if at < len(cells) and cells[at]] for name, places in where.items()}
     name = _bare_name(" ".join(said.get("name", ())))
     title = re.sub(r"/ ", ", ", ", ".join(said.get("title") or said.get("capacity") or []))
-    is_missed = any(_MISSED.match(flat(cell)) for cell in said.get("came", ()))
+    is_missed = (
+        any(_MISSED.match(flat(cell)) or cell in "✗✘" for cell in said.get("came", ()))
+        or any(flat(cell).strip("-–— ") not in ("", "no") for cell in said.get("missed", ()))
+        or (is_ticked and not said["came"])
+        or _ABSENCE.search(row.flat)
+    )
     return Person(name, title, row.place), "absent" if is_missed else "guests" * ("invitad" in row.flat)
 
 

@@ -8,10 +8,10 @@ from dataclasses import replace
 
 from tequio.paper.text import flat
 from tequio.planreader.acts.doubts import Doubts
-from tequio.planreader.acts.draft import Count, DraftAct, Point
+from tequio.planreader.acts.draft import Count, DraftAct, Hour, Point
 from tequio.planreader.acts.figures import NTH, find_days, find_hours, read_number
 from tequio.planreader.acts.paragraphs import ORDINAL, Paragraph
-from tequio.planreader.quotes import Coded, Quote
+from tequio.planreader.quotes import Coded, Day, Quote
 
 _MEETING = r"(?:sesion|reunion|asamblea)"
 _KINDS = {"extraordinaria": "extraordinary", "ordinaria": "ordinary", "de instalacion": "installation"}
@@ -20,14 +20,14 @@ _NUMBERED = re.compile(rf"({NTH})\)? {_MEETING}\b|{_MEETING}(?: \w+)? (?:numero|
 _BODY = re.compile(
     r"\b(?:secretariado|comite|consejo|comision|coalicion|grupo de trabajo|mesa (?:de|tecnica)|junta|jurado|pleno|"
     r"ayuntamiento|organo)\b.{0,160}?"
-    r"(?=[,;:(]|\.(?: |$)| celebrad| correspondiente| siendo| para (?:celebrar|llevar)|$)"
+    r"(?=[,;:(]|\.(?: |$)| celebrad| correspondiente| se | acta | siendo| para (?:celebrar|llevar)|$)"
 )
 _VENUE_LABEL = re.compile(r"(?:lugar|sede|ubicacion)(?: de la \w+)? ?: ?|[a-z ,]{0,20}\blugar\b[a-z ,]{0,20}: ?")
 _VENUE = re.compile(
     r"\b(?:reunid[oa]s|se reun\w+|constituid[oa]s|presentes)\b[^.;]{0,30}? (?:en|a traves de|mediante) "
     r"(?P<venue>.{3,300}?)(?=,? (?:l[oa]s (?:y l[oa]s )?(?:cc\b|integrantes|miembros|ciudadan|siguientes|personas)|"
     r"para\b(?! el estado)|con (?:el objeto|el fin|la finalidad|la asistencia|fundamento)|a (?:efecto|fin)|"
-    r"se \w|siendo)|;|\.$|$)"
+    r"se \w|siendo|(?:el|la) (?:lic|mtr[oa]|dra?|ing|c)\.)|;|\.$|$)"
 )
 _ENDS = re.compile(r"hora de (?:termino|cierre|conclusion|clausura|finalizacion)")
 AGENDA = re.compile(
@@ -51,19 +51,39 @@ def read_heading(head: Sequence[Paragraph], doubts: Doubts) -> DraftAct:
     opening = [one for one in head if not _ENDS.match(one.flat)]
     titled = sorted(head, key=lambda one: not re.search(_MEETING, one.flat))
     dated = sorted(opening, key=lambda one: not re.search(r"^fecha|\bsiendo las?\b", one.flat))
-    timed = next((hours for one in dated if (hours := list(find_hours(one)))), [])
+    timed = next((hours for one in dated if (hours := _list_hours(one))), [])
     closes = next((hour for one in head if _ENDS.match(one.flat) for hour in find_hours(one)), None)
     if closes is None and len(timed) == 2 and timed[0].place == timed[1].place and timed[0].at < timed[1].at:
         closes = timed[1]
+    bodies = [one.quote(*found.span()) for one in titled if (found := _BODY.search(one.flat))]
+    days = [day for one in dated for day in _list_days(one, doubts)]
+    for other in (one for one in days if one.on != days[0].on):
+        doubts.note("several", other.place, said=other.text)
     return DraftAct(
-        body=next((one.quote(*found.span()) for one in titled if (found := _BODY.search(one.flat))), None),
+        body=min(bodies, key=lambda one: " " not in one.text, default=None),
         ordinal=next(filter(None, map(find_ordinal, head)), None),
         kind=next(filter(None, map(_find_kind, head)), None),
-        day=next((day for one in dated for day in find_days(one, doubts)), None),
+        day=days[0] if days else None,
         opens=timed[0] if timed else None,
         closes=closes,
         venue=next(filter(None, map(_find_venue, head)), None),
     )
+
+
+def _list_hours(paragraph: Paragraph) -> list[Hour]:
+    """Return its hours from "siendo las" on; the one for which the session was called stands before."""
+    being = re.search(r"\bsiendo las?\b", paragraph.flat)
+    return list(find_hours(paragraph.cut_out(being.start() if being else 0))) or list(find_hours(paragraph))
+
+
+def _list_days(paragraph: Paragraph, doubts: Doubts) -> list[Day]:
+    """Return its days, the nearest to its hour first: laws, calls and other sessions have dates too."""
+    days, hours = list(find_days(paragraph, doubts)), _list_hours(paragraph)
+    if not hours:
+        return days
+    start = paragraph.text.find(hours[0].text)
+    end = start + len(hours[0].text)
+    return sorted(days, key=lambda day: max((at := paragraph.text.find(day.text)) - end, start - at - len(day.text)))
 
 
 def _find_kind(paragraph: Paragraph) -> Coded | None:

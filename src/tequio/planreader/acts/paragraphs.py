@@ -187,8 +187,13 @@ def _find_page_heads(lines: Sequence[Line], pages: set[int]) -> set[int]:
     often = Counter(keys[number] for number in edge if number in keys)
     often.update(keys[line.number] for line in said[:_EDGE] if list(keys.values()).count(keys[line.number]) > 2)
     top = {line.number for line in said[:_EDGE]}
-    repeated = (line for line in said if often[keys[line.number]] > 1 and line.number not in top)
-    return numbers | {line.number for line in repeated if not line.text.endswith(".") and not _begins_entry(line)}
+    loose = {line.number for line in said if not line.text.endswith(".") and not _begins_entry(line)} - top
+    heads = {number for number in loose if often[keys[number]] > 1}
+    for _further in range(_EDGE):  # a letterhead may be longer than the edge
+        below = [one for above, one in pairwise(keys) if above in heads and one in loose and one not in heads]
+        again = Counter(keys[one] for one in below)
+        heads |= {one for one in below if again[keys[one]] > 1}
+    return numbers | heads
 
 
 def _find_edges(lines: Sequence[Line], breaks: set[int]) -> Iterator[Line]:

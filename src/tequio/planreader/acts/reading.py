@@ -5,17 +5,17 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby, takewhile
+from itertools import groupby, takewhile, zip_longest
 
-from tequio.paper.text import Document, Line
+from tequio.paper.text import Document, Line, flat
 from tequio.planreader.acts import agreements, attendance, heading, missives
 from tequio.planreader.acts.doubts import Doubt, Doubts
-from tequio.planreader.acts.draft import DraftAct
+from tequio.planreader.acts.draft import DraftAct, Hour
 from tequio.planreader.acts.figures import find_days, find_hours
 from tequio.planreader.acts.paragraphs import Paragraph, read_paragraphs
 from tequio.planreader.acts.points import Agenda
 from tequio.planreader.acts.source import NoAct, open_act
-from tequio.planreader.acts.votes import find_votings
+from tequio.planreader.acts.votes import find_approval, find_votings
 from tequio.planreader.quotes import Place, Quote
 
 MOST_ENTRIES = 150  # agreements, people or letters of one act
@@ -24,7 +24,8 @@ _CLOSING = re.compile(
     r"\bsin (?:mas|otros?) (?:asuntos?|temas?|puntos?) (?:que|por|a)|"
     r"\bse (?:levant[ao]|clausur[ao]|cierra|cerro|concluye) la (?:presente )?(?:sesion|reunion|acta)|"
     r"\b(?:por|declara|declaro) (?:formalmente )?(?:concluid|terminad|clausurad|finalizad)[ao]s? "
-    r"(?:la|esta|los trabajos)\b|\bsiendo las?\b.{0,400}\bfirma(?:ndo|n)\b"
+    r"(?:(?:la|esta) (?:\S+ ){0,3}(?:sesion|reunion|asamblea|presente|misma)|los trabajos)\b|"
+    r"\bsiendo las?\b.{0,400}\bfirma(?:ndo|n)\b"
 )
 _BASIS = re.compile(r"(?:lo anterior,? )?(?:con fundamento|de conformidad|con base) (?:en|con) .{0,40}\bart")
 _FOUNDED = re.compile(r"\b(?:con fundamento en|de conformidad con) .{0,40}\bart")
@@ -32,6 +33,11 @@ _ROMAN_ARTICLE = re.compile(r"\b(?i:art[ií]culos?) ([Il]{1,3})\b(?=.{0,30}\d)")
 _SHEET = re.compile(r"hoja de firmas|firmas (?:corresponden|forman parte)")
 _ANNEXED = re.compile(r"anexos?(?: \w{1,6})?\W*$|anexo \w{1,4}[.:] ")
 _TITLE = re.compile(r"(?:acta|minuta) de la .{0,40}(?:sesion|reunion)")
+_MOVES = re.compile(
+    r"\bse (?:incorpor|retir|excus|ausent)(?:a|an|o|aron)\b(?! (?:\w+ ){1,2}(?:punto|orden|asunto|dictamen|propuesta))|"
+    r"\bse integr\w+ a la (?:sesion|reunion)|\babandon\w+ (?:la sesion|la sala|el recinto)"
+)
+_REPLACED = re.compile(r"\b(?:representad|suplid)[oa] por\b")
 _MOST_PARAGRAPHS, _LONGEST_PARAGRAPH = 2000, 20_000  # of the act itself, without its annexes
 _HEAD = 14  # paragraphs in which an act says which it is
 _WORTH_SAYING = 12  # words that were not read
@@ -64,10 +70,13 @@ def read_act(data: bytes) -> ActReading:
     taken = agreements.read_agreements(body, Agenda(points), act.day.on if act.day else None, doubts)
     if sum(map(bool, (points, roll.members, taken, closing, has_quorum is not None))) < 2:
         raise NoAct("no-act")
+    if has_quorum is False and taken:
+        doubts.note("quorum-lacking", declared[-1])
+        has_quorum = len(declared) > 1
     sheet = list(takewhile(lambda one: not _ends_sheet(one), after[:MOST_ENTRIES]))
     act = replace(
         act,
-        closes=next((hour for one in closing for hour in find_hours(one)), act.closes),
+        closes=_read_closing(act, closing, doubts),
         agenda=points,
         has_quorum=has_quorum,
         members=tuple(roll.members),
@@ -75,7 +84,7 @@ def read_act(data: bytes) -> ActReading:
         guests=(*roll.guests, *(guest for one in body for guest in attendance.find_welcomed(one))),
         agreements=tuple(taken),
         basis=basis,
-        approval=next(iter(find_votings([one for one in closing if "acta" in one.flat], doubts)), None),
+        approval=find_approval(closing, doubts),
         signers=tuple(attendance.read_signers(sheet)),
         letters=tuple(missives.read_letters(after, doubts)),
     )
@@ -84,10 +93,12 @@ def read_act(data: bytes) -> ActReading:
     _doubt_file(document, doubts)
     _doubt_gaps(act, paragraphs[0].place, (closing or told)[-1].place, doubts)
     _doubt_figures(act, doubts)
+    _doubt_presence(act, rest, doubts)
     _doubt_letters(act, doubts)
     _doubt_sequel(act, after, doubts)
     read = [*roll.places, *declared, *(one.place for one in closing), *_list_places(act)]
     _doubt_unread(paragraphs, read, doubts)
+    _doubt_loose_votes(act, body, doubts)
     return ActReading(document, act, tuple(sorted(doubts, key=lambda doubt: doubt.place.first)))
 
 
@@ -127,6 +138,15 @@ def _closes_act(paragraph: Paragraph, following: Sequence[Paragraph]) -> bool:
     )
 
 
+def _read_closing(act: DraftAct, closing: Sequence[Paragraph], doubts: Doubts) -> Hour | None:
+    """Return the hour of the last words, which may repeat that of the opening, or call the next session."""
+    hours = [hour for one in closing for hour in find_hours(one)]
+    hours = [one for one in hours if not act.opens or one.at != act.opens.at] or hours
+    for other in (one for one in hours if one.at != hours[0].at):
+        doubts.note("several", other.place, said=other.text)
+    return hours[0] if hours else act.closes
+
+
 def _ends_sheet(paragraph: Paragraph) -> bool:
     is_footed = _SHEET.search(paragraph.flat) and len(paragraph.flat.split()) > 4
     return bool(is_footed or _ANNEXED.match(paragraph.flat) or _TITLE.match(paragraph.flat)) or missives.begins_letter(
@@ -158,7 +178,11 @@ def _doubt_gaps(act: DraftAct, top: Place, end: Place, doubts: Doubts) -> None:
         ("hour-missing", act.opens, top),
         ("ordinal-missing", act.ordinal, top),
         ("agenda-missing", act.agenda, top),
-        ("members-missing", act.members, top),
+        (
+            "members-sign" if act.signers else "members-missing",
+            act.members,
+            act.signers[0].place if act.signers else top,
+        ),
         ("quorum-unsaid", act.has_quorum is not None, act.members[0].place if act.members else top),
         ("agreements-missing", act.agreements or not is_held, end),
         ("closing-missing", act.closes or not is_held, end),
@@ -180,6 +204,27 @@ def _doubt_figures(act: DraftAct, doubts: Doubts) -> None:
             doubts.note("votes-exceed", voting.place, votes=votes, members=members)
     if act.basis and (roman := _ROMAN_ARTICLE.search(act.basis.text)):
         doubts.note("article-roman", act.basis.place, said=roman[1], probably="1" * len(roman[1]))
+
+
+def _doubt_presence(act: DraftAct, told: Sequence[Paragraph], doubts: Doubts) -> None:
+    for member in act.members:
+        if _REPLACED.search(flat(member.title)):
+            doubts.note("member-replaced", member.place)
+    for one in told:
+        if found := _MOVES.search(one.flat):
+            doubts.note("member-moves", one.quote(*found.span()).place)
+
+
+def _doubt_loose_votes(act: DraftAct, body: Sequence[Paragraph], doubts: Doubts) -> None:
+    """Notice a vote that is in no agreement, nor leads to one."""
+    taken = [said.place for one in act.agreements for said in (one.text, one.voting) if said]
+    starts = {one.text.place.first for one in act.agreements}
+    for one, following in zip_longest(body, body[1:]):
+        if following and following.place.first in starts:
+            continue
+        for voting in find_votings([one], Doubts()):
+            if not any(place.first <= voting.place.first <= place.last for place in taken):
+                doubts.note("vote-loose", voting.place)
 
 
 def _doubt_letters(act: DraftAct, doubts: Doubts) -> None:

@@ -169,6 +169,8 @@ def test_the_eighteenth_session_of_guanajuato(kind: str) -> None:
     assert [one.ordinal.number for one in act.agreements if not one.is_decision] == [2, 6, 7, 8]
     assert (act.agreements[4].point, act.agreements[4].due.on) == ("4.3", date(2020, 1, 31))
     assert [one.ordinal.number for one in act.agreements if one.substitutes] == [3, 9]
+    assert act.agreements[8].substitutes[0].title.startswith("Coordinadora de la Unidad de Transparencia de la LXIV")
+    assert act.agenda[9].title.text.endswith("de Gobierno Abierto 2020")
     assert "artículos II fracc. VI, 12, 13, 14, 15, 18 y 23 de los Lineamientos" in act.basis.text
     assert [(compare_number(one.number.text), one.day.on, bool(one.sender)) for one in act.letters] == [
         ("iacip-ppi-79-2020", date(2020, 1, 16), True),
