@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from datetime import date
 from typing import Any
 
 from django import forms
@@ -12,7 +13,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.importing.queries.proposal import propose_rows, propose_session
 from tequio.forum.importing.queries.seating import Seating
-from tequio.forum.importing.vocab import MOST_ROWS, TABLES, Outcome
+from tequio.forum.importing.vocab import MOST_ROWS, TABLES, Lapsed, Outcome
 from tequio.forum.sessions.vocab import SessionKind
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TEXT, LONGEST_TITLE, SEATED, Capacity
 from tequio.kit import when
@@ -114,6 +115,7 @@ class SubstituteForm(PersonForm):
     agreement = _ask_count(_("Number of the agreement"), 1)
     letter = _ask_words(_("Number of the letter"))
     came = forms.BooleanField(label=_("Was present, and counts from that agreement on"), required=False)
+    stays = forms.BooleanField(label=_("Is still the substitute today"), required=False)
 
 
 class RemarkForm(RowForm):
@@ -206,10 +208,22 @@ class ReviewForm(RefusableForm):
     )
     is_held = forms.BooleanField(label=_("There was quorum, and the session was held"), required=False)
     is_approved = forms.BooleanField(label=_("The act was approved by unanimity in this session"), required=False)
+    on_implementation = forms.BooleanField(label=_("It deals with how the action plan is carried out"), required=False)
+    lapsed = forms.ChoiceField(
+        label=_("Agreements whose term has ended"),
+        help_text=_(
+            "On record, they keep their text but no term and nobody who owes them. Followed up, they return to each "
+            "agenda until they are closed, and whoever owes them gets reminders that they are late."
+        ),
+        choices=_NONE + Lapsed.choices,
+        required=False,
+    )
 
-    def __init__(self, data: QueryDict | None, *, act: DraftAct, seating: Seating) -> None:
+    def __init__(self, data: QueryDict | None, *, act: DraftAct, seating: Seating, today: date) -> None:
         super().__init__(data, initial=propose_session(act), use_required_attribute=False)
-        self.fields["closes"].is_needed = True  # type: ignore[attr-defined]
+        self.today = today
+        for name in ("closes", "lapsed"):
+            self.fields[name].is_needed = True  # type: ignore[attr-defined]
         listed = Institution.objects.listed().filter(jurisdiction=seating.body.jurisdiction, merged_into=None)
         self.institutions = {one.public_id: one for one in listed.order_by("name")}
         seated = seating.places
@@ -223,7 +237,7 @@ class ReviewForm(RefusableForm):
             "people": seated + [one for one in Capacity.choices if one[0] not in SEATED],
             "substitutes": [one for one in seated if one[0].endswith(Capacity.SUBSTITUTE)],
         }
-        self.proposed = propose_rows(act, seating)
+        self.proposed = propose_rows(act, seating, today)
         self.tables: dict[str, Any] = {}
         for name, rows in self.proposed.items():
             table = forms.formset_factory(_ROWS[name], extra=0, max_num=MOST_ROWS, absolute_max=MOST_ROWS)
@@ -252,6 +266,8 @@ class ReviewForm(RefusableForm):
         numbers = {row["row"] + 1 for row in self._list_rows("agreements")}
         if numbers and not self.cleaned_data.get("is_held"):
             self.add_error("is_held", _("A session that was not held has no agreements."))
+        if not self.cleaned_data.get("lapsed") and any(map(self._list_lapsed, self._list_rows("agreements"))):
+            self.add_error("lapsed", _("Some terms of this act have ended. Choose whether to follow them up."))
         for name in ("substitutes", "remarks"):
             for row in self._list_rows(name):
                 if row["agreement"] not in numbers:
@@ -270,12 +286,19 @@ class ReviewForm(RefusableForm):
         rows = enumerate(one.cleaned_data for one in self.tables[name])
         return [row | {"row": at} for at, row in rows if row.get(TABLES[name])]
 
+    def _list_lapsed(self, row: Mapping[str, Any]) -> list[str]:
+        """Return the fields of an agreement that would keep it open for a term that has ended."""
+        terms = {"due_on": ("due_on", "responsible"), "observations_until": ("observations_until",)}
+        return [name for term, names in terms.items() if row[term] and row[term] < self.today for name in names]
+
     @property
     def arguments(self) -> dict[str, Any]:
         """All that was written, as `values`."""
         rows = {name: self._list_rows(name) for name in TABLES}
         for row in rows["agreements"]:
             row["responsible"] = self.institutions.get(row["responsible"])
+            if self.cleaned_data["lapsed"] == Lapsed.ON_RECORD:
+                row.update(dict.fromkeys(self._list_lapsed(row)))
         return {"values": self.cleaned_data | rows}
 
     def refuse(self, refusal: Refused) -> None:

@@ -51,7 +51,8 @@ def review_import(request: Request, public_id: str) -> HttpResponse:
         messages.info(request, _("This act was imported already."))
         return redirect(brought.session)
     reading, seating = read_act(bytes(brought.data)), Seating(brought.body)
-    form = ReviewForm(posted(request) or _recall_typed(brought), act=reading.act, seating=seating)
+    today = brought.body.jurisdiction.day_of(now())
+    form = ReviewForm(posted(request) or _recall_typed(brought), act=reading.act, seating=seating, today=today)
     if "import" in request.POST and form.is_valid():
         with form.showing_refusals():
             session = actions.import_act(brought=brought, **form.arguments, actor=request.actor, at=now())
@@ -123,12 +124,17 @@ def _lay_out_review(form: ReviewForm, reading: ActReading) -> dict[str, Any]:
         name: [(row, source.cut_out([row.initial.get("place")])) for row in table]
         for name, table in form.tables.items()
     }
+    head = source.cut_out(one.place for one in (*heading, act.basis, act.closes) if one)
+    roll = source.cut_out(one.place for one in (*act.members, *act.absent, *act.guests, *act.signers))
+    parts = (head, roll, *(lines for table in rows.values() for _row, lines in table))
+    shown = {line.number for lines in parts for line in lines}
     return {
         "act": act,
         "doubts": reading.doubts,
         "lines": source.lines.values(),
-        "heading": source.cut_out(one.place for one in (*heading, act.basis, act.closes) if one),
-        "roll": source.cut_out(one.place for one in (*act.members, *act.absent, *act.guests, *act.signers)),
+        "heading": head,
+        "roll": roll,
+        "elsewhere": [one for one in source.lines.values() if one.doubts and one.number not in shown],
         "rows": rows,
         "tables": list(form.tables.values()),
     }

@@ -15,6 +15,13 @@ class Outcome(models.TextChoices):
     REJECTED = "rejected", _("Not approved, with the votes counted")
 
 
+class Lapsed(models.TextChoices):
+    """What becomes of the terms of an act that ended before it was brought."""
+
+    ON_RECORD = "on-record", _("Keep them on record only, without follow-up")
+    FOLLOWED = "followed", _("Follow them up: they stay pending")
+
+
 # The tables of a review, and the field without which a row of each is left out.
 TABLES = {"people": "title", "agreements": "text", "substitutes": "title", "remarks": "text", "letters": "number"}
 MOST_ROWS = 300

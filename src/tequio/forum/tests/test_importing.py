@@ -21,12 +21,14 @@ from tequio.formalities.correspondence.models import Letter
 from tequio.forum import actions as bodies
 from tequio.forum.acts.models import Act
 from tequio.forum.floor.queries import read_floor
+from tequio.forum.followup.queries import open_agreements
 from tequio.forum.importing.models import BroughtAct
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Session
 from tequio.forum.tests import worlds
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
+from tequio.people.queries import duties_of
 from tequio.planreader.tests.documents import ACTS
 from tequio.planreader.tests.test_acts import KINDS, make_scan
 
@@ -74,7 +76,7 @@ OWED: dict[str, Any] = {"agreements-2-due_on": ""}
 @pytest.mark.parametrize("kind", ["windows", "pdf"])
 def test_an_act_becomes_its_session_with_attendance_votes_agreements_and_letters(world: Any, kind: str) -> None:
     data = KINDS[kind](ACT)
-    owed = {"agreements-2-responsible": world.liaison.office.institution.public_id}
+    owed = {"agreements-2-responsible": world.liaison.office.institution.public_id, "lapsed": "followed"}
     session = import_act(world, data, **owed)
     floor: Any = read_floor(session)
     act: Any = Act.objects.get()
@@ -105,6 +107,50 @@ def test_an_act_becomes_its_session_with_attendance_votes_agreements_and_letters
     assert (act.kind, act.original.original.size) == ("paper", len(data))
     assert "comunidades rurales" in Client().get(session.address("act")).content.decode()
     assert (bytes(BroughtAct.objects.get().data), mail.outbox) == (b"", [])
+
+
+@pytest.mark.parametrize(("choice", "late"), [("on-record", 0), ("followed", 1)])
+def test_terms_that_ended_long_ago_remind_nobody_unless_she_says_so(world: Any, choice: str, late: int) -> None:
+    owing = world.liaison.office.institution.public_id
+    terms = {"agreements-2-responsible": owing, "agreements-0-observations_until": "2021-07-01"}
+    terms |= {"agreements-3-responsible": owing, "agreements-3-due_on": "2030-01-01"}
+    asked = send(world, bring(world), **terms)
+
+    assert ["ya vencieron" in one for one in list_errors(asked)] == [True]
+    assert list_errors(send(world, asked, lapsed=choice)) == []
+    assert sum(one.is_late(AT.date()) for one in duties_of(world.liaison, AT) if "agreement" in one.uid) == late
+    assert [one.number for one in open_agreements()] == ([1, 3, 4] if late else [4])
+
+
+@pytest.mark.parametrize(("year", "stays"), [("2021", False), ("2024", True)])
+def test_only_a_recent_act_leaves_its_substitute_in_the_seat(world: Any, year: str, stays: bool) -> None:
+    session = import_act(world, ACT.replace("2021", year).encode(), lapsed="on-record")
+    holder = Holder.objects.exclude(letter=None).get()
+
+    assert holder.sits_at(session.starts_at, world.jurisdiction)
+    assert holder.sits_at(AT, world.jurisdiction) == stays
+
+
+@pytest.mark.parametrize(("point", "claims"), [("Calendario de talleres", False), ("Avances del plan de acción", True)])
+def test_a_session_is_said_to_deal_with_the_plan_only_if_its_act_does(world: Any, point: str, claims: bool) -> None:
+    assert import_act(world, ACT.replace("Calendario de talleres", point).encode(), **OWED).on_implementation == claims
+
+
+def test_a_review_proposes_those_who_sign_and_hides_no_doubt(world: Any) -> None:
+    page = html.fromstring(bring(world, ACTS["transparencia"].encode()).content.decode())
+    (form,) = page.find_class("act-review")
+
+    assert form.fields["people-2-name"] == "Zutana Tres Ejemplo"
+    assert len(form.find_class("doubt")) >= len(page.xpath("//details//a[starts-with(@href, '#l')]"))
+    assert "no está en ningún acuerdo" in form.text_content()
+
+
+def test_a_name_is_no_post_and_observations_of_others_open_no_period(world: Any) -> None:
+    text = ACT.replace(", Representante 2;", ";").replace("que se entregará", "que atenderá las observaciones")
+    (form,) = html.fromstring(bring(world, text.encode()).content.decode()).find_class("act-review")
+
+    assert (form.fields["people-1-title"], form.fields["people-1-name"]) == ("Asistente", "Mengano Dos Ejemplo")
+    assert form.fields["agreements-2-due_on"] == "2021-06-30"
 
 
 def test_the_review_is_private_shows_each_doubt_beside_its_line_and_writes_nothing(world: Any) -> None:
@@ -211,9 +257,11 @@ def test_a_review_costs_the_same_however_long_the_act_is(world: Any) -> None:
     assert costs[0] == costs[1]
 
 
-def test_the_eighteenth_session_of_guanajuato_needs_no_correction(world: Any) -> None:
+@pytest.mark.parametrize("kind", ["text", "pdf"])
+def test_the_eighteenth_session_of_guanajuato_needs_no_correction(world: Any, kind: str) -> None:
     if not (folder := os.environ.get("TEQUIO_REFERENCE")):
         pytest.skip("TEQUIO_REFERENCE is not set: the reference documents are NOT tested here")
+    (path,) = Path(folder).glob("spec/sources/001*.txt")
     by = {"actor": world.coordination, "at": AT}
     body = bodies.found_body(jurisdiction=world.jurisdiction, values={"kind": "secretariat", "name": "STL"}, **by)
     labels = (
@@ -231,7 +279,7 @@ def test_the_eighteenth_session_of_guanajuato_needs_no_correction(world: Any) ->
         values = {"label": label, "sector": "academia", "facilitates": label == labels[-1]}
         bodies.add_seat(body=body, values=values, **by)
     world.body = bodies.publish_body(body=body, **by)
-    floor: Any = read_floor(import_act(world, next(Path(folder).glob("spec/sources/001*.txt")).read_bytes()))
+    floor: Any = read_floor(import_act(world, KINDS[kind](path.read_text()), lapsed="followed"))
 
     assert (floor.opening.frozen["present"], floor.opening.frozen["seats"], floor.quorum.present) == (7, 9, 8)
     assert [one.number for one in floor.agreements if one.kind == "informative"] == [2, 6, 7, 8]

@@ -46,6 +46,13 @@ def take_holder(session: Session, row: Row, by: Row) -> Holder:
     day = place.day_of(session.starts_at)
     values = {"title": row["title"], "name": row["name"], "since": session.starts_at, "term_ends_on": day}
     holder = bodies.seat_holder(seat=seat, values=values | {"capacity": capacity}, **by)
+    return end_with_day(session, holder, by)
+
+
+def end_with_day(session: Session, holder: Holder, by: Row) -> Holder:
+    """Let somebody leave her seat after the day of a session, so that an old act names nobody a member of today."""
+    place = session.jurisdiction
+    day = place.day_of(session.starts_at)
     if holder.ended_at is None and day < place.day_of(by["at"]):
         reason = _("Only the act of that day says that they held the seat.")
         return bodies.vacate_seat(holder=holder, reason=reason, on=day + timedelta(days=1), **by)

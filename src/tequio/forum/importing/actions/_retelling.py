@@ -20,7 +20,7 @@ from tequio.forum.floor import actions as floor
 from tequio.forum.floor.models import Attendee, Vote
 from tequio.forum.floor.vocab import Ballot, VoteMethod, VotePurpose
 from tequio.forum.importing import queries
-from tequio.forum.importing.actions._naming import Row, take_holder, take_letter, take_substitute
+from tequio.forum.importing.actions._naming import Row, end_with_day, take_holder, take_letter, take_substitute
 from tequio.forum.importing.models import BroughtAct
 from tequio.forum.importing.vocab import Outcome
 from tequio.forum.models import Holder
@@ -56,7 +56,9 @@ class Retelling:
     def __init__(self, brought: BroughtAct, values: Mapping[str, Any], by: Row) -> None:
         self.brought, self.values, self.by = brought, values, by
         starts_at = queries.place_hour(brought.body, values["on"], values["opens"])
-        said = {name: values[name] for name in ("kind", "number", "venue")} | {"starts_at": starts_at}
+        said = {name: values[name] for name in ("kind", "number", "venue", "on_implementation")} | {
+            "starts_at": starts_at
+        }
         self.session = sessions.draft_session(body=brought.body, values=said, with_skeleton=False, **by)
         self.noting = {"session": self.session, "when": starts_at, **by}
         self.items: dict[str, Item] = {}
@@ -177,6 +179,9 @@ class Retelling:
         holder = take_substitute(self.session, row, letter, self.by)
         if holder.is_waiting:
             floor.accredit_substitute(holder=holder, vote=vote, **self.noting)
+            holder.refresh_from_db()
+            if not row["stays"]:
+                end_with_day(self.session, holder, self.by)
         if row["came"]:
             self._note_holder(row, holder)
 

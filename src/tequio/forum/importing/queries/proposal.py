@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from datetime import date, timedelta
 from typing import Any
 
 from tequio.forum.importing.queries.seating import Seating
@@ -12,13 +13,19 @@ from tequio.forum.vocab import Capacity
 from tequio.paper.text import flat
 from tequio.planreader.acts.draft import DraftAct, Missive, Person, Resolution
 from tequio.planreader.acts.missives import compare_number
-from tequio.planreader.quotes import Quote
+from tequio.planreader.quotes import Place, Quote
 
 Row = dict[str, Any]
+_RECENT = timedelta(days=365)  # whom an act of this age accredits is taken to be a substitute still
+_ASKS_OBSERVATIONS = re.compile(
+    r"\b(?:para|plazo de|(?:envi|remit|recib|present|emit|formul)\w+|ha(?:cer|gan)(?: llegar)?) "
+    r"(?:sus |las )?(?:comentarios [yuo] )?observaciones"
+)
 
 
 def propose_session(act: DraftAct) -> Row:
     """Return what the act says of the session itself."""
+    told = [*(one.title.text for one in act.agenda), *(one.text.text for one in act.agreements)]
     return {
         "kind": act.kind and act.kind.code,
         "number": act.ordinal and act.ordinal.number,
@@ -29,16 +36,19 @@ def propose_session(act: DraftAct) -> Row:
         "agenda": "\n".join("- " * ("." in one.key) + one.title.text for one in act.agenda),
         "is_held": act.has_quorum is not False,
         "is_approved": act.approval is not None and act.approval.way == "unanimous",
+        "on_implementation": "plan de accion" in flat(" ".join(told)),
     }
 
 
-def propose_rows(act: DraftAct, seating: Seating) -> dict[str, list[Row]]:
+def propose_rows(act: DraftAct, seating: Seating, today: date) -> dict[str, list[Row]]:
     """Return the rows of each table."""
     day = act.day.on if act.day else None
     named = [one for agreement in act.agreements for one in agreement.substitutes]
-    members = [one for one in act.members if not any(one.name and one.name == other.name for other in named)]
+    members = [
+        one for one in act.members or act.signers if not any(one.name and one.name == other.name for other in named)
+    ]
     people = [_propose_person(one, seating.find_place(one, day)) for one in members]
-    substitutes = list(_propose_substitutes(act, seating))
+    substitutes = [row | {"stays": not day or today - day < _RECENT} for row in _propose_substitutes(act, seating)]
     seated = list(zip([*members, *named], [*people, *substitutes], strict=True))
     return {
         "people": people + [_propose_person(one, Capacity.GUEST) for one in act.guests],
@@ -58,8 +68,9 @@ def _read_words(said: Quote | None) -> str:
 
 
 def _propose_person(person: Person, who: str) -> Row:
+    """Never leave the post empty, which drops the row; nor put a name there, from where it cannot be erased."""
     name = "" if "[" in person.name else person.name
-    return {"who": who, "name": name, "title": person.title or name, "place": person.place}
+    return {"who": who, "name": name, "title": person.title or "Asistente", "place": person.place}
 
 
 def _propose_substitutes(act: DraftAct, seating: Seating) -> Iterator[Row]:
@@ -87,7 +98,7 @@ def _propose_agreement(agreement: Resolution, act: DraftAct, seating: Seating) -
     voting, due = agreement.voting, agreement.due and agreement.due.on
     outcomes = {"unanimous": Outcome.UNANIMOUS, "majority": Outcome.APPROVED, "rejected": Outcome.REJECTED}
     responsible = seating.institutions.find(_read_words(agreement.responsible))
-    is_for_observations = not responsible and "observaciones" in flat(agreement.text.text)
+    is_for_observations = not responsible and _ASKS_OBSERVATIONS.search(flat(agreement.text.text))
     own = {compare_number(one.number.text): one.number.text for one in act.letters}
     cited = dict.fromkeys(own.get(compare_number(one.text)) for one in agreement.letters)
     # A code is how others cite it, and the number that it gets here may be another.
@@ -102,7 +113,7 @@ def _propose_agreement(agreement: Resolution, act: DraftAct, seating: Seating) -
         "letters": "; ".join(filter(None, cited)),
         "responsible": responsible and responsible.public_id,
         "observations_until" if is_for_observations else "due_on": due,
-        "place": agreement.text.place,
+        "place": Place(min(one.place.first for one in (agreement.text, voting) if one), agreement.text.place.last),
     }
 
 
