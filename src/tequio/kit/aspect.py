@@ -19,9 +19,9 @@ class Aspect:
 
 @dataclass(frozen=True)
 class Invitation:
-    """Something in which anybody can take part today: `what` it is, in a word or two, and its last day."""
+    """Something in which anybody can take part today: `what` it is, in a word or two, and its last day, if any."""
 
     what: Any
     title: str
     url: str
-    closes_on: date
+    closes_on: date | None

@@ -64,9 +64,9 @@ def unnoticed_interests(body: Body) -> QuerySet[Any]:
     return listed_interests().filter(appeal__body=body, noticed=None).order_by("dated_on", "pk")
 
 
-def interests_owed(officer: Officer) -> QuerySet[Any]:
-    """Return what waits to be entered or answered, for the secretary of its body; without one, for the place."""
-    mine = Q(appeal__body__secretary=officer.office)
+def interests_owed(officer: Officer, at: datetime) -> QuerySet[Any]:
+    """Return what waits to be entered or answered, for whoever leads its body; without a secretary, for the place."""
+    mine = Q(appeal__body__in=bodies.bodies_led(officer, at))
     if bodies.keeps_place(officer, officer.jurisdiction_id):
         mine |= Q(appeal__body__secretary=None, appeal__body__jurisdiction=officer.jurisdiction_id)
     return interests().filter(mine, Q(is_listed=False) | Q(noticed__isnull=False, answered=None))

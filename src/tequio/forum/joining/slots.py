@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
 from django.utils.translation import gettext as _
 
@@ -15,10 +15,12 @@ from tequio.forum.sessions.vocab import ItemKind
 from tequio.gatherings.queries import Panel
 from tequio.jobs import queries as jobs
 from tequio.kit.actor import Actor
+from tequio.kit.aspect import Invitation
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
 from tequio.people import queries as people
+from tequio.people.models import Jurisdiction
 from tequio.record import queries as record
 from tequio.web import page
 
@@ -31,6 +33,7 @@ def fill() -> None:
     record.resolvers.add(queries.resolve_urns)
     jobs.timetables.add(tasks.timetable)
     page.place_aspects.add(APPEALS.aspect)
+    page.place_invitations.add(list_open_appeals)
     dictionaries.add(lambda: [*APPEALS.fields, *INTERESTS.fields])
     open_tables.add(lambda: [one.open_table(part="forum") for one in (APPEALS, INTERESTS)])
 
@@ -46,6 +49,12 @@ def show_appeals(body: Body, actor: Actor, _at: datetime) -> Panel | None:
     )
 
 
+def list_open_appeals(place: Jurisdiction, on: date) -> list[Invitation]:
+    """Invite to the calls whose form is open on a day."""
+    found = queries.open_appeals(on).filter(body__jurisdiction=place)
+    return [Invitation(_("Call to civil society"), one.title, one.get_absolute_url(), one.closes_on) for one in found]
+
+
 def list_waiting_interests(body: Body, _at: datetime) -> list[Matter]:
     """Put among the general matters each expression of interest of which the body has not taken notice."""
     text = _("Notice is given that %(applicant)s asks to take part.")
@@ -55,7 +64,7 @@ def list_waiting_interests(body: Body, _at: datetime) -> list[Matter]:
     ]
 
 
-def list_owed_interests(officer: people.Officer, _at: datetime) -> list[Duty]:
+def list_owed_interests(officer: people.Officer, at: datetime) -> list[Duty]:
     """Say which expressions of interest wait to be entered, or answered. A calendar keeps no stranger's words."""
     return [
         Duty(
@@ -67,5 +76,5 @@ def list_owed_interests(officer: people.Officer, _at: datetime) -> list[Duty]:
             step=_("Answer it by a letter") if one.is_listed else _("Enter it in the register"),
             is_awaited=True,
         )
-        for one in queries.interests_owed(officer)
+        for one in queries.interests_owed(officer, at)
     ]

@@ -15,10 +15,11 @@ from tequio.gatherings.queries import Panel
 from tequio.kit.actor import Actor
 from tequio.kit.clock import now
 from tequio.kit.slot import Slot
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, Request
 
-# The keys of the institutions whose offices keep a body at an instant, beyond its secretary and its presidency.
-keepers: Slot[[Body, datetime], Collection[int]] = Slot("forum.keepers")
+# The condition for the bodies that an officer keeps on a day, beyond being their secretary or their presidency.
+keepers: Slot[[Officer, date], Q] = Slot("forum.keepers")
 # What a body has to finish before it is dissolved, in words.
 unfinished: Slot[[Body], Collection[str]] = Slot("forum.unfinished")
 # Each corrects its own copies of a holder's name and post.
@@ -40,13 +41,21 @@ def keeps(actor: Actor, body: Body) -> bool:
         return False
     if keeps_place(actor, body.jurisdiction_id) or actor.office.pk == body.secretary_id:
         return True
-    at = now()
-    presiding = Holder.objects.filter(seat__body=body, seat__presides=True, office=actor.office)
-    if any(one.sits_at(at, body.jurisdiction) for one in presiding):
-        return True
-    if any(actor.institution_id in answer for answer in keepers.ask(body, at)):
-        return True
-    return body.parent is not None and keeps(actor, body.parent)
+    return bodies_led(actor, now(), body.jurisdiction).filter(pk=body.pk).exists()
+
+
+def bodies_led(officer: Officer, at: datetime, place: Jurisdiction | None = None) -> QuerySet[Body]:
+    """Return the bodies that an office keeps as their secretary, their presidency or in turn, and their commissions.
+
+    Days are those of a place; unless one is given, of the office's own.
+    """
+    day = (place or officer.office.institution.jurisdiction).day_of(at)
+    presiding = Holder.objects.filter(office=officer.office, seat__presides=True, since__lte=at)
+    sitting = presiding.exclude(ended_at__lte=at).exclude(term_ends_on__lt=day)
+    own = Q(secretary=officer.office) | Q(pk__in=sitting.values("seat__body"))
+    for condition in keepers.ask(officer, day):
+        own |= condition
+    return Body.objects.filter(own | Q(parent__in=Body.objects.filter(own)))
 
 
 def keeps_place(actor: Actor, jurisdiction: int) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet, Subquery
@@ -49,11 +49,11 @@ def find_helm(rotation: Rotation, day: date) -> Helm:
     return Helm(now, next((one for one in turns if one.starts_on > day), None))
 
 
-def find_coordinators(body: Body, at: datetime) -> list[int]:
-    """Return the key of the institution whose turn it is, while its seat lasts; one query."""
-    day = body.jurisdiction.day_of(at)
-    in_turn = bodies.seats_on(body, day).filter(turns__starts_on__lte=day, turns__ends_on__gte=day)
-    return [one.institution.current_id for one in in_turn.select_related("institution") if one.institution]
+def coordinated_by(officer: Officer, day: date) -> Q:
+    """Return the condition for the bodies in which it is the turn of an officer's institution, while its seat lasts."""
+    ours = institution_and_merged(officer.institution_id)
+    turns = Turn.objects.filter(seat__institution__in=ours, starts_on__lte=day, ends_on__gte=day)
+    return Q(pk__in=turns.exclude(seat__starts_on__gt=day).exclude(seat__ends_on__lt=day).values("seat__body"))
 
 
 def describe_turns(rotation: Rotation) -> list[dict[str, str]]:

@@ -27,7 +27,7 @@ from tequio.web.lists import SHAPES
 
 def fill() -> None:
     """Speak in the slots below."""
-    bodies.keepers.add(queries.find_coordinators)
+    bodies.keepers.add(queries.coordinated_by)
     bodies.body_panels.add(tell_coordination)
     people.duties.add(list_duties)
     record.resolvers.add(queries.resolve_urns)

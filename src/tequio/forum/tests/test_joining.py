@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from types import SimpleNamespace
@@ -102,3 +103,19 @@ def test_what_is_private_is_erased_in_time(world, at) -> None:
             tasks.erase_expired_contacts.call()
         assert [one.email for one in Interest.objects.all()] == left
     assert Interest.objects.get().message == ""
+
+
+def test_the_front_page_invites_to_the_calls_that_are_open_and_leads_to_the_bodies(world, at) -> None:
+    said = {"title": "Siempre abierta", "text": "Sin fecha."}
+    lasting = actions.draft_appeal(body=world.board.body, values=said, **world.who)
+
+    def invited() -> list[bool]:
+        return [one.get_absolute_url() in Client().get("/nl/").text for one in (world.appeal, lasting)]
+
+    assert invited() == [True, False]
+    actions.publish_appeal(appeal=lasting, **world.who)
+    assert invited() == [True, True]
+    with clock.frozen(at + timedelta(days=2)):
+        assert invited() == [False, True]
+    unfolded = re.sub(r"(?s)<details.*?</details>", "", Client().get("/nl/").text)
+    assert ('href="/nl/organos/"' in unfolded, 'href="/nl/sesiones/"' in unfolded) == (True, True)

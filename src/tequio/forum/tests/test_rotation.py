@@ -13,15 +13,18 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from icalendar import Calendar
 
+from tequio.forum.actions import found_body
+from tequio.forum.floor import actions as floor
 from tequio.forum.policies import can_keep_body
 from tequio.forum.rotation import actions
 from tequio.forum.rotation.models import ContactPoint, Rotation
 from tequio.forum.rotation.slots import list_duties
-from tequio.forum.tests import worlds
+from tequio.forum.tests import worlds, worlds_calling
 from tequio.forum.tests.worlds_governance import name_contact, rotate
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
+from tequio.people.queries import duties_of
 
 AT = datetime(2023, 3, 10, 18, 0, tzinfo=UTC)
 pytestmark = pytest.mark.django_db
@@ -79,6 +82,26 @@ def test_whoever_is_in_turn_keeps_the_body_until_midnight_of_the_place(world: An
     for hour, keeps in ((5, [True, False]), (6, [False, True])):
         with clock.frozen(datetime(2023, 7, 1, hour, 30, tzinfo=UTC)):
             assert [bool(can_keep_body(one, world.board.body)) for one in (world.liaison, world.other_liaison)] == keeps
+
+
+def test_the_desk_of_whoever_is_in_turn_asks_for_the_call_and_for_the_act(world: Any) -> None:
+    rotate(world.board, AT)
+    failed, draft = worlds.called(world.board, AT), worlds_calling.drafted(world.board, AT + timedelta(days=200))
+    floor.declare_not_held(session=failed, actor=world.liaison, at=AT)
+
+    def owed(who: Any, at: datetime) -> set[str]:
+        return {one.uid for one in duties_of(who, at)} & {f"{draft.urn}:call", f"{failed.urn}#act"}
+
+    for at, counts in ((AT, [2, 0]), (datetime(2023, 7, 1, 18, tzinfo=UTC), [0, 2])):
+        assert [len(owed(one, at)) for one in (world.liaison, world.other_liaison)] == counts
+
+
+def test_whoever_is_in_turn_keeps_the_commissions_too(world: Any) -> None:
+    rotate(world.board, AT)
+    said = {"kind": "commission", "name": "Comisión de datos", "parent": world.board.body}
+    commission = found_body(jurisdiction=world.jurisdiction, values=said, actor=world.liaison, at=AT)
+
+    assert [bool(can_keep_body(one, commission)) for one in (world.liaison, world.other_liaison)] == [True, False]
 
 
 def test_handing_over_early_moves_one_day_of_the_calendar_and_says_why(world: Any, client: Client) -> None:

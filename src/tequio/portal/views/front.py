@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.http import urlencode
@@ -26,7 +28,7 @@ def place(request: Request) -> HttpResponse:
         "portal/place.html",
         front=front,
         reviews=queries.open_reviews(here, here.day_of(at)),
-        invitations=sorted(invitations, key=lambda one: one.closes_on)[:_INVITATIONS],
+        invitations=sorted(invitations, key=lambda one: one.closes_on or date.max)[:_INVITATIONS],
         moved=front.moved,
         aspects=keep_used(place_aspects.ask(here)),
         description=f"{here.name}. {front.score.sentence}" if front.score.count else "",

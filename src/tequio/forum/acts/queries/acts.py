@@ -17,7 +17,7 @@ from tequio.forum.acts.queries.approval import find_approval
 from tequio.forum.acts.vocab import ENDED, ActKind
 from tequio.forum.floor.models import Agreement, Step
 from tequio.forum.floor.queries import Floor
-from tequio.forum.models import Body, Holder
+from tequio.forum.models import Body
 from tequio.forum.sessions.models import Item, Paper, Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.actor import Actor
@@ -78,9 +78,8 @@ def complete_steps(floor: Floor) -> list[Step]:
 
 
 def list_duties(officer: Officer, at: datetime) -> list[Duty]:
-    """Say which sessions have ended without an act, to their secretary and presidency and to the place. One query."""
-    presiding = Holder.objects.filter(office=officer.office, seat__presides=True, since__lte=at, ended_at=None)
-    own = Q(body__secretary=officer.office) | Q(body__in=presiding.values("seat__body"))
+    """Say which sessions have ended without an act, to whoever keeps their body. One query."""
+    own = Q(body__in=bodies.bodies_led(officer, at))
     if bodies.keeps_place(officer, officer.jurisdiction_id):
         own |= Q(body__jurisdiction=officer.jurisdiction_id)
     found = Session.objects.filter(own, state__in=ENDED, sealed_at=None).select_related("body__jurisdiction")

@@ -10,7 +10,7 @@ from typing import Any
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 
 from tequio.forum.models import Holder, Seat
-from tequio.forum.queries import seats_on
+from tequio.forum.queries import bodies_led, seats_on
 from tequio.forum.sessions.models import Dispatch, Session
 from tequio.forum.sessions.queries.sessions import sessions_at_hand
 from tequio.forum.vocab import KEEPERS
@@ -66,7 +66,7 @@ def is_seated(actor: Actor, session: Session, *, at: datetime) -> bool:
 def sessions_near(officer: Officer, *, at: datetime) -> QuerySet[Any]:
     """Return the sessions of the bodies in which an office sits (`is_mine`), or which it keeps (`is_kept`)."""
     mine = _holders_of(officer, at).filter(seat__body=OuterRef("body"))
-    kept = Q(body__secretary=officer.office) | Q(Exists(mine.filter(seat__presides=True).exclude(since=None)))
+    kept = Q(body__in=bodies_led(officer, at))
     if officer.role in KEEPERS:
         kept |= Q(body__jurisdiction=officer.jurisdiction_id)
     found = sessions_at_hand().annotate(is_mine=Exists(mine), is_kept=ExpressionWrapper(kept, BooleanField()))
