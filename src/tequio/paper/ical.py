@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 
-from icalendar import Calendar, Event, vDuration
+from icalendar import Calendar, Event, Timezone, vDuration, vText
 
 AGAIN = timedelta(hours=6)
 
@@ -44,11 +44,14 @@ class Meeting:
 def ics(days: Iterable[Day | Meeting], *, name: str, at: datetime) -> bytes:
     """Write the days as whole-day events, and meetings at their hour; `at` is when it is written."""
     calendar = _begin_calendar("PUBLISH")
-    calendar.add("x-wr-calname", name)
+    calendar.add("x-wr-calname", vText(" ".join(name.split())))
     calendar.add("refresh-interval", vDuration(AGAIN), parameters={"VALUE": "DURATION"})
     calendar.add("x-published-ttl", vDuration(AGAIN))
     for day in days:
         calendar.add_component(_event(day, at) if isinstance(day, Day) else _meeting_event(day))
+    if not calendar.subcomponents:
+        # A calendar has at least one component (3.6), and people subscribe before the first meeting is called.
+        calendar.add_component(Timezone.from_tzinfo(UTC, "UTC", date(1970, 1, 1), date(1970, 1, 2)))
     return bytes(calendar.to_ical())
 
 

@@ -18,12 +18,15 @@ from hypothesis import given
 from hypothesis import strategies as st
 from icalendar import Calendar
 
+from tequio.formalities.tests import worlds_letters
+from tequio.forum.actions import change_body
 from tequio.forum.floor import actions as floor
 from tequio.forum.models import Body, Holder
 from tequio.forum.sessions import actions, queries
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import QUIET
 from tequio.forum.tests import worlds, worlds_calling
+from tequio.forum.tests.worlds_governance import rotate
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.jobs.worker import drain
 from tequio.kit import clock
@@ -75,7 +78,8 @@ def read_calendar(data: bytes) -> Any:
         assert not {"\r", "\n"} & set(line.decode())
     calendar: Any = Calendar.from_ical(data)
     assert all({"UID", "DTSTAMP", "DTSTART"} <= set(one) and not one.errors for one in calendar.events)
-    assert b"TZID" not in data
+    assert calendar.subcomponents
+    assert calendar.get_used_tzids() <= {one.tz_name for one in calendar.timezones}
     return calendar
 
 
@@ -233,3 +237,58 @@ def test_the_desk_and_its_calendar_hold_the_sessions_of_a_seat(world: SimpleName
         actions.cancel_session(session=session, reason="Contingencia", **world.who)
         assert read_calendar(Client().get(url).content).events[0]["status"] == "CANCELLED"
     assert owed(world.liaison) == []
+
+
+@pytest.mark.parametrize("gap", [" ", "\n"])
+def test_every_calendar_keeps_long_accented_words_and_the_hour_of_sonora(world: SimpleNamespace, gap: str) -> None:
+    Jurisdiction.objects.update(time_zone="America/Hermosillo")
+    name = f"Comisión de información; ñandúes, pingüinos{gap}y «órganos» \\ " + "áéíóú" * 20
+    board, starts_at = world.board, datetime(2020, 7, 18, 19, 30, tzinfo=ZoneInfo("America/Hermosillo"))
+    board.body = change_body(body=board.body, values={"name": name}, reason="Su nombre entero.", **world.who)
+    session = worlds_calling.convened(board, AT, starts_at=starts_at, objective=name, venue=name)
+    turns = rotate(board, AT).get_absolute_url().rstrip("/") + ".ics"
+    desk = reverse("portal:calendar_ics", args=[open_calendar(officer=world.liaison, actor=world.liaison, at=AT)])
+
+    with clock.frozen(AT):
+        urls = ("/nl/sesiones.ics", board.body.address("body_calendar"), session.address("session_calendar"), desk)
+        events = [read_calendar(Client().get(url).content).events[-1] for url in urls]
+        written = Client().get(turns).content
+    events.append(read_invitation(deliver(AT)["suplente@nl.example"])[1])
+
+    assert (session.on, session.hour) == (date(2020, 7, 18), "19:30")
+    for event in events:
+        assert (event["uid"], event["location"]) == (session.urn, name)
+        assert event.start == datetime(2020, 7, 19, 2, 30, tzinfo=UTC)
+        assert name in event["summary"]
+    assert [one["description"].startswith(name) for one in read_calendar(written).events] == [True] * 3
+    assert r"información\; ñandúes\, pingüinos y" in written.replace(b"\r\n ", b"").decode().split("BEGIN:VEVENT")[0]
+
+
+def test_a_calendar_is_valid_before_the_first_call(world: SimpleNamespace) -> None:
+    assert read_calendar(Client().get(world.board.body.address("body_calendar")).content).events == []
+
+
+def test_the_review_of_a_call_shows_all_that_becomes_public(world: SimpleNamespace) -> None:
+    session = worlds_calling.drafted(world.board, AT, objective="Cerrar el año")
+    worlds_calling.lettered(world.board, session, AT, "Informe anual")
+    actions.add_paper(session=session, item=None, title="Anexo suelto", url="/nl/sesiones/", **world.who)
+
+    with clock.frozen(AT):
+        page = browser(world.coordination).get(session.address("call_session")).text
+
+    assert [words for words in ("Cerrar el año", "Informe anual", "Anexo suelto") if words not in page] == []
+
+
+def test_the_page_of_a_session_leads_once_to_its_console(world: SimpleNamespace) -> None:
+    session = worlds_calling.convened(world.board, AT)
+
+    with clock.frozen(AT):
+        page = browser(world.coordination).get(session.get_absolute_url()).text
+
+    assert [page.count(f'href="{session.address(name)}"') for name in ("console", "cancel_session")] == [1, 1]
+
+
+def test_a_letter_without_a_date_is_offered_as_a_paper(world: SimpleNamespace) -> None:
+    session, letter = worlds_calling.drafted(world.board, AT), worlds_letters.registered(world, AT, dated_on=None)
+
+    assert letter.number in browser(world.coordination).get(session.address("add_paper")).text

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -91,16 +93,8 @@ def call_session(request: Request, public_id: str) -> HttpResponse:
             actions.call_session(session=session, **form.arguments, actor=request.actor, at=at)
             messages.success(request, _("The session is called. Its page is public, and the mails are on their way."))
             return redirect(session)
-    addressees = queries.read_addressees(session, at=at)
-    return page(
-        request,
-        "forum/sessions/call.html",
-        session=session,
-        form=form,
-        notice=notice,
-        addressees=addressees,
-        unreached=queries.list_unreached(addressees),
-    )
+    read = _read_call(session, at)
+    return page(request, "forum/sessions/call.html", session=session, form=form, notice=notice, **read)
 
 
 @login_required
@@ -140,6 +134,12 @@ def delete_session(request: Request, public_id: str) -> HttpResponse:
     delete = partial(actions.delete_session, session=session)
     then = session.body.get_absolute_url()
     return ask_to_delete(request, delete, name=session, back=_link_back(session), then=then, goes=session.papers.all())
+
+
+def _read_call(session: Session, at: datetime) -> dict[str, Any]:
+    """Return the agenda of a call, whom it goes to, and whom it will not reach."""
+    (points, loose), addressees = queries.read_agenda(session), queries.read_addressees(session, at=at)
+    return {"points": points, "loose": loose, "addressees": addressees, "unreached": queries.list_unreached(addressees)}
 
 
 def _retell_session(request: Request, session: Session) -> HttpResponse:

@@ -147,8 +147,5 @@ def _find_next_step(session: Session, at: datetime) -> Link | None:
         if second:
             return Link(_("Go to the second call"), second.get_absolute_url())
         return Link(_("Prepare the second call"), session.address("second_call"))
-    if session.state in ENDED:
-        is_unwritten = session.state == SessionState.CLOSED and not session.sealed_at
-        return Link(_("Finish the act"), session.address("act")) if is_unwritten else None
-    words = _("Take the roll call") if session.state == SessionState.CALLED else _("Go on with the session")
-    return Link(words, session.address("console"))
+    is_unwritten = session.state == SessionState.CLOSED and not session.sealed_at
+    return Link(_("Finish the act"), session.address("act")) if is_unwritten else None
