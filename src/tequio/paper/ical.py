@@ -9,6 +9,14 @@ from datetime import UTC, date, datetime, timedelta
 from icalendar import Calendar, Event, Timezone, vDuration, vText
 
 AGAIN = timedelta(hours=6)
+_UTC = """BEGIN:VTIMEZONE
+TZID:UTC
+BEGIN:STANDARD
+DTSTART:19700101T000000
+TZOFFSETFROM:+0000
+TZOFFSETTO:+0000
+END:STANDARD
+END:VTIMEZONE"""
 
 
 @dataclass(frozen=True)
@@ -44,14 +52,14 @@ class Meeting:
 def ics(days: Iterable[Day | Meeting], *, name: str, at: datetime) -> bytes:
     """Write the days as whole-day events, and meetings at their hour; `at` is when it is written."""
     calendar = _begin_calendar("PUBLISH")
-    calendar.add("x-wr-calname", vText(" ".join(name.split())))
+    calendar.add("x-wr-calname", vText(" ".join(name.split())), parameters={"VALUE": "TEXT"})
     calendar.add("refresh-interval", vDuration(AGAIN), parameters={"VALUE": "DURATION"})
     calendar.add("x-published-ttl", vDuration(AGAIN))
     for day in days:
         calendar.add_component(_event(day, at) if isinstance(day, Day) else _meeting_event(day))
     if not calendar.subcomponents:
         # A calendar has at least one component (3.6), and people subscribe before the first meeting is called.
-        calendar.add_component(Timezone.from_tzinfo(UTC, "UTC", date(1970, 1, 1), date(1970, 1, 2)))
+        calendar.add_component(Timezone.from_ical(_UTC))
     return bytes(calendar.to_ical())
 
 

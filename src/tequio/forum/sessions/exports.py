@@ -60,9 +60,10 @@ def write_call_pdf(session: Session) -> bytes:
 
 
 def _call_blocks(session: Session) -> Iterator[writing.Block]:
-    if session.state == SessionState.CANCELLED:
-        yield writing.Paragraph(_("This session was cancelled."), "aside")
-    if session.is_retold:
+    is_cancelled = session.state == SessionState.CANCELLED
+    if is_cancelled:
+        yield writing.Paragraph(_("This session was cancelled."), "lede")
+    elif session.is_retold:
         yield writing.Paragraph(_("It was written down after it took place: nobody was called from here."), "aside")
     else:
         called = _("The members of %(body)s, titular and substitute, are called to this session.")
@@ -79,7 +80,7 @@ def _call_blocks(session: Session) -> Iterator[writing.Block]:
         yield writing.Heading(_("What changed after the call"))
         lines = (f"{session.jurisdiction.day_of(one.at):%d/%m/%Y}. {one} {one.reason}".strip() for one in changes)
         yield writing.Items(tuple(lines))
-    if not session.is_retold:
+    if not (session.is_retold or is_cancelled):
         yield writing.Signatures(((_("Who calls it"), session.body.name),))
 
 
@@ -90,7 +91,10 @@ def _list_particulars(session: Session) -> list[tuple[str, str]]:
         (_("Session"), session.full_name),
         (_("What for"), session.objective),
         (_("Day"), f"{weekday} {day}"),
-        (_("Hour"), f"{session.hour} ({session.time_zone})"),
+        (
+            _("Hour"),
+            _("%(hour)s, in the time of %(place)s") % {"hour": session.hour, "place": session.jurisdiction.name},
+        ),
         (_("How people take part"), session.get_mode_display()),
         (_("Place"), session.where),
         (_("From afar"), _("The seats get the address with the call.") if is_private else session.public_remote_url),

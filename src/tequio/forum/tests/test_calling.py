@@ -32,6 +32,7 @@ from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.notices.actions import open_calendar
+from tequio.paper.pdf import read_pages
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import duties_of
 from tests.chance import tries
@@ -292,3 +293,17 @@ def test_a_letter_without_a_date_is_offered_as_a_paper(world: SimpleNamespace) -
     session, letter = worlds_calling.drafted(world.board, AT), worlds_letters.registered(world, AT, dated_on=None)
 
     assert letter.number in browser(world.coordination).get(session.address("add_paper")).text
+
+
+def test_a_move_says_the_day_that_was_and_a_cancelled_paper_calls_nobody(world: SimpleNamespace) -> None:
+    session = worlds_calling.convened(world.board, AT)
+    deliver(AT)
+
+    def printed() -> str:
+        return " ".join(" ".join(read_pages(BytesIO(Client().get(session.address("call_pdf")).content))).split())
+
+    actions.change_session(session=session, values={"starts_at": SATURDAY}, reason="No hay sala", **world.who)
+    assert "Iba a empezar el 23/01/2020 12:00" in deliver(AT)["suplente@nl.example"].body
+    assert all(words in printed() for words in ("convoca a sus", "Quién convoca", "10:00, hora de Nuevo León"))
+    actions.cancel_session(session=session, reason="Contingencia", **world.who)
+    assert [words in printed() for words in ("se canceló", "convoca a sus", "Quién convoca")] == [True, False, False]
