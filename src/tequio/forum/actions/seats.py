@@ -82,6 +82,10 @@ def _fill_seat(seat: Seat, values: Mapping[str, Any], others: list[Seat]) -> set
             raise Refused("institution", _("Choose an institution of this place."))
         said["label"] = said.get("label", seat.label) or institution.name
         said["sector"] = said.get("sector", seat.sector) or institution.sector
+    elif not said.get("label", seat.label):
+        raise Refused("label", _("Choose its institution, or give the seat a name."))
+    elif not said.get("sector", seat.sector):
+        raise Refused("sector", _("A seat without an institution needs a sector."))
     changed = fill_columns(seat, said, (*_COLUMNS, *_DAYS))
     first, last = seat.starts_on or date.min, seat.ends_on or date.max
     if last < first:

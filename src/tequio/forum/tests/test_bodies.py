@@ -17,6 +17,7 @@ from django.test.utils import CaptureQueriesContext
 from tequio.forum import actions
 from tequio.forum.models import Body, Holder
 from tequio.forum.queries import findable
+from tequio.forum.sessions.actions import draft_session
 from tequio.forum.tests import worlds_acts
 from tequio.forum.tests import worlds_bodies as worlds
 from tequio.forum.tests.worlds import secretariat
@@ -250,3 +251,29 @@ def test_ten_times_the_seats_cost_the_same_queries(world: SimpleNamespace) -> No
             seat=actions.add_seat(body=board.body, values=said, **world.who), values={"title": "T"}, **world.who
         )
     assert count() == few
+
+
+def test_a_call_of_a_private_body_leads_to_publishing_it_which_asks_first(world: SimpleNamespace) -> None:
+    body = actions.found_body(jurisdiction=world.jurisdiction, values={"kind": "jury", "name": "Jurado"}, **world.who)
+    session = draft_session(body=body, values={"starts_at": AT + 20 * DAY}, **world.who)
+
+    page = browse(world.coordination).get(session.address("call_session"), follow=True)
+
+    assert (page.status_code, page.request["PATH_INFO"]) == (200, body.address("publish_body"))
+    assert "It can no longer be deleted" in page.text
+    assert not Body.objects.get().is_public
+
+
+@pytest.mark.parametrize(("said", "words"), [({}, "Choose its institution"), ({"label": "Vecinas"}, "needs a sector")])
+def test_a_seat_of_no_institution_is_told_what_it_lacks(world: SimpleNamespace, said: Any, words: str) -> None:
+    body = secretariat(world, AT, seats=1).body
+
+    assert words in browse(world.coordination).post(body.address("add_seat"), said | {"reason": "Se suma."}).text
+
+
+def test_a_seat_names_its_body_and_its_institution_once(world: SimpleNamespace) -> None:
+    board = secretariat(world, AT, seats=1)
+
+    page = read(board.seats[0].get_absolute_url()).partition("<h1>")[2].partition("<h2>")[0]
+
+    assert [page.count(one.name) for one in (board.body, board.seats[0].institution)] == [1, 1]

@@ -119,3 +119,9 @@ def test_the_front_page_invites_to_the_calls_that_are_open_and_leads_to_the_bodi
         assert invited() == [False, True]
     unfolded = re.sub(r"(?s)<details.*?</details>", "", Client().get("/nl/").text)
     assert ('href="/nl/organos/"' in unfolded, 'href="/nl/sesiones/"' in unfolded) == (True, True)
+
+
+def test_a_call_says_who_calls_also_on_paper(world) -> None:
+    page = Client().get(world.appeal.get_absolute_url()).text
+
+    assert f"{world.board.body.name}</p>\n<h1>Súmate" in page

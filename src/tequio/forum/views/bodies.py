@@ -6,13 +6,12 @@ from datetime import date, datetime
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db.models import Q
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_safe
 
 from tequio.forum import actions, forms, policies, queries
 from tequio.forum.lists import BODIES
@@ -26,7 +25,7 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.bars import make_bars
 from tequio.web.downloads import answer_file
-from tequio.web.forms import posted, showing_refusals
+from tequio.web.forms import RefusableForm, posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
@@ -148,14 +147,19 @@ def change_procedure(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-@require_POST
 def publish_body(request: Request, public_id: str) -> HttpResponse:
-    """Make a body public."""
-    body = queries.find_body(request, public_id)
-    with showing_refusals(request):
-        actions.publish_body(body=body, actor=request.actor, at=now())
-        messages.success(request, _("The body is public now."))
-    return redirect(body)
+    """Make a body public, after asking."""
+    body, title = _find_to_change(request, public_id), _("Publish the body")
+    return answer_form(
+        request,
+        RefusableForm(posted(request)),
+        partial(actions.publish_body, body=body),
+        title=title,
+        lede=_("Its seats and who holds them become public. It can no longer be deleted, and changes need a reason."),
+        button=title,
+        back=Link(body, body.get_absolute_url()),
+        done=_("The body is public now."),
+    )
 
 
 @login_required

@@ -10,7 +10,6 @@ from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
 from tequio.formalities.signing.queries import read_sheet
@@ -33,15 +32,6 @@ from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link, Way, links_of
 
-_STEPS = (
-    Way(gettext_lazy("Propose this version"), "forum:propose_charter", policies.can_edit_charter),
-    Way(gettext_lazy("Change the draft"), "forum:change_charter", policies.can_edit_charter),
-    Way(gettext_lazy("Delete the draft"), "forum:delete_charter", policies.can_edit_charter),
-    Way(gettext_lazy("Ask the parties to sign"), "forum:ask_signatures", policies.can_ask_signatures),
-    Way(gettext_lazy("Say from when it is in force"), "forum:enact_charter", policies.can_enact_charter),
-    Way(gettext_lazy("Withdraw this version"), "forum:withdraw_charter", policies.can_withdraw_charter),
-)
-
 
 @require_safe
 def show_charter(request: Request, public_id: str) -> HttpResponse:
@@ -60,7 +50,7 @@ def show_charter(request: Request, public_id: str) -> HttpResponse:
         earlier=earlier,
         differences=list(compare_clauses(earlier.clauses, charter.clauses)) if earlier else (),
         sheet=charter.sheet and read_sheet(charter.sheet, request.actor),
-        steps=links_of(_STEPS, request, charter) if is_keeper else (),
+        steps=links_of(_list_steps(charter), request, charter) if is_keeper else (),
         mark=record.about(*subjects) if charter.is_public else None,
     )
 
@@ -136,7 +126,7 @@ def enact_charter(request: Request, public_id: str) -> HttpResponse:
     charter, back = _open_charter(request, public_id, policies.can_enact_charter)
     lede = _("Rules bind by an agreement of the body, or once all the parties have signed them.")
     form, save = forms.EnactForm(posted(request), charter=charter), partial(actions.enact_charter, charter=charter)
-    title = _("Say from when it is in force")
+    title = _name_enacting(charter)
     return answer_form(request, form, save, title=title, lede=lede, back=back, done=_("It was saved."))
 
 
@@ -147,6 +137,21 @@ def withdraw_charter(request: Request, public_id: str) -> HttpResponse:
     title, lede = _("Withdraw this version"), _("Its page stays, with the reason.")
     form, save = forms.WithdrawalForm(posted(request)), partial(actions.withdraw_charter, charter=charter)
     return answer_form(request, form, save, title=title, lede=lede, button=title, is_danger=True, back=back)
+
+
+def _list_steps(charter: Charter) -> tuple[Way, ...]:
+    return (
+        Way(_("Propose this version"), "forum:propose_charter", policies.can_edit_charter),
+        Way(_("Change the draft"), "forum:change_charter", policies.can_edit_charter),
+        Way(_("Delete the draft"), "forum:delete_charter", policies.can_edit_charter),
+        Way(_("Ask the parties to sign"), "forum:ask_signatures", policies.can_ask_signatures),
+        Way(_name_enacting(charter), "forum:enact_charter", policies.can_enact_charter),
+        Way(_("Withdraw this version"), "forum:withdraw_charter", policies.can_withdraw_charter),
+    )
+
+
+def _name_enacting(charter: Charter) -> str:
+    return _("Correct from when it is in force") if charter.in_force_on else _("Say from when it is in force")
 
 
 def _find_charter(request: Request, public_id: str) -> Charter:

@@ -83,6 +83,9 @@ def edit_session(request: Request, public_id: str) -> HttpResponse:
 def call_session(request: Request, public_id: str) -> HttpResponse:
     """Show what a call will say, with which notice and to whom it goes; then send it."""
     session, at = queries.find_session(request, public_id), clock.now()
+    if not session.body.is_public:
+        messages.info(request, _("Publish the body first: a call is public."))
+        return redirect(session.body.address("publish_body"))
     require(policies.can_call_session(request.actor, session))
     if session.starts_at <= at:
         return _retell_session(request, session)
