@@ -7,12 +7,14 @@ import signal
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
+from threading import get_ident
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from django.contrib.sessions.models import Session as SignIn
 from django.core.cache import cache
+from django.core.signals import request_finished, request_started
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 from tequio.forum.floor import actions, verdict
@@ -41,10 +43,20 @@ RECKON = """async (cases) => {
 
 @pytest.fixture
 def board(live_server: Any) -> Iterator[SimpleNamespace]:
-    """A secretariat of nine seats."""
+    """A secretariat of nine seats. Its pages ask all the time: the tables are emptied after their last answer."""
     cache.clear()
+    answering: set[int] = set()
+    ears = {
+        request_started: lambda **_said: answering.add(get_ident()),
+        request_finished: lambda **_said: answering.discard(get_ident()),
+    }
+    for event, ear in ears.items():
+        event.connect(ear)
     with clock.frozen(AT):
         yield worlds.secretariat(worlds.nuevo_leon(AT), AT)
+    until(lambda: not answering)
+    for event, ear in ears.items():
+        event.disconnect(ear)
 
 
 def wait_for(page: Page, selector: str, words: str) -> None:
@@ -232,3 +244,6 @@ def test_without_a_line_the_roll_is_called_again_on_another_day(board: SimpleNam
     for one in board.titulars[:2]:
         press(page, f"#who-{one.public_id} [value=arrive]")
     wait_for(page, "#quorum", "2 de 9")
+    page.emulate_media(media="print")
+    expect(page.locator(".console summary:visible")).to_have_count(0)
+    expect(page.locator("#roll")).to_be_visible()

@@ -64,6 +64,7 @@ def _show_console(request: Any, board: queries.Board, form: forms.NoteForm | Non
     told = json.dumps(offering.describe_for_script(board), ensure_ascii=False)
     spare = queries.Person("spare", "", "{who}", {})
     said = showing.describe_page(board) | {"tools": tools, "count": offer("count"), "told": told, "spare": spare}
+    said["second_call"] = showing.address_second_call(board.session)
     return page(request, "forum/console/console.html", form=form, new_key=make_key, now=now(), **said)
 
 

@@ -25,6 +25,7 @@ from tequio.kit.urn import parse
 from tequio.people.queries import Officer
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.web.ways import Link
 
 _WAY = "session__body__jurisdiction"
 
@@ -84,6 +85,11 @@ def later_decisions(agreement: Agreement) -> QuerySet[Agreement]:
     session = agreement.session
     found = Agreement.objects.standing().filter(session__body=session.body_id, session__starts_at__gt=session.starts_at)
     return found.exclude(vote=None).select_related(_WAY).order_by("-session__starts_at", "number")
+
+
+def find_addenda(agreement: Agreement) -> list[Link]:
+    """Return the addenda to the act in which it stands."""
+    return [one for found in floor.session_addenda.ask(agreement.session) for one in found]
 
 
 def own_seats(actor: Actor, agreement: Agreement, today: date) -> QuerySet[Seat]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import datetime
+from textwrap import shorten
 from typing import Any
 
 from django.urls import reverse
@@ -84,7 +85,7 @@ def list_open_matters(body: Body, starts_at: datetime) -> list[Matter]:
         said = {
             "ordinal": one.ordinal,
             "session": one.session,
-            "words": Truncator(" ".join(one.text.split())).chars(200),
+            "words": shorten(one.text, 200, placeholder="…"),
         }
         if one.observations_until:
             text = _("Observations on agreement %(ordinal)s of the %(session)s: «%(words)s»") % said

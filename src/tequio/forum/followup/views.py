@@ -45,7 +45,7 @@ def show_agreement(request: Request, public_id: str) -> HttpResponse:
         title=queries.name_agreement(agreement),
         badge=show_state(agreement),
         today=today,
-        addenda=[one for found in floor.session_addenda.ask(agreement.session) for one in found],
+        addenda=queries.find_addenda(agreement),
         milestones=sorted((one for one in notes if one.kind == NoteKind.MILESTONE), key=lambda one: one.on or today),
         notes=[one for one in reversed(notes) if one.kind != NoteKind.MILESTONE],
         cited_by=queries.brief_agreements().filter(cites=agreement),

@@ -13,6 +13,7 @@ from django.core.cache.backends.locmem import LocMemCache
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
+from lxml import html
 
 from tequio.forum.console.answering import pulse
 from tequio.forum.console.queries import read_board
@@ -209,3 +210,27 @@ def test_a_session_that_ended_tells_its_quorum_in_the_past_and_its_true_hour(
         for address in (one.get_absolute_url(), one.address("live")):
             page = Client().get(address).text
             assert (said in page, 'id="quorum"' in page) == (True, False)
+
+
+def test_too_few_lead_to_the_record_and_to_a_second_call_that_waits_for_its_hour(
+    board: SimpleNamespace, client: Client
+) -> None:
+    first, hour = worlds.called(board, AT), AT + timedelta(hours=1)
+    note(client, first, "fail")
+
+    def list_ways(session: Session) -> list[str]:
+        page = html.fromstring(client.get(session.address("console")).text)
+        return list(page.xpath("//*[@id='form-now']/*[not(@hidden)]/@*[name()='href' or ../@name='do' and .='open']"))
+
+    assert list_ways(first) == [first.address("second_call"), first.address("act")]
+    assert "no necesita votación" in words_of(client, first.address("act"))
+    second = worlds.called(board, AT, starts_at=hour)
+    Session.objects.filter(pk=second.pk).update(first_call=first)
+    assert list_ways(first) == [second.get_absolute_url(), first.address("act")]
+    for one in board.titulars[:3]:
+        note(client, second, "arrive", who=one.public_id)
+    assert ("antes de su hora" in send(client, second, "open"), list_ways(second)) == (True, [])
+    with clock.frozen(hour):
+        assert list_ways(second) == ["open"]
+        note(client, second, "open")
+    assert "en segunda convocatoria" in words_of(client, second.address("live"))

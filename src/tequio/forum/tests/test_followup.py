@@ -116,6 +116,12 @@ def test_an_observation_after_the_period_is_kept_and_marked_and_the_matter_enter
     assert slots.list_open_matters(board.body, at + 60 * DAY)[0].text.startswith("Observaciones al acuerdo Primero")
 
 
+def test_an_agenda_quotes_whole_words_of_a_long_agreement(db, at):
+    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    held(board, at, text="Se revisará el presupuesto.\n" * 20, observations_until=at.date())
+    assert slots.list_open_matters(board.body, at + DAY)[0].text.endswith(" presupuesto. Se…»")
+
+
 def test_what_is_reported_in_the_browser_stands_on_its_page_as_text(owed, client):
     client.force_login(owed.world.liaison.user)
     page = client.post(

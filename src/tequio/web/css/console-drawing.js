@@ -97,9 +97,10 @@ function flagsOf({ state, vote, item, coming, last, isMet, board, approved }) {
   const isSettled = item && item.kind !== "act" && approved.some((one) => one.item === item.id && one.question === item.text);
   const isOpen = state === "open", idle = isOpen && !vote, named = ["roll-call", "unanimity"].includes(vote?.method);
   const running = ["called", "open", "suspended"].includes(state);
+  const early = state === "called" && Date.parse(board.when) < Date.parse(board.notBefore);
   return {
     [state]: true, scripted: true, running, over: !running, met: isMet, unmet: !isMet,
-    opens: state === "called" && isMet, fails: state === "called" && !isMet, voting: vote, named, summed: !named, idle,
+    early, opens: state === "called" && isMet && !early, fails: state === "called" && !isMet, voting: vote, named, summed: !named, idle,
     votable: idle && isMet, unanimous: idle && isMet && item && !isSettled, settled: isOpen && isSettled,
     approvable: item?.isApprovable, nominated: isOpen && board.people.some((one) => one.waits && one.id === item?.nominee),
     next: idle && coming, closes: (isOpen || state === "suspended") && !vote,

@@ -129,6 +129,11 @@ class Board:
         return f"· {self.item.cite}" if self.item else ""
 
     @property
+    def not_before(self) -> datetime | None:
+        """The hour before which it cannot be opened."""
+        return self.session.starts_at if self.session.first_call_id else None
+
+    @property
     def past_quorum(self) -> str:
         """What the roll call found: of a session that has ended, whoever left later changes nothing of that."""
         return tell_quorum(self.floor.opening) if self.floor.opening else ""
@@ -240,6 +245,7 @@ class Board:
         state, is_met = self.session.state, self.quorum.is_met
         is_open, is_named = state == SessionState.OPEN, self.vote and self.vote.method in ("roll-call", "unanimity")
         item, nominee = self.item, self.find_nominee(self.item)
+        is_early = self.not_before is not None and now() < self.not_before
         # An act is voted again whenever its words change.
         is_settled = item and item.kind != ItemKind.ACT and any(one.question == item.text for one in self.approvals)
         return mark_hidden(
@@ -252,7 +258,8 @@ class Board:
             failed=state == SessionState.NOT_HELD,
             met=is_met,
             unmet=not is_met,
-            opens=state == SessionState.CALLED and is_met,
+            early=state == SessionState.CALLED and is_early,
+            opens=state == SessionState.CALLED and is_met and not is_early,
             fails=state == SessionState.CALLED and not is_met,
             voting=self.vote,
             named=is_named,

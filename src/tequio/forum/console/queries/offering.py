@@ -68,6 +68,7 @@ def describe_for_script(board: Board) -> dict[str, Any]:
         "general": general and general.public_id,
         "zone": board.session.jurisdiction.time_zone,
         "when": next((one.when.isoformat() for one in board.floor.steps[-1:]), None),
+        "notBefore": board.not_before and board.not_before.isoformat(),
         "keys": [one.key for one in board.floor.log],
         "log": [
             _describe_step(one, holders, votes) | ({"adjourns": True} if one.number in board.floor.adjournments else {})

@@ -30,6 +30,8 @@ def open_session(*, session: Session, key: str = "", when: datetime | None = Non
     if done := pen.find_repeat(StepKind.OPENING) or next(iter(pen.floor.of_kind(StepKind.OPENING)), None):
         return done
     pen.expect(SessionState.CALLED)
+    if pen.session.first_call_id and pen.when < pen.session.starts_at:
+        raise Refused(None, _("A second call needs fewer seats, so it is not opened before its hour."))
     pen.expect_quorum(None)
     pen.session.opened_at = pen.when
     step = _declare_quorum(pen, StepKind.OPENING, SessionState.OPEN)
