@@ -2,21 +2,28 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.db.models import QuerySet
+from django.utils.html import escape
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from tequio.files.vocab import ACCEPT, TITLE_LENGTH
-from tequio.formalities.correspondence import queries
+from tequio.formalities.correspondence import queries, words
 from tequio.formalities.correspondence.models import Letter, LetterTemplate
 from tequio.formalities.correspondence.vocab import LONGEST_NOTE, TEMPLATED, Direction
 from tequio.kit.actor import Actor
+from tequio.kit.policy import Refused
 from tequio.people.models import Jurisdiction, Office
 from tequio.web.fields import DayInput, NumberField, list_box
 from tequio.web.forms import RefusableForm, ValuesForm, reason_field
+
+if TYPE_CHECKING:  # only its stubs take a parameter
+    _Choice = forms.ModelChoiceField[Any]
+else:
+    _Choice = forms.ModelChoiceField
 
 _FILLING = "fill_"
 
@@ -26,7 +33,7 @@ def _make_file_field(label: Any, **more: Any) -> forms.FileField:
     return forms.FileField(label=label, help_text=told, widget=forms.FileInput(attrs={"accept": ACCEPT}), **more)
 
 
-class LetterChoice(forms.ModelChoiceField):  # type: ignore[type-arg]
+class LetterChoice(_Choice):
     """A letter of the register."""
 
     def label_from_instance(self, obj: Letter) -> str:
@@ -34,7 +41,7 @@ class LetterChoice(forms.ModelChoiceField):  # type: ignore[type-arg]
         return queries.title_letter(obj)[:90]
 
 
-class OfficeChoice(forms.ModelChoiceField):  # type: ignore[type-arg]
+class OfficeChoice(_Choice):
     """An office, with its institution."""
 
     def label_from_instance(self, obj: Office) -> str:
@@ -100,7 +107,7 @@ class FiledForm(WordsForm):
     cited_in = LetterChoice(
         None, label=_("It is only known because this letter cites it"), required=False, empty_label="–"
     )
-    field_order = ["direction", "number", "dated_on"]
+    field_order = ["direction", "number", "dated_on", "subject", "sender", "scan"]
 
 
 class RegisterForm(FiledForm):
@@ -111,6 +118,18 @@ class RegisterForm(FiledForm):
         label=_("It is another letter, though one like it is in the register"), required=False
     )
 
+    def __init__(self, *sent: Any, **more: Any) -> None:
+        super().__init__(*sent, **more)
+        self.order_fields(["direction", "number", "is_other"])
+        if not self.is_bound:  # nothing was found alike yet
+            del self.fields["is_other"]
+
+    def refuse(self, refusal: Refused) -> None:
+        """Say too that the scan is gone: no browser keeps a file in a form that comes back."""
+        super().refuse(refusal)
+        if self.cleaned_data.get("scan"):
+            self.add_error("scan", _("Choose the scan again: it was not kept."))
+
 
 class DraftForm(WordsForm):
     """A letter that is written here. A template says its words, and asks for what it leaves open."""
@@ -119,16 +138,27 @@ class DraftForm(WordsForm):
         super().__init__(data, **more)
         self.template = template
         self.fields["addressee"].required = self.fields["text"].required = True
-        for name in TEMPLATED if template else ():
-            if name != "addressee" or (template and template.addressee):
-                del self.fields[name]
-        asked = template.placeholders if template else {}
+        said = {name: text for name in TEMPLATED if (text := getattr(template, name, ""))}
+        for name in said:
+            del self.fields[name]
+        asked = words.find_placeholders(said.values())
         for name, written in asked.items():
-            self.fields[_FILLING + name] = forms.CharField(label=written[0].upper() + written[1:], widget=list_box(2))
+            around = words.quote_placeholder(name, [said["text"], *said.values()])
+            self.fields[_FILLING + name] = forms.CharField(
+                label=written[0].upper() + written[1:],
+                help_text=escape(around),
+                widget=forms.TextInput if around else list_box(3),
+            )
         if not more.get("letter"):
             units = queries.units_of(more["actor"])
             self.fields["unit"] = forms.ModelChoiceField(units, label=_("Unit that gives the folio"), empty_label=None)
         self.order_fields(["unit", *(_FILLING + name for name in asked)])
+
+    def refuse(self, refusal: Refused) -> None:
+        """Name the part of the letter that is to blame, where a template writes it."""
+        if refusal.field in TEMPLATED and refusal.field not in self.fields:
+            refusal = Refused(None, f"{self.base_fields[refusal.field].label}: {refusal.reason}")
+        super().refuse(refusal)
 
     @property
     def arguments(self) -> dict[str, Any]:
@@ -210,11 +240,9 @@ class LetterReasonForm(RefusableForm):
 class SignerForm(RefusableForm):
     """Who signs a letter."""
 
-    office = OfficeChoice(None, label=_("Who signs"), empty_label=None)
-
     def __init__(self, data: Any, *, offices: QuerySet[Office]) -> None:
         super().__init__(data)
-        self.fields["office"].queryset = offices  # type: ignore[attr-defined]
+        self.fields["office"] = OfficeChoice(offices, label=_("Who signs"), empty_label=None)
 
 
 class UnitForm(ValuesForm):

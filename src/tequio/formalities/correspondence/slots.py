@@ -9,13 +9,17 @@ from django.utils.translation import gettext_lazy as _
 from tequio.files import queries as files
 from tequio.formalities.correspondence import policies, queries
 from tequio.formalities.correspondence.lists import LETTERS
+from tequio.formalities.signing import queries as signing
+from tequio.formalities.signing.models import Instrument
 from tequio.kit import finding
+from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
 from tequio.people import queries as people
 from tequio.record import queries as record
 from tequio.web import page
+from tequio.web.ways import Link
 
 
 def list_turned_letters(officer: people.Officer, _at: datetime) -> list[Duty]:
@@ -35,6 +39,13 @@ def list_turned_letters(officer: people.Officer, _at: datetime) -> list[Duty]:
     ]
 
 
+def link_signed_letter(actor: Actor, instrument: Instrument) -> Link | None:
+    """Lead from a signature sheet to its letter, and say if that was voided."""
+    if (letter := queries.find_signed_letter(actor, instrument)) is None:
+        return None
+    return Link(_("This letter was voided.") if letter.is_voided else _("See the letter"), letter.get_absolute_url())
+
+
 def fill() -> None:
     """Speak in the slots below."""
     record.resolvers.add(queries.resolve_urns)
@@ -43,6 +54,8 @@ def fill() -> None:
     people.abilities.add(
         lambda: [people.Ability(_("Register and write official letters"), policies.can_register_letters)]
     )
+    signing.keepers.add(queries.find_signed_letter)
+    signing.kept_pages.add(link_signed_letter)
     files.visibility.add(queries.files_visible)
     files.originals.add(queries.files_in_hand)
     files.judges.add(queries.files_kept)

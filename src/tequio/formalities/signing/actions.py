@@ -76,19 +76,6 @@ def freeze_instrument(
 
 
 @transaction.atomic
-def publish_instrument(*, instrument: Instrument, actor: Actor, at: datetime) -> Instrument:
-    """Let everybody see a document that was frozen in private, with its sheet. Once more changes nothing."""
-    instrument = _lock_instrument(instrument.pk)
-    require(policies.can_keep_instrument(actor, instrument))
-    if instrument.is_public:
-        return instrument
-    instrument.is_public = True
-    instrument.save(update_fields=["is_public"])
-    record(events.InstrumentPublished(**_cite_sheet(instrument)), actor=actor, at=at)
-    return instrument
-
-
-@transaction.atomic
 def void_instrument(*, instrument: Instrument, reason: str, actor: Actor, at: datetime) -> Instrument:
     """Take a document back before its signing ends; its page stays, with the reason. Once more changes nothing."""
     instrument = _lock_instrument(instrument.pk)

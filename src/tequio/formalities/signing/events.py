@@ -52,19 +52,6 @@ class InstrumentFrozen(Fact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class InstrumentPublished(Fact):
-    """A document that was frozen in private is public, with its sheet as it stands."""
-
-    name = "formalities.instrument-published"
-    topic = Topic.PARTICIPATION
-    sentence = _("%(actor)s published a document with its signature sheet.")
-    shown = _SHOWN
-
-    sha256: str
-    text: str
-
-
-@dataclass(frozen=True, kw_only=True)
 class InstrumentVoided(Fact):
     """A document was taken back before its signing ended."""
 

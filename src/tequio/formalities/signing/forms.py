@@ -42,7 +42,7 @@ class BytesField(forms.FileField):
 class _SigningForm(RefusableForm):
     """A form of somebody who signs."""
 
-    error_title = _("It is not signed yet:")  # type: ignore[assignment]
+    error_title: Any = _("It is not signed yet:")
 
     def __init__(self, request: Any, instrument: Instrument) -> None:
         super().__init__(posted(request), request.FILES or None, initial={"sha256": instrument.sha256})
@@ -101,7 +101,7 @@ class KeyForm(_SigningForm):
     """A certificate, its key and the key's password."""
 
     sha256 = forms.CharField(widget=forms.HiddenInput)
-    certificate = BytesField(
+    certificate: Any = BytesField(
         label=_("Certificate (.cer)"),
         help_text=_("Leave it out only if your key is a .p12 or .pfx file, which has it inside."),
         accept=".cer,.crt,.pem",
@@ -114,7 +114,7 @@ class KeyForm(_SigningForm):
         accept=".key,.pem,.p12,.pfx",
         most=MOST_KEY_BYTES,
     )
-    password = forms.CharField(
+    password: Any = forms.CharField(
         label=_("Password of the private key"),
         required=False,
         strip=False,
@@ -122,7 +122,7 @@ class KeyForm(_SigningForm):
         widget=forms.PasswordInput(attrs={"autocomplete": "off"}),
     )
     knows = forms.BooleanField(label=_("I know that the signed PDF publishes what my certificate says."))
-    certificate.is_needed = password.is_needed = True  # type: ignore[attr-defined]
+    certificate.is_needed = password.is_needed = True
 
     @sensitive_variables()
     def clean(self) -> dict[str, Any]:
@@ -156,16 +156,16 @@ class ScanForm(RefusableForm):
         help_text=_("A PDF or a picture. It is searched for personal data before anybody else sees it."),
         widget=forms.FileInput(attrs={"accept": ".pdf,.jpg,.jpeg,.png,.webp"}),
     )
-    numbers = forms.TypedMultipleChoiceField(
-        label=_("Whose signatures it bears"), coerce=int, widget=forms.CheckboxSelectMultiple
-    )
     signed_on = forms.DateField(label=_("The day on which they signed"), widget=DayInput)
 
     def __init__(self, request: Any, instrument: Instrument) -> None:
         today = instrument.jurisdiction.day_of(now())
         super().__init__(posted(request), request.FILES or None, initial={"signed_on": today})
         lines = [(one.order, str(one)) for one in instrument.signatories.all() if not one.is_signed]
-        self.fields["numbers"].choices = lines  # type: ignore[attr-defined]
+        self.fields["numbers"] = forms.TypedMultipleChoiceField(
+            label=_("Whose signatures it bears"), choices=lines, coerce=int, widget=forms.CheckboxSelectMultiple
+        )
+        self.order_fields(["upload", "numbers"])
 
 
 class WhyForm(RefusableForm):
@@ -177,6 +177,6 @@ class WhyForm(RefusableForm):
 class CheckForm(RefusableForm):
     """A file that somebody holds."""
 
-    error_title = _("It was not compared:")  # type: ignore[assignment]
+    error_title: Any = _("It was not compared:")
 
     upload = BytesField(label=_("Your copy"), accept=".pdf,.jpg,.jpeg,.png,.webp")

@@ -24,7 +24,7 @@ def can_freeze_instrument(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
 
 
 def can_keep_instrument(actor: Actor, instrument: Instrument) -> Decision:
-    """Publish it: whoever keeps it."""
+    """Look after it: whoever keeps it."""
     return YES if queries.keeps(actor, instrument) else no(_("Only whoever keeps this document may do this."))
 
 

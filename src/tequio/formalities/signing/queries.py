@@ -21,9 +21,12 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.web.ways import Link
 
 # Filled by the rooms above: does this officer keep this instrument too? Unsaid is no.
 keepers: Slot[[Actor, Instrument], Any] = Slot("formalities.keepers")
+# And the way to what an instrument is the paper of, for whoever keeps that: it may be private.
+kept_pages: Slot[[Actor, Instrument], Link | None] = Slot("formalities.kept_pages")
 
 
 @dataclass(frozen=True)

@@ -42,6 +42,7 @@ def show_instrument(request: Request, public_id: str) -> HttpResponse:
         instrument=instrument,
         sheet=sheet,
         about=about if about and leads_on(about.url) else None,
+        kept_page=next(filter(None, queries.kept_pages.ask(request.actor, instrument)), None),
         shows_files=queries.shows_files(request.actor, instrument),
         screenings=screenings_for(request.actor, [one.pk for one in sheet.scans]).values(),
         form=forms.CheckForm(),

@@ -158,3 +158,14 @@ def test_a_refused_scan_leaves_no_letter_and_keeps_what_was_typed(world) -> None
     assert answer.status_code == 422
     assert worlds.SAID["text"] in answer.text
     assert not Letter.objects.exists()
+
+
+def test_a_likely_duplicate_asks_whether_it_is_another_and_for_its_scan_again(world, at) -> None:
+    client, first = browse(world.coordination), worlds.registered(world, at)
+    sent = worlds.SAID | {"direction": "in", "number": first.number, "scan": SimpleUploadedFile("a.txt", b"Oficio")}
+
+    answer = client.post("/nl/oficios/registrar/", sent)
+
+    assert 'name="is_other"' not in client.get("/nl/oficios/registrar/").text
+    assert 'name="is_other"' in answer.text
+    assert "Vuelve a elegir el escaneo" in answer.text

@@ -320,16 +320,13 @@ def test_a_void_document_says_why_and_its_files_are_gone(world: Any) -> None:
         worlds.sign(world.lines[0], world.coordination, AT)
 
 
-def test_a_private_document_leaves_no_fact_until_it_is_published(world: Any) -> None:
+def test_a_private_document_leaves_no_fact(world: Any) -> None:
     instrument = worlds.freeze(world, AT, is_public=False, actor=world.other_liaison)
     worlds.sign(instrument.signatories.get(order=2), world.liaison, AT)
     readers, url = (None, world.monitoring, world.liaison, world.other_liaison), instrument.address("instrument_pdf")
 
     assert [enter(who).get(url).status_code for who in readers] == [404, 404, 200, 200]
     assert read_facts(instrument) == []
-    actions.publish_instrument(instrument=instrument, actor=world.other_liaison, at=AT)
-    assert enter().get(url).status_code == 200
-    assert len(read_facts(instrument)) == 1
 
 
 def test_a_line_that_waits_stands_on_its_desk_and_is_mailed(world: Any) -> None:

@@ -11,9 +11,9 @@ from django.utils.translation import gettext_lazy as _
 from tequio.formalities.correspondence import events, queries
 from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.vocab import WORDS
+from tequio.formalities.correspondence.words import tidy_pasted
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused
-from tequio.kit.text import tidy
 from tequio.record.actions import audit, record
 
 
@@ -24,7 +24,7 @@ def _lock_letter(letter: Letter) -> Letter:
 
 def _take_words(values: Mapping[str, Any], name: str, longest: int, *, is_needed: bool = False) -> str:
     """Return one of some values, tidy. Raises Refused where it is missing or too long."""
-    text = tidy(values.get(name) or "")
+    text = tidy_pasted(values.get(name) or "")
     if is_needed and not text:
         raise Refused(name, _("Write something here."))
     if len(text) > longest:
@@ -38,7 +38,8 @@ def _fill_letter(letter: Letter, values: Mapping[str, Any], actor: Actor) -> Non
     needed = ("subject", "sender", "addressee", "text") if letter.unit_id else ("subject", "sender")
     for name, longest in WORDS.items():
         setattr(letter, name, _take_words(said, name, longest, is_needed=name in needed))
-    letter.number = "" if letter.unit_id else " ".join(letter.number.splitlines())
+    letter.number = "" if letter.unit_id else " ".join(letter.number.split())
+    letter.subject = " ".join(letter.subject.split())
     letter.number_key = queries.normalise_number(letter.number)
     for name in ("answers", "cited_in"):
         if name in values and (other := values[name]) != getattr(letter, name):

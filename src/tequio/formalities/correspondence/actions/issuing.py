@@ -14,12 +14,11 @@ from tequio.formalities.correspondence import events, papers, policies, queries,
 from tequio.formalities.correspondence.actions import stationery
 from tequio.formalities.correspondence.actions._keeping import _fill_letter, _lock_letter
 from tequio.formalities.correspondence.models import Letter, LetterTemplate, Unit
+from tequio.formalities.correspondence.papers.setting import write_pdf
 from tequio.formalities.correspondence.vocab import TEMPLATED, WORDS, Direction, LetterState
 from tequio.formalities.signing import actions as signing
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Refused, require
-from tequio.kit.text import tidy
-from tequio.paper.typeset import pdf
 from tequio.people.models import Office
 from tequio.people.queries import Officer
 from tequio.record.actions import audit
@@ -83,7 +82,7 @@ def request_signature(*, letter: Letter, office: Office, actor: Actor, at: datet
         jurisdiction=letter.jurisdiction,
         about=letter.urn,
         title=paper.title,
-        pdf=pdf(paper),
+        pdf=write_pdf(paper),
         signatories=[{"title": office.title, "institution": letter.unit.institution.name, "office": office}],
         is_public=False,
         actor=actor,
@@ -111,7 +110,7 @@ def _fill_template(template: LetterTemplate, fillings: Mapping[str, str]) -> dic
     asked = template.placeholders
     if unknown := [name for name in fillings if words.name_placeholder(name) not in asked]:
         raise Refused(None, _("This placeholder is unknown: %(names)s.") % {"names": ", ".join(unknown)})
-    given = {words.name_placeholder(name): tidy(text) for name, text in fillings.items()}
+    given = {words.name_placeholder(name): words.tidy_pasted(text) for name, text in fillings.items()}
     if empty := [written for name, written in asked.items() if not given.get(name)]:
         raise Refused(None, _("Fill in first: %(names)s.") % {"names": ", ".join(empty)})
     return {name: words.fill_placeholders(getattr(template, name), given) for name in TEMPLATED}

@@ -9,6 +9,7 @@ from tequio.formalities.correspondence.queries.access import (
     files_visible,
     find_by_number,
     find_duplicates,
+    find_signed_letter,
     letters_for,
     letters_in_hand,
     letters_of_files,
@@ -28,7 +29,6 @@ from tequio.formalities.correspondence.queries.telling import (
     resolve_urns,
     tell_letter,
     title_letter,
-    write_blocks,
     write_dateline,
     write_text,
 )

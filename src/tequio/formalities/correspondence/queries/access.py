@@ -11,11 +11,13 @@ from tequio.formalities.correspondence.models import Annex, Letter, Routing
 from tequio.formalities.correspondence.spelling import normalise_number
 from tequio.formalities.correspondence.vocab import LetterState
 from tequio.formalities.correspondence.words import cut_private
+from tequio.formalities.signing.models import Instrument
 from tequio.kit.actor import Actor, System
 from tequio.kit.text import matches_search
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
 from tequio.people.vocab import COORDINATION, FACILITATION
+from tequio.record import queries as record
 
 _SEARCHED = ("number", "subject", "sender", "addressee", "text", "legal_basis")
 
@@ -134,6 +136,15 @@ def letters_of_files(files: Collection[int]) -> dict[int, Use]:
     rows = found.select_related("jurisdiction").annotate(annexed=F("annexes__file"))
     uses = {key: one for one in rows for key in (one.scan_id, one.annexed) if key in files}
     return {key: Use(str(one), one.get_absolute_url()) for key, one in uses.items() if key}
+
+
+def find_signed_letter(actor: Actor, instrument: Instrument) -> Letter | None:
+    """Return the letter that an instrument is the paper of, if an actor keeps it."""
+    prefix = record.urn("letter", "")
+    if not instrument.about.startswith(prefix):
+        return None
+    found = Letter.objects.filter(_kept_by(actor), public_id=instrument.about.removeprefix(prefix))
+    return found.select_related("jurisdiction").first()
 
 
 def letters_in_hand(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Letter]:

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from typing import Any, TypeVar
 
-from django.db.models import QuerySet
 from django.utils.formats import date_format
 from django.utils.translation import get_language, gettext, gettext_lazy
 
@@ -17,7 +15,6 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.kit.finding import Document, Source
 from tequio.kit.urn import parse
-from tequio.paper.writing import Block, Items, Paragraph, Signatures
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
@@ -88,33 +85,13 @@ def write_text(letter: Letter) -> tuple[str, str]:
     return encode_document(tell_letter(letter))
 
 
-def write_dateline(letter: Letter, *, is_whole: bool = False) -> str:
+def write_dateline(letter: Letter, place: str) -> str:
     """Say where and when a letter was written, as its head does."""
-    place = letter.place if is_whole else cut_private(letter.place)
     if letter.dated_on is None:
         return place
     day = date_format(letter.dated_on, "DATE_FORMAT")
     day = day.lower() if (get_language() or "").startswith("es") else day
     return gettext("%(place)s, on %(day)s") % {"place": place, "day": day} if place else day
-
-
-def write_blocks(letter: Letter, *, is_whole: bool = False) -> list[Block]:
-    """Return a letter below its head, for a paper. Only one that was written here has a line to sign on."""
-    said = read_words(letter, is_whole=is_whole)
-    blocks: list[Block] = [Paragraph(gettext("Subject: %(subject)s") % said, "lede"), Paragraph(said["addressee"])]
-    blocks += [Paragraph(one.strip()) for one in re.split(r"\n\s*\n", said["text"])]
-    if said["legal_basis"] and said["legal_basis"] not in said["text"]:
-        blocks.append(Paragraph(gettext("Legal basis: %(legal_basis)s") % said))
-    if letter.unit_id:
-        post, _break, rest = said["sender"].partition("\n")
-        blocks += [Paragraph(gettext("Sincerely")), Signatures(((post, rest),))]
-    else:
-        blocks.append(Paragraph(said["sender"]))
-    if titles := [one.file.title if is_whole else cut_private(one.file.title) for one in letter.annexes.all()]:
-        blocks += [Paragraph(gettext("Annexes")), Items(tuple(titles), is_numbered=True)]
-    copies = [gettext("Cc: %(who)s") % {"who": one} for one in said["copies"].splitlines() if one.strip()]
-    blocks += [Paragraph("\n".join(copies), "note"), Paragraph(said["initials"], "note")]
-    return [one for one in blocks if not isinstance(one, Paragraph) or one.text]
 
 
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
@@ -136,7 +113,7 @@ def title_letter(letter: Letter) -> str:
     return ": ".join(filter(None, (letter.number, cut_private(letter.subject))))
 
 
-def _letters_by_urn(urns: Iterable[str]) -> QuerySet[Letter] | Sequence[Letter]:
+def _letters_by_urn(urns: Iterable[str]) -> Iterable[Letter]:
     prefix = record.urn("letter", "")
     ids = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
     return Letter.objects.filter(public_id__in=ids, is_public=True).select_related("jurisdiction") if ids else ()

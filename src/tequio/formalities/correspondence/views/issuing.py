@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -20,7 +20,7 @@ from tequio.formalities.correspondence.views.reading import find_letter, link_le
 from tequio.formalities.correspondence.vocab import TEMPLATED
 from tequio.kit.clock import now
 from tequio.kit.policy import require
-from tequio.people.queries import Request
+from tequio.people.queries import Officer, Request
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
@@ -65,8 +65,10 @@ def draft_letter(request: Request, template_id: str = "") -> HttpResponse:
         posted(request), template=template, actor=request.actor, place=request.jurisdiction, initial=start
     )
     lede, title = _("You will see it whole before it takes its folio."), template or _("Write a letter")
-    told = {"title": title, "lede": lede, "button": _("See the draft"), "back": back, "then": redirect}
-    return answer_form(request, form, actions.draft_letter, **told)  # type: ignore[arg-type]
+    button = _("See the draft")
+    return answer_form(
+        request, form, actions.draft_letter, title=title, lede=lede, button=button, back=back, then=redirect
+    )
 
 
 @login_required
@@ -110,7 +112,7 @@ def save_unit(request: Request, public_id: str = "") -> HttpResponse:
     if unit:
         first = unit.count_on(None, request.jurisdiction.day_of(now()).year)
         start = {"name": unit.name, "pattern": unit.pattern, "digits": unit.digits, "first_number": first}
-    save = partial(actions.save_unit, institution=request.actor.office.institution, unit=unit)  # type: ignore[attr-defined]
+    save = partial(actions.save_unit, institution=cast("Officer", request.actor).office.institution, unit=unit)
     form, title = forms.UnitForm(posted(request), initial=start), _("Folios of a unit")
     return answer_form(request, form, save, title=title, back=_link_stationery(request), done=_("It was saved."))
 
@@ -137,8 +139,14 @@ def delete_template(request: Request, template_id: str) -> HttpResponse:
 
 
 def _offer_start(request: Request) -> dict[str, Any]:
-    start = {"place": request.jurisdiction.name, "sender": request.actor.office.full_title}  # type: ignore[attr-defined]
-    offered = queries.letters_in_hand(request.actor, request.jurisdiction)
-    if asked := offered.filter(public_id=request.GET.get("responde", "").replace("\0", "")).first():
+    """Begin a letter as the last one of its office, and an answer with whom it answers."""
+    office, offered = (
+        cast("Officer", request.actor).office,
+        queries.letters_in_hand(request.actor, request.jurisdiction),
+    )
+    last = offered.filter(office=office, unit__isnull=False).order_by("-pk").values("unit", "place", "sender").first()
+    start: dict[str, Any] = dict(last or {"place": request.jurisdiction.name, "sender": office.full_title})
+    answered = request.GET.get("responde", "").replace("\0", "")
+    if answered and (asked := offered.filter(public_id=answered).first()):
         start |= {"answers": asked, "addressee": asked.sender, "subject": _("Answer to %(letter)s") % {"letter": asked}}
     return start

@@ -14,12 +14,11 @@ from django.views.decorators.http import require_safe
 from tequio.files import queries as files
 from tequio.formalities.correspondence import papers, policies, queries
 from tequio.formalities.correspondence.lists import LETTERS, REGISTER
-from tequio.formalities.correspondence.models import Letter, Routing
-from tequio.formalities.correspondence.words import cut_private
+from tequio.formalities.correspondence.models import Letter
+from tequio.formalities.correspondence.papers.setting import write_pdf, write_word
+from tequio.formalities.correspondence.words import cut_private, list_copies
 from tequio.formalities.signing import queries as signing
 from tequio.kit.policy import require
-from tequio.paper.typeset import pdf
-from tequio.paper.word import write_docx
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
@@ -57,7 +56,8 @@ def show_letter(request: Request, public_id: str) -> HttpResponse:
         letter=letter,
         said=said,
         is_cut=queries.read_words(letter) != queries.read_words(letter, is_whole=True),
-        dateline=queries.write_dateline(letter, is_whole=letter.is_in_hand),
+        dateline=queries.write_dateline(letter, said["place"]),
+        copies=list_copies(said["copies"]),
         board=(REGISTER if letter.is_in_hand else LETTERS).link(request),
         mark=record.about(letter.urn) if letter.is_public else None,
         **_tell_beside(request, letter),
@@ -84,19 +84,19 @@ def _tell_beside(request: Request, letter: Any) -> dict[str, Any]:
 
 def _tell_keeping(request: Request, letter: Letter) -> dict[str, Any]:
     """Return what only the offices that have a letter in hand are told, and what this one may do."""
-    actor, waiting = (
-        request.actor,
-        list(queries.waiting_routings().filter(letter=letter).select_related("letter__office")),
-    )
-    settles: list[Routing] = [one for one in waiting if policies.can_settle_routing(actor, one)]
-    may_keep = policies.can_keep_letter(actor, letter)
+    actor, waiting = request.actor, queries.waiting_routings().filter(letter=letter).select_related("letter__office")
+    may_keep, may_route = policies.can_keep_letter(actor, letter), policies.can_route_letter(actor, letter)
+    is_own = letter.unit is not None and policies.can_use_unit(actor, letter.unit)
     return {
         "alike": [] if letter.is_draft or letter.is_voided else queries.find_duplicates(letter, actor),
-        "settles": settles,
-        "sheet": signing.read_sheet(letter.instrument, actor) if letter.instrument and may_keep else None,
+        "settles": [one for one in waiting if policies.can_settle_routing(actor, one)],
+        "sheet": signing.read_sheet(letter.instrument, actor, is_keeper=True)
+        if letter.instrument and may_keep
+        else None,
         "may_keep": may_keep,
         "may_note": policies.can_note_letter(actor, letter),
-        "may_route": policies.can_route_letter(actor, letter),
+        "may_route": may_route,
+        "may_answer": may_route and not is_own,
         "may_change": policies.can_change_letter(actor, letter),
         "may_issue": letter.is_draft and policies.can_issue_letter(actor, letter),
         "may_sign": policies.can_request_signature(actor, letter),
@@ -112,7 +112,7 @@ def download_letter(request: Request, public_id: str, shape: str) -> HttpRespons
             raise Http404
         return answer_file("json", _name_file(letter), queries.write_text(letter)[0])
     paper = papers.build_letter(letter, is_whole=letter.is_in_hand)
-    return answer_file(shape, _name_file(letter), pdf(paper) if shape == "pdf" else write_docx(paper), is_open=False)
+    return answer_file(shape, _name_file(letter), (write_pdf if shape == "pdf" else write_word)(paper), is_open=False)
 
 
 @require_safe
@@ -122,7 +122,7 @@ def download_stamped_copy(request: Request, public_id: str) -> HttpResponse:
     if not letter.stamps.exists():
         raise Http404
     paper = papers.build_stamped_copy(letter, is_whole=letter.is_in_hand)
-    return answer_file("pdf", f"acuse-{_name_file(letter)}", pdf(paper), is_open=False)
+    return answer_file("pdf", f"acuse-{_name_file(letter)}", write_pdf(paper), is_open=False)
 
 
 @login_required

@@ -1,0 +1,98 @@
+"""A letter on paper: as it is sent, and the copy with its stamps. Its paragraphs have the styles of `letter.typ`."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from io import BytesIO
+
+from django.conf import settings
+from django.utils.translation import get_language
+from django.utils.translation import gettext as _
+from PIL import Image, UnidentifiedImageError
+
+from tequio.files import queries as files
+from tequio.formalities.correspondence import queries, words
+from tequio.formalities.correspondence.models import Letter
+from tequio.kit.clock import now
+from tequio.paper.writing import Letterhead, Paper, Paragraph
+from tequio.people.models import Jurisdiction
+
+_LOGO_PIXELS = (600, 240)
+
+
+def build_letter(letter: Letter, *, is_whole: bool) -> Paper:
+    """Return a letter, whole or in its public version. What is not a letter in force says so on every page."""
+    title = _("Letter %(number)s") % {"number": letter.number} if letter.number else _("Letter without a number")
+    said = queries.read_words(letter, is_whole=is_whole)
+    marks = [
+        _("Draft: it has no folio and no value.") if letter.is_draft else "",
+        _("Voided: %(reason)s") % {"reason": " ".join(said["reason"].split())[:200]} if letter.is_voided else "",
+        "" if letter.unit else _("Copied from the letter by whoever registered it; this is not the original."),
+        _("Public version") if said != queries.read_words(letter, is_whole=True) else "",
+    ]
+    return Paper(
+        title=title,
+        language=get_language() or settings.LANGUAGE_CODE,
+        dated=(letter.dated_on or letter.jurisdiction.day_of(now())).isoformat(),
+        header=" · ".join(filter(None, marks)),
+        footer=letter.number,
+        subject=said["subject"],
+        letterhead=_build_letterhead(letter),
+        blocks=tuple(one for one in _write_paragraphs(letter, said, is_whole=is_whole) if one.text),
+        address=f"{settings.BASE_URL}{letter.get_absolute_url()}" if letter.is_public else "",
+    )
+
+
+def build_stamped_copy(letter: Letter, *, is_whole: bool) -> Paper:
+    """Return the acknowledgement of a letter: its stamps and routings, also the corrected ones, and then its words."""
+    paper, say = build_letter(letter, is_whole=is_whole), str if is_whole else words.cut_private
+    notes = [
+        Paragraph(say("\n".join(lines)), "corrected" if is_wrong else "stamp")
+        for lines, _note, is_wrong in queries.describe_notes(letter)
+    ]
+    if letter.scan:
+        notes.append(Paragraph(_("SHA-256 of its scan: %(sha256)s") % {"sha256": letter.scan.original_id}, "note"))
+    blocks = (*notes, Paragraph(paper.title, "number"), *paper.blocks)
+    return replace(paper, title=_("Acknowledgement of receipt"), blocks=blocks)
+
+
+def _write_paragraphs(letter: Letter, said: dict[str, str], *, is_whole: bool) -> list[Paragraph]:
+    """Return a letter below its number. Only one that was written here has a line to sign on."""
+    found = [
+        Paragraph(_("Subject: %(subject)s") % said, "reference"),
+        Paragraph(queries.write_dateline(letter, said["place"]), "reference"),
+        Paragraph(said["addressee"], "addressee"),
+        *(Paragraph(one.strip()) for one in re.split(r"\n\s*\n", said["text"])),
+    ]
+    if said["legal_basis"] not in said["text"]:
+        found.append(Paragraph(_("Legal basis: %(legal_basis)s") % said))
+    if letter.unit_id:
+        found.append(Paragraph(_("Sincerely"), "closing"))
+    found.append(Paragraph(said["sender"], "signature" if letter.unit_id else "addressee"))
+    if titles := [(str if is_whole else words.cut_private)(one.file.title) for one in letter.annexes.all()]:
+        found.append(Paragraph("\n".join([_("Annexes"), *(f"{n}. {one}" for n, one in enumerate(titles, 1))]), "note"))
+    copies = [_("Cc: %(who)s") % {"who": one} for one in words.list_copies(said["copies"])]
+    return [*found, Paragraph("\n".join(copies), "note"), Paragraph(said["initials"], "note")]
+
+
+def _build_letterhead(letter: Letter) -> Letterhead | None:
+    """Return the head of a letter that was written here; a copy from paper does not pass for its sender's."""
+    if letter.unit is None:
+        return None
+    place, unit = letter.jurisdiction, letter.unit
+    return Letterhead(unit.institution.name, "", motto=unit.name, arms=_read_logo(place), arms_alt=place.logo_alt)
+
+
+def _read_logo(place: Jurisdiction) -> bytes:
+    """Return the logo of a place as a small PNG; nothing where it is a drawing."""
+    if place.logo is None or not files.holds(place.logo.public_copy):
+        return b""
+    small = BytesIO()
+    try:
+        with files.open(place.logo.public_copy) as held, Image.open(held) as opened:
+            opened.thumbnail(_LOGO_PIXELS)
+            opened.convert("RGBA").save(small, "PNG")
+    except UnidentifiedImageError:
+        return b""
+    return small.getvalue()
