@@ -221,7 +221,7 @@ class ReviewForm(RefusableForm):
 
     def __init__(self, data: QueryDict | None, *, act: DraftAct, seating: Seating, today: date) -> None:
         super().__init__(data, initial=propose_session(act), use_required_attribute=False)
-        self.today = today
+        self.today, self.error_title = today, str(_("Before the act can be imported, mend this:"))
         for name in ("closes", "lapsed"):
             self.fields[name].is_needed = True  # type: ignore[attr-defined]
         listed = Institution.objects.listed().filter(jurisdiction=seating.body.jurisdiction, merged_into=None)

@@ -51,8 +51,7 @@ def review_import(request: Request, public_id: str) -> HttpResponse:
         messages.info(request, _("This act was imported already."))
         return redirect(brought.session)
     reading, seating = read_act(bytes(brought.data)), Seating(brought.body)
-    today = brought.body.jurisdiction.day_of(now())
-    form = ReviewForm(posted(request) or _recall_typed(brought), act=reading.act, seating=seating, today=today)
+    form = _fill_review(request, brought, reading, seating)
     if "import" in request.POST and form.is_valid():
         with form.showing_refusals():
             session = actions.import_act(brought=brought, **form.arguments, actor=request.actor, at=now())
@@ -80,10 +79,12 @@ def _find_brought(request: Request, public_id: str) -> BroughtAct:
     return brought
 
 
-def _recall_typed(brought: BroughtAct) -> QueryDict | None:
+def _fill_review(request: Request, brought: BroughtAct, reading: ActReading, seating: Seating) -> ReviewForm:
+    """Return the form with what is sent, or else what was saved, or else what was read."""
     typed = QueryDict(mutable=True)
     typed.update(brought.typed)
-    return typed or None
+    today = brought.body.jurisdiction.day_of(now())
+    return ReviewForm(posted(request) or typed or None, act=reading.act, seating=seating, today=today)
 
 
 def _save_typed(request: Request, brought: BroughtAct, form: ReviewForm) -> HttpResponse:

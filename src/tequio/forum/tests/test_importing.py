@@ -185,6 +185,12 @@ def test_a_quorum_rule_that_contradicts_the_act_is_said_before_confirming(world:
     assert not Session.objects.exists()
 
 
+def test_a_review_that_is_saved_with_gaps_does_not_say_that_nothing_was_saved(world: Any) -> None:
+    saved = send(world, bring(world), "save", number="").content.decode()
+
+    assert ("Se guardaron" in saved, "Antes de importar" in saved, "no se guardó" in saved) == (True, True, False)
+
+
 def test_a_holder_who_is_missing_is_added_for_that_day_alone(world: Any) -> None:
     seat = world.board.seats[0]
     review = send(world, bring(world), "more", more="people")

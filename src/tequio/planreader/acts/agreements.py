@@ -201,8 +201,9 @@ def _choose_point(block: _Block, words: str, agenda: Agenda, doubts: Doubts) -> 
 
 def _read_due(words: Paragraph, day: date | None, doubts: Doubts) -> Day | None:
     days = find_days(words, doubts, day.year if day else None)
-    due, *others = [one for one in days if not _NO_END.search(flat(words.text.partition(one.text)[0]))] or [None]
-    for other in filter(None, others):
+    ends = [one for one in days if not _NO_END.search(flat(words.text.partition(one.text)[0]))]
+    due = ends[0] if ends else None
+    for other in ends[1:]:
         doubts.note("several", other.place, said=other.text)
     if due and due.on and day and due.on < day:
         # In October, "el 15 de enero" is the next one.

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import pairwise
 
 from tequio.paper.text import flat
 from tequio.planreader import lexicon
@@ -42,7 +43,8 @@ _ABSENCE = re.compile(
 _TICK = re.compile(r"\W+(?:presente|asistio)\W*$")
 # Where a list in prose ends and the act goes on.
 _SEQUEL = re.compile(
-    r"(?<=\.) (?=(?:se|el|la|l[oa]s|en|por|con|acto|asimismo|una vez) )|, (?:por lo (?:que|cual|tanto)|quienes)\b|"
+    r"(?<=\.) (?=(?:se|el|la|l[oa]s|en|por|con|acto|asimismo|una vez|hay|existe|habiendo) )|"
+    r", (?:por lo (?:que|cual|tanto)|quienes)\b|"
     r",? (?:y )?(?:con la (?:ausencia|inasistencia)|faltando)\b"
 )
 _ANOTHER_LIST = re.compile(r"(?<=[.;]) (?=[^.;:]{0,60}\b(?:ausen|inasist|no asisti|faltaron|invitad)[^.;:]{0,60}:)")
@@ -152,12 +154,26 @@ def _read_entries(entries: Sequence[Paragraph]) -> Iterator[tuple[Person, str]]:
             yield _read_row(entry, columns, is_ticked=is_ticked)
         else:
             for piece in entry.unmarked.split(_BETWEEN) if entry.label.lower() != "c." else [entry]:
-                yield from _read_piece(piece)
+                yield from (found for one in _cut_at_names(piece) for found in _read_piece(one))
+
+
+def _cut_at_names(piece: Paragraph) -> list[Paragraph]:
+    """Return each "Name, Post" of a list that has only commas, without the prose that follows it."""
+    if sequel := _SEQUEL.search(piece.flat):
+        piece = piece.cut_out(0, sequel.start())
+    commas = [found.end() for found in re.finditer(r", (?![^\[]*\])", piece.text)]
+    starts = [
+        start
+        for start, end in pairwise(commas[1:])
+        if 1 < len((name := _bare_name(piece.text[start:end])).split()) <= _LONGEST_NAME
+        and name[0].isupper()
+        and not _is_post(name)
+        and _ROLE.match(piece.flat, end)
+    ]
+    return [piece.cut_out(start, end) for start, end in pairwise([0, *starts, len(piece.text)])]
 
 
 def _read_piece(piece: Paragraph) -> Iterator[tuple[Person, str]]:
-    if sequel := _SEQUEL.search(piece.flat):
-        piece = piece.cut_out(0, sequel.start())
     absence = _ABSENCE.search(piece.flat)
     mark = absence or _TICK.search(piece.flat)
     own = piece.text[: mark.start()].rstrip(" ,:(-–—") if mark else piece.text

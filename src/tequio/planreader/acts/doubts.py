@@ -54,6 +54,7 @@ SENTENCES = {
     "letter-undated": _("The date of the letter %(said)s was not found."),
     "letter-late": _("The letter %(said)s is dated after the session."),
     "unread": _("Lines %(first)s to %(last)s were not read into any value. They stay in the original."),
+    "line-unread": _("This line was not read into any value. It stays in the original."),
     "another-act": _("Another act seems to begin here. Bring each act in a file of its own."),
 }
 

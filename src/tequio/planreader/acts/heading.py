@@ -27,7 +27,7 @@ _VENUE = re.compile(
     r"\b(?:reunid[oa]s|se reun\w+|constituid[oa]s|presentes)\b[^.;]{0,30}? (?:en|a traves de|mediante) "
     r"(?P<venue>.{3,300}?)(?=,? (?:l[oa]s (?:y l[oa]s )?(?:cc\b|integrantes|miembros|ciudadan|siguientes|personas)|"
     r"para\b(?! el estado)|con (?:el objeto|el fin|la finalidad|la asistencia|fundamento)|a (?:efecto|fin)|"
-    r"se \w|siendo|(?:el|la) (?:lic|mtr[oa]|dra?|ing|c)\.)|;|\.$|$)"
+    r"(?:con el|bajo el|conforme al) (?:siguiente|orden)|se \w|siendo|(?:el|la) (?:lic|mtr[oa]|dra?|ing|c)\.)|;|\.$|$)"
 )
 _ENDS = re.compile(r"hora de (?:termino|cierre|conclusion|clausura|finalizacion)")
 AGENDA = re.compile(

@@ -277,4 +277,4 @@ def _doubt_unread(paragraphs: Sequence[Paragraph], read: Sequence[Place], doubts
         left = list(run)
         if not was_read and sum(len(one.text.split()) for one in left) >= _WORTH_SAYING:
             first, last = left[0].place.first, left[-1].place.last
-            doubts.note("unread", Place(first, last), first=first, last=last)
+            doubts.note("unread" if first < last else "line-unread", Place(first, last), first=first, last=last)

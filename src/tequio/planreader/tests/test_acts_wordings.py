@@ -34,6 +34,7 @@ def test_a_town_council_that_recalls_another_session_and_repeats_its_first_hour(
     assert (act.has_quorum, act.members[-1].title, len(act.signers)) == (True, "Tercer Regidor", 5)
     assert list_votes(act) == [("majority", 3, 1, 1), ("unanimous", None, None, None), ("rejected", 2, 3, None)]
     assert act.agreements[0].due.on == date(2024, 1, 15)
+    assert ("line-unread", 27) in list_doubts(reading)
     assert {("vote-loose", 21), ("due-next-year", 25), ("quorum-lacking", 35)} < set(list_doubts(reading))
 
 
@@ -52,6 +53,7 @@ def test_a_committee_whose_act_has_the_dates_of_laws_calls_and_terms() -> None:
     [
         "Presentes: Fulana Uno, Presidenta; Zutana Tres, Vocal. Ausentes: Mengano Dos, Vocal; Fulano Seis, Vocal.",
         "Presentes: Fulana Uno, Presidenta; Zutana Tres, Vocal, con la ausencia de Mengano Dos, Vocal.",
+        "Presentes: Fulana Uno, Presidenta, Mengano Dos, Vocal (ausente), y la C. Zutana Tres, Vocal. Hay quórum.",
         "Asistencia:\n1. Fulana Uno, Presidenta. Presente.\n2. Mengano Dos, Vocal. Ausente.\n3. Zutana Tres, Vocal",
         "Asistencia:\n- Fulana Uno, Presidenta\n- Mengano Dos, Vocal (falta justificada)\n- Zutana Tres, Vocal",
         "Nombre\tCargo\tPresente\tAusente\nFulana Uno\tPresidenta\tX\nMengano Dos\tVocal\t\tX\nZutana Tres\tVocal\tX",
@@ -97,11 +99,12 @@ def test_a_plain_act_has_no_doubt_and_what_it_concludes_does_not_end_it() -> Non
 
 def test_the_hour_of_the_call_and_the_vote_on_an_earlier_act_are_not_its_own() -> None:
     act, _doubts = read_with(
-        opening="Convocada a las 9:00 horas, y siendo las 9:25 horas del 7 de marzo de 2022, hay quórum.",
+        opening="Convocada a las 9:00 horas, y siendo las 9:25 horas del 7 de marzo de 2022, reunidos en la sala, "
+        "bajo el siguiente programa, hay quórum.",
         closing="El acta de la sesión anterior se aprobó por unanimidad. Se levanta la sesión a las 11:00 horas.",
     )
 
-    assert (act.opens.at, act.approval) == (time(9, 25), None)
+    assert (act.opens.at, act.approval, act.venue.text) == (time(9, 25), None, "la sala")
 
 
 def test_somebody_who_is_represented_is_doubted() -> None:
