@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import date, datetime
+from datetime import datetime
 
 from django.conf import settings
-from django.utils.formats import date_format
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
@@ -14,6 +13,7 @@ from tequio.forum.sessions import queries
 from tequio.forum.sessions.models import Item, Paper, Session
 from tequio.forum.sessions.vocab import SessionMode, SessionState
 from tequio.paper import ical, typeset, writing
+from tequio.web.templatetags.tequio import spell_day
 
 
 def make_meeting(session: Session, *, is_for_seats: bool = False) -> ical.Meeting:
@@ -45,7 +45,7 @@ def write_call_pdf(session: Session) -> bytes:
     place = session.jurisdiction
     day = place.day_of(session.changed_at)
     version = _("Version %(n)s") % {"n": session.sequence + 1} if session.is_public else _("Draft, not published")
-    issued = _("%(place)s, %(day)s") % {"place": place.name, "day": _spell_day(day, "DATE_FORMAT")}
+    issued = _("%(place)s, %(day)s") % {"place": place.name, "day": spell_day(day)}
     paper = writing.Paper(
         title=_("Call to the %(session)s") % {"session": session},
         language=get_language() or settings.LANGUAGE_CODE,
@@ -86,7 +86,7 @@ def _call_blocks(session: Session) -> Iterator[writing.Block]:
 
 def _list_particulars(session: Session) -> list[tuple[str, str]]:
     is_private = session.mode != SessionMode.IN_PERSON and not session.remote_is_public
-    weekday, day = _spell_day(session.on, "l"), _spell_day(session.on, "DATE_FORMAT")
+    weekday, day = spell_day(session.on, "l"), spell_day(session.on)
     return [
         (_("Session"), session.full_name),
         (_("What for"), session.objective),
@@ -110,9 +110,3 @@ def _item_row(item: Item) -> tuple[str, str, str, str]:
     text = _("Withdrawn: %(text)s") % {"text": item.text} if item.is_withdrawn else item.text
     papers: list[Paper] = [] if item.is_withdrawn else item.documents
     return mark, text, item.presenter, "; ".join(one.title for one in papers)
-
-
-def _spell_day(day: date, shape: str) -> str:
-    """Write a day in words; Spanish gives neither its weekday nor its month a capital."""
-    written = date_format(day, shape)
-    return written.lower() if (get_language() or "").startswith("es") else written

@@ -7,9 +7,8 @@ from datetime import date
 from io import BytesIO
 
 from django.conf import settings
-from django.utils.formats import date_format
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from PIL import Image, UnidentifiedImageError
 
 from tequio.files import queries as files
@@ -19,6 +18,7 @@ from tequio.people.queries import coordination_of
 from tequio.plans import queries
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.vocab import Section
+from tequio.web.templatetags.tequio import spell_day
 
 # The pictures that both a PDF and a Word file take.
 _PICTURES = frozenset({"image/png", "image/jpeg"})
@@ -34,7 +34,7 @@ def build_letterhead(thing: ActionPlan | Commitment, *, dated: str) -> Letterhea
     held = coordination_of(place, on=day).select_related("office__institution").first()
     return Letterhead(
         authority=held.office.institution.name if held else place.name,
-        place_and_day=_("%(place)s, %(day)s") % {"place": place.name, "day": _write_day(day)},
+        place_and_day=_("%(place)s, %(day)s") % {"place": place.name, "day": spell_day(day)},
         version=_describe_version(thing),
         motto=place.motto,
         arms=_read_arms(place),
@@ -54,12 +54,6 @@ def build_signatures(commitment: Commitment) -> list[Block]:
     said = {"title": commitment.title, "version": _describe_version(commitment)}
     what = Paragraph(str(SIGNED) % said)
     return [Heading(str(SIGNATURES)), what, Signatures(signers)] if signers else []
-
-
-def _write_day(day: date) -> str:
-    """Write a day in words; Django's Spanish months begin with a capital, which Spanish does not."""
-    written = date_format(day, "DATE_FORMAT")
-    return written.lower() if (get_language() or "").startswith("es") else written
 
 
 def _find_signers(commitment: Commitment) -> Iterator[tuple[str, str]]:

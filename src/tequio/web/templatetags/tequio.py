@@ -220,10 +220,12 @@ def instant(value: datetime | None) -> str:
 @register.filter
 def month(value: date | None) -> str:
     """Write a month as its name and year."""
-    if not value:
-        return ""
-    written_out = formats.date_format(value, "F Y")
-    # Mexico's catalogue capitalises months; Spanish does not.
+    return spell_day(value, "F Y") if value else ""
+
+
+def spell_day(value: date, shape: str = "DATE_FORMAT") -> str:
+    """Write a day in words. Mexico's catalogue capitalises months and weekdays; Spanish does not."""
+    written_out = formats.date_format(value, shape)
     return written_out.lower() if (get_language() or "").startswith("es") else written_out
 
 

@@ -12,11 +12,11 @@ from django.utils.translation import pgettext
 
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers import blocks, sheet
-from tequio.forum.acts.papers.phrases import say_day
 from tequio.forum.acts.vocab import SHAPE, ActKind
 from tequio.kit.policy import Refused
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
+from tequio.web.templatetags.tequio import spell_day
 
 
 def assemble_addendum(act: Act, number: int, values: Mapping[str, str], at: datetime) -> dict[str, Any]:
@@ -26,7 +26,9 @@ def assemble_addendum(act: Act, number: int, values: Mapping[str, str], at: date
         title = _("Addendum %(n)s to act %(id)s") % {"n": number, "id": act.public_id}
         named = ((pgettext("act", "Corrects"), frozen["title"]), (_("SHA-256 of its text"), act.sha256))
         said = [
-            blocks.make_facts(*named, (pgettext("act", "Date"), say_day(day)), (_("Part of the act"), values["part"])),
+            blocks.make_facts(
+                *named, (pgettext("act", "Date"), spell_day(day)), (_("Part of the act"), values["part"])
+            ),
             blocks.make_paragraph(_("The act stays as it was published, and is to be read with this correction.")),
         ]
         for name, heading in (
@@ -38,9 +40,9 @@ def assemble_addendum(act: Act, number: int, values: Mapping[str, str], at: date
                 style = "" if name == "reason" else "quote"
                 said += [blocks.make_heading(heading, name), *blocks.split_paragraphs(values[name], style)]
         belongs = _("This sheet belongs to addendum %(n)s, of %(day)s, to act %(id)s.")
-        belongs %= {"n": number, "day": say_day(day), "id": act.public_id}
+        belongs %= {"n": number, "day": spell_day(day), "id": act.public_id}
         said += sheet.write_sheet(pgettext("act", "Signature sheet"), belongs, frozen["signatories"])
-        footer = f"{title} · {say_day(day)}"
+        footer = f"{title} · {spell_day(day)}"
     return {name: frozen[name] for name in ("language", "body", "signatories")} | {
         "type": "addendum",
         "shape": SHAPE,

@@ -17,7 +17,7 @@ from tequio.forum.acts.papers import annexes, blocks, opening, sheet, votes
 from tequio.forum.acts.papers.blocks import Block
 from tequio.forum.acts.papers.counting import read_figures
 from tequio.forum.acts.papers.course import Course
-from tequio.forum.acts.papers.phrases import find_day, name_attendee, say_day, say_hour, spell_session
+from tequio.forum.acts.papers.phrases import find_day, name_attendee, say_hour, spell_session
 from tequio.forum.acts.queries.approval import Approval
 from tequio.forum.acts.vocab import CLOSING, LEGAL_BASIS, OPENING, SHAPE, ActKind
 from tequio.forum.floor.models import Agreement, Step
@@ -26,6 +26,7 @@ from tequio.forum.floor.vocab import StepKind
 from tequio.forum.sessions.models import Item
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.event import json_value
+from tequio.web.templatetags.tequio import spell_day
 
 
 @dataclass(frozen=True)
@@ -89,7 +90,7 @@ def _name_document(act: Act) -> dict[str, Any]:
         "body": session.body.name,
         "dated": day.isoformat(),
         "address": f"{settings.BASE_URL}{act.get_absolute_url()}",
-        "footer": _("Act %(id)s · session of %(day)s") % {"id": act.public_id, "day": say_day(day)},
+        "footer": _("Act %(id)s · session of %(day)s") % {"id": act.public_id, "day": spell_day(day)},
         "jurisdiction": act.jurisdiction.urn,
         "session": {"id": session.urn, "body": session.body.urn, "time_zone": act.jurisdiction.time_zone}
         | {name: json_value(getattr(session, name)) for name in told},
@@ -161,7 +162,7 @@ def _tell_ending(act: Act, words: dict[str, str], approval: Approval) -> list[Bl
         said += [blocks.make_paragraph(_("The closing hour is written here when the session is closed."))]
     if vote and vote.session_id != session.pk:
         later = _("The text of this act was %(result)s in the %(session)s, of %(day)s.")
-        later %= {"result": votes.say_result(vote), "session": vote.session, "day": say_day(find_day(vote.session))}
+        later %= {"result": votes.say_result(vote), "session": vote.session, "day": spell_day(find_day(vote.session))}
         said += [blocks.make_paragraph(later), *votes.note_count(vote.session, vote)]
     return said
 
@@ -177,6 +178,6 @@ def _write_sheet(act: Act, lines: Sequence[sheet.Line]) -> list[Block]:
     belongs = _("This sheet is part of act %(id)s, of the session that the body “%(body)s” held on %(day)s.")
     if act.kind == ActKind.NOT_HELD:
         belongs = _("This sheet is part of record %(id)s, of the session that the body “%(body)s” called for %(day)s.")
-    belongs %= {"id": act.public_id, "body": session.body.name, "day": say_day(find_day(session))}
+    belongs %= {"id": act.public_id, "body": session.body.name, "day": spell_day(find_day(session))}
     heading = _("Signature sheet of the %(session)s") % {"session": spell_session(session)}
     return sheet.write_sheet(heading, belongs, [one.public_data for one in lines])

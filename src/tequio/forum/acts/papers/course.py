@@ -11,11 +11,12 @@ from django.utils.translation import pgettext
 from tequio.forum.acts.papers import blocks, votes
 from tequio.forum.acts.papers.annexes import Annexes
 from tequio.forum.acts.papers.blocks import Block
-from tequio.forum.acts.papers.phrases import begin_sentence, name_attendee, say_day, say_hour
+from tequio.forum.acts.papers.phrases import begin_sentence, name_attendee, say_hour
 from tequio.forum.floor.models import Agreement, Step
 from tequio.forum.floor.vocab import AgreementKind, StepKind
 from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import ItemKind, SessionState
+from tequio.web.templatetags.tequio import spell_day
 
 _OF_A_POINT = (StepKind.ITEM, StepKind.INTERVENTION, StepKind.RESULT, StepKind.AGREEMENT, StepKind.ACCREDITATION)
 
@@ -130,7 +131,7 @@ class Course:
         else:
             how = votes.say_result(agreement.vote) if agreement.vote else ""
         annexed = [self.annexes.name_paper(one, item).link for one in agreement.papers.all()]
-        due, until = (say_day(one) if one else "" for one in (agreement.due_on, agreement.observations_until))
+        due, until = (spell_day(one) if one else "" for one in (agreement.due_on, agreement.observations_until))
         for term, parts in (
             (pgettext("act", "Taken"), [item.cite if item else "", how]),
             (pgettext("act", "It cites"), map(self._cite_agreement, agreement.cites.all())),

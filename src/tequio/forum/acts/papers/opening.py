@@ -10,11 +10,12 @@ from django.utils.translation import pgettext
 from tequio.forum.acts.papers import blocks
 from tequio.forum.acts.papers.blocks import Block
 from tequio.forum.acts.papers.counting import label_seats, name_seats, read_figures
-from tequio.forum.acts.papers.phrases import begin_sentence, find_day, say_day, say_hour
+from tequio.forum.acts.papers.phrases import begin_sentence, find_day, say_hour
 from tequio.forum.floor.models import Attendee, Step
 from tequio.forum.floor.vocab import StepKind
 from tequio.forum.sessions.models import Item, Session
 from tequio.kit.ordinal import write_ordinal
+from tequio.web.templatetags.tequio import spell_day
 
 
 def tell_session(session: Session, declared: Step | None) -> list[Block]:
@@ -32,7 +33,7 @@ def tell_session(session: Session, declared: Step | None) -> list[Block]:
         "On %(day)s, in the place and manner stated, the members of the body “%(body)s” met to hold its %(ordinal)s "
         "%(kind)s session, with this agenda."
     )
-    said = {"day": say_day(find_day(session)), "body": session.body.name, "kind": session.get_kind_display().lower()}
+    said = {"day": spell_day(find_day(session)), "body": session.body.name, "kind": session.get_kind_display().lower()}
     return [
         facts,
         blocks.make_paragraph(sentence % (said | {"ordinal": write_ordinal(session.number, is_feminine=True)})),
@@ -103,12 +104,12 @@ def _say_point(item: Item) -> str:
 def _say_call(session: Session) -> str:
     said = []
     if session.called_at and not session.is_retold:
-        said.append(_("Issued on %(day)s.") % {"day": say_day(session.jurisdiction.day_of(session.called_at))})
+        said.append(_("Issued on %(day)s.") % {"day": spell_day(session.jurisdiction.day_of(session.called_at))})
     if session.short_notice:
         said.append(
             _("It gave less notice than the rules ask, for this reason: %(why)s") % {"why": session.short_notice}
         )
     if session.first_call:
-        day = say_day(session.jurisdiction.day_of(session.first_call.starts_at))
+        day = spell_day(session.jurisdiction.day_of(session.first_call.starts_at))
         return " ".join([_("Second call: the session called for %(day)s had no quorum.") % {"day": day}, *said])
     return " ".join([_("First call."), *said]) if said else ""

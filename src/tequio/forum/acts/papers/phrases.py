@@ -5,26 +5,20 @@ from __future__ import annotations
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
-from django.utils.formats import date_format
-from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from tequio.forum.floor.models import Attendee
 from tequio.forum.sessions.models import Session
 from tequio.kit.ordinal import write_ordinal
 from tequio.kit.text import fold
-
-
-def say_day(day: date) -> str:
-    """Write a day in words; Django's Spanish months begin with a capital, which Spanish does not."""
-    written = date_format(day, "DATE_FORMAT")
-    return written.lower() if (get_language() or "").startswith("es") else written
+from tequio.web.templatetags.tequio import spell_day
 
 
 def say_hour(session: Session, at: datetime, *, with_day: bool = False) -> str:
     """Write an hour of the place; with its day, where that is not the one on which the session began."""
     place = session.jurisdiction
-    said = {"hour": at.astimezone(ZoneInfo(place.time_zone)).strftime("%H:%M"), "day": say_day(place.day_of(at))}
+    said = {"hour": at.astimezone(ZoneInfo(place.time_zone)).strftime("%H:%M"), "day": spell_day(place.day_of(at))}
     if with_day or place.day_of(at) != find_day(session):
         return pgettext("act", "at %(hour)s on %(day)s") % said
     return pgettext("act", "at %(hour)s") % said
