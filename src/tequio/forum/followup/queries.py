@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
 from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Subquery, Value, When
@@ -16,7 +16,7 @@ from tequio.forum.floor.vocab import StepKind
 from tequio.forum.followup.models import Note
 from tequio.forum.followup.vocab import MOVING, OPEN, AgreementState, NoteKind
 from tequio.forum.models import Seat
-from tequio.forum.queries import seats_on
+from tequio.forum.queries import bodies_led, seats_on
 from tequio.forum.sessions.vocab import SessionState
 from tequio.forum.vocab import KEEPERS
 from tequio.kit.actor import Actor
@@ -104,16 +104,17 @@ def suggestions_about(urn: str) -> QuerySet[Step]:
     return said.filter(session__state=SessionState.CLOSED).select_related(_WAY, "attendee").order_by("-when", "-pk")
 
 
-def owed_by(officer: Officer, today: date) -> QuerySet[Any]:
+def owed_by(officer: Officer, at: datetime) -> QuerySet[Any]:
     """Return, in one query, the open agreements that an officer owes, may observe, or is asked to close.
 
     Each has `is_owed`, `may_observe`, `may_close`, and its next milestone as `next_text` and `next_on`.
     """
+    today = officer.office.institution.jurisdiction.day_of(at)
     mine = Q(responsible=officer.institution_id) | Q(responsible__merged_into=officer.institution_id)
     seats = Seat.objects.filter(_speaks_for(officer), Q(ends_on=None) | Q(ends_on__gte=today))
     said = Note.objects.filter(agreement=OuterRef("pk"), kind=NoteKind.OBSERVATION, seat__in=seats)
     asked = Q(Exists(seats.filter(body=OuterRef("session__body"))), ~Exists(said), observations_until__gte=today)
-    kept = Q(session__body__secretary=officer.office)
+    kept = Q(session__body__in=bodies_led(officer, at))
     if officer.role in KEEPERS:
         kept |= Q(**{_WAY: officer.jurisdiction_id})
     milestones = Note.objects.filter(agreement=OuterRef("pk"), kind=NoteKind.MILESTONE, ended_by=None).order_by("on")

@@ -62,7 +62,7 @@ def reopen_what_it_closed(decision: Agreement, actor: Actor, at: datetime) -> No
 def list_agreements_owed(officer: Officer, at: datetime) -> list[Duty]:
     """Say what an officer owes of agreements: the next milestone or the whole, an observation, or a closing."""
     duties = []
-    for one in queries.owed_by(officer, officer.office.institution.jurisdiction.day_of(at)):
+    for one in queries.owed_by(officer, at):
         said: dict[str, Any] = {"kind": _("Agreement of a session"), "url": one.get_absolute_url()}
         said["about"], words = f"{queries.name_agreement(one)}, {one.session.body}", Truncator(one.text).chars(140)
         if one.is_owed:

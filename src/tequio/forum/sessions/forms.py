@@ -103,7 +103,7 @@ def _offer_values(body: Body, session: Session | None) -> dict[str, Any]:
         return {name: getattr(session, name) for name in (*COLUMNS, "on", "hour")}
     last = body.sessions.first()
     usual = {"kind": SessionKind.ORDINARY, "mode": SessionMode.IN_PERSON, "minutes": USUAL_MINUTES}
-    return usual | {"on_implementation": True} | ({name: getattr(last, name) for name in _USUAL} if last else {})
+    return usual | ({name: getattr(last, name) for name in _USUAL} if last else {})
 
 
 class CallForm(RefusableForm):

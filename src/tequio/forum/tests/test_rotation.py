@@ -15,11 +15,12 @@ from icalendar import Calendar
 
 from tequio.forum.actions import found_body
 from tequio.forum.floor import actions as floor
+from tequio.forum.followup.actions import report_agreement
 from tequio.forum.policies import can_keep_body
 from tequio.forum.rotation import actions
 from tequio.forum.rotation.models import ContactPoint, Rotation
 from tequio.forum.rotation.slots import list_duties
-from tequio.forum.tests import worlds, worlds_calling
+from tequio.forum.tests import worlds, worlds_calling, worlds_floor
 from tequio.forum.tests.worlds_governance import name_contact, rotate
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
@@ -94,6 +95,20 @@ def test_the_desk_of_whoever_is_in_turn_asks_for_the_call_and_for_the_act(world:
 
     for at, counts in ((AT, [2, 0]), (datetime(2023, 7, 1, 18, tzinfo=UTC), [0, 2])):
         assert [len(owed(one, at)) for one in (world.liaison, world.other_liaison)] == counts
+
+
+def test_whoever_is_in_turn_is_asked_to_close_what_was_reported(world: Any) -> None:
+    rotate(world.board, AT)
+    session = worlds_floor.opened(world.board, AT)
+    noted = worlds_floor.noting(world.board, session, AT)
+    values = {"text": "Publicar el informe.", "responsible": world.coordination.office.institution}
+    agreement = floor.take_agreement(values=values, **noted).agreement
+    floor.close_session(**noted)
+    report_agreement(agreement=agreement, kind="reported", text="Hecho.", actor=world.coordination, at=AT)
+
+    owed = [{one.uid for one in duties_of(who, AT)} for who in (world.liaison, world.other_liaison)]
+
+    assert [f"{agreement.urn}:close" in one for one in owed] == [True, False]
 
 
 def test_whoever_is_in_turn_keeps_the_commissions_too(world: Any) -> None:

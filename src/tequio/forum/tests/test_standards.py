@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 
 from tequio.forum.floor import actions as floor
 from tequio.forum.models import Body
+from tequio.forum.sessions.forms import SessionForm
 from tequio.forum.standards import queries, slots, vocab
 from tequio.forum.standards.verdict import add_months, judge_pace
 from tequio.forum.tests import worlds, worlds_floor
@@ -159,3 +160,7 @@ def test_a_light_is_on_until_its_due_day_and_no_longer(days: list[date], rule: t
     pace = judge_pace(days, times=times, months=months, today=TODAY, warning=45)
     assert (pace.light != Light.UNMET) == is_enough(TODAY) == (pace.count >= times)
     assert pace.due is None or (is_enough(pace.due) and not is_enough(pace.due + timedelta(days=1)))
+
+
+def test_a_new_session_claims_no_requirement_unasked(world: Any) -> None:
+    assert not SessionForm(None, body=world.board.body)["on_implementation"].value()
