@@ -52,7 +52,7 @@ def correct_holder(*, holder: Holder, values: Mapping[str, Any], why: str = "", 
     check_term(holder)
     holder.save()
     if changed & {"name", "title"}:
-        queries.correctors.ask(holder)
+        queries.correctors.ask(holder, actor, at)
     if changed <= set(PRIVATE):
         after = {"holder": holder.urn, "office": holder.office.urn if holder.office else ""}
         audit(events.HolderReached(tenant=body.jurisdiction.urn, subject=body.urn, after=after), actor=actor, at=at)

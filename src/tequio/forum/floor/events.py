@@ -27,6 +27,14 @@ class StepNoted(Trace):
 
 
 @dataclass(frozen=True, kw_only=True)
+class AttendeeCorrected(Trace):
+    """The name or the post of a member was corrected in the sessions that have no act yet."""
+
+    name = "forum.attendee-corrected"
+    sentence = _("%(actor)s corrected a member in the sessions that have no act yet.")
+
+
+@dataclass(frozen=True, kw_only=True)
 class SessionOpened(Fact):
     """Quorum was declared; `counted` is the SHA-256 of the ids of the seats that made it."""
 

@@ -23,7 +23,7 @@ keepers: Slot[[Officer, date], Q] = Slot("forum.keepers")
 # What a body has to finish before it is dissolved, in words.
 unfinished: Slot[[Body], Collection[str]] = Slot("forum.unfinished")
 # Each corrects its own copies of a holder's name and post.
-correctors: Slot[[Holder], None] = Slot("forum.correctors")
+correctors: Slot[[Holder, Actor, datetime], None] = Slot("forum.correctors")
 MEMBERS = 50  # the order of the members among the panels of a body
 # More sections of a body's page: each a template, which gets `told`.
 body_panels: Slot[[Body, Actor, datetime], Panel | None] = Slot("forum.body_panels")

@@ -17,7 +17,13 @@ from tequio.forum.floor.actions.course import (
     suspend_session,
     take_item,
 )
-from tequio.forum.floor.actions.presence import accredit_substitute, note_arrival, note_departure, note_recusal
+from tequio.forum.floor.actions.presence import (
+    accredit_substitute,
+    correct_attendees,
+    note_arrival,
+    note_departure,
+    note_recusal,
+)
 from tequio.forum.floor.actions.striking import strike_step
 from tequio.forum.floor.actions.votes import close_vote, open_vote, vote_unanimously
 
@@ -26,6 +32,7 @@ __all__ = [
     "close_session",
     "close_vote",
     "correct_agreement",
+    "correct_attendees",
     "declare_not_held",
     "keep_intervention",
     "note_arrival",

@@ -8,11 +8,13 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from tequio.forum.actions import confirm_holder
+from tequio.forum.floor import events
 from tequio.forum.floor.actions._log import Pen, take_pen, take_words
 from tequio.forum.floor.models import Attendee, Step, Vote
 from tequio.forum.floor.policies import can_run_session
 from tequio.forum.floor.vocab import StepKind
 from tequio.forum.models import Holder
+from tequio.forum.policies import can_keep_body
 from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.forum.vocab import LONGEST_TITLE, SEATED, Capacity
@@ -136,6 +138,17 @@ def accredit_substitute(
     step = pen.write(StepKind.ACCREDITATION, holder=holder, vote=voted, item=voted.item)
     audit(pen.trace(step), actor=actor, at=at)
     return step
+
+
+@transaction.atomic
+def correct_attendees(*, holder: Holder, actor: Actor, at: datetime) -> None:
+    """Give a holder's corrected name and post to the sessions whose act is not frozen yet. It adds no step."""
+    body = holder.seat.body
+    require(can_keep_body(actor, body))
+    if not Attendee.objects.filter(holder=holder, session__sealed_at=None).update(name=holder.name, title=holder.title):
+        return
+    trace = events.AttendeeCorrected(tenant=body.jurisdiction.urn, subject=body.urn, after={"holder": holder.urn})
+    audit(trace, actor=actor, at=at)
 
 
 def _seat_attendee(pen: Pen, holder: Holder) -> Attendee:
