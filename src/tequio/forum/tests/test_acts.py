@@ -70,6 +70,8 @@ def hold_eventful(world: Any, board: Any) -> Session:
     owed = {"responsible": world.liaison.office.institution, "due_on": later(60 * 24 * 7).date()}
     floor.take_agreement(values={"text": "Se aprueba el gasto.", **owed}, vote=vote, **by(10))
     floor.suspend_session(text="Receso.", **by(20))
+    for holder in board.titulars[:8]:
+        floor.note_arrival(holder=holder, **by(60 * 24 - 5))
     floor.resume_session(**by(60 * 24))
     floor.note_departure(attendee=came[6], **by(60 * 24 + 1))
     secret = floor.open_vote(question="Otra sede", method="secret", **by(60 * 24 + 2)).vote
@@ -99,6 +101,7 @@ def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, boa
         "En contra: Asiento 6.",
         "Con excusa: Asiento 5.",
         "A las 10:20 horas se suspendió la sesión.\nReceso.",
+        "A las 09:55 horas del 25 de junio de 2024 se incorporó",
         "A las 10:00 horas del 25 de junio de 2024 se reanudó la sesión.",
         "se retiró Representante 7",
         "desechado, por no reunir los votos requeridos.\nVotación secreta",
