@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any, TypeVar
 
-from django.utils.formats import date_format
-from django.utils.translation import get_language, gettext, gettext_lazy
+from django.utils.translation import gettext, gettext_lazy
 
 from tequio.formalities.correspondence.models import Letter, Routing, Stamp
 from tequio.formalities.correspondence.vocab import WORDS
@@ -17,6 +16,7 @@ from tequio.kit.finding import Document, Source
 from tequio.kit.urn import parse
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.web.templatetags.tequio import spell_day
 
 N = TypeVar("N", Stamp, Routing)
 
@@ -89,8 +89,7 @@ def write_dateline(letter: Letter, place: str) -> str:
     """Say where and when a letter was written, as its head does."""
     if letter.dated_on is None:
         return place
-    day = date_format(letter.dated_on, "DATE_FORMAT")
-    day = day.lower() if (get_language() or "").startswith("es") else day
+    day = spell_day(letter.dated_on)
     return gettext("%(place)s, on %(day)s") % {"place": place, "day": day} if place else day
 
 

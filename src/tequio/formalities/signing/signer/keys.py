@@ -37,9 +37,14 @@ _INTEGER, _OCTETS = 2, 4
 _PEM = re.compile(rb"-----BEGIN ([A-Z ]+)-----(.*?)-----END \1-----", re.DOTALL)
 _UNREADABLE = (ValueError, TypeError, KeyError, UnsupportedAlgorithm)
 
-# X.520 wants bits here; SAT writes the RFC as text. Without this, asn1crypto reads no name of an e.firma.
-_BITS_OR_TEXT = {"_alternatives": [("bits", core.OctetBitString), *x509.DirectoryString._alternatives]}
-x509.NameTypeAndValue._oid_specs["unique_identifier"] = type("UniqueIdentifier", (core.Choice,), _BITS_OR_TEXT)
+
+class _UniqueIdentifier(core.Choice):  # type: ignore[misc]
+    """X.520 wants bits here; SAT writes the RFC as text. Without this, asn1crypto reads no name of an e.firma."""
+
+    _alternatives = [("bits", core.OctetBitString), *x509.DirectoryString._alternatives]
+
+
+x509.NameTypeAndValue._oid_specs["unique_identifier"] = _UniqueIdentifier
 
 
 @sensitive_variables()

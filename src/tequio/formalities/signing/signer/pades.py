@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from io import BytesIO
@@ -35,7 +35,6 @@ for _name in ("pyhanko", "pyhanko_certvalidator"):
 
 T = TypeVar("T")
 _HASHES = frozenset({"sha256", "sha384", "sha512"})
-_make_store: Callable[[Iterable[x509.Certificate]], SimpleCertificateStore] = SimpleCertificateStore.from_certs
 _FOR_SIGNING = KeyUsageConstraints(key_usage={"digital_signature", "non_repudiation"})
 
 
@@ -50,7 +49,8 @@ class _Writer(IncrementalPdfFileWriter):
 def sign_pdf(pdf: bytes, credential: Credential, *, number: int, title: str) -> bytes:
     """Append a signature that draws nothing. Its box lies beside the page, where PDF/UA asks for no tag."""
     opened = credential.key.private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption())
-    chain = _make_store(map(x509.Certificate.load, credential.chain))
+    chain = SimpleCertificateStore()  # type: ignore[no-untyped-call]
+    chain.register_multiple(map(x509.Certificate.load, credential.chain))
     signer = signers.SimpleSigner(
         signing_cert=x509.Certificate.load(credential.certificate),
         signing_key=asn1_keys.PrivateKeyInfo.load(opened),
