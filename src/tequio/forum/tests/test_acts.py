@@ -72,6 +72,8 @@ def hold_eventful(world: Any, board: Any) -> Session:
     floor.suspend_session(text="Receso.", **by(20))
     for holder in board.titulars[:8]:
         floor.note_arrival(holder=holder, **by(60 * 24 - 5))
+    for holder in board.titulars[:8]:
+        floor.note_arrival(holder=holder, **by(60 * 24))
     floor.resume_session(**by(60 * 24))
     floor.note_departure(attendee=came[6], **by(60 * 24 + 1))
     secret = floor.open_vote(question="Otra sede", method="secret", **by(60 * 24 + 2)).vote

@@ -108,7 +108,8 @@ def _list_annexes(act: Act) -> Iterator[Piece]:
 
 
 def _write_letter(letter: Letter) -> bytes:
-    said = letters.read_words(letter) | {"dateline": letters.write_dateline(letter)}
+    said = letters.read_words(letter)
+    said["dateline"] = letters.write_dateline(letter, said["place"])
     parts = ("number", "dateline", "subject", "addressee", "text", "legal_basis", "sender")
     return ("\n\n".join(said[name] for name in parts if said[name]) + "\n").encode()
 

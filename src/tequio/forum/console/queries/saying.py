@@ -41,7 +41,8 @@ def tell_step(step: Step) -> str:
     kind = step.get_kind_display()
     if step.attendee:
         afar = (" · " + _("from afar")) * step.is_remote
-        return " ".join(filter(None, (f"{kind}: {name_attendee(step.attendee)}{afar}.", step.text)))
+        who = f"{name_attendee(step.attendee)}{afar}".removesuffix(".")
+        return f"{kind}: {who}. {step.text}".strip()
     if step.holder:
         return f"{kind}: {step.holder.title} ({step.holder.seat.label})."
     if step.agreement:
