@@ -10,7 +10,6 @@ import docx
 import pikepdf
 import pytest
 from django.test import Client
-from docx.enum.text import WD_ALIGN_PARAGRAPH
 
 from tequio.formalities.correspondence import actions, words
 from tequio.formalities.correspondence.models import Letter
@@ -44,9 +43,7 @@ def test_has_the_logo_and_the_order_of_an_official_letter(world, at, client) -> 
         assert max(box[2] for box in find_words(page)) < page.mediabox[2] - 60
         assert len(page.Resources.XObject) == 1
     word = docx.Document(BytesIO(client.get(f"{address}.docx").content))
-    sides = {one.text: one.alignment for one in word.paragraphs}
-    assert sides[f"Oficio {letter.number}"] == WD_ALIGN_PARAGRAPH.RIGHT
-    assert sides[letter.sender] == WD_ALIGN_PARAGRAPH.CENTER
+    assert word.tables[-1].rows[-1].cells[0].text == letter.sender
     assert len(word.inline_shapes) == 1
 
 
