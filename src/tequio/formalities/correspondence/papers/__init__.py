@@ -18,8 +18,6 @@ from tequio.kit.clock import now
 from tequio.paper.writing import Letterhead, Paper, Paragraph
 from tequio.people.models import Jurisdiction
 
-_LOGO_PIXELS = (600, 240)
-
 
 def build_letter(letter: Letter, *, is_whole: bool) -> Paper:
     """Return a letter, whole or in its public version. What is not a letter in force says so on every page."""
@@ -80,19 +78,4 @@ def _build_letterhead(letter: Letter) -> Letterhead | None:
     """Return the head of a letter that was written here; a copy from paper does not pass for its sender's."""
     if letter.unit is None:
         return None
-    place, unit = letter.jurisdiction, letter.unit
-    return Letterhead(unit.institution.name, "", motto=unit.name, arms=_read_logo(place), arms_alt=place.logo_alt)
-
-
-def _read_logo(place: Jurisdiction) -> bytes:
-    """Return the logo of a place as a small PNG; nothing where it is a drawing."""
-    if place.logo is None or not files.holds(place.logo.public_copy):
-        return b""
-    small = BytesIO()
-    try:
-        with files.open(place.logo.public_copy) as held, Image.open(held) as opened:
-            opened.thumbnail(_LOGO_PIXELS)
-            opened.convert("RGBA").save(small, "PNG")
-    except UnidentifiedImageError:
-        return b""
-    return small.getvalue()
+    return Letterhead(letter.unit.institution.name, "", motto=letter.unit.name)

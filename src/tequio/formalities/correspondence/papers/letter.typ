@@ -25,10 +25,8 @@
 
 #if paper.letterhead != none {
   let head = paper.letterhead
-  let arms = if head.width > 0 { (image(bytes(head.arms), format: "png", width: head.width * 1cm, alt: head.arms_alt),) } else { () }
-  block(width: 100%, inset: (bottom: 10pt), stroke: (bottom: 1pt + accent), grid(
-    columns: (..arms.map(_ => auto), 1fr), column-gutter: 1em, align: horizon, ..arms,
-    [#text(size: 13pt, weight: "semibold", head.authority) \ #text(fill: faint, head.motto)]))
+  block(width: 100%, inset: (bottom: 10pt), stroke: (bottom: 1pt + accent),
+    par[#text(size: 13pt, weight: "semibold", head.authority) \ #text(fill: faint, head.motto)])
 }
 #at-right(heading(level: 1, paper.title), above: 1.8em)
 #for (n, one) in paper.blocks.enumerate() {

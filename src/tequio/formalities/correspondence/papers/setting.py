@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from pathlib import Path
 
-from tequio.paper.typeset import draw_qr, fill_template, fit_arms
+from tequio.paper.typeset import draw_qr, fill_template
 from tequio.paper.word import write_docx
 from tequio.paper.writing import Block, Paper, Paragraph, Signatures
 
@@ -16,7 +16,7 @@ def write_pdf(paper: Paper) -> bytes:
     """Return the bytes of a letter's PDF."""
     told, head = asdict(paper), paper.letterhead
     if head:
-        told["letterhead"] |= {"arms": list(head.arms), "width": fit_arms(head.arms)[0] if head.arms else 0}
+        told["letterhead"] = {"authority": head.authority, "motto": head.motto}
     return fill_template(_TEMPLATE, told | {"qr": draw_qr(paper.address, "svg").decode() if paper.address else ""})
 
 
