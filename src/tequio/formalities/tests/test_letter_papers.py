@@ -41,7 +41,7 @@ def test_has_the_order_of_an_official_letter_and_no_logo_that_is_not_its_institu
     with pikepdf.open(BytesIO(made)) as opened:
         [page] = opened.pages
         assert max(box[2] for box in find_words(page)) < page.mediabox[2] - 60
-        assert not page.images
+        assert not page.get_images()
     word = docx.Document(BytesIO(client.get(f"{address}.docx").content))
     assert word.tables[-1].rows[-1].cells[0].text == letter.sender
     assert not word.inline_shapes
