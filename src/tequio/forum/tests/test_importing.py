@@ -18,6 +18,7 @@ from lxml import html
 
 from tequio.formalities.correspondence.actions import register_letter
 from tequio.formalities.correspondence.models import Letter
+from tequio.formalities.tests import worlds_letters
 from tequio.forum import actions as bodies
 from tequio.forum.acts.models import Act
 from tequio.forum.floor.queries import read_floor
@@ -215,6 +216,18 @@ def test_a_letter_of_the_register_is_linked_as_it_is(world: Any) -> None:
     known = register_letter(jurisdiction=world.jurisdiction, values=said, actor=world.coordination, at=AT)
 
     assert import_act(world, **OWED).papers.get().letter == known == Letter.objects.get()
+
+
+def test_a_private_letter_that_she_may_not_read_is_not_linked_by_its_number(world: Any) -> None:
+    private = worlds_letters.registered(world, AT, number="UV/015/2021", dated_on=None)
+    who = {"actor": world.coordination, "at": AT}
+    bodies.change_body(body=world.body, values={"secretary": world.liaison.office}, reason="Relevo.", **who)
+    world.client = browser(world.liaison)
+
+    session = import_act(world, **OWED)
+
+    assert [one.letter.number for one in session.papers.exclude(letter=private)] == ["UV/015/2021"]
+    assert not session.papers.filter(letter=private).exists()
 
 
 def test_the_same_act_is_noticed_as_the_same_file_and_as_another(world: Any) -> None:

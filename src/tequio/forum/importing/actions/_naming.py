@@ -6,11 +6,12 @@ from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from tequio.formalities.correspondence import actions as correspondence
 from tequio.formalities.correspondence.models import Letter
-from tequio.formalities.correspondence.queries import find_by_number
+from tequio.formalities.correspondence.queries import find_by_number, offer_letters
 from tequio.forum import actions as bodies
 from tequio.forum.importing.queries.seating import is_same_name
 from tequio.forum.models import Holder, Seat
@@ -20,9 +21,14 @@ from tequio.kit.policy import Refused
 Row = Mapping[str, Any]
 
 
+def list_known(session: Session, number: str, by: Row) -> QuerySet[Letter]:
+    """Return the letters of the register with a number, of those that whoever imports may read."""
+    return find_by_number(session.jurisdiction, number).filter(pk__in=offer_letters(by["actor"], session.jurisdiction))
+
+
 def take_letter(session: Session, row: Row, by: Row) -> Letter:
     """Return the letter of the register with that number and day, as it is; or write it down, stamped and public."""
-    for known in find_by_number(session.jurisdiction, row["number"]):
+    for known in list_known(session, row["number"], by):
         if None in (known.dated_on, row["dated_on"]) or known.dated_on == row["dated_on"]:
             return known
     values = {name: row[name] for name in ("number", "subject", "sender", "addressee", "dated_on")}

@@ -14,13 +14,20 @@ from django.utils.translation import gettext as _
 from tequio.files.actions import keep_file
 from tequio.files.vocab import CREDIT_LENGTH, Licence
 from tequio.formalities.correspondence.models import Letter
-from tequio.formalities.correspondence.queries import find_by_number, normalise_number
+from tequio.formalities.correspondence.queries import normalise_number
 from tequio.forum.acts import actions as acts
 from tequio.forum.floor import actions as floor
 from tequio.forum.floor.models import Attendee, Vote
 from tequio.forum.floor.vocab import Ballot, VoteMethod, VotePurpose
 from tequio.forum.importing import queries
-from tequio.forum.importing.actions._naming import Row, end_with_day, take_holder, take_letter, take_substitute
+from tequio.forum.importing.actions._naming import (
+    Row,
+    end_with_day,
+    list_known,
+    take_holder,
+    take_letter,
+    take_substitute,
+)
 from tequio.forum.importing.models import BroughtAct
 from tequio.forum.importing.vocab import Outcome
 from tequio.forum.models import Holder
@@ -107,7 +114,7 @@ class Retelling:
             self._annex_letter(self._find_letter("number", row["number"]), row["number"], None)
 
     def _find_letter(self, field: str, number: str) -> Letter:
-        letter = self.letters.get(normalise_number(number)) or find_by_number(self.session.jurisdiction, number).first()
+        letter = self.letters.get(normalise_number(number)) or list_known(self.session, number, self.by).first()
         if letter is None:
             words = _("The letter %(number)s is neither among those below nor in the register.")
             raise Refused(field, words % {"number": number})
