@@ -4,19 +4,15 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from io import BytesIO
 
 from django.conf import settings
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
-from PIL import Image, UnidentifiedImageError
 
-from tequio.files import queries as files
 from tequio.formalities.correspondence import queries, words
 from tequio.formalities.correspondence.models import Letter
 from tequio.kit.clock import now
 from tequio.paper.writing import Letterhead, Paper, Paragraph
-from tequio.people.models import Jurisdiction
 
 
 def build_letter(letter: Letter, *, is_whole: bool) -> Paper:
