@@ -14,7 +14,7 @@
 4. A flood on an open survey, and honest people meanwhile (flood.py).
 5. The results and files of a survey with 10,000 and with 100,000 responses (answers.py).
 6. From the click to an act of 40 and of 400 pages, ready to sign (acts.py).
-6. A session that 200 people follow, and its secretary meanwhile (following.py).
+7. A session that 200 people follow, and its secretary meanwhile (following.py).
 
 Ends with 1 if a bound is broken.
 """
