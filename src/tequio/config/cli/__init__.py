@@ -3,6 +3,7 @@
 import atexit
 import gc
 import os
+import signal
 import sys
 
 from tequio.kit import renames
@@ -36,6 +37,8 @@ def run() -> None:
 
 
 def _leave(codes: list[int]) -> None:
+    # From here on Python handles no signal: one more Ctrl-C would kill it, and the exit code would be lost.
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
     if not codes:
         return
     try:

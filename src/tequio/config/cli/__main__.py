@@ -1,5 +1,5 @@
 """Runs `tequio` as `python -m tequio.config.cli`."""
 
-from tequio.config.cli import main
+from tequio.config.cli import run
 
-main()
+run()
