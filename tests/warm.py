@@ -62,6 +62,7 @@ def _serve() -> None:
     _read_all()
     assert len(os.listdir("/proc/self/task")) == 1, "what is forked loses every other thread"
     gc.freeze()
+    gc.set_threshold(20_000, 20, 20)  # as in quick.py
     answers = os.dup(1)
     for line in sys.stdin:
         child = os.fork()

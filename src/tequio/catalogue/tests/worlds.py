@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
+from dataclasses import replace
 from datetime import datetime
+from functools import lru_cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from types import SimpleNamespace
@@ -12,7 +15,7 @@ from tequio.catalogue.actions import draft_dataset, keep_version, publish_versio
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.copies import _SERVING, provide_database
 from tequio.files import queries as files
-from tequio.tables.store.preparing import prepare_version
+from tequio.tables.store.preparing import Prepared, prepare_version
 
 REQUESTS = """folio,fecha,tema,sexo,dias
 A-001,2022-11-03,Obra pública,Mujer,9
@@ -43,12 +46,31 @@ def keep(world: SimpleNamespace, dataset: Dataset, at: datetime, text: str = REQ
     """Make a version of a CSV, and leave it unpublished."""
     dataset.refresh_from_db()
     with TemporaryDirectory(dir=files.incoming_folder()) as folder:
-        (source := Path(folder, "datos.csv")).write_text(text, encoding="utf-8")
         before = provide_database(dataset.current) if dataset.current else None
         if before:
             _SERVING.forget(before)  # a site compares in a child; here an earlier test may have it open
-        prepared = prepare_version(source, Path(folder), before=before)
+        prepared = _prepare_text(text, Path(folder), before) if before else _copy_first(text, Path(folder))
         return keep_version(dataset=dataset, prepared=prepared, actor=world.liaison, at=at)
+
+
+def _prepare_text(text: str, folder: Path, before: Path | None = None) -> Prepared:
+    (source := folder / "datos.csv").write_text(text, encoding="utf-8")
+    return prepare_version(source, folder, before=before)
+
+
+@lru_cache(maxsize=16)
+def _prepare_first(text: str) -> tuple[Prepared, dict[str, bytes]]:
+    """Let the engine make a first version once: most tests begin with one of a few tables."""
+    with TemporaryDirectory() as folder:
+        prepared = _prepare_text(text, Path(folder))
+        return prepared, {one.name: one.read_bytes() for one in Path(folder).glob(f"{prepared.sha256}.*")}
+
+
+def _copy_first(text: str, folder: Path) -> Prepared:
+    prepared, made = _prepare_first(text)
+    for name, content in made.items():
+        (folder / name).write_bytes(content)
+    return replace(deepcopy(prepared), folder=folder)
 
 
 def publish(world: SimpleNamespace, dataset: Dataset, at: datetime, text: str = REQUESTS, note: str = "") -> Version:
