@@ -57,7 +57,7 @@ def list_quarters(survey: ClaritySurvey) -> list[Quarter]:
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what surveys some urns name."""
     ids = [parse(name).id for name in urns if name.startswith(record.urn("clarity-survey", ""))]
-    found = all_surveys().filter(public_id__in=ids)
+    found = all_surveys().filter(public_id__in=ids) if ids else ()
     return {
         one.urn: Resolved(one.title, one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
         for one in found

@@ -42,7 +42,7 @@ def delivery_by_code(place: Jurisdiction, typed: str) -> Delivery | None:
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what programmes some urns name."""
     ids = [parse(name).id for name in urns if name.startswith(record.urn("programme", ""))]
-    found = all_programmes().filter(public_id__in=ids)
+    found = all_programmes().filter(public_id__in=ids) if ids else ()
     return {
         one.urn: Resolved(one.title, one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
         for one in found

@@ -17,6 +17,8 @@ from tequio.record.queries import Resolved
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what bodies, seats and holders some urns name: those of public bodies."""
     urns = list(urns)
+    if not any(_ids_of(kind, urns) for kind in ("body", "seat", "holder")):
+        return {}
     seats = Seat.objects.filter(public_id__in=_ids_of("seat", urns), body__is_public=True)
     holders = Holder.objects.filter(public_id__in=_ids_of("holder", urns), seat__body__is_public=True)
     named: list[tuple[Body | Seat | Holder, Body]] = [

@@ -14,7 +14,7 @@ from typing import Any
 from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
 from django.conf import settings
-from django.db.models import Prefetch, Q, QuerySet
+from django.db.models import Prefetch, QuerySet
 from django.http import HttpRequest
 from django.utils.dates import WEEKDAYS
 
@@ -146,13 +146,13 @@ def tenures_of(user: User, *, on: date) -> list[Tenure]:
 
 def tenures_at(user: User, at: datetime) -> list[Tenure]:
     """Return what an account holds at an instant, each by the day of its own jurisdiction; one query."""
-    day = at.date()
-    near = _all_tenures(user).filter(
-        Q(ends_on__isnull=True) | Q(ends_on__gte=day - timedelta(days=1)),
-        Q(cut_on__isnull=True) | Q(cut_on__gte=day - timedelta(days=1)),
-        starts_on__lte=day + timedelta(days=1),
-    )
-    return [held for held in near if held.is_in_force(on=held.office.institution.jurisdiction.day_of(at))]
+    ever = _read_tenures(user.pk)
+    return [held for held in ever if held.is_in_force(on=held.office.institution.jurisdiction.day_of(at))]
+
+
+@prepared  # every request of whoever has signed in asks this
+def _read_tenures(user: int) -> QuerySet[Tenure]:
+    return _all_tenures(user)
 
 
 def running_tenures_of(user: User, at: datetime) -> list[Tenure]:
@@ -164,7 +164,7 @@ def running_tenures_of(user: User, at: datetime) -> list[Tenure]:
     ]
 
 
-def _all_tenures(user: User) -> TenureQuerySet:
+def _all_tenures(user: User | int) -> TenureQuerySet:
     return (
         Tenure.objects.filter(user=user)
         .select_related("office__institution__jurisdiction", "office__role")
