@@ -40,6 +40,8 @@ class Panel:
 REPORT = 50  # the order of the report among the panels of a gathering
 # More sections of a gathering's page: filled by this room's subjects and by the rooms above.
 panels: Slot[[Gathering, Actor, datetime], Panel | None] = Slot("gatherings.panels")
+# The same, for whoever has several.
+panel_sets: Slot[[Gathering, Actor, datetime], Sequence[Panel]] = Slot("gatherings.panel_sets")
 # The counts of a report as the door knows them, by sector and sex, without small numbers.
 door_counts: Slot[[Gathering], Mapping[str, Mapping[str, int]]] = Slot("gatherings.door_counts")
 # The smallest count of people that a place tells, where it chose one: filled by a room above.
@@ -77,7 +79,8 @@ def find_gathering(request: Request, public_id: str) -> Gathering:
 
 def panels_of(gathering: Gathering, actor: Actor, at: datetime) -> dict[str, list[Panel]]:
     """Return the sections that stand `before` a gathering's report, and `after` it."""
-    found = sorted(filter(None, panels.ask(gathering, actor, at)), key=lambda one: one.order)
+    more = [one for answer in panel_sets.ask(gathering, actor, at) for one in answer]
+    found = sorted([*filter(None, panels.ask(gathering, actor, at)), *more], key=lambda one: one.order)
     return {
         "before": [one for one in found if one.order < REPORT],
         "after": [one for one in found if one.order >= REPORT],

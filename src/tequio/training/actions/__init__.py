@@ -1,0 +1,3 @@
+"""Every change of cycles and workshops."""
+
+from tequio.training.actions.workshops import draft_workshop

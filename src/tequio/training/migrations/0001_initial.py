@@ -1,0 +1,79 @@
+import django.db.models.deletion
+import tequio.kit.ids
+from django.db import migrations, models
+
+
+class Migration(migrations.Migration):
+
+    initial = True
+
+    dependencies = [
+        ('gatherings', '0003_minutes_and_dialogues'),
+        ('people', '0009_who_is_spoken_for'),
+    ]
+
+    operations = [
+        migrations.CreateModel(
+            name='Cycle',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('title', models.CharField(max_length=250)),
+                ('year', models.PositiveSmallIntegerField()),
+                ('purpose', models.TextField(blank=True)),
+                ('is_public', models.BooleanField(default=False)),
+                ('reason', models.TextField(blank=True)),
+                ('revision', models.PositiveIntegerField(default=0)),
+                ('jurisdiction', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='cycles', to='people.jurisdiction')),
+            ],
+            options={
+                'ordering': ['-year', '-pk'],
+            },
+        ),
+        migrations.CreateModel(
+            name='Stage',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('order', models.PositiveSmallIntegerField()),
+                ('title', models.CharField(max_length=250)),
+                ('cycle', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='stages', to='training.cycle')),
+            ],
+            options={
+                'ordering': ['order', 'pk'],
+            },
+        ),
+        migrations.CreateModel(
+            name='Workshop',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(editable=False, max_length=10, unique=True)),
+                ('activity', models.CharField(choices=[('workshop', 'Workshop'), ('webinar', 'Webinar'), ('awareness', 'Awareness session'), ('plain-language', 'Session in plain language'), ('round-table', 'Round table'), ('exchange', 'Exchange of experiences'), ('summit', 'Presentation at a summit')], default='workshop', max_length=16)),
+                ('audience', models.CharField(max_length=500)),
+                ('starts', models.TimeField(blank=True, null=True)),
+                ('minutes', models.PositiveSmallIntegerField()),
+                ('facilitator', models.CharField(blank=True, max_length=250)),
+                ('university', models.CharField(blank=True, max_length=250)),
+                ('is_outreach', models.BooleanField(default=False)),
+                ('gathering', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='workshop', to='gatherings.gathering')),
+                ('stage', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='workshops', to='training.stage')),
+            ],
+        ),
+        migrations.CreateModel(
+            name='Segment',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('order', models.PositiveSmallIntegerField()),
+                ('title', models.CharField(max_length=250)),
+                ('minutes', models.PositiveSmallIntegerField(blank=True, null=True)),
+                ('role', models.CharField(blank=True, max_length=250)),
+                ('organisation', models.CharField(blank=True, max_length=250)),
+                ('sector', models.CharField(blank=True, choices=[('government', 'Government'), ('autonomous', 'Autonomous body'), ('oversight', 'Oversight body for transparency'), ('civil-society', 'Civil society'), ('academia', 'Academia'), ('private', 'Private sector'), ('citizens', 'Citizens'), ('students', 'Students'), ('international', 'International'), ('media', 'Media')], max_length=16)),
+                ('institution', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='people.institution')),
+                ('workshop', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='segments', to='training.workshop')),
+            ],
+            options={
+                'ordering': ['order', 'pk'],
+            },
+        ),
+    ]

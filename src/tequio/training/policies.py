@@ -1,0 +1,18 @@
+"""Who may write about training: whoever manages the gatherings of the place."""
+
+from __future__ import annotations
+
+from tequio.gatherings.policies import can_edit_gathering, can_manage_gatherings
+from tequio.kit.actor import Actor
+from tequio.kit.policy import Decision
+from tequio.training.models import Workshop
+
+
+def can_manage_workshop(actor: Actor, workshop: Workshop) -> Decision:
+    """See what is private of a workshop."""
+    return can_manage_gatherings(actor, workshop.gathering.jurisdiction_id)
+
+
+def can_edit_workshop(actor: Actor, workshop: Workshop) -> Decision:
+    """Change it, unless it was cancelled."""
+    return can_edit_gathering(actor, workshop.gathering)
