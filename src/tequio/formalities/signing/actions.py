@@ -32,7 +32,7 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
 from tequio.people.models import Jurisdiction, Office
-from tequio.people.queries import Officer, account_of
+from tequio.people.queries import Officer, Visitor, account_of
 from tequio.record.actions import audit, record
 
 _PDF = "application/pdf"
@@ -54,7 +54,7 @@ def freeze_instrument(
     """Keep a PDF byte for byte, and put it to those who sign it.
 
     The PDF is one that a room made or cleaned itself. Each signatory has a title and, where known, an institution (in
-    words), a name and an office. Raises Refused without any, or if the bytes are no PDF.
+    words), a name, and an office or an account. Raises Refused without any, or if the bytes are no PDF.
     """
     require(policies.can_freeze_instrument(actor, jurisdiction))
     if not pdf.startswith(b"%PDF-"):
@@ -194,7 +194,9 @@ def _make_line(instrument: Instrument, order: int, told: Mapping[str, Any]) -> S
     words = {name: tidy(str(told.get(name) or ""))[:most] for name, most in limits.items()}
     if not words["title"]:
         raise Refused(None, _("Each line of a signature sheet names a post."))
-    return Signatory(instrument=instrument, order=order, office=told.get("office"), **words)
+    return Signatory(
+        instrument=instrument, order=order, office=told.get("office"), account=told.get("account"), **words
+    )
 
 
 def _lock_instrument(pk: int) -> Instrument:
@@ -239,7 +241,9 @@ def _settle_lines(
     instrument.save()
     numbers = tuple(one.order for one in lines)
     fact = events.LinesSettled(**_cite_sheet(instrument), lines=numbers, how=how, is_complete=is_complete)
-    _state_change(instrument, fact, actor, at)
+    # Whoever signs with an account does not do it for an office that they may also hold.
+    is_personal = all(one.account_id and not one.noted_by for one in lines) and account_of(actor)
+    _state_change(instrument, fact, Visitor() if is_personal else actor, at)
 
 
 def _cite_sheet(instrument: Instrument) -> dict[str, Any]:

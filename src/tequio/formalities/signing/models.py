@@ -16,7 +16,7 @@ from tequio.formalities.signing.vocab import (
     LineState,
 )
 from tequio.kit import ids
-from tequio.people.models import Jurisdiction, Office
+from tequio.people.models import Jurisdiction, Office, User
 from tequio.record import queries as record
 
 
@@ -79,6 +79,8 @@ class Signatory(models.Model):
     institution = models.CharField(max_length=LONGEST_LINE, blank=True)
     name = models.CharField(max_length=LONGEST_NAME, blank=True)
     office = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # Or somebody who holds no office, such as a juror. Private.
+    account = models.ForeignKey(User, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
     state = models.CharField(max_length=8, choices=LineState.choices, default=LineState.WAITING)
     # When this site learned what became of it, and from which office where that is not the line's own.
     settled_at = models.DateTimeField(null=True, blank=True)

@@ -18,7 +18,7 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.slot import Slot
 from tequio.people.models import Tenure
 from tequio.people.policies import coordinates
-from tequio.people.queries import Officer
+from tequio.people.queries import Officer, account_of
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.web.ways import Link
@@ -73,7 +73,9 @@ def keeps(actor: Actor, instrument: Instrument) -> bool:
 
 
 def holds_line(actor: Actor, line: Signatory) -> bool:
-    """Tell whether somebody acts for the office of a line."""
+    """Tell whether somebody acts for the office of a line, or has its account."""
+    if (account := account_of(actor)) and account.pk == line.account_id:
+        return True
     return isinstance(actor, Officer) and actor.office.pk == line.office_id
 
 
