@@ -43,7 +43,7 @@ def take(
         raise Refused("upload", _("Hand in one file, or write one address: exactly one of the two."))
     same = beside.standing().filter(kind=piece.kind)
     if upload is None:
-        _check_address(piece.url)
+        check_address(piece.url)
         if same.filter(url=piece.url).exists():
             raise Refused("url", _("This address is already here as evidence of this kind."))
         return
@@ -86,7 +86,8 @@ def _check_words(piece: Piece) -> None:
         raise Refused("dated_on", _("A document cannot be dated in the future."))
 
 
-def _check_address(url: str) -> None:
+def check_address(url: str) -> None:
+    """Raise Refused for what is no address of the web, or too long to keep."""
     try:
         URLValidator(schemes=["https", "http"])(url)
     except ValidationError:

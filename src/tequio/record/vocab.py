@@ -22,6 +22,7 @@ FIELDS = {
     "quote": _("quoted words"),
     "text": _("what the person wrote"),
     "file": _("attached file"),
+    "reason": _("reason given to the person"),
 }
 
 # What the columns of the table of entries hold, as a page says it.

@@ -14,6 +14,7 @@ from tequio.kit.slot import Slot
 from tequio.record.leaf import Disclosure
 from tequio.record.models import Entry, Withheld
 from tequio.record.queries.lines import Line, lines
+from tequio.record.queries.truth import judge_entries
 from tequio.record.vocab import FIELDS
 
 
@@ -90,6 +91,20 @@ def disclosures_in(public: Mapping[str, Collection[str]]) -> dict[str, list[str]
         if one.name in public[entry]:
             found[entry].append(Disclosure(one.name, one.value, one.salt).text)
     return found
+
+
+def read_sealed(subjects: Collection[str], type: str) -> dict[str, dict[str, str]]:
+    """Return, by subject, the values that its newest entry of a kind withholds: those that its signed bytes prove."""
+    rows = list(Entry.objects.filter(subject__in=subjects, type=type).order_by("id").prefetch_related("withheld"))
+    return {
+        stated.subject: {
+            one.name: one.value
+            for one in row.withheld.all()
+            if Disclosure(one.name, one.value, one.salt).digest in stated.digests
+        }
+        for row, truth in zip(rows, judge_entries(rows), strict=True)
+        if (stated := truth.statement)
+    }
 
 
 def erasures_of(row: Entry) -> list[Erasure]:

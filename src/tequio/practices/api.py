@@ -1,0 +1,13 @@
+"""Calls for practices and what came of them, for programs."""
+
+from __future__ import annotations
+
+from ninja import Router
+
+from tequio.practices.lists import CALLS
+from tequio.web.api.lists import add_list
+
+router = Router(tags=["practices"])
+ROUTERS = (router,)
+
+add_list(router, CALLS)

@@ -1,0 +1,42 @@
+"""What a call asks of a practice, in the sentences that its page, its paper and each applicant's checklist share."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from django.db.models import TextChoices
+from django.utils.translation import gettext as _
+
+from tequio.people.vocab import Sector
+from tequio.practices.models import Call
+from tequio.practices.vocab import Component, Maturity
+from tequio.web.templatetags.tequio import day
+
+
+def name_choices(kind: type[TextChoices], codes: Collection[str]) -> str:
+    """Say some codes of a vocabulary in words, in its order."""
+    return "; ".join(str(one.label) for one in kind if one.value in codes)
+
+
+def state_requirements(call: Call) -> dict[str, str]:
+    """Return each requirement that a call has, by the field of an application that answers it."""
+    said = {"sector": _("Anybody may apply, in their own name or in that of an organisation.")}
+    if set(call.sectors) != set(Sector.values):
+        said["sector"] = _("These sectors may apply: %(names)s.") % {"names": name_choices(Sector, call.sectors)}
+    days = {"first": day(call.began_from), "last": day(call.began_until)}
+    if call.began_from and call.began_until:
+        said["began_on"] = _("The practice began between %(first)s and %(last)s.") % days
+    elif call.began_from:
+        said["began_on"] = _("The practice began on %(first)s or later.") % days
+    elif call.began_until:
+        said["began_on"] = _("The practice began on %(last)s or earlier.") % days
+    stages = {"names": name_choices(Maturity, call.stages).lower()}
+    said["stage"] = _("It stands at one of these points: %(names)s.") % stages
+    if call.components:
+        components = {"names": name_choices(Component, call.components).lower()}
+        said["components"] = _("It has all these components: %(names)s.") % components
+    if call.needs_partners:
+        said["partners"] = _("Public institutions, civil society or the private sector took part in it.")
+    if call.needs_evidence:
+        said["evidence"] = _("It comes with evidence of its results.")
+    return said

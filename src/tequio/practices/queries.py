@@ -1,0 +1,158 @@
+"""Reads of calls."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date, datetime, timedelta
+
+from django.db.models import Q, QuerySet
+from django.shortcuts import get_object_or_404
+from django.utils.translation import gettext_lazy as _
+
+from tequio.gatherings.queries import Panel
+from tequio.kit.actor import Actor
+from tequio.kit.aspect import Invitation
+from tequio.kit.canonical import encode_document
+from tequio.kit.clock import now
+from tequio.kit.event import json_value
+from tequio.kit.finding import Document, Source
+from tequio.kit.slot import Slot
+from tequio.kit.urn import parse
+from tequio.people.models import Jurisdiction
+from tequio.people.policies import coordinates
+from tequio.people.queries import Officer, Request
+from tequio.practices.events import CallCancelled, CallExtended, CallPublished
+from tequio.practices.models import Call
+from tequio.practices.vocab import RULES, WORDS, CallPhase, CallState
+from tequio.record import queries as record
+from tequio.record.queries import Resolved
+
+BASES = 50  # the order of a call's own words among the panels of its page
+# All filled by this room's subjects. More sections of a call's page.
+panels: Slot[[Call, Actor, datetime], Panel | None] = Slot("practices.panels")
+# Whether its jury has begun to score: who was admitted no longer changes.
+is_scored: Slot[[Call], bool] = Slot("practices.is_scored")
+# Whether it has its ruling: nothing is withdrawn, corrected or cancelled any more.
+is_ruled: Slot[[Call], bool] = Slot("practices.is_ruled")
+
+
+def calls() -> QuerySet[Call]:
+    """Return every call, with what its page and its list show."""
+    return Call.objects.select_related("jurisdiction", "convener")
+
+
+def public_calls() -> QuerySet[Call]:
+    """Return the calls that everybody sees."""
+    return calls().exclude(state=CallState.DRAFT)
+
+
+def calls_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Call]:
+    """Return the calls of a place whose page an actor may see."""
+    found = calls().filter(jurisdiction=jurisdiction)
+    if coordinates(actor, jurisdiction):
+        return found
+    return found.filter(~Q(state=CallState.DRAFT) | convened_by(actor))
+
+
+def convened_by(actor: Actor) -> Q:
+    """Keep the calls of the institution for which somebody acts."""
+    own = [actor.institution_id] if isinstance(actor, Officer) else []
+    return Q(convener__in=own) | Q(convener__merged_into__in=own)
+
+
+def find_call(request: Request, public_id: str) -> Call:
+    """Return the call of an address, if whoever asks may see it."""
+    return get_object_or_404(calls_for(request.actor, request.jurisdiction), public_id=public_id)
+
+
+def find_signed_call(request: Request, public_id: str) -> Call:
+    """Return the same with its signed term, as policies take it."""
+    return hold_to_record(find_call(request, public_id))
+
+
+def lock_call(call: Call) -> Call:
+    """Lock a call and return it with its signed term. Whatever is judged by its phase takes this lock first."""
+    return hold_to_record(calls().select_for_update(of=("self",)).get(pk=call.pk))
+
+
+def hold_to_record(call: Call) -> Call:
+    """Give a call the state and the term that were signed, whatever its columns say; one query, nothing is saved.
+
+    A call that claims to be public and has no publication in the record receives nothing.
+    """
+    kinds = [one.name for one in (CallPublished, CallExtended, CallCancelled)]
+    truths = record.judge_entries(record.entries_of(call.urn).filter(type__in=kinds))
+    stated = [one.statement for one in truths if one.statement and one.statement.subject == call.urn]
+    stated.sort(key=lambda one: one.seq)
+    if not stated or (stated[0].type, stated[0].seq) != (CallPublished.name, 1):
+        call.state = CallState.CANCELLED if call.is_public or truths else CallState.DRAFT
+        return call
+    first = stated[0].data
+    call.state, call.time_zone, call.is_extensible = CallState.PUBLISHED, first["time_zone"], first["is_extensible"]
+    call.opens_at, call.closes_at = (datetime.fromisoformat(first[name]) for name in ("opens_at", "closes_at"))
+    for one in stated[1:]:
+        if one.type == CallCancelled.name:
+            call.state = CallState.CANCELLED
+        elif one.type == CallExtended.name and call.is_extensible:
+            call.closes_at = datetime.fromisoformat(one.data["closes_at"])
+    return call
+
+
+def find_phase(call: Call, at: datetime) -> CallPhase:
+    """Say where a call stands, by the record; one query."""
+    return hold_to_record(call).phase_at(at)
+
+
+def panels_of(call: Call, actor: Actor, at: datetime) -> dict[str, list[Panel]]:
+    """Return the sections that stand `before` a call's own words, and `after` them."""
+    sides: dict[str, list[Panel]] = {"before": [], "after": []}
+    for one in sorted(filter(None, panels.ask(call, actor, at)), key=lambda one: one.order):
+        sides["before" if one.order < BASES else "after"].append(one)
+    return sides
+
+
+def write_text(call: Call) -> tuple[str, str]:
+    """Return the public text of a call as canonical JSON, and its SHA-256 in hex: what its facts cite."""
+    told = {name: getattr(call, name) for name in (*WORDS, *RULES, "time_zone", "changes")}
+    told |= {name: call.on_its_clock(told[name]) for name in ("opens_at", "closes_at")}
+    named = {"type": "call", "id": call.urn, "jurisdiction": call.jurisdiction.urn, "convener": call.convener.urn}
+    return encode_document(json_value(told | named))
+
+
+def invite_to_calls(place: Jurisdiction, _day: date) -> list[Invitation]:
+    """Return the calls of a place that receive applications now."""
+    running = Q(state=CallState.PUBLISHED, opens_at__lte=now(), closes_at__gt=now() - timedelta(seconds=1))
+    return [
+        Invitation(_("Call for practices"), one.title, one.get_absolute_url(), one.on_its_clock(one.closes_at).date())
+        for one in calls().filter(running, jurisdiction=place)
+    ]
+
+
+def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
+    """Say what calls some urns name: the public ones."""
+    return {
+        one.urn: Resolved(one.title, one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
+        for one in _calls_by_urn(urns)
+    }
+
+
+def findable_calls() -> Source:
+    """Return how calls are found by the site search."""
+    return Source(
+        kinds={"call": (_("Calls for practices"), 6)},
+        read=_read_documents,
+        under=lambda subject: iter([subject] if parse(subject).kind == "call" else []),
+        every=lambda: (one.urn for one in public_calls().order_by("pk")),
+    )
+
+
+def _calls_by_urn(urns: Iterable[str]) -> Iterable[Call]:
+    prefix = record.urn("call", "")
+    asked = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
+    return public_calls().filter(public_id__in=asked) if asked else ()
+
+
+def _read_documents(urns: Iterable[str]) -> Iterator[Document]:
+    for one in _calls_by_urn(urns):
+        text, place = "\n".join((one.objective, *one.objectives, *one.bases)), one.jurisdiction
+        yield Document(one.urn, "call", one.urn, one.title, text, one.get_absolute_url(), place.pk, place.name)

@@ -1,0 +1,37 @@
+"""What this room says in the pages of others."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit import finding
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.kit.part import Part, parts
+from tequio.people import queries as people
+from tequio.people.queries import Ability
+from tequio.practices import policies, queries
+from tequio.practices.lists import CALLS
+from tequio.record import queries as record
+from tequio.web import page
+
+PART = Part(
+    "practices",
+    _("Calls for practices"),
+    _("Call for practices of open government, receive applications and have a jury recognise the best."),
+    ("reconocimientos", "postulaciones"),
+    lambda place: place.practice_calls.exists(),
+)
+
+
+def fill() -> None:
+    """Speak in the slots of the rooms below, and let each subject speak."""
+    parts.add(lambda: [PART])
+    record.resolvers.add(queries.resolve_urns)
+    finding.sources.add(queries.findable_calls)
+    dictionaries.add(lambda: CALLS.fields)
+    open_tables.add(lambda: [CALLS.open_table(part=PART.code)])
+    page.place_aspects.add(CALLS.aspect)
+    page.place_invitations.add(queries.invite_to_calls)
+    people.abilities.add(lambda: [Ability(_("Write a call for practices"), policies.can_draft_calls, PART.code)])
+    people.place_pages.add(lambda: {"practices:calls_csv", "practices:calls_json", "practices:calls_xlsx"})

@@ -1,0 +1,17 @@
+"""What this room adds to the standing world (`tests/contracts/world.py`)."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from types import SimpleNamespace
+
+from tequio.practices.tests import worlds
+
+
+def build(world: SimpleNamespace, at: datetime) -> None:
+    """Add a call in draft, and an open one to which a citizen sent one application and is writing another."""
+    world.award_draft = worlds.draft(world, at, title="Premio sin publicar")
+    world.award = worlds.published(world, at, is_extensible=True)
+    world.application = worlds.submitted(world.award, world.citizen, at)
+    world.application_draft = worlds.drafted(world.award, world.citizen, at)
+    world.attachment = world.application_draft.attachments.get()

@@ -1,0 +1,147 @@
+"""The page of a call, its files, and writing it; `lists.CALLS` shows them all."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from tequio.kit.clock import now
+from tequio.kit.policy import require
+from tequio.people.queries import Request
+from tequio.practices import actions, exports, forms, policies, queries
+from tequio.practices.lists import CALLS, mark_phase
+from tequio.record import queries as record
+from tequio.web.downloads import answer_file
+from tequio.web.forms import RefusableForm, posted
+from tequio.web.page import canonical, page
+from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.ways import Link
+
+
+@require_safe
+def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
+    """Show a call, with the term that was signed."""
+    call, actor = queries.find_signed_call(request, public_id), request.actor
+    may_change = policies.can_change_call(actor, call)
+    return canonical(request, call, slug) or page(
+        request,
+        "practices/call.html",
+        call=call,
+        phase=mark_phase(call),
+        board=CALLS.link(request),
+        dates=exports.list_dates(call),
+        changes=exports.list_changes(call),
+        sections=exports.list_sections(call),
+        panels=queries.panels_of(call, actor, now()),
+        may_change=may_change,
+        may_extend=policies.can_extend_call(actor, call, now()),
+        may_cancel=may_change and policies.can_cancel_call(actor, call),
+        mark=record.about(call.urn) if call.is_public else None,
+    )
+
+
+@require_safe
+def download_text(request: Request, public_id: str, slug: str) -> HttpResponse:
+    """Hand over the text that the record cites, as it was hashed."""
+    call = queries.find_call(request, public_id)
+    if not call.is_public:
+        raise Http404
+    return answer_file("json", call.slug, queries.write_text(call)[0])
+
+
+@require_safe
+def download_paper(request: Request, public_id: str) -> HttpResponse:
+    """Hand over a call as a PDF."""
+    call = queries.find_signed_call(request, public_id)
+    return answer_file("pdf", call.slug, exports.write_call(call), is_open=call.is_public)
+
+
+@require_safe
+def download_calendar(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the days of a call for a calendar."""
+    call = queries.find_signed_call(request, public_id)
+    return answer_file("ics", call.slug, exports.write_calendar(call), is_open=call.is_public)
+
+
+@login_required
+def write_call(request: Request, public_id: str = "") -> HttpResponse:
+    """Write a call, change its draft, or correct it."""
+    place, actor = request.jurisdiction, request.actor
+    call = queries.find_signed_call(request, public_id) if public_id else None
+    require(policies.can_change_call(actor, call) if call else policies.can_draft_calls(actor, place))
+    form = forms.CallForm(request, call)
+    save = partial(actions.change_call, call=call) if call else partial(actions.draft_call, jurisdiction=place)
+    if form.is_valid():
+        with form.showing_refusals():
+            saved = save(**form.arguments, actor=actor, at=now())
+            messages.success(request, _("The call for practices was saved."))
+            return redirect(saved)
+    title = _("Correct the call for practices") if call else _("Write a call for practices")
+    return page(
+        request, "practices/write.html", form=form, title=title, back=call.edit_link if call else CALLS.link(request)
+    )
+
+
+@login_required
+def delete_call(request: Request, public_id: str) -> HttpResponse:
+    """Delete a call that was never public, after asking."""
+    call = queries.find_signed_call(request, public_id)
+    require(policies.can_delete_call(request.actor, call))
+    return ask_to_delete(
+        request, partial(actions.delete_call, call=call), name=call, back=call.edit_link, then=CALLS.link(request).url
+    )
+
+
+@login_required
+def publish_call(request: Request, public_id: str) -> HttpResponse:
+    """Publish a call, after saying what can no longer change."""
+    call = queries.find_signed_call(request, public_id)
+    require(policies.can_change_call(request.actor, call))
+    fixed = [": ".join(one) for one in exports.list_dates(call)[:2]]
+    fixed.append(_("The term, the limits and the requirements stay as they were published."))
+    title = _("Publish the call for practices")
+    return answer_form(
+        request,
+        RefusableForm(posted(request)),
+        partial(actions.publish_call, call=call),
+        title=title,
+        lede=call,
+        warnings=[Link(one, "") for one in fixed],
+        button=title,
+        back=call.edit_link,
+        done=_("The call for practices is public now."),
+    )
+
+
+@login_required
+def extend_call(request: Request, public_id: str) -> HttpResponse:
+    """Let a call close later."""
+    call = queries.find_signed_call(request, public_id)
+    require(policies.can_extend_call(request.actor, call, now()))
+    form, title = forms.ExtensionForm(posted(request), call=call), _("Extend the call")
+    lede = _("An extension closes later than %(when)s.") % {"when": call.closing}
+    return answer_form(
+        request,
+        form,
+        partial(actions.extend_call, call=call),
+        title=title,
+        lede=lede,
+        button=title,
+        back=call.edit_link,
+    )
+
+
+@login_required
+def cancel_call(request: Request, public_id: str) -> HttpResponse:
+    """End a call without results."""
+    call = queries.find_signed_call(request, public_id)
+    require(policies.can_cancel_call(request.actor, call))
+    title, lede = _("Cancel the call for practices"), _("This cannot be undone. Whoever applied is told by mail.")
+    form, cancel = forms.CancelForm(posted(request)), partial(actions.cancel_call, call=call)
+    return answer_form(request, form, cancel, title=title, lede=lede, button=title, is_danger=True, back=call.edit_link)
