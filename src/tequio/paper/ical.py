@@ -47,6 +47,7 @@ class Meeting:
     url: str = ""
     revision: int = 0
     is_cancelled: bool = False
+    is_all_day: bool = False  # its hours are not known: only the days of its instants are written
 
 
 def ics(days: Iterable[Day | Meeting], *, name: str, at: datetime) -> bytes:
@@ -86,7 +87,7 @@ def _meeting_event(meeting: Meeting) -> Event:
     event.add("uid", meeting.uid)
     instants = {"dtstart": meeting.starts_at, "dtend": meeting.ends_at}
     for name, instant in (instants | dict.fromkeys(("dtstamp", "last-modified"), meeting.changed_at)).items():
-        event.add(name, instant.astimezone(UTC))
+        event.add(name, instant.date() if meeting.is_all_day and name in instants else instant.astimezone(UTC))
     event.add("summary", meeting.title)
     event.add("sequence", meeting.revision)
     event.add("status", "CANCELLED" if meeting.is_cancelled else "CONFIRMED")

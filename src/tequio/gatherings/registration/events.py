@@ -71,3 +71,31 @@ class ChangeTold(Trace):
 
     name = "gatherings.change-told"
     sentence = _("Whoever registered was told that a gathering changed.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class NotesTaken(Trace):
+    """What a telephone noted at the door reached the site, and changed so many registrations."""
+
+    name = "gatherings.notes-taken"
+    sentence = _("%(actor)s sent the arrivals that a telephone had noted.")
+
+    people: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReminderSet(Trace):
+    """Of the terms of a registration only the reminder changed, which is no promise to the public."""
+
+    name = "gatherings.reminder-set"
+    sentence = _("%(actor)s chose when to remind people of a gathering.")
+
+    days: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class PeopleReminded(Trace):
+    """Whoever has a place was sent a mail, because the day is near."""
+
+    name = "gatherings.people-reminded"
+    sentence = _("Whoever has a place was reminded of a gathering.")

@@ -1,13 +1,23 @@
-"""The list of a gathering as a file, for whoever keeps it. What people said of themselves is only ever counted."""
+"""A gathering for calendars, and its list for whoever keeps it. A person's profile is only ever counted."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
+from datetime import datetime, time, timedelta
 from typing import Any
+from zoneinfo import ZoneInfo
 
-from tequio.gatherings.registration.models import Registration
+from django.conf import settings
+
+from tequio.gatherings.models import Gathering
+from tequio.gatherings.registration import queries
+from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import Standing
+from tequio.gatherings.vocab import State
 from tequio.kit.dictionary import column
+from tequio.kit.text import fold
+from tequio.paper import ical
 
 FIELDS = (
     column("name", "string", "Nombre de la persona", "Name of the person", heading=("Nombre", "Name")),
@@ -17,7 +27,11 @@ FIELDS = (
     column("table", "string", "Tema de su mesa", "Theme of their table", heading=("Mesa", "Table")),
     column("needs", "string", "Apoyos que pidió", "Support that they asked for", heading=("Apoyos", "Needs")),
     column("arrived", "boolean", "Si llegó", "Whether they arrived", heading=("Llegó", "Arrived")),
+    column("institution", "string", "De dónde viene", "Where they come from", heading=("Institución", "Institution")),
 )
+_HOUR = r"([01]?\d|2[0-3])(?:[:.]([0-5]\d))? ?(?:([ap])\.? ?m\.?|h(?:oras|rs?)?\.?)?"
+_SPAN = re.compile(rf"(?:de (?:las? )?|from )?{_HOUR} ?(?:a(?: las?)?|to|[-–—]) ?{_HOUR}")
+_DAWN = 7  # “4 a 6” does not say that it is the afternoon
 
 
 def list_records(people: Iterable[Registration]) -> Iterator[dict[str, Any]]:
@@ -28,4 +42,64 @@ def list_records(people: Iterable[Registration]) -> Iterator[dict[str, Any]]:
             "code": one.spoken_code,
             "table": one.table.theme if one.table else "",
             "arrived": one.has_arrived,
+            "institution": one.institution_name,
         }
+
+
+def write_roster(seating: Seating, at: datetime) -> dict[str, Any]:
+    """Return the list as a telephone at the door holds it: neither addresses nor needs, and until the day after.
+
+    Times are seconds from now, since the clock of a telephone may be wrong.
+    """
+    seats, opens = queries.find_seats(seating), _find_midnight(seating.gathering)
+    people = [
+        {
+            "code": one.code,
+            "name": one.name,
+            "institution": one.institution_name,
+            "seat": seats.get(one.pk) or str(one.table or ""),
+            "waits": one.standing == Standing.WAITING,
+            "marks": one.all_marks,
+        }
+        for one in queries.search_list(seating)
+    ]
+    ends = max(opens + timedelta(days=2), at + timedelta(hours=1))
+    return {"people": people, "opens": (opens - at).total_seconds(), "ends": (ends - at).total_seconds()}
+
+
+def make_meeting(gathering: Gathering) -> ical.Meeting:
+    """Return a gathering for a calendar: at its hours if they leave no doubt, else for the whole day."""
+    midnight, hours = _find_midnight(gathering), read_hours(gathering.hours)
+    starts, ends = hours or (timedelta(), timedelta(days=1))
+    page = settings.BASE_URL + gathering.get_absolute_url()
+    return ical.Meeting(
+        uid=gathering.urn,
+        starts_at=midnight + starts,
+        ends_at=midnight + ends,
+        title=gathering.title,
+        changed_at=gathering.changed_at,
+        text="\n".join(filter(None, [gathering.hours, gathering.purpose, gathering.url, page])),
+        where=gathering.venue or gathering.url,
+        url=page,
+        revision=gathering.revision + (gathering.state == State.CANCELLED),  # RFC 5546, 2.1.4
+        is_cancelled=gathering.state == State.CANCELLED,
+        is_all_day=hours is None,
+    )
+
+
+def read_hours(text: str) -> tuple[timedelta, timedelta] | None:
+    """Read “10:00 a 12:00” or “de 4 a 6 p. m.” as two times since midnight; None if it is not just that."""
+    if not (found := _SPAN.fullmatch(fold(text))):
+        return None
+    starts, ends = _read_hour(*found.groups()[:3]), _read_hour(*found.groups()[3:])
+    if not found[3] and found[6] == "p" and starts + timedelta(hours=12) < ends:
+        starts += timedelta(hours=12)
+    return (starts, ends) if timedelta(hours=_DAWN) <= starts < ends else None
+
+
+def _read_hour(hour: str, minute: str | None, half: str | None) -> timedelta:
+    return timedelta(hours=int(hour) % 12 + 12 if half == "p" else int(hour), minutes=int(minute or 0))
+
+
+def _find_midnight(gathering: Gathering) -> datetime:
+    return datetime.combine(gathering.on, time(), ZoneInfo(gathering.jurisdiction.time_zone))

@@ -9,9 +9,17 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.registration import queries
-from tequio.gatherings.registration.vocab import KEEP_DAYS, LONGEST_NAME, LONGEST_NEEDS
+from tequio.gatherings.registration.vocab import (
+    CODE_LENGTH,
+    KEEP_DAYS,
+    LONGEST_INSTITUTION,
+    LONGEST_NAME,
+    LONGEST_NEEDS,
+    MOST_NOTES,
+    REMIND_DAYS,
+)
 from tequio.gatherings.tables.queries import tables_of
-from tequio.people.queries import profile_fields
+from tequio.people.queries import institutions_of, profile_fields
 from tequio.web.fields import DayInput, NumberField, list_box
 from tequio.web.forms import RefusableForm, TrappedForm, ValuesForm
 
@@ -28,13 +36,19 @@ class TermsForm(RefusableForm):
         help_text=_("To close an open registration now, choose yesterday."),
     )
     keep_days = NumberField(label=_("Days that names are kept after the gathering"), is_whole=True)
+    remind_days = NumberField(
+        label=_("Days before the gathering to remind people"),
+        help_text=_("Whoever has a place gets one mail with their code. Write 0 to send none."),
+        is_whole=True,
+        required=False,
+    )
 
     def __init__(self, data: Any = None, *, gathering: Gathering) -> None:
         if seating := queries.seating_of(gathering):
             initial = {"places": seating.places, "closes_on": seating.last_day, "keep_days": seating.keep_days}
         else:
             initial = {"closes_on": gathering.on, "keep_days": queries.usual_keep_days(gathering.jurisdiction)}
-        super().__init__(data, initial=initial)
+        super().__init__(data, initial=initial | {"remind_days": seating.remind_days if seating else REMIND_DAYS})
         told = _("Then names, addresses and needs are erased, and the counts stay. The default is %(n)s.")
         self.fields["keep_days"].help_text = told % {"n": KEEP_DAYS}
 
@@ -51,6 +65,17 @@ class WalkInForm(ValuesForm):
 
     def __init__(self, data: Any = None, *, gathering: Gathering) -> None:
         super().__init__(data)
+        bodies = {one.public_id: one for one in institutions_of(gathering.jurisdiction)}
+        self.fields["institution"] = forms.TypedChoiceField(
+            label=_("Institution"),
+            choices=[("", _("None, or another one")), *((key, one.name) for key, one in bodies.items())],
+            coerce=bodies.get,
+            empty_value=None,
+            required=False,
+        )
+        self.fields["other_institution"] = forms.CharField(
+            label=_("Another institution, if it is not in that list"), max_length=LONGEST_INSTITUTION, required=False
+        )
         if (tables := tables_of(gathering)).exists():
             self.fields["table"] = forms.ModelChoiceField(
                 tables, label=_("Preferred table"), empty_label=_("Any table"), required=False
@@ -99,3 +124,29 @@ class ArrivalForm(RefusableForm):
     def __init__(self, data: Any, *, gathering: Gathering) -> None:
         super().__init__(data)
         self.fields["table"] = forms.ModelChoiceField(tables_of(gathering), required=False)
+
+
+class NoteForm(forms.Form):
+    """One thing that a telephone noted at the door."""
+
+    key = forms.RegexField(r"\A[0-9a-z]{10,32}\Z")
+    code = forms.RegexField(rf"\A[0-9a-z]{{{CODE_LENGTH}}}\Z")
+    is_undone = forms.BooleanField(required=False)
+    name = forms.CharField(max_length=LONGEST_NAME, required=False)
+    other_institution = forms.CharField(max_length=LONGEST_INSTITUTION, required=False)
+    sex = forms.CharField(required=False)
+
+
+class NotesForm(forms.Form):
+    """All that a telephone sends at once."""
+
+    notes = forms.JSONField()
+
+    def clean_notes(self) -> list[dict[str, Any]]:
+        """Take all of them or none."""
+        sent = self.cleaned_data["notes"]
+        is_list = isinstance(sent, list) and len(sent) <= MOST_NOTES and all(isinstance(one, dict) for one in sent)
+        notes = [NoteForm(one) for one in sent] if is_list else []
+        if not notes or not all(one.is_valid() for one in notes):
+            raise forms.ValidationError(_("The site could not read what this telephone sent."))
+        return [one.cleaned_data for one in notes]

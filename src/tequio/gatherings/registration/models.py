@@ -7,10 +7,18 @@ from datetime import date, timedelta
 from django.db import models
 
 from tequio.gatherings.models import Gathering
-from tequio.gatherings.registration.vocab import CODE_LENGTH, KEEP_DAYS, LONGEST_NAME, LONGEST_NEEDS, Standing
+from tequio.gatherings.registration.vocab import (
+    CODE_LENGTH,
+    KEEP_DAYS,
+    LONGEST_INSTITUTION,
+    LONGEST_NAME,
+    LONGEST_NEEDS,
+    REMIND_DAYS,
+    Standing,
+)
 from tequio.gatherings.tables.models import Table
 from tequio.kit import ids
-from tequio.people.models import Profile
+from tequio.people.models import Institution, Profile
 
 
 class Seating(models.Model):
@@ -21,6 +29,11 @@ class Seating(models.Model):
     closes_on = models.DateField()
     keep_days = models.PositiveSmallIntegerField(default=KEEP_DAYS)
     erased_at = models.DateTimeField(null=True, blank=True)
+    remind_days = models.PositiveSmallIntegerField(default=REMIND_DAYS)  # 0: no reminder
+    # The day of which people were reminded: a gathering that moves reminds again.
+    reminded_of = models.DateField(null=True, blank=True)
+    # The codes of those whom a telephone wrote down: once taken off the list, a resend does not bring them back.
+    walked_in = models.JSONField(default=list, blank=True)
 
     def __str__(self) -> str:
         return str(self.gathering)
@@ -53,6 +66,11 @@ class Registration(Profile):
     # The one that they asked for; once they arrive, the one at which they sit.
     table = models.ForeignKey(Table, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
     has_arrived = models.BooleanField(default=False)
+    # Each time that their arrival was noted, by its key: whether it stands. They have arrived while one does.
+    marks = models.JSONField(default=dict, blank=True)
+    institution = models.ForeignKey(Institution, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
+    # One that the directory lacks, as it was typed. It is erased with the name.
+    other_institution = models.CharField(max_length=LONGEST_INSTITUTION, blank=True)
 
     class Meta:
         ordering = ["pk"]
@@ -68,6 +86,16 @@ class Registration(Profile):
     def spoken_code(self) -> str:
         """Its code as it is printed and read aloud."""
         return f"{self.code[:3]}-{self.code[3:]}".upper() if self.code else ""
+
+    @property
+    def institution_name(self) -> str:
+        """Where they come from, if they said."""
+        return self.institution.current.name if self.institution else self.other_institution
+
+    @property
+    def all_marks(self) -> dict[str, bool]:
+        """Its marks; an arrival that was written without one stands under the key of the registration."""
+        return dict(self.marks) or ({self.public_id: True} if self.has_arrived else {})
 
 
 class RegistrationLink(models.Model):

@@ -44,13 +44,20 @@ def can_keep_list(actor: Actor, seating: Seating) -> Decision:
     return can_manage_gatherings(actor, seating.gathering.jurisdiction_id)
 
 
+def can_carry_list(actor: Actor, seating: Seating) -> Decision:
+    """Hold the list on a telephone: whoever keeps it, until the report of the gathering."""
+    if not (allowed := can_keep_list(actor, seating)):
+        return allowed
+    if seating.gathering.state != State.ANNOUNCED or seating.erased_at:
+        return no(_("Check-in is closed: the counts no longer change."))
+    return YES
+
+
 def can_check_in(actor: Actor, seating: Seating, at: datetime) -> Decision:
     """Note who arrives: whoever keeps the list, from the day of the gathering until its report."""
     gathering = seating.gathering
-    if not (allowed := can_keep_list(actor, seating)):
+    if not (allowed := can_carry_list(actor, seating)):
         return allowed
-    if gathering.state != State.ANNOUNCED or seating.erased_at:
-        return no(_("Check-in is closed: the counts no longer change."))
     if gathering.jurisdiction.day_of(at) < gathering.on:
         return no(_("Check-in opens on the day of the gathering."))
     return YES

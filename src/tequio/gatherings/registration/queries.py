@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from django.db.models import Count, Q, QuerySet
 
@@ -12,12 +15,13 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import find_least
 from tequio.gatherings.queries.hiding import find_hidden_block, pool_small
 from tequio.gatherings.registration.models import Registration, Seating
-from tequio.gatherings.registration.vocab import KEEP_DAYS, Standing
-from tequio.gatherings.vocab import COUNTS
+from tequio.gatherings.registration.vocab import KEEP_DAYS, REMIND_HOUR, Standing
+from tequio.gatherings.vocab import COUNTS, State
 from tequio.kit import secret
+from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST, hide_small
 from tequio.kit.text import fold
-from tequio.people.models import Jurisdiction
+from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import Heard
 from tequio.people.vocab import Sector, Sex, Trait
 
@@ -30,6 +34,27 @@ NARROWED = {
     "espera": Q(standing=Standing.WAITING, has_arrived=False),
     "apoyos": ~Q(needs=""),
 }
+
+# Filled by the rooms that keep more of people. Asked just before some registrations lose their names…
+erasers: Slot[[QuerySet[Registration]], None] = Slot("gatherings.erasers")
+# …and just before a whole list does.
+list_erasers: Slot[[Seating, datetime], None] = Slot("gatherings.list_erasers")
+# What the secret of an invitation fills in, if it opens one; and who joined a list, with the secret that they brought.
+invitations: Slot[[Seating, str], Mapping[str, Any] | None] = Slot("gatherings.invitations")
+newcomers: Slot[[Registration, str, datetime], None] = Slot("gatherings.newcomers")
+# Where people sit, in words, by the key of their registration.
+seats: Slot[[Seating], Mapping[int, str]] = Slot("gatherings.seats")
+
+
+@dataclass(frozen=True)
+class Turnout:
+    """Who came, counted exactly: not for the public. An empty code is "not said"."""
+
+    total: int
+    sectors: Counter[str]
+    sexes: Counter[str]
+    institutions: Counter[Institution]
+    others: Counter[str]  # institutions that the directory lacks, as first typed; gone once names are erased
 
 
 def seating_of(gathering: Gathering) -> Seating | None:
@@ -64,7 +89,8 @@ def waiting_list(seating: Seating) -> QuerySet[Registration]:
 
 def search_list(seating: Seating, text: str = "", narrowed: str = "") -> QuerySet[Registration]:
     """Return the people whom some words name: parts of a name, a mail address, a code or what its QR says."""
-    found = seating.registrations.exclude(name="").filter(NARROWED.get(narrowed, Q())).select_related("table")
+    found = seating.registrations.exclude(name="").filter(NARROWED.get(narrowed, Q()))
+    found = found.select_related("table", "institution__merged_into")
     if words := fold(text.rpartition("?q=")[2])[:200]:
         by_name = Q(*(("plain_name__contains", word) for word in words.split()[:8]))
         by_code = Q(code=words.translate(_MISREAD)) & ~Q(code="")
@@ -84,6 +110,44 @@ def find_expired(at: datetime) -> list[Seating]:
         "gathering__jurisdiction"
     )
     return [one for one in kept if one.kept_until < one.gathering.jurisdiction.day_of(at)]
+
+
+def is_reminder_due(seating: Seating, at: datetime) -> bool:
+    """Tell whether people are to be reminded now: once, by day, and before the day of the gathering."""
+    gathering = seating.gathering
+    here = at.astimezone(ZoneInfo(gathering.jurisdiction.time_zone))
+    is_near = 0 < (gathering.on - here.date()).days <= seating.remind_days and here.hour >= REMIND_HOUR
+    return is_near and gathering.state == State.ANNOUNCED and seating.reminded_of != gathering.on
+
+
+def find_unreminded(at: datetime) -> list[Seating]:
+    """Return the registrations whose reminder is due."""
+    coming = Seating.objects.filter(gathering__on__gte=at.date()).select_related("gathering__jurisdiction")
+    return [one for one in coming if is_reminder_due(one, at)]
+
+
+def find_seats(seating: Seating) -> dict[int, str]:
+    """Return where a room above has seated people, by the key of their registration."""
+    return {key: words for answer in seats.ask(seating) for key, words in answer.items()}
+
+
+def count_attendance(gathering: Gathering) -> Turnout:
+    """Count who came through the door by sector, sex and institution, in two queries."""
+    rows = _group_arrivals(gathering, "sector", "sex", "institution", "other_institution")
+    named = {row["institution"] for row in rows} - {None}
+    known = (
+        Institution.objects.with_unlisted().select_related("jurisdiction", "merged_into__jurisdiction").in_bulk(named)
+    )
+    told = Turnout(sum(row["people"] for row in rows), Counter(), Counter(), Counter(), Counter())
+    spellings: dict[str, str] = {}
+    for row in rows:
+        told.sectors[row["sector"]] += row["people"]
+        told.sexes[row["sex"]] += row["people"]
+        if row["institution"]:
+            told.institutions[known[row["institution"]].current] += row["people"]
+        elif typed := row["other_institution"]:
+            told.others[spellings.setdefault(fold(typed), typed)] += row["people"]
+    return told
 
 
 def count_arrivals(gathering: Gathering) -> dict[int | None, Heard]:

@@ -1,4 +1,4 @@
-"""The upkeep of registration: names are kept as long as people were told, and no longer."""
+"""The upkeep of registration: people are reminded, and names are kept no longer than they were told."""
 
 from __future__ import annotations
 
@@ -19,6 +19,16 @@ def erase_expired_names() -> None:
         actions.erase_names(seating=seating, actor=SYSTEM, at=now())
 
 
+@job()
+def remind_of_gatherings() -> None:
+    """Remind whoever has a place at a gathering that is near."""
+    for seating in queries.find_unreminded(now()):
+        actions.remind_registered(seating=seating, actor=SYSTEM, at=now())
+
+
 def timetable() -> Sequence[Appointment]:
     """Say when this subject's jobs recur."""
-    return [Appointment(erase_expired_names, every(minutes=24 * 60))]
+    return [
+        Appointment(erase_expired_names, every(minutes=24 * 60)),
+        Appointment(remind_of_gatherings, every(minutes=60)),
+    ]

@@ -2,12 +2,19 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from email.utils import parseaddr
+
+from django.conf import settings
 from django.urls import reverse
 
-from tequio.gatherings.registration import queries
+from tequio.gatherings.registration import exports, queries
 from tequio.gatherings.registration.models import Registration, RegistrationLink
+from tequio.gatherings.registration.vocab import Standing
 from tequio.jobs.actions import deliver_letter, mail_job
 from tequio.kit import secret
+from tequio.kit.clock import now
+from tequio.paper import ical
 from tequio.web.letters import write_letter
 
 
@@ -20,13 +27,15 @@ def write_link(registration: Registration) -> str:
 
 @mail_job
 def send_standing(registration_id: int, news: str) -> None:
-    """Tell somebody how they stand now, after some news: registered, moved-up or changed. Nobody, if they are gone."""
+    """Tell somebody who is still listed how they stand, after some news: registered, moved-up, changed, reminder."""
     listed = Registration.objects.exclude(email="").select_related("seating__gathering__jurisdiction", "table")
     person = listed.filter(pk=registration_id).first()
     if person is None:
         return
     gathering = person.seating.gathering
     place = gathering.jurisdiction
+    if news == "reminder" and gathering.on < place.day_of(now()):
+        return
     context = {
         "news": news,
         "person": person,
@@ -37,4 +46,7 @@ def send_standing(registration_id: int, news: str) -> None:
     letter = write_letter(
         to=person.email, template="gatherings/mail/standing", context=context, language=person.language, place=place
     )
+    if person.standing == Standing.PLACED:
+        meeting, organizer = exports.make_meeting(gathering), parseaddr(settings.DEFAULT_FROM_EMAIL)[1]
+        letter = replace(letter, calendar=ical.write_invitation(meeting, organizer=organizer, attendee=person.email))
     deliver_letter(letter, is_asked=news == "registered")

@@ -10,13 +10,19 @@ from django.utils.translation import gettext_lazy as _
 from tequio.gatherings.actions._writing import lock_gathering
 from tequio.gatherings.registration import queries
 from tequio.gatherings.registration.models import Registration, Seating
-from tequio.gatherings.registration.vocab import CODE_LENGTH, LONGEST_NAME, LONGEST_NEEDS, MOST_REGISTRATIONS
+from tequio.gatherings.registration.vocab import (
+    CODE_LENGTH,
+    LONGEST_INSTITUTION,
+    LONGEST_NAME,
+    LONGEST_NEEDS,
+    MOST_REGISTRATIONS,
+)
 from tequio.gatherings.tables.models import Table
 from tequio.gatherings.tables.queries import tables_of
 from tequio.kit import ids
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold, tidy
-from tequio.people.queries import read_profile
+from tequio.people.queries import institution_called, read_profile
 
 
 def lock_seating(seating: Seating) -> Seating:
@@ -46,7 +52,23 @@ def describe_person(seating: Seating, values: Mapping[str, Any]) -> Registration
         continue
     table = take_table(seating, values.get("table"))
     said = {"name": name, "plain_name": fold(name), "needs": needs, **read_profile(values)}
-    return Registration(seating=seating, code=code, table=table, **said)
+    person = Registration(seating=seating, code=code, table=table, **said)
+    _take_institution(person, values)
+    return person
+
+
+def _take_institution(person: Registration, values: Mapping[str, Any]) -> None:
+    """Give somebody the institution that they chose or typed, and its sector unless they said their own."""
+    place, typed = person.seating.gathering.jurisdiction, " ".join(tidy(values.get("other_institution", "")).split())
+    if len(typed) > LONGEST_INSTITUTION:
+        raise Refused("other_institution", _("Shorten this to %(most)s characters.") % {"most": LONGEST_INSTITUTION})
+    body = values.get("institution") or (institution_called(place, typed) if typed else None)
+    if body and body.jurisdiction_id != place.pk:
+        raise Refused("institution", _("Choose an institution of this place."))
+    if body and body.is_listed:
+        person.institution, person.sector = body, person.sector or body.sector
+    else:
+        person.other_institution = typed
 
 
 def take_table(seating: Seating, table: Table | None) -> Table | None:

@@ -25,6 +25,7 @@ from tequio.gatherings.registration.vocab import (
     MOST_KEEP_DAYS,
     MOST_OF_ADDRESS,
     MOST_REGISTRATIONS,
+    MOST_REMIND_DAYS,
     Standing,
 )
 from tequio.gatherings.vocab import State
@@ -35,12 +36,20 @@ from tequio.kit.text import tidy
 from tequio.people.queries import read_profile
 from tequio.record.actions import audit, record
 
-_NOBODY = dict.fromkeys(("name", "plain_name", "email", "language", "needs", "code"), "")
+_BETWEEN = _("Write a number from %(least)s to %(most)s.")
+_NOBODY = dict.fromkeys(("name", "plain_name", "email", "language", "needs", "code", "other_institution"), "")
 
 
 @transaction.atomic
 def offer_registration(
-    *, gathering: Gathering, places: int, closes_on: date, keep_days: int = KEEP_DAYS, actor: Actor, at: datetime
+    *,
+    gathering: Gathering,
+    places: int,
+    closes_on: date,
+    keep_days: int = KEEP_DAYS,
+    remind_days: int | None = None,
+    actor: Actor,
+    at: datetime,
 ) -> Seating:
     """Open registration, or change its terms; more places go at once to whoever waits.
 
@@ -49,7 +58,13 @@ def offer_registration(
     gathering = lock_gathering(gathering, None)
     require(policies.can_offer_registration(actor, gathering))
     seating = queries.seating_of(gathering) or Seating(gathering=gathering)
+    before, seating.remind_days = seating.remind_days, seating.remind_days if remind_days is None else remind_days
+    if not 0 <= seating.remind_days <= MOST_REMIND_DAYS:
+        raise Refused("remind_days", _BETWEEN % {"least": 0, "most": MOST_REMIND_DAYS})
     if seating.pk and (seating.places, seating.closes_on, seating.keep_days) == (places, closes_on, keep_days):
+        if seating.remind_days != before:
+            seating.save(update_fields=["remind_days"])
+            audit(events.ReminderSet(**name_gathering(seating), days=seating.remind_days), actor=actor, at=at)
         return seating
     _check_terms(seating, places, closes_on, keep_days, at)
     seating.places, seating.closes_on, seating.keep_days = places, closes_on, keep_days
@@ -64,12 +79,12 @@ def offer_registration(
 
 @transaction.atomic
 def register_person(
-    *, seating: Seating, values: Mapping[str, Any], language: str = "", actor: Actor, at: datetime
+    *, seating: Seating, values: Mapping[str, Any], language: str = "", invitation: str = "", actor: Actor, at: datetime
 ) -> str | None:
     """Give somebody a place, or a turn on the waiting list, and return the secret of their private link.
 
-    `values` has name and email and, if they are told, needs, table and a profile. The same name with the same address
-    only gets its mail again, and no secret: anybody could have typed them.
+    `values` has name and email and, if they are told, needs, table, institution and a profile. The same name with the
+    same address only gets its mail again, and no secret: anybody could have typed them.
     """
     seating = lock_seating(seating)
     require(policies.can_register(seating, at))
@@ -88,6 +103,7 @@ def register_person(
     _move_up(seating, at)
     person.standing = Standing.PLACED if _count_free(seating) else Standing.WAITING
     person.save()
+    queries.newcomers.ask(person, invitation, at)
     send_standing.enqueue(person.pk, "registered")
     trace = events.PersonRegistered(**name_gathering(seating), registration=person.public_id, standing=person.standing)
     audit(trace, actor=actor, at=at)
@@ -103,6 +119,7 @@ def cancel_registration(*, registration: Registration, has_link: bool = False, a
     person = lock_registration(registration)
     seating = person.seating
     require(policies.can_cancel_registration(actor, seating, has_link=has_link))
+    queries.erasers.ask(seating.registrations.filter(pk=person.pk))
     if person.has_arrived and (has_link or not policies.can_check_in(actor, seating, at)):
         person.links.all().delete()
         seating.registrations.filter(pk=person.pk).update(**_NOBODY)
@@ -122,13 +139,29 @@ def tell_of_change(*, seating: Seating, actor: Actor, at: datetime) -> None:
 
 
 @transaction.atomic
+def remind_registered(*, seating: Seating, actor: Actor, at: datetime) -> None:
+    """Write to whoever has a place that the day is near, if that is due."""
+    seating = lock_seating(seating)
+    require(policies.can_keep_list(actor, seating))
+    if not queries.is_reminder_due(seating, at):
+        return
+    seating.reminded_of = seating.gathering.on
+    seating.save(update_fields=["reminded_of"])
+    for key in list(seating.registrations.filter(standing=Standing.PLACED).values_list("pk", flat=True)):
+        send_standing.enqueue(key, "reminder")
+    audit(events.PeopleReminded(**name_gathering(seating)), actor=actor, at=at)
+
+
+@transaction.atomic
 def erase_names(*, seating: Seating, actor: Actor, at: datetime) -> None:
     """Erase names, addresses, needs and links, and all that was said by whoever did not come. The counts stay."""
     seating = lock_seating(seating)
     require(policies.can_erase_names(actor, seating, at))
+    queries.list_erasers.ask(seating, at)
+    queries.erasers.ask(seating.registrations.all())
     RegistrationLink.objects.filter(registration__seating=seating).delete()
     seating.registrations.update(**_NOBODY)
-    seating.registrations.filter(has_arrived=False).update(table=None, **read_profile({}))
+    seating.registrations.filter(has_arrived=False).update(table=None, institution=None, **read_profile({}))
     seating.erased_at = at
     seating.save(update_fields=["erased_at"])
     audit(events.NamesErased(**name_gathering(seating)), actor=actor, at=at)
@@ -137,11 +170,10 @@ def erase_names(*, seating: Seating, actor: Actor, at: datetime) -> None:
 def _check_terms(seating: Seating, places: int, closes_on: date, keep_days: int, at: datetime) -> None:
     gathering = seating.gathering
     counts = queries.count_list(seating) if seating.pk else {"placed": 0, "listed": 0}
-    between = _("Write a number from %(least)s to %(most)s.")
     if seating.erased_at:
         raise Refused(None, _("The names were erased already."))
     if not LEAST <= places <= MOST_REGISTRATIONS:  # fewer, once full, would tell a small count of people
-        raise Refused("places", between % {"least": LEAST, "most": MOST_REGISTRATIONS})
+        raise Refused("places", _BETWEEN % {"least": LEAST, "most": MOST_REGISTRATIONS})
     if places < counts["placed"]:
         raise Refused(
             "places", _("%(n)s people have a place already: there cannot be fewer.") % {"n": counts["placed"]}
@@ -151,7 +183,7 @@ def _check_terms(seating: Seating, places: int, closes_on: date, keep_days: int,
     if not seating.pk and closes_on < gathering.jurisdiction.day_of(at) <= gathering.on:
         raise Refused("closes_on", _("That day has passed: nobody could register."))
     if not 1 <= keep_days <= MOST_KEEP_DAYS:
-        raise Refused("keep_days", between % {"least": 1, "most": MOST_KEEP_DAYS})
+        raise Refused("keep_days", _BETWEEN % {"least": 1, "most": MOST_KEEP_DAYS})
     if counts["listed"] and keep_days > seating.keep_days:
         told = _("People registered knowing that it is %(n)s days: you can only shorten it.")
         raise Refused("keep_days", told % {"n": seating.keep_days})

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Mapping
 from functools import partial
+from typing import Any
 from urllib.parse import urlencode
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.paginator import Paginator
-from django.http import Http404, HttpResponse
+from django.core.paginator import Page, Paginator
+from django.http import Http404, HttpResponse, JsonResponse
+from django.middleware.csrf import get_token
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
@@ -19,8 +23,10 @@ from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import PER_PAGE
 from tequio.gatherings.tables.queries import tables_of
 from tequio.kit import clock
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Denied, Refused, require
+from tequio.kit.suppression import hide_small
 from tequio.people.queries import Request
+from tequio.people.vocab import Sector, Sex, Trait
 from tequio.web.downloads import hand_over
 from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import keep_private, page
@@ -53,18 +59,43 @@ def show_door(request: Request, public_id: str) -> HttpResponse:
     answer = page(
         request,
         "gatherings/registration/door.html",
-        gathering=seating.gathering,
-        seating=seating,
-        counts=queries.count_list(seating),
-        people=people,
+        status=200,
+        **_describe_door(seating, people),
         text=text,
         is_next=not text or all(one.has_arrived for one in people),  # nobody in sight waits to be checked in
         narrowed=narrowed if narrowed in queries.NARROWED else "",
-        tables=list(tables_of(seating.gathering)),
+        may_carry=policies.can_carry_list(request.actor, seating),
         may_check_in=policies.can_check_in(request.actor, seating, clock.now()),
         may_erase=policies.can_erase_names(request.actor, seating, clock.now()),
     )
     return keep_private(answer)
+
+
+@login_required
+@require_safe
+def show_telephone(request: Request, public_id: str) -> HttpResponse:
+    """Show the door that works without a line. The page names nobody, since the browser keeps it."""
+    gathering = _find_seating(request, public_id).gathering
+    form = forms.WalkInForm(gathering=gathering)
+    return keep_private(page(request, "gatherings/registration/telephone.html", gathering=gathering, form=form))
+
+
+@login_required
+def exchange_notes(request: Request, public_id: str) -> HttpResponse:
+    """Take what a telephone noted, if it sends any, and answer with the list as it is now."""
+    seating, form, at = _find_seating(request, public_id), forms.NotesForm(posted(request)), clock.now()
+    if not (allowed := policies.can_carry_list(request.actor, seating)):
+        return keep_private(JsonResponse({"refusal": allowed.reason}))
+    told: dict[str, Any] = {"token": get_token(request)}
+    try:
+        if form.is_valid():
+            told["unknown"] = actions.take_notes(seating=seating, **form.cleaned_data, actor=request.actor, at=at)
+        elif form.is_bound:
+            told["refusal"] = form.errors["notes"][0]
+    except (Denied, Refused) as refusal:
+        told["refusal"] = refusal.reason
+    told["roster"] = exports.write_roster(seating, at)
+    return keep_private(JsonResponse(told, status=422 if "refusal" in told else 200))
 
 
 @login_required
@@ -165,6 +196,32 @@ def erase_names(request: Request, public_id: str) -> HttpResponse:
         is_danger=True,
         back=_link_door(seating),
     )
+
+
+def _describe_door(seating: Seating, people: Page[Registration]) -> dict[str, Any]:
+    gathering, seats = seating.gathering, queries.find_seats(seating)
+    came = queries.count_attendance(gathering)
+    bodies = Counter({one.name: count for one, count in came.institutions.items()}) + came.others
+    sides = (
+        (_("Institution"), bodies + Counter({"": came.total - bodies.total()}), {}),
+        (Trait.SECTOR.label, came.sectors, dict(Sector.choices)),
+        (Trait.SEX.label, came.sexes, dict(Sex.choices)),
+    )
+    return {
+        "gathering": gathering,
+        "seating": seating,
+        "counts": queries.count_list(seating),
+        "people": people,
+        "seated": [(one, seats.get(one.pk)) for one in people],
+        "tables": list(tables_of(gathering)),
+        "turnout": [(title, _list_counts(counts, labels)) for title, counts, labels in sides if counts],
+    }
+
+
+def _list_counts(counts: Counter[str], labels: Mapping[str, Any]) -> list[tuple[Any, int | None]]:
+    """Name each count. The list shows institutions anyway; of a profile, a small count would tell who said what."""
+    told: Mapping[str, int | None] = hide_small(dict.fromkeys([*labels, ""], 0) | counts) if labels else counts
+    return [(labels.get(code, code) or _("Not said"), count) for code, count in told.items() if count]
 
 
 def _find_seating(request: Request, public_id: str) -> Seating:

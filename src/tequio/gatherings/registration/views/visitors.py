@@ -8,16 +8,19 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
 
 from tequio.gatherings.queries import find_gathering
-from tequio.gatherings.registration import actions, policies, queries
+from tequio.gatherings.registration import actions, exports, policies, queries
 from tequio.gatherings.registration.forms import PersonForm
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import MOST_MAILS_PER_DAY, MOST_PER_HOUR
 from tequio.kit import clock
 from tequio.kit.part import leads_on
+from tequio.paper import ical
 from tequio.people.queries import Request
 from tequio.web import rate
+from tequio.web.downloads import answer_file
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import keep_private, page
 from tequio.web.views.forms import keep_for_later
@@ -25,12 +28,13 @@ from tequio.web.views.forms import keep_for_later
 _REGISTER = "gatherings/registration/register.html"
 
 
-def register(request: Request, public_id: str) -> HttpResponse:
+def register(request: Request, public_id: str, token: str = "") -> HttpResponse:
     """Ask for a place."""
-    gathering = find_gathering(request, public_id)
-    if (seating := queries.seating_of(gathering)) is None:
-        raise Http404
+    seating = _find_terms(request, public_id)
+    gathering = seating.gathering
     form, is_open = PersonForm(posted(request), gathering=gathering), policies.can_register(seating, clock.now())
+    if token:
+        form.initial = dict(next(filter(None, queries.invitations.ask(seating, token)), {}))
     is_full = queries.count_list(seating)["placed"] >= seating.places
     shown = {"gathering": gathering, "seating": seating, "is_open": is_open, "is_full": is_full}
     if form.is_bound and not is_open:
@@ -39,8 +43,21 @@ def register(request: Request, public_id: str) -> HttpResponse:
         if seconds := _find_wait(request, form.cleaned_data["email"]):
             return keep_for_later(request, form, _REGISTER, seconds=seconds, **shown)
         with form.showing_refusals():
-            return _take_place(request, seating, form)
+            return _take_place(request, seating, form, token)
     return page(request, _REGISTER, status=200, form=form, **shown)
+
+
+def register_invited(request: Request, public_id: str, token: str) -> HttpResponse:
+    """Ask for a place with what an invitation fills in; a link that opens none gives the empty form."""
+    return keep_private(register(request, public_id, token))
+
+
+@require_safe
+def download_calendar(request: Request, public_id: str) -> HttpResponse:
+    """Hand over a gathering that takes registrations, for a calendar."""
+    gathering = _find_terms(request, public_id).gathering
+    written = ical.ics([exports.make_meeting(gathering)], name=gathering.title, at=clock.now())
+    return answer_file("ics", gathering.slug, written)
 
 
 def show_ticket(request: Request, token: str) -> HttpResponse:
@@ -56,8 +73,15 @@ def show_ticket(request: Request, token: str) -> HttpResponse:
         url = gathering.get_absolute_url()
         return keep_private(redirect(url) if leads_on(url) else redirect("portal:place", request.jurisdiction.slug))
     turn = queries.waiting_list(person.seating).filter(pk__lte=person.pk).count()
+    seat = queries.find_seats(person.seating).get(person.pk)
     shown = {"person": person, "gathering": gathering, "turn": turn, "qr": _draw_code(request, person)}
-    return keep_private(page(request, "gatherings/registration/ticket.html", status=200, **shown))
+    return keep_private(page(request, "gatherings/registration/ticket.html", status=200, seat=seat, **shown))
+
+
+def _find_terms(request: Request, public_id: str) -> Seating:
+    if (seating := queries.seating_of(find_gathering(request, public_id))) is None:
+        raise Http404
+    return seating
 
 
 def _find_wait(request: Request, email: str) -> int:
@@ -68,9 +92,14 @@ def _find_wait(request: Request, email: str) -> int:
     return rate.DAY if is_spent else 0
 
 
-def _take_place(request: Request, seating: Seating, form: PersonForm) -> HttpResponse:
+def _take_place(request: Request, seating: Seating, form: PersonForm, invitation: str) -> HttpResponse:
     token = actions.register_person(
-        seating=seating, **form.arguments, language=get_language() or "", actor=request.actor, at=clock.now()
+        seating=seating,
+        **form.arguments,
+        language=get_language() or "",
+        invitation=invitation,
+        actor=request.actor,
+        at=clock.now(),
     )
     if token is None:
         messages.success(request, _("You were on the list already. We sent your private link again."))
