@@ -4,5 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from tequio.training.invitations import demo as invitations
+from tequio.training.seating import demo as seating
+
 TELLERS: dict[str, Callable[..., None]] = {
+    **invitations.TELLERS,
+    **seating.TELLERS,
 }

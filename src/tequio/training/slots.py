@@ -12,6 +12,8 @@ from tequio.gatherings.queries import Panel
 from tequio.kit.actor import Actor
 from tequio.kit.part import Part, leads_on, parts
 from tequio.training import policies, queries
+from tequio.training.invitations import slots as invitations
+from tequio.training.seating import slots as seating
 from tequio.training.vocab import PART_CODE
 
 PART = Part(
@@ -27,6 +29,8 @@ PART = Part(
 def fill() -> None:
     """Speak in the slots of the rooms below."""
     parts.add(lambda: [PART])
+    invitations.fill()
+    seating.fill()
     gatherings.panel_sets.add(list_workshop_panels)
 
 

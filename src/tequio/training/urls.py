@@ -4,7 +4,12 @@ from __future__ import annotations
 
 from django.urls import URLPattern
 
+from tequio.training.invitations import urls as invitations
+from tequio.training.seating import urls as seating
+
 app_name = "training"
 
 urlpatterns: list[URLPattern] = [
+    *invitations.urlpatterns,
+    *seating.urlpatterns,
 ]

@@ -8,11 +8,23 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('gatherings', '0003_minutes_and_dialogues'),
+        ('gatherings', '0004_institutions_reminders_and_marks'),
         ('people', '0009_who_is_spoken_for'),
     ]
 
     operations = [
+        migrations.CreateModel(
+            name='Team',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('table', models.PositiveSmallIntegerField()),
+                ('side', models.PositiveSmallIntegerField()),
+            ],
+            options={
+                'ordering': ['table', 'side'],
+            },
+        ),
         migrations.CreateModel(
             name='Cycle',
             fields=[
@@ -31,6 +43,14 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name='InvitationRules',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('profiles', models.JSONField(default=list)),
+                ('jurisdiction', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='people.jurisdiction')),
+            ],
+        ),
+        migrations.CreateModel(
             name='Stage',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -42,6 +62,14 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['order', 'pk'],
             },
+        ),
+        migrations.CreateModel(
+            name='Seat',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('registration', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='seat', to='gatherings.registration')),
+                ('team', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='seats', to='training.team')),
+            ],
         ),
         migrations.CreateModel(
             name='Workshop',
@@ -59,6 +87,11 @@ class Migration(migrations.Migration):
                 ('stage', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='workshops', to='training.stage')),
             ],
         ),
+        migrations.AddField(
+            model_name='team',
+            name='workshop',
+            field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='teams', to='training.workshop'),
+        ),
         migrations.CreateModel(
             name='Segment',
             fields=[
@@ -75,5 +108,40 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['order', 'pk'],
             },
+        ),
+        migrations.CreateModel(
+            name='Layout',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('least', models.PositiveSmallIntegerField(default=6)),
+                ('most', models.PositiveSmallIntegerField(default=8)),
+                ('teams', models.PositiveSmallIntegerField(default=2)),
+                ('crowd', models.CharField(choices=[('expected', 'Everybody who has a place or has arrived'), ('arrived', 'Only those who have arrived')], default='expected', max_length=8)),
+                ('workshop', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='layout', to='training.workshop')),
+            ],
+        ),
+        migrations.CreateModel(
+            name='Invitee',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('name', models.CharField(blank=True, max_length=120)),
+                ('email', models.EmailField(blank=True, max_length=254)),
+                ('institution', models.CharField(blank=True, max_length=200)),
+                ('profile', models.CharField(blank=True, max_length=80)),
+                ('invited_on', models.DateField(blank=True, null=True)),
+                ('reminded_on', models.DateField(blank=True, null=True)),
+                ('has_declined', models.BooleanField(default=False)),
+                ('registration', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='gatherings.registration')),
+                ('seating', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='invitees', to='gatherings.seating')),
+            ],
+            options={
+                'ordering': ['pk'],
+                'constraints': [models.UniqueConstraint(condition=models.Q(('email', ''), _negated=True), fields=('seating', 'email'), name='training_invited_once')],
+            },
+        ),
+        migrations.AddConstraint(
+            model_name='team',
+            constraint=models.UniqueConstraint(fields=('workshop', 'table', 'side'), name='training_team_once'),
         ),
     ]

@@ -1,0 +1,58 @@
+"""What is traced of invitations: nothing is public, and no trace holds a name or an address."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Trace
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProfilesSet(Trace):
+    """A place said which kinds of people it invites."""
+
+    name = "training.profiles-set"
+    sentence = _("%(actor)s changed the profiles that are invited to workshops.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class PeopleMapped(Trace):
+    """People were added to those to invite, or corrected."""
+
+    name = "training.people-mapped"
+    sentence = _("%(actor)s listed people to invite to a workshop.")
+
+    people: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class InvitationsSent(Trace):
+    """People were invited, or reminded of their invitation."""
+
+    name = "training.invitations-sent"
+    sentence = _("%(actor)s sent invitations to a workshop.")
+
+    people: int
+    is_reminder: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class InviteeRegistered(Trace):
+    """Somebody who was mapped joined the list."""
+
+    name = "training.invitee-registered"
+    sentence = _("Somebody who was invited to a workshop registered.")
+
+    invitee: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class InviteesErased(Trace):
+    """Names and addresses of people who were mapped are gone."""
+
+    name = "training.invitees-erased"
+    sentence = _("Data of people invited to a workshop were erased.")
+
+    people: int
