@@ -16,6 +16,8 @@ DRAFTS = (
     ("plans:delete_plan", "plans:edit_plan", "draft_plan", "plan"),
     ("plans:delete_draft", "plans:edit_commitment", "draft", "lab"),
     ("gatherings:delete", "", "gathering_draft", "gathering"),
+    ("training:delete_cycle", "", "cycle_draft", "cycle"),
+    ("training:delete_material", "", "material_draft", "material"),
     ("questionnaires:delete", "questionnaires:edit", "survey_draft", "questionnaire"),
     ("agreements:delete", "", "pledge_draft", "pledge"),
     ("forum:delete_body", "", "body_draft", "seated_body"),

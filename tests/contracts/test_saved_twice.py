@@ -41,6 +41,8 @@ from tequio.plans.tests import worlds
 from tequio.record.models import Entry
 from tequio.tracking import actions as tracking
 from tequio.tracking.evaluations import actions as evaluations
+from tequio.training.actions import save_cycle
+from tequio.training.library.actions import save_material
 from tests.house.sources import nobody
 from tests.standing import AT
 
@@ -211,6 +213,18 @@ SAVES: dict[tuple[str, str], Save] = {
     # Gatherings, pledges, plans and commitments that everybody reads.
     ("gatherings.gathering-corrected", "change_gathering"): _change_gathering,
     ("gatherings.gathering-corrected", "report_gathering"): _report_gathering,
+    ("training.cycle-corrected", "save_cycle"): lambda world, by: save_cycle(
+        jurisdiction=world.jurisdiction,
+        cycle=world.cycle,
+        values={"title": "Otro ", "year": 2025, "stages": "Una", "reason": str(by["at"])},
+        **by,
+    ),
+    ("training.material-corrected", "save_material"): lambda world, by: save_material(
+        jurisdiction=world.jurisdiction,
+        material=world.material,
+        values={"title": "Otro ", "reason": str(by["at"])},
+        **by,
+    ),
     ("gatherings.table-corrected", "change_table"): lambda world, by: working_tables.change_table(
         table=world.work_table, values={"theme": " Agua  limpia"}, revision=0, reason=f"Otra razón: {by['at']}", **by
     ),

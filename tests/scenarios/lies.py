@@ -188,6 +188,14 @@ PROGRESS = (
     Lie("evidence of an indicator is another", lambda w: edit(w.proof, url="https://x.example/"), field="sha256"),
 )
 VOICES = (
+    Lie("a workshop lasted longer", lambda w: edit(w.workshop_reported, minutes=600), "text"),
+    Lie(
+        "a report is open",
+        lambda w: edit(w.workshop_report, w.workshop_reported.urn, licence="cc0-1.0"),
+        field="licence",
+    ),
+    Lie("a material is another's", lambda w: edit(w.material, credit="Nadie"), "text"),
+    Lie("a cycle was invented", lambda w: edit(w.cycle_draft, is_public=True), "unsaid"),
     Lie("more people came", lambda w: edit(one(Attendance), w.gathering.urn, women=900), field="people"),
     Lie("what was learned is another thing", lambda w: edit(w.learned, text="Nada."), field="text"),
     Lie("something learned was invented", lambda w: invent(w.learned, text="Todo."), "unsaid"),

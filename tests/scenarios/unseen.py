@@ -195,6 +195,7 @@ UNHELD = {
     "institutions": {"aliases branch is_obliged short_name": _DIRECTORIES},
     "instruments": {"is_shown": _DERIVED},
     "lessons": {"precision": _DERIVED},
+    "materials": {"file is_open": _DERIVED},
     "milestones": {"is_late responsible status_name": _DERIVED},
     "moves": {"days first_ends_on": _DERIVED},
     "networks": {"results": _DERIVED},
@@ -213,4 +214,8 @@ UNHELD = {
     "reviews": {"opens_on": _DERIVED},
     "versions": {"kind text_url": _DERIVED},
     "wants": {"asked_on": _AROUND_DATA, "purpose standing title": _DERIVED},
+    "workshops": {  # the texts of its gathering and its cycle
+        "convener jurisdiction men on other precision presence state title unsaid venue women": _DERIVED,
+        "activity audience cycle_title facilitator hours is_outreach stage university": _DERIVED,
+    },
 }

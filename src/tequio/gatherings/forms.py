@@ -13,6 +13,7 @@ from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering, Lesson
+from tequio.gatherings.queries import Host
 from tequio.gatherings.vocab import (
     COUNTS,
     LONGEST_LINE,
@@ -129,9 +130,13 @@ class ReportForm(RefusableForm):
         help_text=_("One address on each line. Say in the title of each picture whose work it is."),
     )
 
-    def __init__(self, *args: Any, gathering: Gathering, **kwargs: Any) -> None:
-        kwargs["initial"] = {name: getattr(gathering, name) for name in ("summary", "links", *MINUTE)}
+    def __init__(self, *args: Any, gathering: Gathering, host: Host | None = None, **kwargs: Any) -> None:
+        kwargs["initial"] = {name: said for name in ("summary", "links", *MINUTE) if (said := getattr(gathering, name))}
         super().__init__(*args, **kwargs)
+        if host:
+            self.fields |= host.list_fields()
+            if not gathering.decisions:
+                del self.fields["decisions"]
         if gathering.kind == Kind.DIALOGUE:
             self.fields["summary"].label = gathering.report_name
         elif not gathering.practices:
@@ -234,7 +239,7 @@ class SettleForm(RefusableForm):
 Attendances = formset_factory(AttendanceForm, extra=0, max_num=len(Sector.values), validate_max=True)
 Moments = formset_factory(MomentForm, extra=2, max_num=40)
 Lessons = formset_factory(LessonRowForm, extra=MORE_LINES, max_num=MOST_LINES)
-Tasks = formset_factory(TaskRowForm, extra=3, max_num=MOST_LINES)
+Tasks = formset_factory(TaskRowForm, extra=MORE_LINES, max_num=MOST_LINES)
 
 
 def report_data(data: QueryDict) -> QueryDict | None:
@@ -267,7 +272,7 @@ def rows_of(
 
 def task_rows(gathering: Gathering, data: Any) -> list[BaseFormSet[Any]]:
     """Return the table for new tasks, if a gathering is of a kind that has them and the page that was sent had it."""
-    if gathering.kind not in REPORT_NAMES or (data and "tareas-TOTAL_FORMS" not in data):
+    if gathering.kind not in (*REPORT_NAMES, Kind.WORKSHOP) or (data and "tareas-TOTAL_FORMS" not in data):
         return []
     listed = Institution.objects.listed().filter(jurisdiction=gathering.jurisdiction_id).order_by("name")
     return [Tasks(data, prefix="tareas", form_kwargs={"owners": {str(one.pk): one for one in listed}})]

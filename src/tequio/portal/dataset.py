@@ -53,6 +53,7 @@ from tequio.plans.events import CommitmentWithdrawn, PlanWithdrawn
 from tequio.plans.models import ActionPlan
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
+from tequio.training.library.events import MaterialWithdrawn
 from tequio.web.page import demo_notice
 
 # With more places and plans than LARGE nobody waits while it is written, and it is kept for STALE, unless something is
@@ -61,7 +62,7 @@ LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved,
-    LetterWithdrawn, LineWithdrawn, OrganisationWithdrawn,
+    LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
     VersionErased, VersionWithdrawn,
 )  # fmt: skip

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from tequio.training.invitations import demo as invitations
+from tequio.training.reporting import demo as reporting
 from tequio.training.seating import demo as seating
 
 TELLERS: dict[str, Callable[..., None]] = {
     **invitations.TELLERS,
     **seating.TELLERS,
+    **reporting.TELLERS,
 }

@@ -6,7 +6,11 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.kit.event import Trace
+from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Shown, Text
+from tequio.kit.topic import Topic
+
+_TEXT = Text(says={name: name for name in ("jurisdiction", "title", "year", "purpose", "stages")})
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -15,3 +19,44 @@ class WorkshopWritten(Trace):
 
     name = "training.workshop-written"
     sentence = _("%(actor)s wrote a workshop or its programme.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class CycleDrafted(Trace):
+    """Somebody wrote down a cycle, or changed one that is not public yet."""
+
+    name = "training.cycle-drafted"
+    sentence = _("%(actor)s wrote down a training cycle.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class CycleDeleted(Trace):
+    """A cycle that was never public was deleted."""
+
+    name = "training.cycle-deleted"
+    sentence = _("%(actor)s deleted the draft of a training cycle.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class CyclePublished(Fact):
+    """A cycle and its stages are public."""
+
+    name = "training.cycle-published"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s published a training cycle.")
+    shown = (Shown("cycles", is_listed=True, text=_TEXT),)
+
+    text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class CycleCorrected(Fact):
+    """A public cycle was corrected; `why` is the SHA-256 of the reason."""
+
+    name = "training.cycle-corrected"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected a training cycle.")
+    shown = (Shown("cycles", cites={"reason": "why"}, text=_TEXT),)
+
+    text: str
+    why: str

@@ -10,7 +10,7 @@ from django.urls import reverse
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import LONGEST_LINE, LONGEST_TITLE
 from tequio.kit import ids
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Sector
 from tequio.record import queries as record
 from tequio.training.vocab import Activity
@@ -114,8 +114,6 @@ class Segment(models.Model):
     minutes = models.PositiveSmallIntegerField(null=True, blank=True)
     role = models.CharField(max_length=LONGEST_TITLE, blank=True)
     organisation = models.CharField(max_length=LONGEST_TITLE, blank=True)
-    # What that name means in the directory, if anything.
-    institution = models.ForeignKey(Institution, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
     sector = models.CharField(max_length=16, choices=Sector.choices, blank=True)
 
     class Meta:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from django.utils.translation import gettext_lazy as _
+
 from tequio.gatherings.policies import can_edit_gathering, can_manage_gatherings
 from tequio.kit.actor import Actor
-from tequio.kit.policy import Decision
-from tequio.training.models import Workshop
+from tequio.kit.policy import Decision, no
+from tequio.training.models import Cycle, Workshop
 
 
 def can_manage_workshop(actor: Actor, workshop: Workshop) -> Decision:
@@ -16,3 +18,10 @@ def can_manage_workshop(actor: Actor, workshop: Workshop) -> Decision:
 def can_edit_workshop(actor: Actor, workshop: Workshop) -> Decision:
     """Change it, unless it was cancelled."""
     return can_edit_gathering(actor, workshop.gathering)
+
+
+def can_delete_cycle(actor: Actor, cycle: Cycle) -> Decision:
+    """Delete a cycle that was never public."""
+    if cycle.is_public:
+        return no(_("It was public and the record tells of it, so it stays."))
+    return can_manage_gatherings(actor, cycle.jurisdiction_id)

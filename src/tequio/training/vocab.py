@@ -25,3 +25,7 @@ PART_CODE = "training"
 PLACE_ROUTE = r"^(?P<jurisdiction>[-\w]+)"
 WORKSHOP_ROUTE = rf"{PLACE_ROUTE}/talleres/(?P<public_id>{PUBLIC_ID})"
 MOST_HOURS, MOST_SEGMENTS, MOST_STAGES = 200, 60, 20
+FIRST_YEAR, LAST_YEAR = 1990, 2100
+# What a workshop says beside its gathering, and what a line of its programme says.
+COLUMNS = ("activity", "stage", "audience", "starts", "minutes", "facilitator", "university", "is_outreach")
+SEGMENT = ("title", "minutes", "role", "organisation", "sector")

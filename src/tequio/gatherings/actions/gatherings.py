@@ -39,15 +39,25 @@ def draft_gathering(*, jurisdiction: Jurisdiction, values: Mapping[str, Any], ac
 
 @transaction.atomic
 def change_gathering(
-    *, gathering: Gathering, values: Mapping[str, Any], revision: int, reason: str = "", actor: Actor, at: datetime
+    *,
+    gathering: Gathering,
+    values: Mapping[str, Any],
+    revision: int,
+    reason: str = "",
+    before: dict[str, Any] | None = None,
+    actor: Actor,
+    at: datetime,
 ) -> Gathering:
     """Change when, where or what for; once it is public, with a reason that is published.
 
     A reason alone changes nothing. Raises Refused if somebody else saved since `revision`, or without the reason.
+    A host that has just changed its annex gives the text as it was `before`.
     """
     gathering = lock_gathering(gathering, revision)
     require(policies.can_edit_gathering(actor, gathering))
-    before = queries.gathering_document(gathering)
+    if values.get("kind", gathering.kind) != gathering.kind and queries.host_of(gathering):
+        raise Refused("kind", _("It has the programme of a workshop, so its kind stays."))
+    before = before or queries.gathering_document(gathering)
     fill_gathering(gathering, values)
     if queries.gathering_document(gathering) == before:
         return gathering

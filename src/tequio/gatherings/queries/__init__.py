@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -17,11 +17,12 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST
-from tequio.people.models import Jurisdiction
-from tequio.people.queries import Officer, Request, institution_and_merged
+from tequio.people.models import Institution, Jurisdiction
+from tequio.people.queries import InstitutionNames, Officer, Request, institution_and_merged
 from tequio.people.vocab import COORDINATION, FACILITATION
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.web.ways import Link
 
 MANAGERS = (COORDINATION, FACILITATION)
 # What a gathering was about, as (words, address): filled by the rooms above.
@@ -37,6 +38,7 @@ class Panel:
     told: Mapping[str, Any]
 
 
+TERMS = -1  # the order of a panel that adds terms to the list of day and place
 REPORT = 50  # the order of the report among the panels of a gathering
 # More sections of a gathering's page: filled by this room's subjects and by the rooms above.
 panels: Slot[[Gathering, Actor, datetime], Panel | None] = Slot("gatherings.panels")
@@ -46,6 +48,26 @@ panel_sets: Slot[[Gathering, Actor, datetime], Sequence[Panel]] = Slot("gatherin
 door_counts: Slot[[Gathering], Mapping[str, Mapping[str, int]]] = Slot("gatherings.door_counts")
 # The smallest count of people that a place tells, where it chose one: filled by a room above.
 least_counts: Slot[[Jurisdiction], int] = Slot("gatherings.least_counts")
+
+
+@dataclass(frozen=True)
+class Host:
+    """A room above to which a gathering is more: its word for it, its list, and the page on which it is changed.
+
+    The report asks `list_fields` too; `report` takes these with the arguments of `report_gathering`, and calls it.
+    """
+
+    kind: Any
+    listed: Link
+    edit_url: str
+    list_fields: Callable[[], Mapping[str, Any]]
+    report: Callable[..., Any]
+    read_pdf: Callable[[], bytes | None]
+
+
+hosts: Slot[[Gathering], Host | None] = Slot("gatherings.hosts")
+# What a host adds to the text that the record cites.
+annexes: Slot[[Gathering], Mapping[str, Any]] = Slot("gatherings.annexes")
 
 
 @dataclass(frozen=True)
@@ -82,9 +104,22 @@ def panels_of(gathering: Gathering, actor: Actor, at: datetime) -> dict[str, lis
     more = [one for answer in panel_sets.ask(gathering, actor, at) for one in answer]
     found = sorted([*filter(None, panels.ask(gathering, actor, at)), *more], key=lambda one: one.order)
     return {
-        "before": [one for one in found if one.order < REPORT],
+        "terms": [one for one in found if one.order == TERMS],
+        "before": [one for one in found if TERMS < one.order < REPORT],
         "after": [one for one in found if one.order >= REPORT],
     }
+
+
+def host_of(gathering: Gathering) -> Host | None:
+    """Return the room to which a gathering is more, if there is one."""
+    return next(filter(None, hosts.ask(gathering)), None)
+
+
+def find_named(place: Jurisdiction, names: Sequence[str]) -> list[tuple[str, Institution | None]]:
+    """Return each name with the institution of the public directory that it means, if any; one query at most."""
+    known = InstitutionNames(place) if any(names) else None
+    found = [(name, known.find(name) if known else None) for name in names]
+    return [(name, one if one and one.is_listed else None) for name, one in found]
 
 
 def find_least(place: Jurisdiction) -> int:
@@ -189,6 +224,8 @@ def gathering_document(gathering: Gathering) -> dict[str, Any]:
                 for one in gathering.lessons.all()
             ],
         }
+    for annex in annexes.ask(gathering):
+        told |= annex
     return told
 
 

@@ -17,6 +17,7 @@ from tequio.gatherings import actions, exports, forms, policies, queries
 from tequio.gatherings.lists import GATHERINGS
 from tequio.gatherings.models import Gathering
 from tequio.kit import clock
+from tequio.kit.part import leads_on
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
@@ -42,8 +43,10 @@ def gathering(request: Request, public_id: str, slug: str) -> HttpResponse:
         request,
         "gatherings/gathering.html",
         gathering=found,
+        host=queries.host_of(found),
         count=queries.headcount(found),
         moments=found.moments.all(),
+        parties=queries.find_named(found.jurisdiction, found.parties.splitlines()),
         tasks=tasks,
         lessons=queries.group_by_kind(lessons),
         about=queries.gathering_topics(found, request.actor),
@@ -72,7 +75,8 @@ def download_report(request: Request, public_id: str) -> HttpResponse:
     found = _find_gathering(request, public_id)
     if not found.is_reported:
         raise Http404
-    return answer_file("pdf", found.slug, exports.write_report(found))
+    frozen = host.read_pdf() if (host := queries.host_of(found)) else None
+    return answer_file("pdf", found.slug, frozen or exports.write_report(found))
 
 
 @login_required
@@ -95,6 +99,8 @@ def create(request: Request) -> HttpResponse:
 def edit(request: Request, public_id: str) -> HttpResponse:
     """Change when, where or what for."""
     found = _find_editable(request, public_id)
+    if request.method == "GET" and (host := queries.host_of(found)) and leads_on(host.edit_url):
+        return redirect(host.edit_url)
     form = forms.GatheringForm(posted(request), jurisdiction=request.jurisdiction, gathering=found)
     save, back = partial(actions.change_gathering, gathering=found), Link(found, found.get_absolute_url())
     return answer_form(request, form, save, title=found.title, back=back, done=_("It was saved."), then=redirect)
@@ -114,13 +120,18 @@ def report(request: Request, public_id: str) -> HttpResponse:
     """Tell what happened."""
     found = _find_gathering(request, public_id)
     require(policies.can_report_gathering(request.actor, found, clock.now()))
+    return _answer_report(request, found, queries.host_of(found))
+
+
+def _answer_report(request: Request, found: Gathering, host: queries.Host | None) -> HttpResponse:
     data, offered = forms.report_data(request.POST), queries.offer_counts(found)
-    form = forms.ReportForm(data, gathering=found)
+    form = forms.ReportForm(data, gathering=found, host=host)
     tables = (*forms.rows_of(found, data, offered), *forms.task_rows(found, data))
     if "more" not in request.POST and form.is_valid() and all(one.is_valid() for one in tables):
         told = form.arguments | {name: one.cleaned_data for name, one in zip(_PARTS, tables, strict=False)}
         with form.showing_refusals():
-            actions.report_gathering(gathering=found, **told, actor=request.actor, at=clock.now())
+            publish = host.report if host else actions.report_gathering
+            publish(gathering=found, **told, actor=request.actor, at=clock.now())
             messages.success(request, _("Published: everybody can read what happened."))
             return redirect(found)
     people = _count_people(found, offered)

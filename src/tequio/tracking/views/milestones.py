@@ -24,6 +24,7 @@ from tequio.record import queries as record
 from tequio.tracking import actions, policies, queries
 from tequio.tracking.forms import EvidenceForm, ReportForm, ReviewForm
 from tequio.tracking.models import Evidence
+from tequio.tracking.queries.counts import list_counted
 from tequio.tracking.views.asked import milestone_of, warn_of_personal_data
 from tequio.tracking.vocab import Status
 from tequio.web.forms import showing_refusals
@@ -123,6 +124,7 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
     }
     if may_report and isinstance(request.actor, Officer):
         context |= _reporting_forms(milestone, row, request.actor)
+        context["counted"] = list_counted(milestone.commitment) if milestone.target else []
     return page(request, "tracking/milestone.html", **(context | bound))
 
 

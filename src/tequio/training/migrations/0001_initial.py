@@ -8,6 +8,7 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
+        ('files', '0003_cleaned_copies'),
         ('gatherings', '0004_institutions_reminders_and_marks'),
         ('people', '0009_who_is_spoken_for'),
     ]
@@ -102,11 +103,48 @@ class Migration(migrations.Migration):
                 ('role', models.CharField(blank=True, max_length=250)),
                 ('organisation', models.CharField(blank=True, max_length=250)),
                 ('sector', models.CharField(blank=True, choices=[('government', 'Government'), ('autonomous', 'Autonomous body'), ('oversight', 'Oversight body for transparency'), ('civil-society', 'Civil society'), ('academia', 'Academia'), ('private', 'Private sector'), ('citizens', 'Citizens'), ('students', 'Students'), ('international', 'International'), ('media', 'Media')], max_length=16)),
-                ('institution', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='people.institution')),
                 ('workshop', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='segments', to='training.workshop')),
             ],
             options={
                 'ordering': ['order', 'pk'],
+            },
+        ),
+        migrations.CreateModel(
+            name='Report',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('number', models.PositiveSmallIntegerField(default=0)),
+                ('credit', models.CharField(max_length=200)),
+                ('licence', models.CharField(choices=[('cc-by-4.0', 'CC BY 4.0: free to use, naming the author'), ('cc-by-sa-4.0', 'CC BY-SA 4.0: free to use, naming the author and sharing alike'), ('cc0-1.0', 'CC0: no conditions'), ('libre-uso-mx', "Free use MX: the open licence of Mexico's public data"), ('odbl-1.0', 'ODbL 1.0: open database, naming the source and sharing alike'), ('official-text', 'Official text, without copyright'), ('cc-by-nc-sa-4.0', 'CC BY-NC-SA 4.0: not for commercial use, so not open'), ('reserved', 'All rights reserved, shown with permission: not open')], max_length=20)),
+                ('issued_on', models.DateField()),
+                ('reason', models.TextField(blank=True)),
+                ('revision', models.PositiveIntegerField()),
+                ('digest', models.CharField(max_length=64)),
+                ('pdf', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.blob')),
+                ('workshop', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='report', to='training.workshop')),
+            ],
+        ),
+        migrations.CreateModel(
+            name='Material',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('title', models.CharField(max_length=250)),
+                ('kind', models.CharField(choices=[('slides', 'Slides'), ('sheet', 'Worksheet'), ('infographic', 'Infographic'), ('video', 'Video'), ('guide', 'Guide'), ('other', 'Other')], max_length=12)),
+                ('topic', models.CharField(blank=True, max_length=250)),
+                ('credit', models.CharField(max_length=200)),
+                ('licence', models.CharField(choices=[('cc-by-4.0', 'CC BY 4.0: free to use, naming the author'), ('cc-by-sa-4.0', 'CC BY-SA 4.0: free to use, naming the author and sharing alike'), ('cc0-1.0', 'CC0: no conditions'), ('libre-uso-mx', "Free use MX: the open licence of Mexico's public data"), ('odbl-1.0', 'ODbL 1.0: open database, naming the source and sharing alike'), ('official-text', 'Official text, without copyright'), ('cc-by-nc-sa-4.0', 'CC BY-NC-SA 4.0: not for commercial use, so not open'), ('reserved', 'All rights reserved, shown with permission: not open')], max_length=20)),
+                ('link', models.URLField(blank=True, max_length=500)),
+                ('is_public', models.BooleanField(default=False)),
+                ('is_withdrawn', models.BooleanField(default=False)),
+                ('reason', models.TextField(blank=True)),
+                ('revision', models.PositiveIntegerField(default=0)),
+                ('file', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.file')),
+                ('jurisdiction', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='materials', to='people.jurisdiction')),
+                ('workshops', models.ManyToManyField(related_name='materials', to='training.workshop')),
+            ],
+            options={
+                'ordering': ['pk'],
             },
         ),
         migrations.CreateModel(

@@ -23,8 +23,6 @@ from tequio.web.ways import Link
 panels: Slot[[Workshop, Actor, datetime], Panel | None] = Slot("training.panels")
 # The pages on which a workshop is run: only asked for whoever manages it.
 tools: Slot[[Workshop], Sequence[Link]] = Slot("training.tools")
-# The names of the institutions from which somebody came through the door.
-door_institutions: Slot[[Workshop], Sequence[str]] = Slot("training.door_institutions")
 # More sections of the report's PDF, each from its heading on. They are public for ever.
 report_sections: Slot[[Workshop], Sequence[Block]] = Slot("training.report_sections")
 

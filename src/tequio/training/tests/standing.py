@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.training.tests import standing_seating, worlds
+from tequio.training.tests import standing_reporting, standing_seating, worlds
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -13,3 +13,4 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.workshop_draft = worlds.draft(world, at, 20, title="Taller sin anunciar")
     world.workshop = worlds.announced(world, at)
     standing_seating.build(world, at)
+    standing_reporting.build(world, at)

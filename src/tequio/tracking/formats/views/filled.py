@@ -26,6 +26,7 @@ from tequio.tracking.formats.forms import IndicatorEvidenceForm
 from tequio.tracking.formats.models import FilledFormat, FormatEvidence
 from tequio.tracking.formats.views.formats import format_of
 from tequio.tracking.forms import ReviewForm
+from tequio.tracking.queries.counts import list_counted
 from tequio.tracking.views.asked import commitment_of, warn_of_personal_data
 from tequio.tracking.views.downloads import hand_over_records
 from tequio.web.forms import posted
@@ -57,7 +58,8 @@ def fill(request: Request, public_id: str, slug: str, filled_id: str) -> HttpRes
     if request.method == "POST" and (done := save_answers(request, found, form)):
         messages.success(request, done)
         return redirect(found if "send" in request.POST else request.path)
-    return page(request, "tracking/fill_format.html", filled=found, form=form)
+    counted = list_counted(found.commitment, found.period)
+    return page(request, "tracking/fill_format.html", filled=found, form=form, counted=counted)
 
 
 def save_answers(request: Request, found: FilledFormat, form: AnswerForm) -> str:

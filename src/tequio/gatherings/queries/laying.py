@@ -1,0 +1,54 @@
+"""The sections that every report of a gathering has on paper."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from django.utils.translation import gettext as _
+
+from tequio.gatherings.models import Gathering
+from tequio.gatherings.queries import headcount
+from tequio.gatherings.vocab import COUNTS
+from tequio.paper.writing import Block, Heading, Items, Paragraph, table
+from tequio.web.templatetags.tequio import period
+
+
+def lay_when(gathering: Gathering) -> Iterator[Block]:
+    """Say what for, when and where."""
+    if gathering.purpose:
+        yield Paragraph(gathering.purpose, "lede")
+    presence = gathering.how_to_attend
+    said = (
+        (_("Day"), ", ".join(filter(None, (period(gathering.on, gathering.precision), gathering.hours)))),
+        (_("How people take part"), presence.label if presence else ""),
+        (_("Region"), gathering.region),
+        (_("Place"), gathering.venue),
+        (_("Who calls it"), gathering.convener.name if gathering.convener else ""),
+    )
+    yield Paragraph("\n".join(f"{term}: {value}" for term, value in said if value))
+
+
+def lay_who(gathering: Gathering) -> Iterator[Block]:
+    """Say who met, and how many."""
+    yield Heading(_("Who met"))
+    if parties := gathering.minute.get("parties"):
+        yield Items(tuple(parties))
+    count = headcount(gathering)
+    rows = [(row.get_sector_display(), *(getattr(row, name) for name in COUNTS), row.total) for row in count.rows]
+    rows.append((_("In all"), *count.totals.values(), count.total))
+    columns = (_("Sector"), _("Women"), _("Men"), _("Another identity"), _("Not said"), _("In all"))
+    yield table(columns, [[str(cell) for cell in row] for row in rows], (2, 1, 1, 1, 1, 1))
+
+
+def lay_what(gathering: Gathering) -> Iterator[Block]:
+    """Say what happened."""
+    moments, minute = gathering.moments.all(), gathering.minute
+    if gathering.summary or moments:
+        yield Heading(_("What happened"))
+    yield from (Paragraph(one.strip()) for one in gathering.summary.split("\n\n") if one.strip())
+    if moments:
+        yield Items(tuple("\n".join(filter(None, (one.title, one.text))) for one in moments), is_numbered=True)
+    if "practices" in minute:
+        yield from (Heading(_("Practices that were shared")), Items(tuple(minute["practices"])))
+    if "decisions" in minute:
+        yield from (Heading(_("What was decided")), Items(tuple(minute["decisions"]), is_numbered=True))

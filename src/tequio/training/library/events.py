@@ -1,0 +1,75 @@
+"""The facts of the library. A material's words, and its file's hash, are cited by the SHA-256 of their JSON."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Shown, Text
+from tequio.kit.topic import Topic
+from tequio.training.library.vocab import WORDS
+
+_TEXT = Text(says={name: name for name in ("jurisdiction", *WORDS)})
+
+
+@dataclass(frozen=True, kw_only=True)
+class MaterialDrafted(Trace):
+    """Somebody wrote down a material, or changed one that is not public yet."""
+
+    name = "training.material-drafted"
+    sentence = _("%(actor)s wrote down a material.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class MaterialDeleted(Trace):
+    """A material that was never public was deleted."""
+
+    name = "training.material-deleted"
+    sentence = _("%(actor)s deleted the draft of a material.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class MaterialsChosen(Trace):
+    """Somebody said which materials a workshop uses; its report freezes that."""
+
+    name = "training.materials-chosen"
+    sentence = _("%(actor)s chose the materials of a workshop.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class MaterialPublished(Fact):
+    """A material is in the public library."""
+
+    name = "training.material-published"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s published a material.")
+    shown = (Shown("materials", is_listed=True, text=_TEXT),)
+
+    text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class MaterialCorrected(Fact):
+    """A public material was corrected; `why` is the SHA-256 of the reason."""
+
+    name = "training.material-corrected"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected a material.")
+    shown = (Shown("materials", cites={"reason": "why"}, text=_TEXT),)
+
+    text: str
+    why: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class MaterialWithdrawn(Fact):
+    """A material left the library; `why` is the SHA-256 of the reason, which its page keeps."""
+
+    name = "training.material-withdrawn"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s withdrew a material.")
+    shown = (Shown("materials", is_listed=False),)
+
+    why: str

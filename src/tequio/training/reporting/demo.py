@@ -1,0 +1,74 @@
+"""How the demo tells a cycle, a workshop and its report: `demo/workshops/`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date, time
+from typing import Any
+
+from django.core.files.uploadedfile import SimpleUploadedFile
+
+from tequio.gatherings.actions import announce_gathering
+from tequio.gatherings.queries import offer_counts
+from tequio.people.actions import add_institution
+from tequio.people.queries import InstitutionNames
+from tequio.tracking.actions import submit_evidence
+from tequio.training import actions
+from tequio.training.library.actions import save_material
+from tequio.training.models import Stage
+from tequio.training.queries import workshops_of
+from tequio.training.queries.workshops import commitments_to_serve
+from tequio.training.reporting import queries
+from tequio.training.reporting.actions import report_workshop
+
+Told = Mapping[str, Any]
+
+
+def tell_cycle(plan: Any, told: Told, who: Told) -> None:
+    """Publish a cycle, and add to the directory the institutions that it is for."""
+    place, known = plan.jurisdiction, InstitutionNames(plan.jurisdiction)
+    actions.save_cycle(jurisdiction=place, values={**told, "publish": True}, **who)
+    for name in told["institutions"]:
+        if not known.find(name):
+            add_institution(jurisdiction=place, name=name, sector="government", **who)
+
+
+def tell_workshop(plan: Any, told: Told, who: Told) -> None:
+    """Announce a workshop with its programme and materials."""
+    place = plan.jurisdiction
+    values = dict(told) | {
+        "on": date.fromisoformat(told["on"]),
+        "starts": time.fromisoformat(told["starts"]),
+        "stage": Stage.objects.get(cycle__jurisdiction=place, order=told["stage"]),
+        "commitment": commitments_to_serve(place).filter(plan=plan)[told["commitment"] - 1],
+        "convener": who["actor"].office.institution,
+    }
+    made = actions.draft_workshop(jurisdiction=place, values=values, **who)
+    actions.save_programme(workshop=made, rows=told["programme"], revision=0, **who)
+    announce_gathering(gathering=made.gathering, **who)
+    for one in told["materials"]:
+        upload = SimpleUploadedFile(one["name"], one["text"].encode())
+        save_material(jurisdiction=place, values=one | {"upload": upload, "publish": True}, workshop=made, **who)
+
+
+def tell_workshop_report(plan: Any, told: Told, who: Told) -> None:
+    """Report on a workshop with what its door counted, or with typed counts; hand it in for its milestone."""
+    held = workshops_of(plan.jurisdiction, who["actor"]).get(gathering__title=told["title"])
+    met, known = held.gathering, InstitutionNames(plan.jurisdiction)
+    counts = offer_counts(met) or told["counts"]
+    said = {name: told[name] for name in ("summary", "credit", "licence")} | {
+        "attendance": [{"sector": sector, **row} for sector, row in counts.items()],
+        "minute": {"parties": "\n".join(queries.offer_institutions(held))},
+        "moments": [],
+        "lessons": [],
+        "tasks": [{"text": text, "owner": known.find(owner)} for text, owner in told["recommendations"]],
+        "revision": met.revision,
+    }
+    report = report_workshop(gathering=met, told=said, **who)
+    if "milestone" in told:
+        submit_evidence(
+            **queries.describe_evidence(report, queries.milestones_to_prove(held)[told["milestone"] - 1]), **who
+        )
+
+
+TELLERS = {"cycle": tell_cycle, "workshop": tell_workshop, "workshop_report": tell_workshop_report}

@@ -1,0 +1,37 @@
+"""The fact of a report. Its words are the gathering's; this one cites the PDF."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact
+from tequio.kit.shown import Shown, first_file
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportIssued(Fact):
+    """A version of a workshop's report is frozen; `why` is the SHA-256 of its reason, which the first lacks."""
+
+    name = "training.report-issued"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s issued version %(number)s of the report of a workshop.")
+    # That the others are listed, the facts of their gatherings tell.
+    shown = (
+        Shown(
+            "workshops",
+            is_listed=True,
+            has_others=True,
+            says={"version": "number", "people": "people", "institutions": "institutions", "licence": "licence"},
+            cites={"reason": "why"},
+            files={"pdf": first_file},
+        ),
+    )
+
+    number: int
+    people: int
+    institutions: int
+    licence: str
+    why: str

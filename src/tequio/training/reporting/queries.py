@@ -1,0 +1,151 @@
+"""Reads of reports: what one begins with, what it proves, and what all of them count."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import date, timedelta
+from typing import Any
+
+from django.conf import settings
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db.models import F, QuerySet, Sum
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from tequio.files import queries as files
+from tequio.gatherings.queries import find_least, find_named, headcount
+from tequio.gatherings.registration.queries import count_attendance
+from tequio.gatherings.vocab import COUNTS, State
+from tequio.kit.actor import Actor
+from tequio.kit.part import leads_on
+from tequio.kit.requirement import Light, Showing, Standing
+from tequio.kit.text import fold
+from tequio.people.models import Jurisdiction
+from tequio.plans.models import Commitment, Milestone
+from tequio.tracking.models import Evidence
+from tequio.tracking.queries import evidence_visible_to
+from tequio.tracking.queries.counts import Counted
+from tequio.training.models import Workshop
+from tequio.training.queries import all_workshops
+from tequio.training.queries.workshops import commitments_served, commitments_to_serve
+from tequio.training.reporting import vocab
+from tequio.training.reporting.models import Report
+from tequio.training.vocab import Activity
+
+_PEOPLE = Sum(sum(F(f"gathering__attendance__{name}") for name in COUNTS))
+
+
+def report_of(workshop: Workshop) -> Report | None:
+    """Return the frozen report of a workshop, if it has one."""
+    return Report.objects.select_related("pdf").filter(workshop=workshop).first()
+
+
+def read_pdf(workshop: Workshop) -> bytes | None:
+    """Return the bytes that the record cites; None before there are any."""
+    if not (report := report_of(workshop)):
+        return None
+    with files.open(report.pdf) as stored:
+        return stored.read()
+
+
+def offer_institutions(workshop: Workshop) -> list[str]:
+    """Name the institutions that came through the door: never how many of each, and none of a small crowd."""
+    came = count_attendance(workshop.gathering)
+    if came.total < find_least(workshop.jurisdiction):
+        return []
+    return sorted([*(one.name for one in came.institutions), *came.others], key=fold)
+
+
+def name_once(place: Jurisdiction, names: list[str]) -> list[str]:
+    """Return some names as the directory writes them, and each institution once."""
+    found: dict[str, str] = {}
+    for typed, known in find_named(place, names):
+        name = known.name if known else typed
+        found.setdefault(fold(name), name)
+    return list(found.values())
+
+
+def count_institutions(workshop: Workshop) -> int:
+    """Count the institutions that its report names."""
+    return len(workshop.gathering.parties.splitlines())
+
+
+def list_figures(workshop: Workshop) -> list[tuple[str, str]]:
+    """Return the figures with which a report opens, each with its words."""
+    found = (
+        (count_institutions(workshop), _("Institutions that took part")),
+        (headcount(workshop.gathering).total, _("People who came")),
+        (workshop.hours, _("Duration in hours")),
+    )
+    return [(str(value), words) for value, words in found if value]
+
+
+def milestones_to_prove(workshop: Workshop) -> QuerySet[Milestone]:
+    """Return the milestones of the commitments that a workshop serves; without any, all public ones of its place."""
+    served = list(commitments_served(workshop.gathering)) or commitments_to_serve(workshop.jurisdiction)
+    found = Milestone.objects.filter(commitment__in=served).select_related("commitment__plan__jurisdiction")
+    return found.order_by("commitment_id", "order", "pk")
+
+
+def describe_evidence(report: Report, milestone: Milestone) -> dict[str, Any]:
+    """Return the arguments with which `tracking` takes a report as evidence of a milestone."""
+    met, announced = report.workshop.gathering, {one.kind for one in milestone.means.all()}
+    with translation.override(settings.LANGUAGE_CODE):
+        title = _("Report of “%(title)s”, version %(n)s") % {"title": met.title, "n": report.number}
+    return {
+        "milestone": milestone,
+        "kind": next((one for one in vocab.AS_EVIDENCE if one in announced), vocab.AS_EVIDENCE[0]).value,
+        "title": title,
+        "credit": report.credit,
+        "licence": report.licence,
+        "dated_on": report.issued_on,
+        "upload": SimpleUploadedFile(f"reporte-{met.slug}.pdf", read_pdf(report.workshop), vocab.PDF),
+    }
+
+
+def list_pieces(report: Report, actor: Actor) -> list[Evidence]:
+    """Return the evidence that this version was handed in as, as far as an actor may see it."""
+    found = evidence_visible_to(actor).filter(file__original=report.pdf_id)
+    return list(found.select_related("milestone__commitment__plan__jurisdiction"))
+
+
+def sum_matrix(place: Jurisdiction) -> list[tuple[int, str]]:
+    """Return the sums of a place's reported activities; one query."""
+    found = list(_count_reported(gathering__jurisdiction=place).values_list("people", "university", "pk"))
+    sums = (
+        (len(found), _("Activities with a report")),
+        (sum(row[0] for row in found), _("Attendances in all")),
+        (sum(bool(row[1]) for row in found), _("With universities")),
+    )
+    return [one for one in sums if one[0]]
+
+
+def count_activities(commitment: Commitment, first: date, last: date) -> list[Counted]:
+    """Count a commitment's reported activities by kind, for its indicators (R118); one query."""
+    found = _count_reported(gathering__occasions__commitment=commitment, gathering__on__range=(first, last))
+    rows = [one for one in found if leads_on(one.get_absolute_url())]
+    groups = [(label, [one for one in rows if one.activity == code]) for code, label in Activity.choices]
+    groups.append((_("Of these, with universities"), [one for one in rows if one.university]))
+    return [Counted(what, _show_workshops(own), sum(one.people for one in own)) for what, own in groups if own]
+
+
+def judge_outreach(place: Jurisdiction, today: date) -> list[Standing]:
+    """Say how a place stands with requirement 3.2, if it publishes its workshops here."""
+    public = all_workshops().filter(gathering__jurisdiction=place).exclude(gathering__state=State.DRAFT)
+    if not (leads_on(f"/{place.slug}/talleres/") and public.exists()):
+        return []
+    span = (today - timedelta(days=vocab.OUTREACH_DAYS), today)
+    found = list(_count_reported(gathering__jurisdiction=place, gathering__on__range=span, is_outreach=True))
+    says = _("Outreach activities in the last two years: %(n)s.") % {"n": len(found)}
+    return [
+        Standing(vocab.OUTREACH, Light.MET if found else Light.UNMET, says, _show_workshops(found[: vocab.MOST_SHOWN]))
+    ]
+
+
+def _count_reported(**asked: Any) -> QuerySet[Any]:
+    found = Workshop.objects.select_related("gathering__jurisdiction").filter(gathering__state=State.REPORTED, **asked)
+    return found.annotate(people=_PEOPLE).order_by("-gathering__on", "-pk")
+
+
+def _show_workshops(workshops: Iterable[Workshop]) -> list[Showing]:
+    return [Showing(str(one), one.get_absolute_url(), one.gathering.on) for one in workshops]

@@ -1,0 +1,67 @@
+"""What reports say in the pages of others."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from functools import partial
+from typing import Any
+
+from tequio.gatherings import queries as gatherings
+from tequio.gatherings.models import Gathering
+from tequio.gatherings.queries import Host, Panel
+from tequio.kit.actor import Actor
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.kit.requirement import standings
+from tequio.tracking.queries.counts import counters
+from tequio.training import queries as training
+from tequio.training.lists import TO_WORKSHOPS
+from tequio.training.models import Workshop
+from tequio.training.policies import can_manage_workshop
+from tequio.training.reporting import actions, forms, queries
+from tequio.training.reporting.lists import WORKSHOPS
+from tequio.training.vocab import PART_CODE
+from tequio.web import page
+
+
+def fill() -> None:
+    """Speak in the slots below."""
+    gatherings.hosts.add(host_workshop)
+    training.panels.add(show_report)
+    counters.add(queries.count_activities)
+    standings.add(queries.judge_outreach)
+    page.place_aspects.add(WORKSHOPS.aspect)
+    dictionaries.add(lambda: WORKSHOPS.fields)
+    open_tables.add(lambda: [WORKSHOPS.open_table(part=PART_CODE)])
+
+
+def host_workshop(gathering: Gathering) -> Host | None:
+    """Let a workshop have one form, one report and one PDF, at the addresses of its gathering."""
+    if not (workshop := training.workshop_of(gathering)):
+        return None
+    return Host(
+        kind=workshop.get_activity_display(),
+        listed=TO_WORKSHOPS.link(gathering.jurisdiction),
+        edit_url=workshop.address("edit"),
+        list_fields=partial(forms.list_report_fields, workshop),
+        report=_publish_report,
+        read_pdf=partial(queries.read_pdf, workshop),
+    )
+
+
+def _publish_report(*, gathering: Gathering, actor: Actor, at: datetime, **told: Any) -> None:
+    actions.report_workshop(gathering=gathering, told=told, actor=actor, at=at)
+
+
+def show_report(workshop: Workshop, actor: Actor, at: datetime) -> Panel | None:
+    """Give the figures of a reported workshop, its PDF, and what that proves."""
+    del at
+    if not (workshop.gathering.is_reported and (report := queries.report_of(workshop))):
+        return None
+    told = {
+        "report": report,
+        "figures": queries.list_figures(workshop),
+        "pieces": queries.list_pieces(report, actor),
+        "may_manage": can_manage_workshop(actor, workshop),
+    }
+    return Panel(6, "training/reporting/_report.html", told)

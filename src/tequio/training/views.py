@@ -1,0 +1,130 @@
+"""Pages of cycles, and those on which a workshop is written. Its own page is its gathering's."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from tequio.gatherings.policies import can_edit_gathering, can_manage_gatherings
+from tequio.gatherings.queries import find_gathering
+from tequio.gatherings.vocab import Kind
+from tequio.kit import clock
+from tequio.kit.policy import require
+from tequio.people.queries import Officer, Request
+from tequio.record import queries as record
+from tequio.training import actions, forms, policies, queries
+from tequio.training.lists import CYCLES, TO_WORKSHOPS
+from tequio.training.queries.cycles import find_cycle, list_stages, write_cycle
+from tequio.training.vocab import MOST_SEGMENTS
+from tequio.web.downloads import answer_file
+from tequio.web.forms import add_blank_rows, posted
+from tequio.web.page import page
+from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.ways import Link
+
+
+@require_safe
+def show_workshop(request: Request, public_id: str) -> HttpResponse:
+    """Lead whoever shortens an address to the one page of a workshop."""
+    return redirect(queries.find_workshop(request, public_id))
+
+
+@login_required
+def create_workshop(request: Request) -> HttpResponse:
+    """Write down a workshop, to come or past."""
+    place, actor = request.jurisdiction, request.actor
+    require(can_manage_gatherings(actor, place))
+    start = {
+        "stage": request.GET.get("etapa"),
+        "convener": actor.institution_id if isinstance(actor, Officer) else None,
+    }
+    return answer_form(
+        request,
+        forms.WorkshopForm(posted(request), place=place, initial=start),
+        partial(actions.draft_workshop, jurisdiction=place),
+        title=_("Write down a workshop"),
+        lede=_("One that is to come, or one that took place. It is a draft until you announce or report it."),
+        back=TO_WORKSHOPS.link(place),
+        done=_("It was written down."),
+        then=redirect,
+    )
+
+
+@login_required
+def edit_workshop(request: Request, public_id: str) -> HttpResponse:
+    """Change a workshop, or complete a gathering that was written down as one."""
+    met = find_gathering(request, public_id)
+    if met.kind != Kind.WORKSHOP:
+        raise Http404
+    require(can_edit_gathering(request.actor, met))
+    form = forms.WorkshopForm(posted(request), place=request.jurisdiction, gathering=met)
+    save, back = partial(actions.change_workshop, gathering=met), Link(met, met.get_absolute_url())
+    return answer_form(request, form, save, title=met.title, back=back, done=_("It was saved."), then=redirect)
+
+
+@login_required
+def edit_programme(request: Request, public_id: str) -> HttpResponse:
+    """Write the programme, and who speaks in it."""
+    found, wants_more = queries.find_workshop(request, public_id), "more" in request.POST
+    require(policies.can_edit_workshop(request.actor, found))
+    data = posted(request)
+    if wants_more:
+        data = add_blank_rows(request.POST, "partes", more=forms.MORE_ROWS, most=MOST_SEGMENTS)
+    form = forms.ProgrammeForm(data, workshop=found)
+    if not wants_more and form.is_valid() and form.rows.is_valid():
+        with form.showing_refusals():
+            actions.save_programme(workshop=found, **form.arguments, actor=request.actor, at=clock.now())
+            messages.success(request, _("It was saved."))
+            return redirect(found)
+    return page(request, "training/programme.html", gathering=found.gathering, form=form)
+
+
+@require_safe
+def show_cycle(request: Request, public_id: str) -> HttpResponse:
+    """Show a cycle: its stages in order, and the workshops of each."""
+    found = find_cycle(request, public_id)
+    return page(
+        request,
+        "training/cycle.html",
+        cycle=found,
+        stages=list_stages(found, request.actor),
+        may_edit=can_manage_gatherings(request.actor, request.jurisdiction),
+        mark=record.about(found.urn) if found.is_public else None,
+    )
+
+
+@require_safe
+def download_cycle(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the text that the record cites, as it was hashed."""
+    return answer_file("json", f"ciclo-{public_id}", write_cycle(find_cycle(request, public_id))[0])
+
+
+@login_required
+def edit_cycle(request: Request, public_id: str = "") -> HttpResponse:
+    """Write down a cycle, or change one."""
+    found = find_cycle(request, public_id) if public_id else None
+    require(can_manage_gatherings(request.actor, request.jurisdiction))
+    return answer_form(
+        request,
+        forms.CycleForm(posted(request), cycle=found),
+        partial(actions.save_cycle, jurisdiction=request.jurisdiction, cycle=found),
+        title=found.title if found else _("Write down a cycle"),
+        back=CYCLES.link(request),
+        done=_("It was saved."),
+        then=redirect,
+    )
+
+
+@login_required
+def delete_cycle(request: Request, public_id: str) -> HttpResponse:
+    """Delete a cycle that was never public, after asking."""
+    found = find_cycle(request, public_id)
+    require(policies.can_delete_cycle(request.actor, found))
+    back, then = Link(found, found.get_absolute_url()), CYCLES.link(request).url
+    return ask_to_delete(request, partial(actions.delete_cycle, cycle=found), name=found, back=back, then=then)
