@@ -20,6 +20,7 @@ DRAFTS = (
     ("training:delete_material", "", "material_draft", "material"),
     ("questionnaires:delete", "questionnaires:edit", "survey_draft", "questionnaire"),
     ("agreements:delete", "", "pledge_draft", "pledge"),
+    ("practices:delete_call", "", "award_draft", "award"),
     ("forum:delete_body", "", "body_draft", "seated_body"),
     ("diagnostics:delete", "diagnostics:workbench", "diagnosis_draft", "diagnosis"),
     ("consultations:delete", "", "call_draft", "call"),

@@ -28,6 +28,8 @@ from tequio.people import policies as people_policies
 from tequio.people.models import Institution
 from tequio.people.queries import Officer
 from tequio.people.tests import worlds as offices
+from tequio.practices.applications.policies import can_decide_admission
+from tequio.practices.tests import worlds as awards
 from tequio.tracking import actions as tracking
 from tequio.tracking import policies
 from tequio.tracking.evaluations import actions as evaluations
@@ -162,6 +164,11 @@ def _version(world: SimpleNamespace, at: datetime) -> Ask:
     return lambda actor: inventory_policies.can_review_version(actor, version)
 
 
+def _admission(world: SimpleNamespace, at: datetime) -> Ask:
+    sent = awards.submitted(awards.published(world, at), world.liaison, at)
+    return lambda actor: can_decide_admission(actor, sent)
+
+
 def _want(world: SimpleNamespace, at: datetime) -> Ask:
     want = want_data(world, at, actor=world.liaison)
     return lambda actor: inventory_policies.can_answer_want(actor, want)
@@ -195,6 +202,7 @@ JUDGING: Mapping[str, tuple[str, Case]] = {
     "contributions.can_turn_down": ("coordination", _disagreement),
     "evidence.can_review": ("coordination", _any_piece),
     "files.can_decide_sharing": ("coordination", _personal_file),
+    "practices.can_decide_admission": ("coordination", _admission),
     "people.can_decide_organisation": ("coordination", _registration),
     "tracking.can_answer_assessment": ("coordination", _assessment),
     "tracking.can_assess_commitment": ("monitoring-body", _commitment),

@@ -38,6 +38,7 @@ from tequio.people.models import Institution, Jurisdiction
 from tequio.plans import actions as plans
 from tequio.plans.models import ActionPlan, Commitment, Milestone
 from tequio.plans.tests import worlds
+from tequio.practices import actions as practices
 from tequio.record.models import Entry
 from tequio.tracking import actions as tracking
 from tequio.tracking.evaluations import actions as evaluations
@@ -251,6 +252,9 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("forum.appeal-corrected", "change_appeal"): lambda world, by: joining.change_appeal(
         appeal=world.appeal, values={"title": " Otro título "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("practices.call-corrected", "change_call"): lambda world, by: practices.change_call(
+        call=world.award, values={"title": " Otro premio "}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("agreements.pledge-corrected", "change_pledge"): _change_pledge,
     ("diagnostics.diagnosis-corrected", "change_diagnosis"): lambda world, by: diagnostics.change_diagnosis(

@@ -202,6 +202,8 @@ UNHELD = {
     "occasions": {"kind on precision state": _DERIVED},
     "organisations": {"about framework groups is_interested name topics website": _DIRECTORIES},
     "periods": {"closes_on name opens_on": _PERIODS, "snapshot_url": _DERIVED},
+    "applications": {"jurisdiction": _DERIVED},
+    "calls": {"jurisdiction": _DERIVED},
     "pledges": {"jurisdiction progress stated": _DERIVED},
     "posts": {"ends_on institution jurisdiction level starts_on title unit": _DIRECTORIES},
     "programmes": {"answered disputed none partly whole": _TAKING_PART},

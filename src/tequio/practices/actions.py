@@ -10,6 +10,7 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
+from tequio.kit.canonical import encode_document
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -87,6 +88,7 @@ def publish_call(*, call: Call, actor: Actor, at: datetime) -> Call:
         closes_at=call.on_its_clock(call.closes_at).isoformat(),
         time_zone=call.time_zone,
         is_extensible=call.is_extensible,
+        rules=encode_document(queries.write_rules(call))[1],
         text=_save_call(call, at),
     )
     record(fact, actor=actor, at=at)

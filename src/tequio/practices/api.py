@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from ninja import Router
 
+from tequio.practices.applications.lists import APPLICATIONS
 from tequio.practices.lists import CALLS
 from tequio.web.api.lists import add_list
 
 router = Router(tags=["practices"])
 ROUTERS = (router,)
 
+add_list(router, APPLICATIONS)
 add_list(router, CALLS)

@@ -32,17 +32,25 @@ class CallDeleted(Trace):
 
 @dataclass(frozen=True, kw_only=True)
 class CallPublished(Fact):
-    """A call is public. `closes_at` is the last second that enters; both instants are RFC 3339."""
+    """A call is public. `closes_at` is the last second that enters; both instants are RFC 3339.
+
+    `rules` is the SHA-256 of what no later fact may change, so the monitor notices even a signed change of it.
+    """
 
     name = "practices.call-published"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s published a call for practices.")
-    shown = (Shown("calls", is_listed=True, says={**_TERM, "state": just("published")}, text=_TEXT),)
+    shown = (
+        Shown(
+            "calls", is_listed=True, says={**_TERM, "state": just("published")}, cites={"rules": "rules"}, text=_TEXT
+        ),
+    )
 
     opens_at: str
     closes_at: str
     time_zone: str
     is_extensible: bool
+    rules: str
     text: str
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
@@ -51,6 +52,7 @@ CALLS = PublicList(
         Column("results_by", _("The results are public by"), date),
         Column("winners", _("Winning practices"), int, where=DATA),
         Column("mentions", _("Honourable mentions"), int, where=DATA),
+        Column("rules", _("What stays as it was published"), dict[str, Any], queries.write_rules, where=API),
         Column("state", _("How it stands"), CallState, cell=mark_phase),
     ),
     url=lambda one: one.get_absolute_url(),

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Iterator
 from datetime import date, datetime, timedelta
+from typing import Any
 
 from django.db.models import Q, QuerySet
 from django.shortcuts import get_object_or_404
@@ -117,6 +119,12 @@ def write_text(call: Call) -> tuple[str, str]:
     told |= {name: call.on_its_clock(told[name]) for name in ("opens_at", "closes_at")}
     named = {"type": "call", "id": call.urn, "jurisdiction": call.jurisdiction.urn, "convener": call.convener.urn}
     return encode_document(json_value(told | named))
+
+
+def write_rules(call: Call) -> dict[str, Any]:
+    """Return what never changes of a public call; of one that will not be extended, that is its closing too."""
+    text = json.loads(write_text(call)[0])
+    return {name: text[name] for name in RULES if name != "closes_at" or not call.is_extensible}
 
 
 def invite_to_calls(place: Jurisdiction, _day: date) -> list[Invitation]:

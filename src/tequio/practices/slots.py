@@ -11,6 +11,7 @@ from tequio.kit.part import Part, parts
 from tequio.people import queries as people
 from tequio.people.queries import Ability
 from tequio.practices import policies, queries
+from tequio.practices.applications import slots as applications
 from tequio.practices.lists import CALLS
 from tequio.record import queries as record
 from tequio.web import page
@@ -27,6 +28,7 @@ PART = Part(
 def fill() -> None:
     """Speak in the slots of the rooms below, and let each subject speak."""
     parts.add(lambda: [PART])
+    applications.fill()
     record.resolvers.add(queries.resolve_urns)
     finding.sources.add(queries.findable_calls)
     dictionaries.add(lambda: CALLS.fields)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.urls import path, re_path
 
 from tequio.practices import views
+from tequio.practices.applications import urls as applications
 from tequio.practices.lists import CALLS
 from tequio.practices.vocab import CALL_ROUTE
 from tequio.web.views.lists import addresses_of
@@ -12,6 +13,7 @@ from tequio.web.views.lists import addresses_of
 app_name = "practices"
 
 urlpatterns = [
+    *applications.urlpatterns,
     *addresses_of(CALLS),
     path("<slug:jurisdiction>/reconocimientos/nuevo/", views.write_call, name="draft_call"),
     re_path(rf"{CALL_ROUTE}-(?P<slug>[-\w]*)/$", views.show_call, name="call"),

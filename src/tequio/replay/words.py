@@ -18,6 +18,8 @@ _JSON = ("{", "[")
 _LISTS = {
     "allies": (_("allies"), _("ally “%(name)s”")),
     "answers": (_("answers"), _("answer to “%(name)s”")),
+    "applications": (_("applications to calls"), _("application “%(name)s”")),
+    "calls": (_("calls for practices"), _("call for practices “%(name)s”")),
     "appraisals": (_("reviews of quality"), _("review of the quality of “%(name)s”")),
     "approaches": (_("approached organisations"), _("organisation that “%(name)s” approached")),
     "assessments": (_("assessments"), _("assessment of “%(name)s”")),
@@ -114,6 +116,7 @@ _FIELDS = {
     "changes": _("what changed"),
     "channel": _("channel"),
     "closed_at": _("day of closing"),
+    "closes_at": _("last second that enters"),
     "closes_on": _("last day"),
     "commitment": _("commitment"),
     "completion": _("degree of completion"),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -17,6 +17,8 @@ from tequio.files.vocab import Licence
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
+from tequio.people.actions import erase_entry
+from tequio.people.policies import can_erase_entry
 from tequio.people.queries import Visitor, account_of
 from tequio.practices.applications import checks, events, policies, queries
 from tequio.practices.applications.models import Application, Attachment
@@ -24,6 +26,7 @@ from tequio.practices.applications.vocab import (
     MOST_APPLICATIONS,
     MOST_ATTACHMENTS,
     SENT,
+    TEXTS,
     WRITTEN,
     ApplicationState,
     AttachmentKind,
@@ -32,6 +35,8 @@ from tequio.practices.models import Call
 from tequio.practices.queries import lock_call
 from tequio.practices.vocab import LONGEST_LINE
 from tequio.record.actions import audit, record
+from tequio.record.queries import entries_of, withheld_in
+from tequio.record.vocab import Basis
 
 
 @transaction.atomic
@@ -141,6 +146,7 @@ def submit_application(*, application: Application, actor: Actor, at: datetime) 
             raise Refused(point.field, f"{point.asked} {point.fault}")
     application.number = application.number or call.applications.aggregate(last=Max("number", default=0))["last"] + 1
     application.state, application.submitted_at, application.reason = ApplicationState.SUBMITTED, at, ""
+    application.affiliations = queries.find_affiliations(application)
     sealed = {"text": queries.write_sealed(application), "name": application.applicant}
     fact = events.ApplicationSubmitted(
         **_name_application(application), call=call.urn, folio=application.folio, withheld=sealed
@@ -187,6 +193,46 @@ def decide_admission(
     fact = kind(**_name_application(application), folio=application.folio, withheld={"reason": reason})
     record(fact, actor=actor, at=at)
     return application
+
+
+@transaction.atomic
+def erase_application(*, application: Application, actor: Actor, at: datetime) -> None:
+    """Erase an application, but for its folio. One that was admitted keeps what the jury judged: its words."""
+    application = _lock_application(application)
+    require(policies.can_erase_application(actor, application))
+    _drop_evidence(application, at)
+    is_admitted = application.state == ApplicationState.ADMITTED
+    application.contact, application.erased_at, application.is_expired = "", at, True
+    if not (is_admitted and application.allows_bank):  # the bank passes messages on to its account
+        application.account, application.affiliations = None, []
+    application.save()
+    if application.number is None:
+        application.delete()
+    elif not is_admitted:
+        basis = Basis.ENDED if actor == SYSTEM else Basis.ASKED
+        for entry in filter(withheld_in, entries_of(application.urn)):
+            erase_entry(event_id=entry.event_id, basis=basis, actor=SYSTEM, at=at)
+    audit(events.ApplicationErased(**_name_application(application)), actor=SYSTEM, at=at)
+
+
+@transaction.atomic
+def erase_copies(*, application: Application, names: Collection[str], actor: Actor, at: datetime) -> list[str]:
+    """Erase from an application what one of its entries loses, and return the names of what it still had."""
+    application = _lock_application(application)
+    require(can_erase_entry(actor, application.call.jurisdiction))
+    columns = {"name": ("applicant", "contact"), "text": TEXTS, "reason": ("reason",)}
+    had = [name for name in names if any(getattr(application, one) for one in columns.get(name, ()))]
+    if not had:
+        return had
+    queries.erasers.ask(application, had, at)
+    for column in (one for name in had for one in columns[name]):
+        setattr(application, column, "")
+    if "text" in had:
+        _drop_evidence(application, at)
+        application.erased_at = at
+    application.save()
+    audit(events.ApplicationErased(**_name_application(application)), actor=actor, at=at)
+    return had
 
 
 def _lock_application(application: Application) -> Application:

@@ -9,8 +9,9 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.text import length
 from tequio.practices.applications.models import Application
-from tequio.practices.applications.vocab import CRITERIA
+from tequio.practices.applications.vocab import CRITERIA, FOR_REPEATING, REPEATING_LIMIT
 from tequio.practices.checks import name_choices, state_requirements
+from tequio.practices.models import Call
 from tequio.practices.vocab import LIMITED, Component
 from tequio.web.templatetags.tequio import day
 
@@ -23,6 +24,16 @@ class Point:
     asked: str
     fault: str
 
+    @property
+    def anchor(self) -> str:
+        """Where it is mended in the form."""
+        return f"id_{next(iter(CRITERIA)) if self.field == 'criteria' else self.field}"
+
+
+def find_limits(call: Call) -> dict[str, int]:
+    """Return the longest that each text of an application may be."""
+    return call.hard_limits | dict.fromkeys(FOR_REPEATING, REPEATING_LIMIT)
+
 
 def check_application(application: Application, today: date) -> list[Point]:
     """Hold an application against all that its call asks (R145, R146)."""
@@ -30,15 +41,15 @@ def check_application(application: Application, today: date) -> list[Point]:
     asked = {"applicant": _("It says in whose name it comes."), "began_on": _("It says when the practice began.")}
     asked |= state_requirements(application.call)
     points = [Point(name, sentence, faults.get(name, "")) for name, sentence in asked.items()]
-    points += [_check_length(application, name, limit) for name, limit in application.call.hard_limits.items()]
+    points += [_check_length(application, name, limit) for name, limit in find_limits(application.call).items()]
     unaccepted = "" if application.accepts_bases else _("Accept the bases to take part.")
     return [*points, Point("accepts_bases", _("Whoever applies accepts all the bases."), unaccepted)]
 
 
 def _check_length(application: Application, name: str, limit: int) -> Point:
     count = sum(length(getattr(application, one)) for one in (CRITERIA if name == "criteria" else [name]))
-    told = {"what": LIMITED[name], "count": count, "limit": limit, "over": count - limit}
-    fault = "" if count else _("Write something here.")
+    told = {"what": (LIMITED | FOR_REPEATING)[name], "count": count, "limit": limit, "over": count - limit}
+    fault = "" if count or name in FOR_REPEATING else _("Write something here.")
     if count > limit:
         fault = _("It has %(count)s characters and the limit is %(limit)s: take out %(over)s.") % told
     return Point(name, _("%(what)s: up to %(limit)s characters.") % told, fault)

@@ -10,7 +10,7 @@ from tequio.files.models import File
 from tequio.kit import ids
 from tequio.people.models import Institution, User
 from tequio.people.vocab import Sector
-from tequio.practices.applications.vocab import ApplicationState, AttachmentKind
+from tequio.practices.applications.vocab import BADGES, ApplicationState, AttachmentKind
 from tequio.practices.models import Call
 from tequio.practices.vocab import LONGEST_LINE, Maturity
 from tequio.record import queries as record
@@ -28,6 +28,8 @@ class Application(models.Model):
     applicant = models.CharField(max_length=LONGEST_LINE, blank=True)
     is_individual = models.BooleanField(default=False)
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # Keys of the institutions to which its sender belonged: a conflict outlives her account.
+    affiliations = models.JSONField(default=list)
     sector = models.CharField(max_length=16, choices=Sector.choices, blank=True)
     contact = models.CharField(max_length=LONGEST_LINE, blank=True)
 
@@ -60,7 +62,9 @@ class Application(models.Model):
     # Why it was admitted or not: for its applicant.
     reason = models.TextField(blank=True)
     revision = models.PositiveIntegerField(default=0)
+    # When its evidence was erased, alone or with its words; and whether nothing is left to erase by itself.
     erased_at = models.DateTimeField(null=True, blank=True)
+    is_expired = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["pk"]
@@ -85,6 +89,11 @@ class Application(models.Model):
     def folio(self) -> str:
         """What its receipt calls it; empty until it is sent."""
         return f"P-{self.number:04}" if self.number else ""
+
+    @property
+    def badge(self) -> str:
+        """How pages mark its state."""
+        return BADGES.get(self.state, "")
 
     @property
     def arrival(self) -> str:

@@ -19,8 +19,10 @@ CRITERIA = {
     "social_innovation": _("What it adds to social innovation"),
     "technology": _("What it adds to technological innovation"),
 }
+FOR_REPEATING = {"cost": _("What it cost"), "needs": _("What is needed to repeat it")}
+REPEATING_LIMIT = 1000  # of each, so that they are no way around the call's limits
 # What the jury reads, and the record holds by its salted digest.
-TEXTS = ("title", "objective", "before", "milestones", *CRITERIA, "results", "cost", "needs")
+TEXTS = ("title", "objective", "before", "milestones", *CRITERIA, "results", *FOR_REPEATING)
 SEALED = (*TEXTS, "sector", "began_on", "stage", "components", "partners")
 WRITTEN = (*SEALED, "applicant", "is_individual", "institution", "contact", "allows_bank", "accepts_bases")
 
@@ -38,6 +40,7 @@ class ApplicationState(models.TextChoices):
 # In its applicant's hands, and in the convener's.
 UNSENT = (ApplicationState.DRAFT, ApplicationState.WITHDRAWN)
 SENT = (ApplicationState.SUBMITTED, ApplicationState.ADMITTED, ApplicationState.REJECTED)
+BADGES = {"draft": "draft", "admitted": "done", "rejected": "late"}
 
 
 class Partner(models.TextChoices):

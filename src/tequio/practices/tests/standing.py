@@ -5,6 +5,9 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
+from django.core.files.uploadedfile import SimpleUploadedFile
+
+from tequio.practices.applications.actions import attach_evidence
 from tequio.practices.tests import worlds
 
 
@@ -14,4 +17,5 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.award = worlds.published(world, at, is_extensible=True)
     world.application = worlds.submitted(world.award, world.citizen, at)
     world.application_draft = worlds.drafted(world.award, world.citizen, at)
-    world.attachment = world.application_draft.attachments.get()
+    piece = worlds.LINK | {"url": "", "upload": SimpleUploadedFile("voces.txt", b"Ya tenemos banqueta.\n")}
+    world.attachment = attach_evidence(application=world.application_draft, **piece, actor=world.citizen, at=at)

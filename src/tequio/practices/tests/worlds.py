@@ -11,6 +11,9 @@ from datetime import date, datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
+from django.test import Client
+from django.urls import reverse
+
 from tequio.kit.actor import Actor
 from tequio.people.queries import Visitor
 from tequio.people.tests import worlds as people
@@ -41,6 +44,18 @@ PRACTICE: dict[str, Any] = {
     "accepts_bases": True,
 }
 LINK: dict[str, Any] = {"kind": "portal", "title": "El mapa", "url": "https://obras.example/", "has_consent": True}
+
+
+def browse(actor: Any) -> Client:
+    """Return a browser in which somebody is signed in."""
+    client = Client()
+    client.force_login(actor.user)
+    return client
+
+
+def locate(name: str, thing: Call | Application) -> str:
+    """Return the address of a page of a call or an application of Nuevo León."""
+    return reverse(f"practices:{name}", args=["nl", thing.public_id])
 
 
 def draft(world: SimpleNamespace, at: datetime, **more: Any) -> Call:
