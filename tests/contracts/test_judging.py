@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Callable, Mapping
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
@@ -29,7 +29,10 @@ from tequio.people.models import Institution
 from tequio.people.queries import Officer
 from tequio.people.tests import worlds as offices
 from tequio.practices.applications.policies import can_decide_admission
+from tequio.practices.scoring.policies import can_score_application
 from tequio.practices.tests import worlds as awards
+from tequio.practices.tests import worlds as worlds_calls
+from tequio.practices.tests import worlds_scoring
 from tequio.tracking import actions as tracking
 from tequio.tracking import policies
 from tequio.tracking.evaluations import actions as evaluations
@@ -191,6 +194,18 @@ def _dossier(world: SimpleNamespace, at: datetime) -> Ask:
     )
 
 
+def _candidate(world: SimpleNamespace, at: datetime) -> Ask:
+    """Whoever is asked sits in the jury for their institution, and declared no conflict."""
+
+    def ask(actor: Officer) -> Any:
+        call = worlds_calls.published(world, at)
+        made = worlds_calls.admitted(world, call, world.liaison, at)
+        jury = worlds_scoring.form_jury(world, call, at, {actor.office.institution: actor}, least_scores=1)
+        return can_score_application(actor, worlds_scoring.prepare(jury, [actor], at + timedelta(days=31)), made)
+
+    return ask
+
+
 # Each rule, with the role that judges and the work of Culture's liaison that it is asked about.
 JUDGING: Mapping[str, tuple[str, Case]] = {
     "forum.can_confirm_fulfilment": ("coordination", _agreement),
@@ -204,6 +219,7 @@ JUDGING: Mapping[str, tuple[str, Case]] = {
     "files.can_decide_sharing": ("coordination", _personal_file),
     "practices.can_decide_admission": ("coordination", _admission),
     "people.can_decide_organisation": ("coordination", _registration),
+    "practices.can_score_application": ("monitoring-body", _candidate),
     "tracking.can_answer_assessment": ("coordination", _assessment),
     "tracking.can_assess_commitment": ("monitoring-body", _commitment),
     "tracking.can_decide_move": ("coordination", _proposal),

@@ -162,10 +162,12 @@ def can_write_invitation(actor: Actor, invitation: Invitation, at: datetime) -> 
 
 def can_accept_invitation(actor: Actor, invitation: Invitation, at: datetime) -> Decision:
     """Whoever reads the mail; with the account of that address if it already has one."""
-    standing = is_acceptable(invitation, at)
-    if not standing:
-        return standing
-    account, known = queries.account_of(actor), queries.claimed_account(invitation.email)
+    return is_acceptable(invitation, at) and is_addressee(actor, invitation.email)
+
+
+def is_addressee(actor: Actor, email: str) -> Decision:
+    """Tell whether whoever opens the link of an invitation does so with the account of its address, if it has one."""
+    account, known = queries.account_of(actor), queries.claimed_account(email)
     if known is not None and account != known:
         return no(_("This address already has an account: sign in with it to accept."))
     if known is None and account is not None:

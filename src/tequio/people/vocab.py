@@ -80,6 +80,7 @@ class Trait(models.TextChoices):
     GROUPS = "groups", _("Vulnerable groups")
 
 
+PASSWORD_HELP = _("Twelve characters or more; not one that many people use, nor like your e-mail.")
 ELSEWHERE = "elsewhere"  # a municipality that no population lists
 MOST_MUNICIPALITIES = 2500  # the country has fewer
 MOST_POPULATION = 2_000_000_000

@@ -5,6 +5,7 @@ from __future__ import annotations
 from ninja import Router
 
 from tequio.practices.applications.lists import APPLICATIONS
+from tequio.practices.juries.lists import JURIES
 from tequio.practices.lists import CALLS
 from tequio.web.api.lists import add_list
 
@@ -13,3 +14,4 @@ ROUTERS = (router,)
 
 add_list(router, APPLICATIONS)
 add_list(router, CALLS)
+add_list(router, JURIES)

@@ -3,5 +3,6 @@
 from __future__ import annotations
 
 from tequio.practices.applications import demo as applications
+from tequio.practices.scoring import demo as scoring
 
-TELLERS = {**applications.TELLERS}
+TELLERS = {**applications.TELLERS, **scoring.TELLERS}

@@ -12,7 +12,9 @@ from tequio.people import queries as people
 from tequio.people.queries import Ability
 from tequio.practices import policies, queries
 from tequio.practices.applications import slots as applications
+from tequio.practices.juries import slots as juries
 from tequio.practices.lists import CALLS
+from tequio.practices.scoring import slots as scoring
 from tequio.record import queries as record
 from tequio.web import page
 
@@ -29,6 +31,8 @@ def fill() -> None:
     """Speak in the slots of the rooms below, and let each subject speak."""
     parts.add(lambda: [PART])
     applications.fill()
+    juries.fill()
+    scoring.fill()
     record.resolvers.add(queries.resolve_urns)
     finding.sources.add(queries.findable_calls)
     dictionaries.add(lambda: CALLS.fields)

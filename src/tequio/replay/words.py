@@ -39,6 +39,7 @@ _LISTS = {
     "changes": (_("changes of status"), _("change of status of “%(name)s”")),
     "citizen-proposals": (_("proposals of citizens"), _("proposal “%(name)s”")),
     "commitments": (_("commitments"), _("commitment “%(name)s”")),
+    "juries": (_("juries"), _("jury of “%(name)s”")),
     "committees": (_("selection committees"), _("selection committee of “%(name)s”")),
     "consultations": (_("consultations"), _("consultation “%(name)s”")),
     "contributions": (_("questions and comments"), _("question or comment “%(name)s”")),

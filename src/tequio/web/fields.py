@@ -17,6 +17,26 @@ _ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
 _DOTTED = re.compile(r"\.\d{3}\s*$")  # 2.000 is read as two, and whoever counts means two thousand
 
 
+_WEIGHED = re.compile(r"(.*)[:;=\t] *([0-9]{1,4}) *%?")
+
+
+def read_criteria(text: str) -> list[tuple[str, int]]:
+    """Read a criterion from each line, with its weight after a colon or a tab; without any, it weighs 1.
+
+    Raises ValidationError for a line that ends in a number that may or may not be its weight.
+    """
+    found = []
+    for line in filter(None, map(str.strip, text.splitlines())):
+        if weighed := _WEIGHED.fullmatch(line):
+            found.append((weighed[1].strip(), int(weighed[2])))
+        elif line[-1].isdigit() or line[-1] == "%":
+            why = _("Write “%(line)s” with a colon and a whole weight at its end, as in “Social impact: 3”.")
+            raise forms.ValidationError(why % {"line": line[:80]})
+        else:
+            found.append((line, 1))
+    return found
+
+
 def list_box(rows: int) -> forms.Textarea:
     """Return a box for names, dates, addresses or codes: no prose, so its spelling and clarity are not judged."""
     return forms.Textarea(attrs={"rows": rows, "spellcheck": "false"})

@@ -17,8 +17,9 @@ from tequio.consultations.selection.models import Committee, Dossier, ScoreSheet
 from tequio.contributions.models import Contribution
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
+from tequio.kit.criteria import take_criteria
 from tequio.kit.policy import Refused, require
-from tequio.kit.text import fold, length, tidy
+from tequio.kit.text import length, tidy
 from tequio.people.models import Office
 from tequio.people.queries import Officer
 from tequio.record.actions import audit, record
@@ -42,7 +43,7 @@ def seat_committee(
     """
     committee = _lock_committee(consultation)
     require(policies.can_seat_committee(actor, committee.consultation if committee else consultation, committee))
-    weighed = _check_criteria(criteria)
+    weighed = take_criteria(criteria)
     if not 1 <= places <= vocab.MOST_PLACES:
         raise Refused("places", _("Write a number from 1 to %(most)s.") % {"most": vocab.MOST_PLACES})
     if not seats or not set(seats) <= set(queries.offer_seats(consultation.jurisdiction)):
@@ -149,15 +150,3 @@ def _lock_candidate(proposal: Proposal) -> tuple[Committee, Proposal]:
 
 def _name_call(consultation: Consultation) -> dict[str, Any]:
     return {"tenant": consultation.jurisdiction.urn, "subject": consultation.urn}
-
-
-def _check_criteria(criteria: Sequence[tuple[str, int]]) -> list[dict[str, Any]]:
-    names = [" ".join(tidy(name).split()) for name, _weight in criteria]
-    if not 0 < len(names) <= vocab.MOST_CRITERIA or not all(0 < len(one) <= vocab.LONGEST_CRITERION for one in names):
-        why = _("Write from 1 to %(most)s criteria, each of up to %(longest)s characters.")
-        raise Refused("criteria", why % {"most": vocab.MOST_CRITERIA, "longest": vocab.LONGEST_CRITERION})
-    if len(set(map(fold, names))) < len(names):
-        raise Refused("criteria", _("Two of these criteria are the same."))
-    if not all(1 <= weight <= vocab.MOST_WEIGHT for _name, weight in criteria):
-        raise Refused("criteria", _("A weight is a whole number from 1 to %(most)s.") % {"most": vocab.MOST_WEIGHT})
-    return [{"name": name, "weight": weight} for name, (_name, weight) in zip(names, criteria, strict=True)]

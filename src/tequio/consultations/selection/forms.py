@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -12,28 +11,10 @@ from django.utils.translation import gettext_lazy as _
 from tequio.consultations.selection import queries, vocab
 from tequio.consultations.selection.models import Committee
 from tequio.kit.canonical import encode_document
+from tequio.kit.criteria import LONGEST_CRITERION, MOST_CRITERIA
 from tequio.people.models import Jurisdiction
-from tequio.web.fields import NumberField, list_box
+from tequio.web.fields import NumberField, list_box, read_criteria
 from tequio.web.forms import RefusableForm
-
-_WEIGHED = re.compile(r"(.*)[:;=\t] *([0-9]{1,4}) *%?")
-
-
-def read_criteria(text: str) -> list[tuple[str, int]]:
-    """Read a criterion from each line, with its weight after a colon or a tab; without any, it weighs 1.
-
-    Raises ValidationError for a line that ends in a number that may or may not be its weight.
-    """
-    found = []
-    for line in filter(None, map(str.strip, text.splitlines())):
-        if weighed := _WEIGHED.fullmatch(line):
-            found.append((weighed[1].strip(), int(weighed[2])))
-        elif line[-1].isdigit() or line[-1] == "%":
-            why = _("Write “%(line)s” with a colon and a whole weight at its end, as in “Social impact: 3”.")
-            raise forms.ValidationError(why % {"line": line[:80]})
-        else:
-            found.append((line, 1))
-    return found
 
 
 class SeatsField(forms.ModelMultipleChoiceField):  # type: ignore[type-arg]
@@ -52,7 +33,7 @@ class CommitteeForm(RefusableForm):
     criteria = forms.CharField(
         label=_("Criteria and their weights"),
         help_text=_("One on each line, with its weight after a colon. They are fixed when the first score is given."),
-        max_length=vocab.MOST_CRITERIA * vocab.LONGEST_CRITERION * 2,
+        max_length=MOST_CRITERIA * LONGEST_CRITERION * 2,
         widget=list_box(12),
     )
     places = NumberField(label=_("How many proposals are selected"), is_whole=True)

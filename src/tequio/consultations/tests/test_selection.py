@@ -12,13 +12,13 @@ from django import forms
 from django.urls import reverse
 
 from tequio.consultations.selection import actions, queries
-from tequio.consultations.selection.forms import read_criteria
 from tequio.consultations.selection.slots import list_scores_owed
 from tequio.consultations.tests import worlds_proposals as worlds
 from tequio.consultations.tests.worlds_proposals import STRANGER, document, propose, score, seat
 from tequio.kit.policy import Denied, Refused
 from tequio.record import queries as record
 from tequio.tracking.tests.worlds import text_file
+from tequio.web.fields import read_criteria
 from tests.chance import dice
 
 pytestmark = pytest.mark.usefixtures("that_day")

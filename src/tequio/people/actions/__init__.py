@@ -7,6 +7,7 @@ from tequio.people.actions.accounts import (
     delete_account,
     export_account,
     open_account,
+    open_invited_account,
     release_identity,
     remove_second_steps,
     seal_second_steps,

@@ -52,6 +52,20 @@ def open_account(*, email: str, password: str | None, actor: Actor, at: datetime
 
 
 @transaction.atomic
+def open_invited_account(*, email: str, password: str, actor: Actor, at: datetime) -> User:
+    """Open the account of whoever has just proved, by the link of a mail, to read an address that nobody claimed.
+
+    It holds no office. Raises Denied for anybody but the installation, and Refused for a weak password.
+    """
+    require(policies.can_open_account(actor))
+    if queries.claimed_account(email):
+        raise Refused("email", _("There is already an account with this address."))
+    user = _claim_account(email=email, password=password, at=at)
+    audit(AccountOpened(tenant=record.urn("site", record.site()), subject=user.urn), actor=actor, at=at)
+    return user
+
+
+@transaction.atomic
 def choose_office(*, tenure: Tenure, session: MutableMapping[str, Any], actor: Actor, at: datetime) -> None:
     """Choose which of one's offices acts from now on in this session."""
     require(policies.can_choose_office(actor, tenure, at))

@@ -15,8 +15,8 @@ from tequio.kit.policy import Refused
 from tequio.kit.urn import SITE
 from tequio.people import queries
 from tequio.people.checks import check_slug
-from tequio.people.forms.people import PASSWORD_HELP, JurisdictionForm
-from tequio.people.vocab import MEXICAN_ZONES
+from tequio.people.forms.people import JurisdictionForm
+from tequio.people.vocab import MEXICAN_ZONES, PASSWORD_HELP
 
 
 def _zone_choices() -> list[tuple[Any, Any]]:

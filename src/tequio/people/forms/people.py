@@ -19,11 +19,19 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.part import Part, every_part
 from tequio.people import queries
 from tequio.people.models import Institution, Jurisdiction, Post
-from tequio.people.vocab import MOST_HOLIDAYS, RETENTION_DAYS, REVIEWERS, Branch, ContactKind, Level, Sector
+from tequio.people.vocab import (
+    MOST_HOLIDAYS,
+    PASSWORD_HELP,
+    RETENTION_DAYS,
+    REVIEWERS,
+    Branch,
+    ContactKind,
+    Level,
+    Sector,
+)
 from tequio.web.fields import NumberField, list_box
 from tequio.web.forms import RefusableForm
 
-PASSWORD_HELP = _("Twelve characters or more; not one that many people use, nor like your e-mail.")
 CHOOSE = ("", _("Choose one…"))
 DAY = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
 

@@ -53,6 +53,7 @@ from tequio.people.queries.judging import (
     belongs_to,
     bench_of,
     bodies_registered_as,
+    bodies_served_by,
     deciders_of,
     own_work,
 )
@@ -67,6 +68,7 @@ from tequio.people.queries.people import (
     abilities,
     account_data,
     account_of,
+    account_pages,
     appointments,
     claimed_account,
     coordination_of,

@@ -25,6 +25,14 @@ def belongs_to(actor: Officer, bodies: Collection[int], *, since: date) -> bool:
     return bool(keys) and Tenure.objects.filter(there, _reaches(since), user=actor.user).exists()
 
 
+def bodies_served_by(accounts: Collection[int], *, since: date) -> dict[int, set[int]]:
+    """Return, for each of some accounts, the current keys of the institutions that it belongs_to(); one query."""
+    found: dict[int, set[int]] = {key: set() for key in accounts}
+    for held in Tenure.objects.filter(_reaches(since), user__in=accounts).select_related("office__institution"):
+        found[held.user_id].add(_body(held))
+    return found
+
+
 def own_work(actor: Officer, *, day: Any) -> Q:
     """Keep, of a list, what belongs_to() tells of one: the rows of an `office` of a person's institutions.
 

@@ -40,6 +40,7 @@ from tequio.people.models import (
 )
 from tequio.people.vocab import COORDINATION, Level
 from tequio.record import queries as record
+from tequio.web.ways import Link
 
 logger = logging.getLogger("tequio.people")
 
@@ -49,6 +50,9 @@ DEFAULT_REVIEWERS_OF_COORDINATION = ["civil-society", "monitoring-body"]
 
 # Filled by the rooms above: what else each keeps about an account, under a heading of its own.
 personal_data: Slot[[User], Mapping[str, Any]] = Slot("people.personal_data")
+
+# Filled by the rooms above: where an account has something to do without holding an office.
+account_pages: Slot[[User], Sequence[Link]] = Slot("people.account_pages")
 
 # Filled by the rooms above: what each must lay out on a site that has just been founded, in the same transaction.
 furnishings: Slot[[datetime], None] = Slot("people.furnishings")

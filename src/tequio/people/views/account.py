@@ -19,6 +19,7 @@ from django.views.decorators.http import require_POST
 from tequio.jobs.actions import queue_letter
 from tequio.jobs.queries import suspended_since
 from tequio.kit.clock import now
+from tequio.kit.part import leads_on
 from tequio.people import actions, queries
 from tequio.people.forms import DeleteAccountForm
 from tequio.people.models import User
@@ -39,6 +40,7 @@ def account(request: Request) -> HttpResponse:
         request,
         "people/account.html",
         tenures=request.tenures,
+        own_pages=[one for links in queries.account_pages.ask(user) for one in links if leads_on(one.url)],
         has_second_factor=queries.has_second_factor(user),
         identities=queries.identities_of(user) if settings.OIDC_URL else [],
         refused_since=suspended_since([user.email]).get(user.email),

@@ -124,8 +124,124 @@ class Migration(migrations.Migration):
             name='call',
             field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='applications', to='practices.call'),
         ),
+        migrations.CreateModel(
+            name='Juror',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('email', models.EmailField(blank=True, max_length=254)),
+                ('token_hash', models.CharField(blank=True, max_length=64, null=True, unique=True)),
+                ('expires_at', models.DateTimeField(blank=True, null=True)),
+                ('conflicts', models.JSONField(blank=True, default=list)),
+                ('explanation', models.TextField(blank=True)),
+                ('account', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL)),
+            ],
+        ),
+        migrations.CreateModel(
+            name='Jury',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('stage', models.CharField(choices=[('forming', 'Forming the jury'), ('rubric', 'Rubric'), ('scoring', 'Sealed round'), ('calibration', 'Calibration'), ('closed', 'Final order'), ('published', 'Public scores')], default='forming', max_length=12)),
+                ('published_on', models.DateField(blank=True, null=True)),
+                ('scores_due', models.DateField()),
+                ('quorum', models.PositiveSmallIntegerField(blank=True, null=True)),
+                ('least_scores', models.PositiveSmallIntegerField(default=3)),
+                ('outlier_points', models.PositiveSmallIntegerField(default=20)),
+                ('motions_made', models.PositiveIntegerField(default=0)),
+                ('rubric', models.JSONField(blank=True, default=dict)),
+                ('amendments', models.JSONField(blank=True, default=list)),
+                ('scores_sha256', models.CharField(blank=True, max_length=64)),
+                ('call', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='jury', to='practices.call')),
+            ],
+        ),
+        migrations.CreateModel(
+            name='Envelope',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('text', models.TextField()),
+                ('jury', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='envelopes', to='practices.jury')),
+            ],
+            options={
+                'ordering': ['pk'],
+            },
+        ),
+        migrations.CreateModel(
+            name='JuryMotion',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('number', models.PositiveIntegerField()),
+                ('matter', models.CharField(choices=[('rubric', 'Rubric'), ('close', 'End of the calibration'), ('tie', 'Tie-break')], max_length=8)),
+                ('content', models.JSONField()),
+                ('mover', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='motions', to='practices.juror')),
+            ],
+            options={
+                'ordering': ['number'],
+            },
+        ),
+        migrations.CreateModel(
+            name='JurySeat',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('post', models.CharField(blank=True, max_length=160)),
+                ('designated_by', models.CharField(blank=True, max_length=160)),
+                ('state', models.CharField(choices=[('invited', 'Has not accepted yet'), ('accepted', 'Accepted the seat'), ('declared', 'Made the declaration of conflicts'), ('sealed', 'Sealed the ballot')], default='invited', max_length=8)),
+                ('is_absent', models.BooleanField(default=False)),
+                ('digest', models.CharField(blank=True, max_length=64)),
+                ('institution', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='jury_seats', to='people.institution')),
+                ('jury', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='seats', to='practices.jury')),
+            ],
+            options={
+                'ordering': ['pk'],
+            },
+        ),
+        migrations.AddField(
+            model_name='juror',
+            name='seat',
+            field=models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='member', to='practices.juryseat'),
+        ),
+        migrations.CreateModel(
+            name='JuryVote',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('is_for', models.BooleanField()),
+                ('member', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='practices.juror')),
+                ('motion', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='votes', to='practices.jurymotion')),
+            ],
+        ),
+        migrations.CreateModel(
+            name='Scorecard',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('marks', models.JSONField()),
+                ('for_applicant', models.TextField(blank=True)),
+                ('for_jury', models.TextField(blank=True)),
+                ('application', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='scorecards', to='practices.application')),
+                ('member', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='cards', to='practices.juror')),
+            ],
+        ),
+        migrations.CreateModel(
+            name='ScoreFile',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('text', models.TextField()),
+                ('jury', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='practices.jury')),
+            ],
+        ),
         migrations.AddConstraint(
             model_name='application',
             constraint=models.UniqueConstraint(fields=('call', 'number'), name='practices_folio_once'),
+        ),
+        migrations.AddConstraint(
+            model_name='juryseat',
+            constraint=models.UniqueConstraint(fields=('jury', 'institution'), name='practices_seat_once'),
+        ),
+        migrations.AddConstraint(
+            model_name='juryvote',
+            constraint=models.UniqueConstraint(fields=('motion', 'member'), name='practices_vote_once'),
+        ),
+        migrations.AddConstraint(
+            model_name='scorecard',
+            constraint=models.UniqueConstraint(fields=('member', 'application'), name='practices_scorecard_once'),
         ),
     ]

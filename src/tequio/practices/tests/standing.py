@@ -8,7 +8,7 @@ from types import SimpleNamespace
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from tequio.practices.applications.actions import attach_evidence
-from tequio.practices.tests import worlds
+from tequio.practices.tests import standing_juries, worlds
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -19,3 +19,4 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.application_draft = worlds.drafted(world.award, world.citizen, at)
     piece = worlds.LINK | {"url": "", "upload": SimpleUploadedFile("voces.txt", b"Ya tenemos banqueta.\n")}
     world.attachment = attach_evidence(application=world.application_draft, **piece, actor=world.citizen, at=at)
+    standing_juries.build(world, at)

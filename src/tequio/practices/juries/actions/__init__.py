@@ -1,0 +1,13 @@
+"""Every change of a jury before it scores: what its convener does, and what its members do."""
+
+from tequio.practices.juries.actions.forming import (
+    add_seat,
+    invite_juror,
+    note_absence,
+    publish_jury,
+    remove_seat,
+    replace_juror,
+    set_jury_rules,
+    write_juror_link,
+)
+from tequio.practices.juries.actions.sitting import declare_conflicts, propose_rubric, take_seat, vote_rubric

@@ -1,0 +1,79 @@
+"""What juries say in the pages of others."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from django.db.models import Q
+from django.utils.translation import gettext as _
+
+from tequio.gatherings.queries import Panel
+from tequio.kit.actor import Actor
+from tequio.kit.duty import Duty
+from tequio.people import queries as people
+from tequio.people.models import User
+from tequio.people.policies import coordinates
+from tequio.people.queries import Officer, account_of
+from tequio.practices import queries as calls
+from tequio.practices.applications.models import Application
+from tequio.practices.applications.queries import readers
+from tequio.practices.juries import policies, queries
+from tequio.practices.juries.models import JurySeat
+from tequio.practices.juries.vocab import SeatState
+from tequio.practices.models import Call
+from tequio.practices.policies import can_run_call
+from tequio.practices.vocab import CallState
+from tequio.record import queries as record
+from tequio.web.ways import Link
+
+
+def fill() -> None:
+    """Speak in the slots below."""
+    record.resolvers.add(queries.resolve_urns)
+    calls.panels.add(lead_to_jury)
+    calls.is_scored.add(lambda call: JurySeat.objects.filter(jury__call=call, state=SeatState.SEALED).exists())
+    readers.add(is_its_juror)
+    people.account_pages.add(list_own_juries)
+    people.duties.add(list_juries_owed)
+
+
+def lead_to_jury(call: Call, actor: Actor, _at: datetime) -> Panel | None:
+    """Lead from a call to its jury, and its convener to forming one."""
+    jury = queries.juries().prefetch_related(None).filter(call=call).first()
+    if (jury and jury.is_public) or (call.state == CallState.PUBLISHED and can_run_call(actor, call)):
+        return Panel(calls.BASES + 10, "practices/juries/_in_call.html", {"jury": jury, "call": call})
+    return None
+
+
+def is_its_juror(application: Application, actor: Actor) -> bool:
+    """Tell whether somebody reads an application because they judge it."""
+    account = account_of(actor)
+    jury = account and queries.juries().filter(call=application.call_id, seats__member__account=account).first()
+    return bool(jury and policies.is_impartial(actor, jury, application))
+
+
+def list_own_juries(user: User) -> list[Link]:
+    """Lead from an account to the juries in which it sits."""
+    found = queries.juries().prefetch_related(None).filter(seats__member__account=user).order_by("-pk")
+    return [Link(str(one), one.get_absolute_url()) for one in found]
+
+
+def list_juries_owed(officer: Officer, _at: datetime) -> list[Duty]:
+    """Say which calls of a convener have no public jury yet, and by when they promised one."""
+    own = (
+        Q(jurisdiction=officer.jurisdiction_id)
+        if coordinates(officer, officer.jurisdiction_id)
+        else calls.convened_by(officer)
+    )
+    return [
+        Duty(
+            uid=f"{one.urn}:jury",
+            kind=_("Jury"),
+            what=_("Publish the jury's list"),
+            url=f"{one.get_absolute_url()}#jurado",
+            due=one.jury_by,
+            about=one.title,
+            step=_("Form the jury"),
+        )
+        for one in calls.calls().filter(own, state=CallState.PUBLISHED, jury__published_on=None, jury_by__isnull=False)
+    ]

@@ -1,0 +1,1 @@
+"""The pages of a jury: those of its convener, and those of its members and of everybody."""

@@ -1,0 +1,1 @@
+"""The pages of scoring: the sealed round, and what follows it."""
