@@ -43,6 +43,7 @@ from tequio.record.models import Entry
 from tequio.tracking import actions as tracking
 from tequio.tracking.evaluations import actions as evaluations
 from tequio.training.actions import save_cycle
+from tequio.training.certificates import actions as certificates
 from tequio.training.library.actions import save_material
 from tests.house.sources import nobody
 from tests.standing import AT
@@ -231,6 +232,9 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("gatherings.recommendation-assigned", "assign_recommendation"): lambda world, by: gatherings.assign_recommendation(
         lesson=world.lesson, owner=world.institutions.participation, due_on=AT.date(), **by
+    ),
+    ("training.certificate-corrected", "correct_certificate"): lambda world, by: certificates.correct_certificate(
+        certificate=world.attestation, name=" Otro  Nombre ", **by
     ),
     ("forum.body-corrected", "change_body"): lambda world, by: forum.change_body(
         body=world.seated_body, values={"name": " Otra coalición "}, reason=f"Otra razón: {by['at']}", **by

@@ -76,6 +76,7 @@ _TAKING_PART = (
     "to which consultation or commitment a gathering belongs; and why a ranking was withdrawn."
 )
 _GROUPS = "Focus groups: what their reports say of their day, their participants and their conclusions."
+_CLASSROOM = "In a workshop: its data cards, its gallery, and the last day of its survey."
 _DIRECTORIES = (
     "Directories: posts, offices, organisations, their names included, and whom a network approached; of "
     "institutions, their other names."
@@ -103,6 +104,8 @@ _AROUND_DATA = (
 
 UNSEEN = (
     Unseen("evidence shows more", lambda w: edit(w.accepted, title="Convenio firmado por todas"), _EVIDENCE),
+    Unseen("a card asks something else", lambda w: edit(w.data_card, question="¿Otra?"), _CLASSROOM),
+    Unseen("a picture is of somebody else", lambda w: edit(w.class_picture, credit="Otra mesa"), _CLASSROOM),
     Unseen("a file is private", lambda w: edit(w.file.file, is_private=True), _EVIDENCE),
     Unseen("evidence of an indicator shows more", lambda w: edit(w.proof, title="Todo"), _EVIDENCE),
     Unseen("an assessment rests on something else", lambda w: edit(w.assessment, references="Nada"), _SOURCES),

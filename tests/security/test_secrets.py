@@ -62,6 +62,8 @@ def test_a_page_behind_a_secret_is_kept_by_nobody_and_told_to_nobody(world: Simp
         reverse("gatherings:ticket", args=[place, world.ticket_token]),
         reverse("gatherings:register_invited", args=[place, world.workshop_seated.public_id, world.invitee_token]),
         reverse("training:decline_invitation", args=[place, world.workshop_seated.public_id, world.invitee_token]),
+        reverse("training:own_certificate", args=[place, world.attestation_token]),
+        world.attestation.get_absolute_url(),
         reverse("drafting:join_group", args=[place, world.group_token]),
     ]
     for address in addresses:

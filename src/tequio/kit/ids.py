@@ -8,6 +8,8 @@ import uuid
 from datetime import UTC, datetime
 
 CROCKFORD = "0123456789abcdefghjkmnpqrstvwxyz"
+# What people read or type for its letters, and what stands between them.
+MISREAD = str.maketrans("oil", "011", "- ")
 PUBLIC_ID = r"[0-9a-hjkmnp-tv-z]{10}"
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.policies import can_edit_gathering, can_manage_gatherings
@@ -25,3 +27,14 @@ def can_delete_cycle(actor: Actor, cycle: Cycle) -> Decision:
     if cycle.is_public:
         return no(_("It was public and the record tells of it, so it stays."))
     return can_manage_gatherings(actor, cycle.jurisdiction_id)
+
+
+def can_follow_up_workshop(actor: Actor, workshop: Workshop, at: datetime) -> Decision:
+    """Show what came of it, ask how it went and certify who came: once it is public, from its day on."""
+    if not (allowed := can_edit_workshop(actor, workshop)):
+        return allowed
+    if not workshop.gathering.is_public:
+        return no(_("Announce the workshop first."))
+    if workshop.jurisdiction.day_of(at) < workshop.gathering.on:
+        return no(_("This opens on the day of the workshop."))
+    return allowed

@@ -19,6 +19,8 @@ from tequio.kit.part import Part, leads_on, parts
 from tequio.people import queries as people
 from tequio.record import queries as record
 from tequio.training import policies, queries
+from tequio.training.cards import slots as cards
+from tequio.training.certificates import slots as certificates
 from tequio.training.invitations import slots as invitations
 from tequio.training.library import slots as library
 from tequio.training.lists import CYCLES
@@ -26,6 +28,7 @@ from tequio.training.models import Workshop
 from tequio.training.queries import cycles, workshops
 from tequio.training.reporting import slots as reporting
 from tequio.training.seating import slots as seating
+from tequio.training.surveys import slots as surveys
 from tequio.training.vocab import PART_CODE
 from tequio.web.ways import Link
 
@@ -46,6 +49,9 @@ def fill() -> None:
     parts.add(lambda: [PART])
     invitations.fill()
     seating.fill()
+    cards.fill()
+    surveys.fill()
+    certificates.fill()
     gatherings.panel_sets.add(list_workshop_panels)
     gatherings.annexes.add(workshops.write_annex)
     record.resolvers.add(cycles.FINDABLE.resolve_urns)

@@ -6,11 +6,14 @@ from django.urls import re_path
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.training import views
+from tequio.training.cards import urls as cards
+from tequio.training.certificates import urls as certificates
 from tequio.training.invitations import urls as invitations
 from tequio.training.library import urls as library
 from tequio.training.lists import CYCLES
 from tequio.training.reporting import urls as reporting
 from tequio.training.seating import urls as seating
+from tequio.training.surveys import urls as surveys
 from tequio.training.vocab import PLACE_ROUTE, WORKSHOP_ROUTE
 from tequio.web.views.lists import addresses_of
 
@@ -32,4 +35,7 @@ urlpatterns = [
     *seating.urlpatterns,
     *library.urlpatterns,
     *reporting.urlpatterns,
+    *cards.urlpatterns,
+    *surveys.urlpatterns,
+    *certificates.urlpatterns,
 ]

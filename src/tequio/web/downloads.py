@@ -25,6 +25,7 @@ TYPES = {
     "odt": "application/vnd.oasis.opendocument.text",
     "pdf": "application/pdf",
     "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    "zip": "application/zip",
 }
 _KINDS = {"integer": "number", "decimal": "number", "date": "date"}
 Record = Mapping[str, Any]

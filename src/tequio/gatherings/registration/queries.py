@@ -17,7 +17,7 @@ from tequio.gatherings.queries.hiding import find_hidden_block, pool_small
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import KEEP_DAYS, REMIND_HOUR, Standing
 from tequio.gatherings.vocab import COUNTS, State
-from tequio.kit import secret
+from tequio.kit import ids, secret
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST, hide_small
 from tequio.kit.text import fold
@@ -25,8 +25,6 @@ from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import Heard
 from tequio.people.vocab import Sector, Sex, Trait
 
-# What people read or type for the letters of a code (Crockford base32), and what stands between them.
-_MISREAD = str.maketrans("oil", "011", "- ")
 # The ways to narrow the list at the door, by their word in the address.
 NARROWED = {
     "faltan": Q(standing=Standing.PLACED, has_arrived=False),
@@ -93,7 +91,7 @@ def search_list(seating: Seating, text: str = "", narrowed: str = "") -> QuerySe
     found = found.select_related("table", "institution__merged_into")
     if words := fold(text.rpartition("?q=")[2])[:200]:
         by_name = Q(*(("plain_name__contains", word) for word in words.split()[:8]))
-        by_code = Q(code=words.translate(_MISREAD)) & ~Q(code="")
+        by_code = Q(code=words.translate(ids.MISREAD)) & ~Q(code="")
         found = found.filter(by_name | by_code | Q(email=words))
     return found.order_by("pk" if narrowed == "espera" else "plain_name", "pk")
 

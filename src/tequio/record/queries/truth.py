@@ -27,6 +27,7 @@ from tequio.tlog.tiles import CHECKPOINT, WIDTH, Broken, Reader
 
 # An entry gets its name before its number, and others may overtake it in between; many may be gone in a row.
 _BEFORE, _AFTER = 100, 1000
+_LONGEST_CHAIN = 100_000
 
 
 class State(StrEnum):
@@ -201,6 +202,25 @@ def chain_of(subject: str, *, before: int | None = None, most: int) -> list[Entr
             whole.append(row)
             older = seq - 1
     return whole
+
+
+def read_history(subject: str) -> tuple[list[Stated], int]:
+    """Return all that was signed of a subject, oldest first, and how many of these the public log holds; one query.
+
+    Nothing, if its chain does not hold from the first entry to its head: what is missing may take any other back.
+    """
+    rows, published = chain_of(subject, most=_LONGEST_CHAIN), Published()
+    history, proven = list[Stated](), 0
+    for row in reversed(rows):
+        stated = _judge_entry(row, published).statement
+        cited = history[-1].hash.hex() if history else None
+        if stated is None or (stated.subject, stated.seq, stated.prev) != (subject, len(history) + 1, cited):
+            return [], 0
+        history.append(stated)
+        if published.hash_at(row.idx) == stated.hash:
+            proven = stated.seq
+    is_whole = all(vars(row)["newest"] == len(history) for row in rows if row.pk)
+    return (history, proven) if is_whole else ([], 0)
 
 
 def _walk_back(published: Published, cited: str | None) -> Iterator[Entry]:

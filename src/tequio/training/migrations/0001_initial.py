@@ -8,9 +8,11 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
+        ('catalogue', '0003_plans_that_are_withdrawn'),
         ('files', '0003_cleaned_copies'),
         ('gatherings', '0004_institutions_reminders_and_marks'),
         ('people', '0009_who_is_spoken_for'),
+        ('questionnaires', '0003_salt_what_was_asked'),
     ]
 
     operations = [
@@ -44,6 +46,22 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name='DataCard',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('topic', models.CharField(max_length=80)),
+                ('question', models.CharField(max_length=240)),
+                ('size', models.PositiveSmallIntegerField()),
+                ('is_public', models.BooleanField(default=False)),
+                ('grouped', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='catalogue.column')),
+                ('summed', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to='catalogue.column')),
+            ],
+            options={
+                'ordering': ['pk'],
+            },
+        ),
+        migrations.CreateModel(
             name='InvitationRules',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -73,6 +91,14 @@ class Migration(migrations.Migration):
             ],
         ),
         migrations.CreateModel(
+            name='Handout',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('card', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='handouts', to='training.datacard')),
+                ('team', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='handout', to='training.team')),
+            ],
+        ),
+        migrations.CreateModel(
             name='Workshop',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -92,6 +118,16 @@ class Migration(migrations.Migration):
             model_name='team',
             name='workshop',
             field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='teams', to='training.workshop'),
+        ),
+        migrations.CreateModel(
+            name='Survey',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('closes_on', models.DateField()),
+                ('mailed', models.ManyToManyField(related_name='+', to='gatherings.registration')),
+                ('questionnaire', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='questionnaires.questionnaire')),
+                ('workshop', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='survey', to='training.workshop')),
+            ],
         ),
         migrations.CreateModel(
             name='Segment',
@@ -157,6 +193,56 @@ class Migration(migrations.Migration):
                 ('crowd', models.CharField(choices=[('expected', 'Everybody who has a place or has arrived'), ('arrived', 'Only those who have arrived')], default='expected', max_length=8)),
                 ('workshop', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='layout', to='training.workshop')),
             ],
+        ),
+        migrations.CreateModel(
+            name='GalleryPicture',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('alt', models.CharField(max_length=300)),
+                ('credit', models.CharField(max_length=200)),
+                ('consent', models.CharField(choices=[('makers', 'Nobody appears in it, and whoever made it agreed to publish it'), ('everybody', 'Whoever made it and everybody who appears agreed; for minors, their guardians')], max_length=10)),
+                ('card', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='training.datacard')),
+                ('file', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.file')),
+                ('preview', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.file')),
+                ('team', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='training.team')),
+                ('workshop', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='pictures', to='training.workshop')),
+            ],
+            options={
+                'ordering': ['pk'],
+            },
+        ),
+        migrations.AddField(
+            model_name='datacard',
+            name='workshop',
+            field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='cards', to='training.workshop'),
+        ),
+        migrations.CreateModel(
+            name='CertificateList',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('sha256', models.CharField(max_length=64, unique=True)),
+                ('document', models.TextField()),
+                ('workshop', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='certificate_lists', to='training.workshop')),
+            ],
+        ),
+        migrations.CreateModel(
+            name='Certificate',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('key', models.CharField(max_length=64, unique=True)),
+                ('name', models.CharField(blank=True, max_length=120)),
+                ('plain_name', models.TextField(blank=True)),
+                ('code', models.CharField(blank=True, max_length=16)),
+                ('revoked_for', models.CharField(blank=True, choices=[('absent', 'The person did not attend'), ('twice', 'It was issued twice'), ('wrong', 'It tells the workshop wrongly'), ('asked', 'Its holder asked for it')], max_length=8)),
+                ('registration', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='certificates', to='gatherings.registration')),
+                ('issued_in', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='training.certificatelist')),
+                ('workshop', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='certificates', to='training.workshop')),
+            ],
+            options={
+                'ordering': ['plain_name', 'pk'],
+            },
         ),
         migrations.CreateModel(
             name='Invitee',

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.training.tests import standing_reporting, standing_seating, worlds
+from tequio.training.tests import standing_classroom, standing_reporting, standing_seating, worlds
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -14,3 +14,4 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.workshop = worlds.announced(world, at)
     standing_seating.build(world, at)
     standing_reporting.build(world, at)
+    standing_classroom.build(world, at)

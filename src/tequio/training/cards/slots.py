@@ -1,0 +1,61 @@
+"""What this subject says in the pages of others."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import Any
+
+from django.conf import settings
+from django.utils.translation import gettext as _
+
+from tequio.catalogue.queries.citing import citers
+from tequio.files.queries import visibility
+from tequio.gatherings.queries import REPORT, Panel
+from tequio.kit.actor import SYSTEM, Actor
+from tequio.paper.writing import Block, Heading, Paragraph
+from tequio.record.queries.beside import returned
+from tequio.training.cards import actions, queries
+from tequio.training.cards.events import PictureErased
+from tequio.training.cards.vocab import ON_THE_PAGE
+from tequio.training.models import Workshop
+from tequio.training.queries import panels, report_sections, tools
+from tequio.web.ways import Link
+
+
+def fill() -> None:
+    """Speak in the slots below."""
+    tools.add(lambda one: [Link(_("Data cards"), one.address("cards")), Link(_("Gallery"), one.address("gallery"))])
+    panels.add(show_exercise)
+    report_sections.add(report_gallery)
+    citers.add(queries.cite_dataset)
+    visibility.add(queries.show_picture_files)
+    returned.add(repeat_taking_down)
+
+
+def show_exercise(workshop: Workshop, actor: Actor, at: datetime) -> Panel | None:
+    """Show the first pictures on a workshop's page, and lead to the rest and to the public cards."""
+    del actor, at
+    told = {
+        "pictures": list(queries.pictures_of(workshop)[:ON_THE_PAGE]),
+        "has_cards": queries.cards_of(workshop).filter(is_public=True).exists(),
+    }
+    return Panel(REPORT + 12, "training/cards/_panel.html", told) if any(told.values()) else None
+
+
+def report_gallery(workshop: Workshop) -> list[Block]:
+    """Lead from the report to the gallery. It holds no picture: it is for ever, and a consent is not."""
+    if not workshop.pictures.exists():
+        return []
+    says = _("The pictures, with their descriptions and credits, are in the gallery: %(address)s")
+    return [
+        Heading(_("What the teams built")),
+        Paragraph(says % {"address": settings.BASE_URL + workshop.address("gallery")}),
+    ]
+
+
+def repeat_taking_down(type: str, body: dict[str, Any]) -> None:
+    """Erase once more a picture whose erasure came back from the public log after a restore."""
+    if type == PictureErased.name:
+        actions.erase_picture_again(
+            public_id=body["data"]["picture"], actor=SYSTEM, at=datetime.fromisoformat(body["at"])
+        )

@@ -1,0 +1,8 @@
+"""Every change of a certificate."""
+
+from tequio.training.certificates.actions.issuing import (
+    correct_certificate,
+    erase_holders,
+    issue_certificates,
+    revoke_certificate,
+)

@@ -1,0 +1,76 @@
+"""Whoever attended is asked five questions, and nobody learns who said what."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from typing import Any
+
+import pytest
+from django.test import Client
+
+from tequio.gatherings.registration.actions import check_in
+from tequio.gatherings.tests.worlds_forum import browser
+from tequio.kit import clock
+from tequio.kit.policy import Denied, Refused
+from tequio.questionnaires.actions import enter_response
+from tequio.questionnaires.checks import Given
+from tequio.training.surveys import actions, queries, slots, tasks
+from tequio.training.tests import worlds
+from tequio.training.tests.worlds_classroom import classroom, read_letters
+
+
+@pytest.fixture
+def world(db: None, at: datetime) -> Iterator[Any]:
+    world = classroom(at)
+    world.survey = actions.offer_survey(
+        workshop=world.classroom, closes_on=at.date(), questions={"p2": "¿Se oía bien?"}, **world.by
+    )
+    with clock.frozen(at):
+        yield world
+
+
+def answer(world: Any, at: datetime, mark: str) -> None:
+    given = {"p1": Given(text=mark, choices=[mark]), "p5": Given(text="Más café")}
+    enter_response(version=world.survey.questionnaire.versions.get(), given=given, actor=worlds.STRANGER, at=at)
+
+
+def test_a_place_keeps_its_own_questions_for_the_next_workshop(world: Any, at: datetime) -> None:
+    second = actions.offer_survey(workshop=worlds.announced(world, at), closes_on=at.date(), **world.by).questionnaire
+    asked = [one.text for one in second.versions.get().questions.all()]
+
+    assert (len(asked), asked[1], second.naming, second.asks_profile) == (5, "¿Se oía bien?", "anonymous", False)
+
+
+def test_whoever_attended_gets_the_same_link_once(world: Any) -> None:
+    actions.mail_survey(workshop=world.classroom, **world.by)
+    first, second = read_letters("¿Cómo estuvo")
+    assert first.body == second.body
+    assert world.survey.get_absolute_url() in first.body
+    with pytest.raises(Refused):
+        actions.mail_survey(workshop=world.classroom, **world.by)
+
+    check_in(registration=world.absent, table=None, **world.by)
+    actions.mail_survey(workshop=world.classroom, **world.by)
+
+    assert [one.to for one in read_letters("¿Cómo estuvo")] == [[world.absent.email]]
+
+
+def test_it_closes_by_itself_hides_the_few_and_can_open_again(world: Any, at: datetime, client: Client) -> None:
+    later = at + timedelta(days=1)
+    for mark in "5" * 10 + "1":
+        answer(world, at, mark)
+    with pytest.raises(Denied):
+        answer(world, later, "5")
+    with clock.frozen(later):
+        tasks.close_surveys.call()
+
+    for reader in (client, browser(world.coordination)):
+        shown = reader.get(world.survey.get_absolute_url())
+        assert [one.count for one in shown.context["results"].tables[0].cells] == [None, None, None, None, 10]
+        assert "Más café" not in shown.text
+    assert "11 respuestas anónimas" in str(slots.report_survey(world.classroom))
+    again: dict[str, Any] = {"workshop": world.classroom, "actor": world.coordination, "at": later}
+    with pytest.raises(Refused):
+        actions.offer_survey(closes_on=at.date(), **again)
+    assert queries.takes_answers(actions.offer_survey(closes_on=later.date(), **again), later)
