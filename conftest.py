@@ -28,6 +28,18 @@ def pytest_configure() -> None:
     settings.PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 
 
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Begin with the tests that share dear installations: one process takes the first, and all divide the last."""
+    dear = [config.rootpath / "tests" / name for name in ("released", "interop", "cli")]
+
+    def rank(item: pytest.Item) -> int:
+        is_apart = "django_db_setup" not in item.fixturenames and not item.get_closest_marker("django_db")
+        return dear.index(item.path.parent) if is_apart and item.path.parent in dear else len(dear)
+
+    items.sort(key=rank)
+
+
 @pytest.fixture(scope="session")
 def django_db_modify_db_settings(django_db_modify_db_settings: None) -> None:
     """Make the tables of the tests' database at once; test_building compares them with what the migrations make."""

@@ -1,4 +1,4 @@
-"""The world that holds everything, told once for a file of tests: the fixture `standing`. Each test undoes its own."""
+"""The world that holds everything, put up for each file of tests: the fixture `standing`. A test undoes its own."""
 
 from __future__ import annotations
 
@@ -21,11 +21,12 @@ def standing(
     django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[SimpleNamespace]:
     """Build the world of `tests/contracts/world.py`; nothing of it stays."""
+    from tequio.people.tests.kept import kept
     from tests.contracts import world  # models exist only once Django is ready
 
     store = override_settings(FILES_ROOT=tmp_path_factory.mktemp("files"))
     with django_db_blocker.unblock(), store, clock.frozen(AT), transaction.atomic():
-        built = world.build(AT)
+        built = kept(world.build, with_files=True)(AT)
         connection.check_constraints()  # PostgreSQL would look at all of it again after each test
         yield built
         transaction.set_rollback(True)

@@ -13,6 +13,7 @@ from tests import golang
 from tests.cli.installation import Installation, installation
 from tests.cli.test_backup import contents
 from tests.ports import free_port
+from tests.released.conftest import ask
 
 pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
@@ -210,3 +211,19 @@ def test_progress_is_told_a_line_per_stage(told: tuple[Installation, str]) -> No
 
     assert "\x1b" not in told[1]
     assert sum(line.endswith("…") for line in lines) < 10
+
+
+@pytest.mark.soak
+def test_it_and_its_restored_copy_keep_to_their_record(told: tuple[Installation, str], tmp_path: Path) -> None:
+    demo, copy = told[0], Installation(tmp_path / "copy")
+    origin = (demo.home / "log" / "checkpoint").read_text().splitlines()[0]
+    at = demo.tell("from tequio.kit import clock\nprint(clock.now().isoformat())").strip()
+    asked = {"at": at, "origin": origin, "folder": str(tmp_path / "memory"), "pages": 1000}
+
+    found = ask("watching.py", demo, asked)
+    assert found["code"] == 0, found["lines"]
+
+    demo.run("backup", str(tmp_path / "site.tar"))
+    copy.run("restore", str(tmp_path / "site.tar"))
+    found = ask("watching.py", copy, asked)
+    assert found["code"] == 0, found["lines"]

@@ -135,14 +135,17 @@ def test_what_is_withdrawn_or_hidden_leaves_it_at_once(world: SimpleNamespace) -
     assert [one for one in (world.lab.title, world.milestone.public_id, world.milestone.title) if one in whole] == []
 
 
-@pytest.mark.parametrize("fact", dataset.TAKEN_BACK)
-def test_what_is_public_no_more_does_not_stay_in_the_kept_file(world: SimpleNamespace, tmp_path: Path, fact) -> None:
+def test_what_is_public_no_more_does_not_stay_in_the_kept_file(world: SimpleNamespace, tmp_path: Path) -> None:
     download()
+    (kept,) = tmp_path.rglob("*.zip")
+    written = kept.read_bytes()
 
-    for react in REACTIONS[fact]:
-        react(SimpleNamespace(subject=world.lab.urn, data={}))  # type: ignore[arg-type]
+    for fact in dataset.TAKEN_BACK:
+        kept.write_bytes(written)
+        for react in REACTIONS[fact]:
+            react(SimpleNamespace(subject=world.lab.urn, data={}))  # type: ignore[arg-type]
 
-    assert list(tmp_path.rglob("*.zip")) == []
+        assert list(tmp_path.rglob("*.zip")) == [], fact
 
 
 def test_a_place_gives_no_rows_of_what_it_does_without(world: SimpleNamespace) -> None:

@@ -13,14 +13,22 @@ from tests.cli.installation import Installation, installation
 from tests.released import offered as present
 from tests.released.looking import tables
 
-# The tables of a release, but for one migration as it was first committed.
+# Two migrations as they were first committed, those that mend them, and the tables that differed.
+FIRST = {
+    "record.migrations.0003_the_log": "record_0003_as_first_written.py",
+    "tracking.migrations.0001_initial": "tracking_0001_as_first_written.py",
+}
+MENDS = {"record.0004_erased_at_for_all", "tracking.0007_places_of_changes_for_all"}
+DIFFERED = ("record_withheld", "tracking_statuschange")
+# The tables of a release, but for those.
 OLDER = """
 from importlib import import_module
 from pathlib import Path
 from tequio.config.ops import rows
-words, edited = {{}}, import_module("tequio.{migration}")
-exec(Path("tests/released/migrations/{first}").read_text(), words)
-edited.Migration = words["Migration"]
+for migration, first in {first}.items():
+    words, edited = {{}}, import_module("tequio." + migration)
+    exec(Path("tests/released/migrations", first).read_text(), words)
+    edited.Migration = words["Migration"]
 rows.build([tuple(one) for one in {migrations}])
 """
 
@@ -32,37 +40,17 @@ def test_is_never_edited(offered: dict[str, Any]) -> None:
     assert edited == [], "sites have run it: write the next one instead"
 
 
-@pytest.mark.parametrize(
-    ("migration", "first", "mend", "table"),
-    [
-        (
-            "record.migrations.0003_the_log",
-            "record_0003_as_first_written.py",
-            "record.0004_erased_at_for_all",
-            "record_withheld",
-        ),
-        (
-            "tracking.migrations.0001_initial",
-            "tracking_0001_as_first_written.py",
-            "tracking.0007_places_of_changes_for_all",
-            "tracking_statuschange",
-        ),
-    ],
-    ids=["record", "tracking"],
-)
-def test_that_was_edited_before_leaves_the_same_tables(
-    site: Installation, samples: Path, tmp_path: Path, migration: str, first: str, mend: str, table: str
-) -> None:
-    if mend not in dict(present.migrations()):
+def test_that_was_edited_before_leaves_the_same_tables(site: Installation, samples: Path, tmp_path: Path) -> None:
+    if MENDS - dict(present.migrations()).keys():
         pytest.skip("the first release does not mend it yet")
     with tarfile.open(samples / "backup.tar") as backup:
         held = json.load(backup.extractfile("manifest.json"))  # type: ignore[arg-type]
     with installation(tmp_path, "older") as older:
         older.home.mkdir()
-        older.tell(OLDER.format(migration=migration, first=first, migrations=held["migrations"]))
-        expected = tables(site)
+        older.tell(OLDER.format(first=FIRST, migrations=held["migrations"]))
+        before, expected = tables(older), tables(site)
 
-        assert tables(older)[table] != expected[table], "it was the same before: this shows nothing"
+        assert all(before[one] != expected[one] for one in DIFFERED), "it was the same before: this shows nothing"
         older.run("migrate")
         made = tables(older)
         assert made.keys() >= {"record_withheld", "record_entry", "tracking_evidence"}

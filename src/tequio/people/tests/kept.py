@@ -15,9 +15,11 @@ import pickle
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
+from django.conf import settings
 from django.db import connection
 from django.utils.translation import get_language
 
@@ -29,8 +31,6 @@ Tables = dict[str, list[Any]]
 
 # What migrations leave, and the name of the site: a world may begin on these, and on nothing else.
 _BORN = frozenset({"auth_permission", "django_content_type", "django_migrations", "people_role", "record_installation"})
-# Rows alone do not bring these back: words that each database keeps its own way, and bytes that lie in a folder.
-_APART = ("portal_words", "files_blob")
 _worlds: dict[tuple[Any, ...], _Kept | None] = {}
 
 
@@ -38,10 +38,14 @@ _worlds: dict[tuple[Any, ...], _Kept | None] = {}
 class _Kept:
     rows: Tables
     world: bytes
+    files: dict[Path, bytes]
 
 
-def kept(build: World) -> World:
-    """Build a world the first time, and put it back from then on."""
+def kept(build: World, *, with_files: bool = False) -> World:
+    """Build a world the first time, and put it back from then on.
+
+    `with_files` is for one that is built on an empty folder of files, in a transaction that is never committed.
+    """
 
     @functools.wraps(build)
     def built(at: datetime) -> SimpleNamespace:
@@ -51,11 +55,12 @@ def kept(build: World) -> World:
         # The roles come with the migrations; tests with real transactions empty them.
         key = (build.__module__, build.__name__, at, get_language(), site, Role.objects.exists())
         if key not in _worlds:
-            return _first(key, build, at)
+            return _first(key, build, at, with_files)
         found = _worlds[key]
         if found is None:
             return build(at)
         _put_back(found.rows)
+        _write_files(found.files)
         record.forget_site()
         record.site()  # known from here on, as after it was founded
         return pickle.loads(found.world)  # our own bytes
@@ -63,7 +68,7 @@ def kept(build: World) -> World:
     return built
 
 
-def _first(key: tuple[Any, ...], build: World, at: datetime) -> SimpleNamespace:
+def _first(key: tuple[Any, ...], build: World, at: datetime, with_files: bool) -> SimpleNamespace:
     """Build it, and keep it if it did nothing but add rows to empty tables."""
     before = _rows()
     promised = len(connection.run_on_commit)
@@ -71,12 +76,24 @@ def _first(key: tuple[Any, ...], build: World, at: datetime) -> SimpleNamespace:
     after = _rows()
     is_whole = (
         all(after[table] == rows for table, rows in before.items() if rows)
-        and not any(after[table] for table in _APART)
-        and len(connection.run_on_commit) == promised
+        and not after["portal_words"]  # each database keeps them its own way
+        and (with_files or (not after["files_blob"] and len(connection.run_on_commit) == promised))
     )
     added = {table: rows for table, rows in after.items() if rows and not before[table]}
-    _worlds[key] = _Kept(added, pickle.dumps(world)) if is_whole else None
+    _worlds[key] = _Kept(added, pickle.dumps(world), _read_files() if with_files else {}) if is_whole else None
     return world
+
+
+def _read_files() -> dict[Path, bytes]:
+    root = Path(settings.FILES_ROOT)
+    return {path.relative_to(root): path.read_bytes() for path in root.rglob("*") if path.is_file()}
+
+
+def _write_files(files: dict[Path, bytes]) -> None:
+    for name, content in files.items():
+        path = Path(settings.FILES_ROOT, name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(content)
 
 
 def _is_fresh() -> bool:
