@@ -195,12 +195,12 @@ def _dossier(world: SimpleNamespace, at: datetime) -> Ask:
 
 
 def _candidate(world: SimpleNamespace, at: datetime) -> Ask:
-    """Whoever is asked sits in the jury for their institution, and declared no conflict."""
+    """Whoever is asked sits in the jury for a third institution, and declared no conflict."""
 
     def ask(actor: Officer) -> Any:
         call = worlds_calls.published(world, at)
         made = worlds_calls.admitted(world, call, world.liaison, at)
-        jury = worlds_scoring.form_jury(world, call, at, {actor.office.institution: actor}, least_scores=1)
+        jury = worlds_scoring.form_jury(world, call, at, {world.institutions.civil_society: actor}, least_scores=1)
         return can_score_application(actor, worlds_scoring.prepare(jury, [actor], at + timedelta(days=31)), made)
 
     return ask

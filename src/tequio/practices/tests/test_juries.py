@@ -108,7 +108,7 @@ def test_it_approves_its_own_rubric_which_then_is_frozen(at: datetime) -> None:
 
 
 def test_nobody_gets_their_own_their_institutions_or_what_they_declared(at: datetime) -> None:
-    world = worlds.closed_call(at)
+    world = calls.closed_call(at)
     bodies, found = world.institutions, world.applications
     colleague = people.officer(bodies.culture, "liaison", "colega@nl.example", at)
     seats = {

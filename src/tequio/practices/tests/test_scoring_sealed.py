@@ -28,6 +28,7 @@ from tequio.practices.scoring import actions, queries, urls
 from tequio.practices.scoring.models import Envelope, Scorecard
 from tequio.practices.tests import worlds_scoring as worlds
 from tequio.practices.tests.worlds_scoring import enter, reread
+from tequio.record import guard
 from tequio.record.models import Entry, Trail
 from tequio.tlog.merkle import leaf_hash
 
@@ -159,7 +160,8 @@ def _alter_entry_too(jury: Jury) -> None:
     row = Entry.objects.filter(type="practices.ballot-sealed").order_by("pk")[0]
     row.entry = bytes(row.entry).replace(old.encode(), new.encode())
     row.leaf_hash = leaf_hash(row.entry)
-    row.save()
+    with guard.suspend(connection):
+        row.save()
 
 
 ALTERATIONS: dict[str, Callable[[Jury], Any]] = {
