@@ -97,6 +97,21 @@ def wake(page: Page, seen: str) -> None:
     page.wait_for_selector(seen)
 
 
+def lose_answer(page: Page, world: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    take = actions.take_notes
+
+    def take_and_hang_up(**sent: Any) -> list[str]:
+        world.lines[1].is_cut = True
+        return take(**sent)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(actions, "take_notes", take_and_hang_up)
+        with page.expect_event("requestfailed", lambda one: one.method == "POST" and world.lines[1].is_cut):
+            world.lines[1].is_cut = False
+            wake(page, "#q")
+        until(lambda: queries.count_list(world.seating)["arrived"] == 120)
+
+
 def test_300_people_check_in_offline_on_two_telephones_and_each_is_counted_once(
     world: Any, visit: Visit, chromium: Browser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, at: datetime
 ) -> None:
@@ -107,7 +122,7 @@ def test_300_people_check_in_offline_on_two_telephones_and_each_is_counted_once(
         context.set_default_timeout(HANG * 1000)
         return context
 
-    codes, (north, south), take = world.codes, world.doors, actions.take_notes
+    codes, (north, south) = world.codes, world.doors
     other = visit(f"{south}telefono/", cookies=cookies_of(world.coordination), worker=True)
     prepare(other)
     with start_telephone() as telephone:
@@ -129,16 +144,8 @@ def test_300_people_check_in_offline_on_two_telephones_and_each_is_counted_once(
     assert queries.count_list(world.seating)["arrived"] == 0
 
     # One telephone's notes arrive, and the answer is lost. Meanwhile one arrival is undone on the site.
-    def take_and_hang_up(**sent: Any) -> list[str]:
-        world.lines[1].is_cut = True
-        return take(**sent)
-
-    with monkeypatch.context() as patch:
-        patch.setattr(actions, "take_notes", take_and_hang_up)
-        with other.expect_event("requestfailed", lambda one: one.method == "POST" and world.lines[1].is_cut):
-            world.lines[1].is_cut = False
-            wake(other, "#q")
-        until(lambda: queries.count_list(world.seating)["arrived"] == 120)
+    lose_answer(other, world, monkeypatch)
+    assert other.inner_text("#unsent") == "120"
     actions.undo_check_in(registration=Registration.objects.get(code=codes[250]), actor=world.coordination, at=at)
     world.lines[1].is_cut = False
     wake(other, "#unsent:text-is('0')")

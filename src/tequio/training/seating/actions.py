@@ -62,7 +62,7 @@ def seat_latecomers(*, workshop: Workshop, frees_absent: bool = False, actor: Ac
     if not room.teams:
         raise Refused(None, _("Arrange the tables first."))
     if frees_absent:
-        if not any(one.person.has_arrived for one in room.people):
+        if not room.has_begun:
             raise Refused(None, _("Nobody has arrived yet: every seat would be freed."))
         Seat.objects.filter(team__workshop=workshop, registration__has_arrived=False).delete()
         Layout.objects.filter(workshop=workshop).update(crowd=Crowd.ARRIVED)

@@ -66,6 +66,10 @@ class Room:
                 members[one.team].append(one)
         return [Table(number, list(teams)) for number, teams in groupby(members.items(), lambda pair: pair[0].table)]
 
+    @cached_property
+    def has_begun(self) -> bool:
+        return any(one.person.has_arrived for one in self.people)
+
     @property
     def seated(self) -> list[Sitter]:
         return [one for one in self.people if one.team]

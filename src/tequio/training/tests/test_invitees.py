@@ -132,7 +132,9 @@ def test_a_pasted_list_is_read_whatever_its_order_and_separators(world: Any) -> 
         reading.read_pasted(chance.choice(["\r\n", "\n\n"]).join(["\ufeffLista de mayo"] * len(head) + lines))
 
         assert (reading.people, reading.problems, reading.skipped) == (wanted, [], [])
-        reading.read_pasted("".join(chance.choices(['"', "@", "<", ">", "\n", mark, "a@b.mx", "correo", " "], k=20)))
+        reading.read_pasted(
+            "".join(chance.choices(['"', "@", "<", ">", "\n", mark, "a@b.example", "correo", " "], k=20))
+        )
         assert all(re.fullmatch(r"[^@\s]+@[\w.]+", one.email) for one in reading.people)
 
 
@@ -156,8 +158,8 @@ def test_a_list_with_a_fault_or_past_the_limit_saves_nobody(world: Any) -> None:
     many = "\n".join(f"{n}@mapa.example" for n in range(2000))
     for wrong, said in (
         ("Luis, luis@", "2: "),
-        ("Luis\tl@a.mx / m@a.mx", "2: "),
-        ("x" * 200_000 + ", l@a.mx", "largo"),
+        ("Luis\tl@a.example / m@a.example", "2: "),
+        ("x" * 200_000 + ", l@a.example", "largo"),
         (many, "2,000"),
     ):
         assert said in str(bring(world, pasted=f"a@mapa.example\n{wrong}").context["form"].errors)

@@ -3,6 +3,7 @@
 // The list has names: it lies in a cache that signing out (forms.js) and time (worker.js) empty. Notes outlive both, and
 // hold only a code, but for those of somebody who came without registering.
 const blank = document.documentElement.cloneNode(true);
+delete document.documentElement.dataset.kept; // this page tells of its line by itself
 const root = document.querySelector("[data-door]"), find = (selector) => root.querySelector(selector);
 const { account, forms } = document.querySelector("script[data-forms]").dataset;
 const { door } = root.dataset, ROSTER = `${door}telefono/lista`;
@@ -49,9 +50,9 @@ async function forgetRoster(but) {
 }
 
 async function readKept() {
-  const cacheName = (await nameCaches()).find((name) => name.split(" ")[1] > Date.now());
+  const names = await nameCaches(), cacheName = names.find((name) => name.split(" ")[1] > Date.now());
   if (cacheName) roster = (await (await caches.match(ROSTER, { cacheName }))?.json()) ?? roster;
-  else await forgetRoster();
+  else if (names.length || roster) await forgetRoster();
   await change();
 }
 
@@ -69,7 +70,6 @@ async function keepRoster({ people, opens, ends }, isFirst) {
 
 // Keep this page as it came, before it named anybody.
 async function keepBlank() {
-  if (blank.dataset.kept) return;
   await (await import(forms)).keepPage(blank.cloneNode(true));
   await navigator.serviceWorker.ready;
 }
@@ -294,7 +294,7 @@ if (globalThis.caches && navigator.serviceWorker) {
   show();
   if (roster && scanned) take(() => readTicket(scanned));
   if (roster && !scanned) find("#q").focus();
-  if (roster) keepBlank().catch(() => {});
+  if (roster && !blank.dataset.kept) keepBlank().catch(() => {});
   root.addEventListener("click", onClick);
   find("#q").addEventListener("input", show);
   find("#find").addEventListener("submit", onSearch);

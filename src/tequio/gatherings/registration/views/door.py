@@ -202,7 +202,7 @@ def _describe_door(seating: Seating, people: Page[Registration]) -> dict[str, An
     gathering, seats = seating.gathering, queries.find_seats(seating)
     came = queries.count_attendance(gathering)
     bodies = Counter({one.name: count for one, count in came.institutions.items()}) + came.others
-    sides = (
+    sides: tuple[tuple[Any, Counter[str], dict[str, Any]], ...] = (
         (_("Institution"), bodies + Counter({"": came.total - bodies.total()}), {}),
         (Trait.SECTOR.label, came.sectors, dict(Sector.choices)),
         (Trait.SEX.label, came.sexes, dict(Sex.choices)),

@@ -72,9 +72,13 @@ def show_ticket(request: Request, token: str) -> HttpResponse:
             messages.success(request, _("Your registration was cancelled, and your name and address were erased."))
         url = gathering.get_absolute_url()
         return keep_private(redirect(url) if leads_on(url) else redirect("portal:place", request.jurisdiction.slug))
+    return _answer_ticket(request, person)
+
+
+def _answer_ticket(request: Request, person: Registration) -> HttpResponse:
     turn = queries.waiting_list(person.seating).filter(pk__lte=person.pk).count()
     seat = queries.find_seats(person.seating).get(person.pk)
-    shown = {"person": person, "gathering": gathering, "turn": turn, "qr": _draw_code(request, person)}
+    shown = {"person": person, "gathering": person.seating.gathering, "turn": turn, "qr": _draw_code(request, person)}
     return keep_private(page(request, "gatherings/registration/ticket.html", status=200, seat=seat, **shown))
 
 
