@@ -13,7 +13,7 @@ from tequio.practices.vocab import LIMITED
 from tequio.web.lists import DATA, FILES, PAGE, Column, ForPrograms, Order, PublicList, Urn
 
 _SEARCHED_FOLIO = Concat(Value("P-"), LPad(Cast("number", CharField()), 4, Value("0")))
-_FOLIO, _STATE = Column("folio", _("Folio")), Column("state", _("How it stands"), ApplicationState)
+_FOLIO, _STATE = Column("folio", _("Folio of the application")), Column("state", _("How it stands"), ApplicationState)
 
 APPLICATIONS = PublicList(
     name="applications",

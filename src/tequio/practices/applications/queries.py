@@ -156,7 +156,7 @@ def read_application(one: Application, actor: Actor, at: datetime) -> dict[str, 
         "is_altered": one.state in SENT and bool(find_altered(Application.objects.filter(pk=one.pk))),
         "panels": sorted(filter(None, application_panels.ask(one, actor, at)), key=lambda panel: panel.order),
         "receipt": [
-            (_("Folio"), one.folio),
+            (_("Folio of the application"), one.folio),
             (_("Call for practices"), one.call),
             (_("When it was received"), one.arrival),
             (_("Sector"), one.get_sector_display()),

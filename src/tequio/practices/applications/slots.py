@@ -36,7 +36,7 @@ def fill() -> None:
     record.resolvers.add(queries.resolve_urns)
     dictionaries.add(lambda: APPLICATIONS.fields)
     open_tables.add(lambda: [APPLICATIONS.open_table(part="practices")])
-    people.duties.add(list_admissions)
+    people.duties.add(list_duties)
     people.personal_data.add(queries.list_personal_data)
     people.erasers.add(erase_copies)
     beside.returned.add(erase_again)
@@ -53,23 +53,27 @@ def invite_to_apply(call: Call, actor: Actor, at: datetime) -> Panel | None:
     return Panel(10, "practices/applications/_invitation.html", told)
 
 
-def list_admissions(officer: people.Officer, _at: datetime) -> list[Duty]:
-    """Return a line for each call of an office in which applications wait to be admitted; one query."""
+def list_duties(officer: people.Officer, _at: datetime) -> list[Duty]:
+    """Return a line for each call of an office that is a draft, or in which applications wait; one query."""
     own = Q() if coordinates(officer, officer.jurisdiction_id) else calls.convened_by(officer)
     waiting = queries.applications().filter(state=ApplicationState.SUBMITTED).values("call")
-    return [
-        Duty(
-            f"{one.urn}:admit",
-            "review",
-            _("Applications wait to be admitted"),
-            reverse("practices:inbox", args=[one.jurisdiction.slug, one.public_id]),
-            about=one.title,
-            is_awaited=True,
+    owed = Q(state=CallState.DRAFT) | Q(state=CallState.PUBLISHED, pk__in=waiting)
+    return [_state_duty(one) for one in calls.calls().filter(own, owed, jurisdiction=officer.jurisdiction_id)]
+
+
+def _state_duty(call: Call) -> Duty:
+    if not call.is_public:
+        return Duty(
+            f"{call.urn}:publish",
+            "draft",
+            _("Publish the call for practices"),
+            call.get_absolute_url(),
+            about=call.title,
         )
-        for one in calls.calls().filter(
-            own, jurisdiction=officer.jurisdiction_id, state=CallState.PUBLISHED, pk__in=waiting
-        )
-    ]
+    inbox = reverse("practices:inbox", args=[call.jurisdiction.slug, call.public_id])
+    return Duty(
+        f"{call.urn}:admit", "review", _("Applications wait to be admitted"), inbox, about=call.title, is_awaited=True
+    )
 
 
 def erase_copies(event_id: str, names: Collection[str], actor: Actor, at: datetime) -> Collection[str]:

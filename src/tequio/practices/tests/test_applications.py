@@ -142,11 +142,11 @@ def test_that_was_changed_in_the_database_is_noticed(
 def test_is_withdrawn_mended_and_judged_anew_under_its_folio(world: SimpleNamespace, at: datetime) -> None:
     sent, convener = worlds.submitted(world.call, world.citizen, at), browse(world.coordination)
     by, url = {"application": sent, "actor": world.citizen, "at": at}, locate("decide_admission", sent)
-    assert len(slots.list_admissions(world.coordination, at)) == 1
+    assert len(slots.list_duties(world.coordination, at)) == 1
     convener.post(url, {"is_admitted": "no", "reason": "El enlace no abre."})
     drain()
     assert any("El enlace no abre." in one.body for one in mail.outbox)
-    assert slots.list_admissions(world.coordination, at) == []
+    assert slots.list_duties(world.coordination, at) == []
     with pytest.raises(Denied):
         actions.change_application(values={"title": "Otra"}, **by)
 

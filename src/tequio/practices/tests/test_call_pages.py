@@ -20,6 +20,7 @@ from tequio.paper.pdf import read_pages
 from tequio.people.models import Jurisdiction
 from tequio.people.tests import worlds as people
 from tequio.practices import actions, events, queries
+from tequio.practices.applications.slots import list_duties
 from tequio.practices.models import Call
 from tequio.practices.tests import worlds
 from tequio.practices.tests.worlds import browse, locate
@@ -79,6 +80,7 @@ def test_says_the_same_on_its_page_on_paper_and_in_a_calendar(client: Client) ->
         fill_call(world, guide_title="Guía proactiva", guide_url="guia.example/1", tolerance="10 %")
     call = Call.objects.get()
     assert client.get(call.get_absolute_url()).status_code == client.get(locate("call_pdf", call)).status_code == 404
+    assert [one.url for one in list_duties(world.liaison, december)] == [call.get_absolute_url()]
     actions.publish_call(call=call, actor=world.liaison, at=december)
 
     page = client.get(call.get_absolute_url()).text
