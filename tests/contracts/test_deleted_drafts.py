@@ -27,6 +27,7 @@ DRAFTS = (
     ("consultations:delete_ranking", "", "ranking_draft", "ranking"),
     ("drafting:delete", "drafting:workbench", "document_private", "guide"),
     ("catalogue:delete_publication_plan", "", "publication_plan_draft", "publication_plan"),
+    ("practices:bank_delete", "", "banked_draft", "banked"),
     ("catalogue:delete", "", "dataset_draft", "dataset"),
     ("forum:delete_session", "", "session_draft", "session_coming"),
     ("tracking:delete_evaluation", "", "evaluation_draft", "evaluation"),

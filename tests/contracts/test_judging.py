@@ -29,10 +29,11 @@ from tequio.people.models import Institution
 from tequio.people.queries import Officer
 from tequio.people.tests import worlds as offices
 from tequio.practices.applications.policies import can_decide_admission
+from tequio.practices.bank.policies import can_accept_copy
 from tequio.practices.scoring.policies import can_score_application
 from tequio.practices.tests import worlds as awards
 from tequio.practices.tests import worlds as worlds_calls
-from tequio.practices.tests import worlds_scoring
+from tequio.practices.tests import worlds_bank, worlds_scoring
 from tequio.tracking import actions as tracking
 from tequio.tracking import policies
 from tequio.tracking.evaluations import actions as evaluations
@@ -172,6 +173,11 @@ def _admission(world: SimpleNamespace, at: datetime) -> Ask:
     return lambda actor: can_decide_admission(actor, sent)
 
 
+def _copied_practice(world: SimpleNamespace, at: datetime) -> Ask:
+    copy = worlds_bank.tell_copy(worlds_bank.published(world, at), at, actor=world.liaison)
+    return lambda actor: can_accept_copy(actor, copy)
+
+
 def _want(world: SimpleNamespace, at: datetime) -> Ask:
     want = want_data(world, at, actor=world.liaison)
     return lambda actor: inventory_policies.can_answer_want(actor, want)
@@ -216,6 +222,7 @@ JUDGING: Mapping[str, tuple[str, Case]] = {
     "contributions.can_answer": ("coordination", _question),
     "contributions.can_turn_down": ("coordination", _disagreement),
     "evidence.can_review": ("coordination", _any_piece),
+    "practices.can_accept_copy": ("coordination", _copied_practice),
     "files.can_decide_sharing": ("coordination", _personal_file),
     "practices.can_decide_admission": ("coordination", _admission),
     "people.can_decide_organisation": ("coordination", _registration),

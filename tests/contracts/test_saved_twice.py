@@ -39,6 +39,8 @@ from tequio.plans import actions as plans
 from tequio.plans.models import ActionPlan, Commitment, Milestone
 from tequio.plans.tests import worlds
 from tequio.practices import actions as practices
+from tequio.practices.bank import actions as bank
+from tequio.practices.rulings import actions as rulings
 from tequio.record.models import Entry
 from tequio.tracking import actions as tracking
 from tequio.tracking.evaluations import actions as evaluations
@@ -308,6 +310,12 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("catalogue.line-corrected", "change_line"): lambda world, by: inventory.change_line(
         line=world.holding, values={"title": " Otro padrón "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("practices.sheet-corrected", "change_sheet"): lambda world, by: bank.change_sheet(
+        sheet=world.banked, values={"cost": " Mil pesos. "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("practices.ceremony-set", "set_ceremony"): lambda world, by: rulings.set_ceremony(
+        ruling=world.ruling, ceremony=" Otro  foro", ceremony_on=world.ruling.ceremony_on, venue="Patio", **by
     ),
     ("plans.plan-corrected", "change_plan"): _change_plan,
     ("plans.commitment-corrected", "edit_section"): _correct_commitment(

@@ -221,6 +221,10 @@ VOICES = (
     Lie("an application came late", lambda w: edit(w.application_draft, state="admitted", number=9), "unsaid"),
     Lie("a pledge was invented", lambda w: edit(w.pledge_draft, state="published"), "unsaid"),
     Lie("a dataset has another title", lambda w: edit(w.dataset, title="Nada que ver"), "text"),
+    Lie("a practice of the bank won a prize", lambda w: edit(w.banked, award="prize", prize=1), "text"),
+    Lie(
+        "a ruling names another winner", lambda w: edit(w.ruling, text=w.ruling.text.replace("Fresno", "Roble")), "text"
+    ),
     Lie("a dataset is not due", lambda w: edit(w.shelved, due_on=None), field="due_on"),
     Lie("a dataset was invented", lambda w: edit(w.dataset_draft, state="published"), "unsaid"),
     Lie("a withdrawn dataset is back", lambda w: edit(w.dataset_withdrawn, state="published"), "gone"),

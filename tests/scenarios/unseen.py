@@ -209,6 +209,8 @@ UNHELD = {
     "calls": {"jurisdiction": _DERIVED},
     "pledges": {"jurisdiction progress stated": _DERIVED},
     "posts": {"ends_on institution jurisdiction level starts_on title unit": _DIRECTORIES},
+    "practices": {"copied jurisdiction link progress": _DERIVED},
+    "rulings": {"jurisdiction": _DERIVED},
     "programmes": {"answered disputed none partly whole": _TAKING_PART},
     "proposals": {"answer reference state": _SOURCES},
     "publication-plans": {"jurisdiction kept_in_time kept_late overdue pending": _DERIVED},

@@ -14,10 +14,11 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements import events, policies, queries
 from tequio.agreements.models import Pledge, Practice
-from tequio.agreements.vocab import LONGEST_LINE, MOST_PRACTICES, Progress, State
+from tequio.agreements.vocab import LONGEST_LINE, MOST_PRACTICES, State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
+from tequio.kit.proactive import Progress
 from tequio.kit.reason import take_reason
 from tequio.kit.text import fold, tidy
 from tequio.people.models import Jurisdiction

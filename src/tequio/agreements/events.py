@@ -8,8 +8,8 @@ from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.agreements.vocab import Progress
 from tequio.kit.event import Fact, Trace
+from tequio.kit.proactive import Progress
 from tequio.kit.shown import Shown, Text
 from tequio.kit.topic import Topic
 

@@ -8,8 +8,9 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements.models import Pledge, Practice
-from tequio.agreements.vocab import LONGEST_LINE, MOST_PRACTICES, Progress
+from tequio.agreements.vocab import LONGEST_LINE, MOST_PRACTICES
 from tequio.catalogue.queries.citing import offer_versions, write_address
+from tequio.kit.proactive import Progress
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.plans.vocab import State as Publicity

@@ -10,7 +10,8 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements import policies, queries
 from tequio.agreements.models import Pledge
-from tequio.agreements.vocab import BADGES, Progress, State
+from tequio.agreements.vocab import BADGES, State
+from tequio.kit.proactive import Progress
 from tequio.people.models import Jurisdiction
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Way

@@ -8,8 +8,9 @@ from django.urls import reverse
 from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
-from tequio.agreements.vocab import BADGES, LONGEST_LINE, Progress, State
+from tequio.agreements.vocab import BADGES, LONGEST_LINE, State
 from tequio.kit import ids
+from tequio.kit.proactive import Progress
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
@@ -82,6 +83,8 @@ class Practice(models.Model):
     """One of the practices that a letter states, and how it stands."""
 
     pledge = models.ForeignKey(Pledge, on_delete=models.CASCADE, related_name="practices")
+    # Stays when the letter is corrected and the number moves: the bank of practices names it so.
+    key = models.CharField(max_length=10, default=ids.public_id, editable=False)
     number = models.PositiveSmallIntegerField()
     title = models.CharField(_("practice"), max_length=LONGEST_LINE)
     progress = models.CharField(max_length=11, choices=Progress.choices, default=Progress.PENDING)

@@ -5,18 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from django.db.models import Count, Q
+from django.db.models import Count, Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements.models import Pledge, PledgeQuerySet, Practice
-from tequio.agreements.vocab import Progress, State
+from tequio.agreements.vocab import State
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.queries.citing import Citation, leads_to, name_addresses
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.kit.finding import Document, Source
+from tequio.kit.proactive import Progress
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
@@ -49,6 +50,15 @@ def count_pledges(jurisdiction: Jurisdiction) -> dict[str, int]:
         practices=Count("pk"),
         published=Count("pk", filter=Q(progress=Progress.PUBLISHED)),
     )
+
+
+def public_practices() -> QuerySet[Practice]:
+    """Return the practices of the public board, as `kit.proactive.pledged_practices` promises them."""
+    found = Practice.objects.filter(pledge__state=State.PUBLISHED).select_related(
+        "pledge__jurisdiction", "pledge__institution"
+    )
+    body = Coalesce("pledge__institution__merged_into", "pledge__institution")
+    return found.annotate(body=body).order_by("pledge_id", "number")
 
 
 def write_text(pledge: Pledge) -> tuple[str, str]:

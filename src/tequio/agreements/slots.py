@@ -11,6 +11,7 @@ from tequio.kit import finding
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.part import Part, parts
+from tequio.kit.proactive import pledged_practices
 from tequio.people import queries as people
 from tequio.people.queries import Ability
 from tequio.record import queries as record
@@ -29,6 +30,7 @@ def fill() -> None:
     """Speak in the slots of the rooms below."""
     parts.add(lambda: [PART])
     record.resolvers.add(queries.resolve_urns)
+    pledged_practices.add(queries.public_practices)
     citers.add(queries.cite_dataset)
     finding.sources.add(queries.findable_pledges)
     dictionaries.add(lambda: PLEDGES.fields)

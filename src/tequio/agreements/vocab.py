@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
+
+from tequio.kit.proactive import Progress
 
 
 class State(models.TextChoices):
@@ -13,14 +14,6 @@ class State(models.TextChoices):
     DRAFT = "draft", _("Draft")
     PUBLISHED = "published", _("Published")
     WITHDRAWN = "withdrawn", _("Withdrawn")
-
-
-class Progress(models.TextChoices):
-    """C14: how a practice stands. There is no fourth word."""
-
-    PENDING = "pending", _("Pending")
-    STARTED = "in-progress", _("In progress")
-    PUBLISHED = "published", pgettext_lazy("practice", "Published")
 
 
 # How pages mark each: the kinds of components/badge.html.

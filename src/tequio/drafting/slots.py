@@ -13,6 +13,7 @@ from tequio.consultations.cocreation.queries import documents_begun
 from tequio.contributions import queries as contributed
 from tequio.drafting import policies, queries
 from tequio.drafting.exchange import slots as exchange
+from tequio.drafting.exercises.queries import offer_exercises
 from tequio.drafting.groups import slots as groups
 from tequio.drafting.lists import DOCUMENTS
 from tequio.drafting.margins import slots as margins
@@ -24,6 +25,7 @@ from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
 from tequio.kit.part import Part, leads_on, parts
+from tequio.kit.proactive import guide_exercises
 from tequio.people import queries as people
 from tequio.people.queries import Ability, Officer
 from tequio.record import queries as record
@@ -53,6 +55,7 @@ def fill() -> None:
     record.resolvers.add(queries.resolve_urns)
     contributed.responsible.add(queries.find_authors)
     gatherings.panels.add(list_consolidated)
+    guide_exercises.add(offer_exercises)
     margins.fill()
     groups.fill()
     exchange.fill()

@@ -148,7 +148,8 @@ def _block_data(block: Block) -> dict[str, Any]:
         case Heading():
             return {"kind": "heading", "text": block.text, "level": block.level}
         case Paragraph():
-            return {"kind": "paragraph", "text": block.text, "style": block.style, "cited": block.cited_as}
+            said = {"text": block.text, "language": block.language}
+            return {"kind": "paragraph", **said, "style": block.style, "cited": block.cited_as}
         case Items():
             kind = "steps" if block.is_numbered else "items"
             return {"kind": kind, "items": list(block.items), "cited": block.cited_as}

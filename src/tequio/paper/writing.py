@@ -28,6 +28,7 @@ class Paragraph:
     text: str
     style: str = "plain"
     cited_as: int = 0  # the number by which others name it; a PDF has it in the margin
+    language: str = ""  # of a plain one in a PDF, where it is not the paper's
 
 
 @dataclass(frozen=True)

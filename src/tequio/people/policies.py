@@ -258,6 +258,11 @@ def can_write_to_organisation(actor: Actor, organisation: Organisation) -> Decis
     return YES if organisation.is_published else no(_("This organisation is not in the published mapping."))
 
 
+def can_write_to_account(actor: Actor, account: User | None) -> Decision:
+    """Anybody, while it is in use."""
+    return YES if account and account.is_active else no(_("Nobody receives these messages now."))
+
+
 def can_answer_relay(actor: Actor, relay: Relay) -> Decision:
     """Whoever has the link of its mail, once."""
     if relay.answered_at is not None:

@@ -80,10 +80,10 @@ def relay_message(heard: Heard) -> None:
     if relay is not None and relay.answered_at is None:
         token = actions.write_relay_link(relay=relay, actor=SYSTEM, at=now())
         letter = write_letter(
-            to=relay.organisation.contact_email,
+            to=relay.mailbox,
             template="people/mail/relay",
             context={"relay": relay, "token": token},
-            place=relay.organisation.jurisdiction,
+            place=relay.place,
         )
         queue_letter(letter)
 
@@ -96,7 +96,7 @@ def relay_answer(heard: Heard) -> None:
             to=relay.sender,
             template="people/mail/relay_answer",
             context={"relay": relay},
-            place=relay.organisation.jurisdiction,
+            place=relay.place,
         )
         queue_letter(letter)
 
@@ -120,5 +120,6 @@ REACTIONS: Reactions = {
     events.OrganisationPublished: [tell_organisation],
     events.OrganisationReturned: [tell_organisation],
     events.MessageRelayed: [relay_message],
+    events.MessageForwarded: [relay_message],
     events.MessageAnswered: [relay_answer],
 }

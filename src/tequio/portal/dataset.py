@@ -51,6 +51,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
 from tequio.plans.events import CommitmentWithdrawn, PlanWithdrawn
 from tequio.plans.models import ActionPlan
+from tequio.practices.bank.events import CopyRemoved, SheetWithdrawn
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
 from tequio.training.library.events import MaterialWithdrawn
@@ -60,6 +61,7 @@ from tequio.web.page import demo_notice
 # TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
+    CopyRemoved, SheetWithdrawn,
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,

@@ -5,8 +5,10 @@ from __future__ import annotations
 from ninja import Router
 
 from tequio.practices.applications.lists import APPLICATIONS
+from tequio.practices.bank.lists import PRACTICES
 from tequio.practices.juries.lists import JURIES
 from tequio.practices.lists import CALLS
+from tequio.practices.rulings.lists import RULINGS
 from tequio.web.api.lists import add_list
 
 router = Router(tags=["practices"])
@@ -15,3 +17,5 @@ ROUTERS = (router,)
 add_list(router, APPLICATIONS)
 add_list(router, CALLS)
 add_list(router, JURIES)
+add_list(router, PRACTICES, "kind", "relation", "award")
+add_list(router, RULINGS)

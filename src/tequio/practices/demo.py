@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from tequio.practices.applications import demo as applications
+from tequio.practices.bank import demo as bank
+from tequio.practices.rulings import demo as rulings
 from tequio.practices.scoring import demo as scoring
 
-TELLERS = {**applications.TELLERS, **scoring.TELLERS}
+TELLERS = {**applications.TELLERS, **scoring.TELLERS, **rulings.TELLERS, **bank.TELLERS}

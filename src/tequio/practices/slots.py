@@ -12,8 +12,10 @@ from tequio.people import queries as people
 from tequio.people.queries import Ability
 from tequio.practices import policies, queries
 from tequio.practices.applications import slots as applications
+from tequio.practices.bank import slots as bank
 from tequio.practices.juries import slots as juries
 from tequio.practices.lists import CALLS
+from tequio.practices.rulings import slots as rulings
 from tequio.practices.scoring import slots as scoring
 from tequio.record import queries as record
 from tequio.web import page
@@ -21,9 +23,9 @@ from tequio.web import page
 PART = Part(
     "practices",
     _("Calls for practices"),
-    _("Call for practices of open government, receive applications and have a jury recognise the best."),
-    ("reconocimientos", "postulaciones"),
-    lambda place: place.practice_calls.exists(),
+    _("Call for practices of open government, have a jury recognise the best, and share them in a bank."),
+    ("reconocimientos", "postulaciones", "dictamenes", "diplomas", "banco-de-practicas", "replicas-locales"),
+    lambda place: place.practice_calls.exists() or place.practice_sheets.exists(),
 )
 
 
@@ -33,6 +35,8 @@ def fill() -> None:
     applications.fill()
     juries.fill()
     scoring.fill()
+    rulings.fill()
+    bank.fill()
     record.resolvers.add(queries.resolve_urns)
     finding.sources.add(queries.findable_calls)
     dictionaries.add(lambda: CALLS.fields)

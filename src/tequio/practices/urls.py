@@ -6,8 +6,10 @@ from django.urls import path, re_path
 
 from tequio.practices import views
 from tequio.practices.applications import urls as applications
+from tequio.practices.bank import urls as bank
 from tequio.practices.juries import urls as juries
 from tequio.practices.lists import CALLS
+from tequio.practices.rulings import urls as rulings
 from tequio.practices.scoring import urls as scoring
 from tequio.practices.vocab import CALL_ROUTE
 from tequio.web.views.lists import addresses_of
@@ -19,6 +21,8 @@ urlpatterns = [
     *addresses_of(CALLS),
     *juries.urlpatterns,
     *scoring.urlpatterns,
+    *rulings.urlpatterns,
+    *bank.urlpatterns,
     path("<slug:jurisdiction>/reconocimientos/nuevo/", views.write_call, name="draft_call"),
     re_path(rf"{CALL_ROUTE}-(?P<slug>[-\w]*)/$", views.show_call, name="call"),
     re_path(rf"{CALL_ROUTE}-(?P<slug>[-\w]*)\.json$", views.download_text, name="call_text"),

@@ -76,6 +76,8 @@ _LISTS = {
     "pledges": (_("pledges"), _("pledge of “%(name)s”")),
     "populations": (_("populations"), _("population “%(name)s”")),
     "posts": (_("posts"), _("post “%(name)s”")),
+    "practices": (_("practices of the bank"), _("practice “%(name)s”")),
+    "rulings": (_("rulings of juries"), _("ruling of “%(name)s”")),
     "programmes": (_("programmes of support"), _("programme of support “%(name)s”")),
     "proposals": (_("proposed dates"), _("dates proposed for “%(name)s”")),
     "publication-plans": (_("publication plans"), _("publication plan of “%(name)s”")),

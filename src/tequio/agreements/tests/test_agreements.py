@@ -16,9 +16,9 @@ from django.test.utils import CaptureQueriesContext
 from tequio.agreements import actions, queries
 from tequio.agreements.models import Pledge
 from tequio.agreements.tests import worlds
-from tequio.agreements.vocab import Progress
 from tequio.kit import finding
 from tequio.kit.policy import Denied, Refused
+from tequio.kit.proactive import Progress
 from tequio.people import actions as people
 from tequio.people.queries import duties_of
 from tequio.people.tests import worlds as places

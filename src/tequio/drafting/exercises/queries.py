@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import Count, Max, Q, QuerySet
+from django.db.models import Count, Max, OuterRef, Q, QuerySet, Subquery
 
 from tequio.drafting.exercises.models import Solution
-from tequio.drafting.models import Document, Draft
+from tequio.drafting.models import Document, Draft, Wording
+from tequio.drafting.queries import public_drafts
 from tequio.drafting.vocab import Style
 from tequio.kit.canonical import hash_text
+from tequio.kit.proactive import GuideExercise
 from tequio.people.models import Institution
 
 
@@ -45,6 +47,23 @@ def exercises_of(draft: Draft) -> list[Exercise]:
         else:
             found.append(Exercise(len(found) + 1, anchor, heading, text))
     return found
+
+
+def offer_exercises(places: Collection[int]) -> list[GuideExercise]:
+    """Return the exercises in the newest public draft of each guide of some places; one query."""
+    newest = public_drafts().filter(document=OuterRef("draft__document")).order_by("-number").values("pk")[:1]
+    found = Wording.objects.filter(
+        style=Style.EXERCISE, draft__document__jurisdiction__in=places, draft=Subquery(newest)
+    )
+    return [
+        GuideExercise(
+            one.paragraph.urn,
+            one.draft.title,
+            one.text,
+            f"{one.draft.document.address('exercises')}#id_{one.paragraph.public_id}",
+        )
+        for one in found.select_related("paragraph", "draft__document__jurisdiction").order_by("draft_id", "position")
+    ]
 
 
 def solutions_in(document: Document) -> QuerySet[Solution]:

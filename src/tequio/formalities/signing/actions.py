@@ -90,6 +90,19 @@ def void_instrument(*, instrument: Instrument, reason: str, actor: Actor, at: da
 
 
 @transaction.atomic
+def publish_instrument(*, instrument: Instrument, actor: Actor, at: datetime) -> Instrument:
+    """Let everybody see a document that was signed in private, with its sheet. Once more changes nothing."""
+    instrument = _lock_instrument(instrument.pk)
+    require(policies.can_keep_instrument(actor, instrument))
+    if instrument.is_public:
+        return instrument
+    instrument.is_public = True
+    instrument.save()
+    record(events.InstrumentPublished(**_cite_sheet(instrument)), actor=actor, at=at)
+    return instrument
+
+
+@transaction.atomic
 def sign_in_platform(
     *, signatory: Signatory, sha256: str, factor: Authenticator, actor: Actor, at: datetime
 ) -> Signatory:

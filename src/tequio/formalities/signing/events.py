@@ -79,3 +79,16 @@ class LinesSettled(Fact):
     how: str
     is_complete: bool
     text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class InstrumentPublished(Fact):
+    """A PDF that was signed in private is public, with its sheet."""
+
+    name = "formalities.instrument-published"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s published a signed document.")
+    shown = _SHOWN
+
+    sha256: str
+    text: str

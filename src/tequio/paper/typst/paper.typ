@@ -104,6 +104,7 @@
     else if block.style == "note" { text(size: 8.5pt, fill: faint, par(words(block.text))) }
     else if block.style == "aside" { std.block(width: 100%, inset: 8pt, fill: rgb("#f4efe6"), stroke: (left: 2pt + accent), par(cited(block.cited, block.text, indent: 8pt))) }
     else if block.style == "ruled" { std.block(breakable: false, width: 100%, for n in range(if block.text == "" { 4 } else { 1 }) { std.block(width: 100%, height: 0.75cm, spacing: 0pt, inset: (bottom: 3pt), stroke: (bottom: 0.5pt + line-colour), align(bottom, words(block.text))) }) }
+    else if block.language != "" { par(text(lang: block.language, cited(block.cited, block.text))) }
     else if next.kind == "signatures" { std.block(sticky: true, words(block.text)) }
     else { par(cited(block.cited, block.text)) }
   }

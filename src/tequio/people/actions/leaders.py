@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
@@ -110,7 +111,8 @@ def sweep_directories(*, jurisdiction: Jurisdiction, actor: Actor, at: datetime)
         state=OrganisationState.UNCONFIRMED,
         registered_at__lt=at - timedelta(days=UNCONFIRMED_DAYS),
     )
-    relays = Relay.objects.filter(organisation__jurisdiction=jurisdiction, sent_at__lt=at - timedelta(days=RELAY_DAYS))
+    here = Q(organisation__jurisdiction=jurisdiction) | Q(jurisdiction=jurisdiction)
+    relays = Relay.objects.filter(here, sent_at__lt=at - timedelta(days=RELAY_DAYS))
     counts = [rows.count() for rows in (leaders, unconfirmed, relays)]
     if not any(counts):
         return 0

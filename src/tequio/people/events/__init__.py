@@ -14,6 +14,7 @@ from tequio.people.events.directory import (
     LeaderRead,
     LeadersExported,
     MessageAnswered,
+    MessageForwarded,
     MessageLinkWritten,
     MessageRelayed,
     NetworkPublished,

@@ -272,6 +272,16 @@ class MessageRelayed(Trace):
 
 
 @dataclass(frozen=True, kw_only=True)
+class MessageForwarded(Trace):
+    """Somebody wrote to whoever answers for a public page."""
+
+    name = "people.message-forwarded"
+    sentence = _("Somebody wrote through the site to whoever answers for a page.")
+
+    relay: str
+
+
+@dataclass(frozen=True, kw_only=True)
 class MessageLinkWritten(Trace):
     """The mail that carries a message, and the link to answer it, was written."""
 

@@ -5,13 +5,14 @@ from __future__ import annotations
 import hashlib
 import json
 from datetime import date
+from typing import cast
 
 from django.db import models
 from django.urls import reverse
 from django.utils.text import slugify
 
 from tequio.kit import ids
-from tequio.people.models.people import Institution, Jurisdiction, Post
+from tequio.people.models.people import Institution, Jurisdiction, Post, User
 from tequio.people.vocab import (
     ORGANISATION_FIELDS,
     ConsentMeans,
@@ -119,7 +120,11 @@ class Relay(models.Model):
     """A message that somebody sent to an organisation through the site; erased after some weeks."""
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
-    organisation = models.ForeignKey(Organisation, on_delete=models.CASCADE, related_name="relays")
+    organisation = models.ForeignKey(Organisation, on_delete=models.CASCADE, null=True, related_name="relays")
+    # Instead of an organisation: the account that answers for something, the title of that, and its place.
+    account = models.ForeignKey(User, on_delete=models.CASCADE, null=True, related_name="+")
+    about = models.TextField(blank=True, default="")
+    jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.CASCADE, null=True, related_name="+")
     sender = models.EmailField()
     text = models.TextField()
     answer = models.TextField(blank=True)
@@ -136,6 +141,20 @@ class Relay(models.Model):
     @property
     def urn(self) -> str:
         return record.urn("relay", self.public_id)
+
+    @property
+    def place(self) -> Jurisdiction:
+        return self.organisation.jurisdiction if self.organisation else cast(Jurisdiction, self.jurisdiction)
+
+    @property
+    def addressee(self) -> str:
+        """What whoever wrote knows of the other side."""
+        return self.organisation.name if self.organisation else self.about
+
+    @property
+    def mailbox(self) -> str:
+        """Where it is carried to."""
+        return self.organisation.contact_email if self.organisation else cast(User, self.account).email
 
 
 class AgentNetwork(models.Model):

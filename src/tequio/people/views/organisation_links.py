@@ -56,7 +56,7 @@ def withdraw_organisation(request: Request, token: str) -> HttpResponse:
 def answer_message(request: Request, token: str) -> HttpResponse:
     """Answer a message that came through the site."""
     relay = queries.relay_by_token(token)
-    if relay is None or relay.organisation.jurisdiction_id != request.jurisdiction.pk:
+    if relay is None or relay.place.pk != request.jurisdiction.pk:
         raise Http404
     form = AnswerForm(posted(request))
     may = policies.can_answer_relay(request.actor, relay)

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from tequio.practices.applications.actions import attach_evidence
-from tequio.practices.tests import standing_juries, worlds
+from tequio.practices.tests import standing_bank, standing_juries, worlds
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -20,3 +20,4 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     piece = worlds.LINK | {"url": "", "upload": SimpleUploadedFile("voces.txt", b"Ya tenemos banqueta.\n")}
     world.attachment = attach_evidence(application=world.application_draft, **piece, actor=world.citizen, at=at)
     standing_juries.build(world, at)
+    standing_bank.build(world, at)

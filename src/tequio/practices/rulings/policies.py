@@ -1,0 +1,47 @@
+"""Who may freeze, read and publish a ruling; and the reason when not."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.formalities.signing.queries import is_party
+from tequio.kit.actor import Actor
+from tequio.kit.policy import YES, Decision, no
+from tequio.practices.models import Call
+from tequio.practices.policies import can_run_call, is_unsettled
+from tequio.practices.rulings import queries
+from tequio.practices.rulings.models import Ruling
+
+
+def can_freeze_ruling(actor: Actor, call: Call) -> Decision:
+    """Put the act to the jury: the convener, once the order is final and while no other act stands."""
+    if not (allowed := can_run_call(actor, call) and is_unsettled(call)):
+        return allowed
+    return YES if queries.has_final_order(call) else no(_("The jury has not reached its final order yet."))
+
+
+def can_read_ruling(actor: Actor, ruling: Ruling) -> Decision:
+    """Everybody once it is published; before, the convener and those who sign."""
+    if ruling.published_on or can_run_call(actor, ruling.call) or is_party(actor, ruling.instrument):
+        return YES
+    return no(_("The results are not public yet."))
+
+
+def can_publish_ruling(actor: Actor, ruling: Ruling) -> Decision:
+    """The convener, once the act is signed."""
+    if not (allowed := can_run_call(actor, ruling.call)):
+        return allowed
+    if ruling.published_on:
+        return no(_("The jury has ruled, and its results are final."))
+    return (
+        YES
+        if queries.is_signed(ruling)
+        else no(_("The results are published once no signature is awaited and more than half have signed."))
+    )
+
+
+def can_set_ceremony(actor: Actor, ruling: Ruling) -> Decision:
+    """The convener, once somebody is known to be recognised."""
+    if not ruling.published_on or ruling.document["is_void"]:
+        return no(_("There are no diplomas to hand over."))
+    return can_run_call(actor, ruling.call)

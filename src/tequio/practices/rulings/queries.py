@@ -1,0 +1,204 @@
+"""Reads of rulings."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from datetime import date
+from typing import Any
+
+from django.db.models import QuerySet
+from django.utils.translation import gettext as _
+
+from tequio.formalities.signing.queries import list_lines
+from tequio.formalities.signing.vocab import InstrumentState
+from tequio.kit.canonical import encode_document, hash_text
+from tequio.kit.policy import Denied
+from tequio.kit.urn import parse
+from tequio.practices.applications.models import Application
+from tequio.practices.applications.vocab import ApplicationState
+from tequio.practices.bank.models import PracticeSheet, name_award
+from tequio.practices.bank.vocab import Award, SheetState
+from tequio.practices.juries import queries as juries
+from tequio.practices.juries.models import Jury
+from tequio.practices.juries.vocab import Stage
+from tequio.practices.models import Call
+from tequio.practices.queries import write_text
+from tequio.practices.rulings.events import RulingPublished
+from tequio.practices.rulings.models import Ruling
+from tequio.practices.scoring import queries as scoring
+from tequio.practices.scoring.vocab import BALLOT, REVISION
+from tequio.record import queries as record
+from tequio.record.queries import Resolved
+from tequio.web.templatetags.tequio import day
+
+
+def rulings() -> QuerySet[Ruling]:
+    """Return every ruling, with its call and its act."""
+    return Ruling.objects.select_related(
+        "call__jurisdiction", "call__convener__jurisdiction", "instrument__jurisdiction"
+    )
+
+
+def public_rulings() -> QuerySet[Ruling]:
+    """Return those that everybody reads."""
+    return rulings().exclude(published_on=None)
+
+
+def is_signed(ruling: Ruling) -> bool:
+    """Tell whether the signing of an act ended with the signatures of more than half of those who scored."""
+    if ruling.instrument.state != InstrumentState.COMPLETE:
+        return False
+    lines = list_lines(ruling.instrument)
+    return 2 * sum(one.is_signed for one in lines) > len(lines)
+
+
+def is_standing(ruling: Ruling) -> bool:
+    """Tell whether an act is signed, or may still be."""
+    return bool(ruling.published_on) or ruling.instrument.state == InstrumentState.OPEN or is_signed(ruling)
+
+
+def has_ruling(call: Call) -> bool:
+    """Tell whether a call has an act that stands."""
+    return any(map(is_standing, rulings().filter(call=call)))
+
+
+def is_as_recorded(ruling: Ruling) -> bool:
+    """Tell whether the text and the act of a ruling are those of its signed publication; one query."""
+    truths = record.judge_entries(record.entries_of(ruling.urn).filter(type=RulingPublished.name))
+    stated = [(one.statement.subject, one.statement.data) for one in truths if one.statement]
+    return stated == [(ruling.urn, cite_ruling(ruling))]
+
+
+def cite_ruling(ruling: Ruling) -> dict[str, Any]:
+    """Return what the publication of a ruling states."""
+    return {"call": ruling.call.urn, "text": hash_text(ruling.text), "act": ruling.instrument.sha256}
+
+
+def has_final_order(call: Call) -> bool:
+    """Tell whether a jury ended its calibration, and no tie waits."""
+    jury = juries.juries().filter(call=call, stage=Stage.CLOSED).first()
+    return jury is not None and not scoring.open_count(jury).ties
+
+
+def read_final(call: Call) -> scoring.Ranking:
+    """Return the final ranking of a call. Raises Denied without one."""
+    ranking = scoring.read_ranking(call)
+    if not (ranking and ranking.is_final):
+        raise Denied(_("The jury has not reached its final order yet."))
+    return ranking
+
+
+def award_of(row: scoring.Ranked) -> str:
+    """Say what a jury gave an application; nothing of most."""
+    return Award.PRIZE.value if row.prize else Award.MENTION.value if row.is_mention else ""
+
+
+def describe_outcome(ranking: scoring.Ranking) -> dict[str, Any]:
+    """Return what a jury decided. Only what it recognised is named, and never a person."""
+    rows, awards = [], []
+    for row in ranking.rows:
+        one = row.application
+        told = {
+            "application": row.urn,
+            "folio": one.folio,
+            "points": str(row.points),
+            "award": award_of(row),
+            "prize": row.prize,
+        }
+        rows.append(told | {"rank": row.rank, "scores": row.scores})
+        if told["award"]:
+            awards.append(told | {"title": one.title, "applicant": "" if one.is_individual else one.applicant})
+    void = {
+        "is_void": ranking.is_void,
+        "void_prizes": list(ranking.void_prizes),
+        "void_mentions": ranking.void_mentions,
+    }
+    return {"ranking": rows, "awards": awards, "decisions": list(ranking.decisions), **void}
+
+
+def _describe_jury(jury: Jury) -> dict[str, Any]:
+    count, told = scoring.open_count(jury), juries.describe_jury(jury)
+    scored = {one["seat"]: one["marks"] for one in count.of_kind(BALLOT)}
+    for seat, said in zip(jury.seats.all(), told["seats"], strict=True):
+        conflicts = [urn for urn in count.applications if urn not in scored[seat.urn]] if seat.urn in scored else []
+        said |= {"name": seat.institution.name, "conflicts": conflicts}
+    kept = {name: told[name] for name in ("seats", "rubric", "rules", "amendments")}
+    return kept | {"jury": jury.urn, "revisions": len(count.of_kind(REVISION))}
+
+
+def write_ruling(ruling: Ruling, *, city: str, on: date) -> str:
+    """Return, as canonical JSON, all that an act says."""
+    call = ruling.call
+    sent = list(call.applications.exclude(number=None).order_by("number"))
+    states = Counter(one.state for one in sent)
+    told = {
+        "type": "ruling",
+        "id": ruling.urn,
+        "call": call.urn,
+        "call_sha256": write_text(call)[1],
+        "title": call.title,
+        "convener": call.convener.name,
+        "legal_basis": call.legal_basis,
+        "opening": call.spell_instant(call.opens_at),
+        "closing": call.closing,
+        "city": city,
+        "ruled_on": on.isoformat(),
+        "folios": {one.urn: one.folio for one in sent},
+        "received": len(sent),
+        "rejected": states[ApplicationState.REJECTED],
+        "withdrawn": states[ApplicationState.WITHDRAWN],
+    }
+    return encode_document(told | describe_outcome(read_final(call)) | _describe_jury(juries.juries().get(call=call)))[
+        0
+    ]
+
+
+def find_sheets(call: Call) -> dict[str, PracticeSheet]:
+    """Return what the bank has of a call, by the urn of each application."""
+    found = PracticeSheet.objects.filter(application__call=call, state=SheetState.PUBLISHED)
+    return {one.application.urn: one for one in found.select_related("jurisdiction", "application") if one.application}
+
+
+def dress_row(row: Mapping[str, Any], sheets: Mapping[str, PracticeSheet]) -> dict[str, Any]:
+    """Give a row of a ruling the name of its award, the code of its diploma and its sheet in the bank."""
+    urn = row["application"]
+    return {**row, "honour": name_award(row["award"], row["prize"]), "code": parse(urn).id, "sheet": sheets.get(urn)}
+
+
+def describe_ceremony(ruling: Ruling) -> str:
+    """Say in which event, when and where the diplomas are handed over; nothing until that is said."""
+    return " · ".join((ruling.ceremony, day(ruling.ceremony_on), ruling.venue)) if ruling.ceremony_on else ""
+
+
+def explain_results(ruling: Ruling, applications: Iterable[Application]) -> list[dict[str, Any]]:
+    """Return what each of some applicants is told: place, marks and the jurors' words, or why it did not compete."""
+    ranking, sheets = read_final(ruling.call), find_sheets(ruling.call)
+    rows, found = {one.urn: one for one in ranking.rows}, []
+    for one in applications:
+        told: dict[str, Any] = {
+            "ruling": ruling,
+            "application": one,
+            "row": rows.get(one.urn),
+            "sheet": sheets.get(one.urn),
+        }
+        if row := rows.get(one.urn):
+            told |= {
+                "honour": name_award(award_of(row), row.prize),
+                "total": len(rows),
+                "marks": [
+                    (it["name"], f"{mean} / {ranking.best_mark}")
+                    for it, mean in zip(ranking.criteria, row.means, strict=True)
+                ],
+                "ties": [it["reason"] for it in ranking.decisions if one.urn in it.get("order", ())],
+            }
+        found.append(told)
+    return found
+
+
+def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
+    """Say what rulings some urns name: the public ones."""
+    prefix = record.urn("ruling", "")
+    asked = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
+    found = public_rulings().filter(public_id__in=asked) if asked else ()
+    return {one.urn: Resolved(str(one), one.get_absolute_url(), **one.chain) for one in found}

@@ -1,0 +1,90 @@
+"""What rulings say in the pages of others."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from django.utils.translation import gettext as _
+
+from tequio.formalities.signing import queries as signing
+from tequio.formalities.signing.models import Instrument
+from tequio.gatherings.queries import Panel
+from tequio.kit.actor import Actor
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.kit.duty import Duty
+from tequio.people import queries as people
+from tequio.people.policies import coordinates
+from tequio.practices import queries as calls
+from tequio.practices.applications.models import Application
+from tequio.practices.applications.queries import application_panels
+from tequio.practices.applications.vocab import SENT
+from tequio.practices.juries.models import Jury
+from tequio.practices.juries.vocab import Stage
+from tequio.practices.models import Call
+from tequio.practices.policies import can_run_call
+from tequio.practices.rulings import policies, queries
+from tequio.practices.rulings.lists import RULINGS
+from tequio.record import queries as record
+from tequio.web.ways import Link
+
+
+def fill() -> None:
+    """Speak in the slots below."""
+    calls.is_ruled.add(queries.has_ruling)
+    calls.panels.add(lead_to_ruling)
+    application_panels.add(give_reasons)
+    signing.keepers.add(find_kept_ruling)
+    signing.kept_pages.add(find_kept_ruling)
+    people.duties.add(list_owed_results)
+    record.resolvers.add(queries.resolve_urns)
+    dictionaries.add(lambda: RULINGS.fields)
+    open_tables.add(lambda: [RULINGS.open_table(part="practices")])
+
+
+def lead_to_ruling(call: Call, actor: Actor, at: datetime) -> Panel | None:
+    """Lead from a call to its results; before, its convener and its jurors to the act."""
+    if at <= call.closes_at:
+        return None
+    ruling = queries.rulings().filter(call=call).first()
+    if ruling:
+        is_shown = bool(policies.can_read_ruling(actor, ruling))
+    else:
+        is_shown = bool(can_run_call(actor, call)) and Jury.objects.filter(call=call, stage=Stage.CLOSED).exists()
+    told = {"ruling": ruling, "ceremony": ruling and queries.describe_ceremony(ruling)}
+    return Panel(5, "practices/rulings/_of_call.html", told) if is_shown else None
+
+
+def give_reasons(application: Application, _actor: Actor, _at: datetime) -> Panel | None:
+    """Say on the page of an application how it did, once the results are public."""
+    ruling = queries.public_rulings().filter(call=application.call_id).first() if application.state in SENT else None
+    if not (ruling and queries.is_as_recorded(ruling)):
+        return None
+    return Panel(5, "practices/rulings/_reasons.html", queries.explain_results(ruling, [application])[0])
+
+
+def find_kept_ruling(actor: Actor, instrument: Instrument) -> Link | None:
+    """Return the way from an act to its ruling, for every office of the convener."""
+    if not instrument.about.startswith(record.urn("ruling", "")):
+        return None
+    ruling = queries.rulings().filter(instrument=instrument).first()
+    return Link(ruling, ruling.get_absolute_url()) if ruling and can_run_call(actor, ruling.call) else None
+
+
+def list_owed_results(officer: people.Officer, _at: datetime) -> list[Duty]:
+    """Say which results a convener has yet to publish, once their jury has ended."""
+    found = calls.calls().filter(jurisdiction=officer.jurisdiction_id, jury__stage=Stage.CLOSED)
+    return [
+        Duty(
+            f"{one.urn}:rule",
+            _("Call for practices"),
+            _("Have the ruling signed, and publish it"),
+            one.get_absolute_url(),
+            one.results_by,
+            one.title,
+            is_awaited=True,
+        )
+        for one in (
+            found if coordinates(officer, officer.jurisdiction_id) else found.filter(calls.convened_by(officer))
+        )
+    ]

@@ -1,0 +1,177 @@
+"""The results of a call, the way to them, and their diplomas."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any
+
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from tequio.formalities.signing.queries import read_sheet
+from tequio.kit.clock import now
+from tequio.kit.policy import require
+from tequio.kit.urn import parse
+from tequio.paper import typeset
+from tequio.paper.diploma import write_diploma
+from tequio.people.queries import Request
+from tequio.practices.applications.policies import is_applicant
+from tequio.practices.bank.vocab import MOST_PAPERS
+from tequio.practices.policies import can_run_call
+from tequio.practices.queries import find_call
+from tequio.practices.rulings import actions, exports, forms, policies, queries
+from tequio.practices.rulings.models import Ruling
+from tequio.record import queries as record
+from tequio.web import rate
+from tequio.web.downloads import answer_file
+from tequio.web.forms import RefusableForm, posted
+from tequio.web.page import keep_private, page
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
+
+
+@require_safe
+def show_ruling(request: Request, public_id: str) -> HttpResponse:
+    """Show who was recognised and why; nothing, if it is not what the record holds."""
+    ruling = _find_ruling(request, public_id)
+    if ruling.published_on and not queries.is_as_recorded(ruling):
+        return _answer_altered(request, ruling)
+    may_run = can_run_call(request.actor, ruling.call)
+    shown = page(
+        request,
+        "practices/rulings/ruling.html",
+        **_describe_results(ruling),
+        signatures=read_sheet(ruling.instrument, request.actor, is_keeper=bool(may_run)),
+        may_run=may_run,
+        may_publish=policies.can_publish_ruling(request.actor, ruling),
+        is_standing=queries.is_standing(ruling),
+        mark=record.about(ruling.urn, ruling.instrument.urn) if ruling.published_on else None,
+    )
+    return shown if ruling.published_on else keep_private(shown)
+
+
+def _describe_results(ruling: Ruling) -> dict[str, Any]:
+    told, sheets = ruling.document, queries.find_sheets(ruling.call)
+    return {
+        "ruling": ruling,
+        "jury": parse(told["jury"]).id,
+        "voids": exports.list_voids(told),
+        "counts": exports.count_applications(told),
+        "decisions": list(exports.list_decisions(told)),
+        "ceremony": queries.describe_ceremony(ruling),
+        "headings": [_("Practice"), _("Rank"), _("Points of 100")],
+        **{name: [queries.dress_row(one, sheets) for one in told[name]] for name in ("awards", "ranking")},
+    }
+
+
+@require_safe
+def download_text(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the text that the act and the record cite, as it was hashed."""
+    ruling = _find_ruling(request, public_id)
+    return answer_file("json", f"dictamen-{public_id}", ruling.text, is_open=bool(ruling.published_on))
+
+
+@login_required
+def freeze_ruling(request: Request, public_id: str) -> HttpResponse:
+    """Put the act to the jury."""
+    call = find_call(request, public_id)
+    require(policies.can_freeze_ruling(request.actor, call))
+    draft = reverse("practices:ruling_draft", args=[request.jurisdiction.slug, public_id])
+    return answer_form(
+        request,
+        forms.FreezingForm(posted(request)),
+        partial(actions.freeze_ruling, call=call),
+        title=_("Prepare the act of the ruling"),
+        lede=_("It is written from the jury's final order. Those who scored are asked to sign; nothing is public yet."),
+        links=[Link(_("Read the draft of the act (PDF)"), draft)],
+        button=_("Ask the jury to sign"),
+        back=call.edit_link,
+        then=redirect,
+    )
+
+
+@login_required
+@require_safe
+def download_draft(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the act as it would be frozen now."""
+    ruling = Ruling(call=find_call(request, public_id))
+    require(policies.can_freeze_ruling(request.actor, ruling.call))
+    ruling.text = queries.write_ruling(ruling, city="…", on=ruling.call.on_its_clock(now()).date())
+    return answer_file(
+        "pdf", "borrador-del-dictamen", typeset.pdf(exports.build_act(ruling, is_draft=True)), is_open=False
+    )
+
+
+@login_required
+def publish_ruling(request: Request, public_id: str) -> HttpResponse:
+    """Publish the results, after asking."""
+    ruling, title = _find_ruling(request, public_id), _("Publish the results")
+    require(policies.can_publish_ruling(request.actor, ruling))
+    return answer_form(
+        request,
+        RefusableForm(posted(request)),
+        partial(actions.publish_ruling, ruling=ruling),
+        title=title,
+        lede=_(
+            "The act and the scores become public, the practices enter the bank, and every applicant gets a mail. "
+            "This cannot be undone."
+        ),
+        button=title,
+        back=Link(ruling, ruling.get_absolute_url()),
+    )
+
+
+@login_required
+def set_ceremony(request: Request, public_id: str) -> HttpResponse:
+    """Say where the diplomas are handed over."""
+    ruling = _find_ruling(request, public_id)
+    require(policies.can_set_ceremony(request.actor, ruling))
+    known = ruling if ruling.ceremony_on else ruling.call
+    form = forms.CeremonyForm(
+        posted(request), initial={"ceremony": known.ceremony, "ceremony_on": known.ceremony_on, "venue": ruling.venue}
+    )
+    save, back = partial(actions.set_ceremony, ruling=ruling), Link(ruling, ruling.get_absolute_url())
+    lede = _("It is published and printed on the diplomas, and those who were recognised get a mail.")
+    return answer_form(
+        request, form, save, title=_("Handing over of diplomas"), lede=lede, back=back, done=_("It was saved.")
+    )
+
+
+@require_safe
+def show_diploma(request: Request, code: str, is_pdf: bool = False) -> HttpResponse:
+    """Say what the diploma of a code was given for, by the record; or hand it over."""
+    ruling = get_object_or_404(
+        queries.public_rulings(), call__jurisdiction=request.jurisdiction, call__applications__public_id=code
+    )
+    if not queries.is_as_recorded(ruling):
+        return _answer_altered(request, ruling)
+    awards = (queries.dress_row(one, {}) for one in ruling.document["awards"])
+    if not (award := next((one for one in awards if one["code"] == code), None)):
+        raise Http404
+    if is_pdf:
+        return _answer_diploma(request, ruling, award)
+    return page(request, "practices/rulings/diploma.html", ruling=ruling, award=award, mark=record.about(ruling.urn))
+
+
+def _answer_diploma(request: Request, ruling: Ruling, award: dict[str, Any]) -> HttpResponse:
+    if rate.is_spent(request, "practice pdf", most=MOST_PAPERS):
+        return rate.answer_too_many(request)
+    application = ruling.call.applications.get(public_id=award["code"])
+    knows_name = is_applicant(request.actor, application) or can_run_call(request.actor, ruling.call)
+    diploma = exports.build_diploma(ruling, award, person=application.applicant if knows_name else "")
+    return answer_file("pdf", f"diploma-{award['code']}", write_diploma(diploma), is_open=False)
+
+
+def _answer_altered(request: Request, ruling: Ruling) -> HttpResponse:
+    return page(request, "practices/rulings/altered.html", status=409, history=record.history_url(ruling.urn))
+
+
+def _find_ruling(request: Request, public_id: str) -> Ruling:
+    ruling = get_object_or_404(queries.rulings(), call__jurisdiction=request.jurisdiction, public_id=public_id)
+    if not policies.can_read_ruling(request.actor, ruling):
+        raise Http404
+    return ruling
