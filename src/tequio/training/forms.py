@@ -43,7 +43,7 @@ class PublishableForm(ValuesForm):
     def __init__(self, *args: Any, thing: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if thing:
-            self.initial |= {name: value for name, value in vars(thing).items() if name in self.fields}
+            self.initial.update({name: value for name, value in vars(thing).items() if name in self.fields})
             self.fields |= ask_about_change(thing)
         if not (thing and thing.is_public):
             until = _("Until you publish, only coordination and facilitation see it.")
@@ -124,7 +124,7 @@ class WorkshopForm(RefusableForm):
     def arguments(self) -> dict[str, Any]:
         """What was written, with the duration in minutes."""
         said = dict(self.cleaned_data)
-        change = {name: said.pop(name) for name in ("revision", "reason") if name in said}
+        change: dict[str, Any] = {name: said.pop(name) for name in ("revision", "reason") if name in said}
         said |= {"on": said["on"].on, "precision": said["on"].precision, "minutes": round(said["duration"] * 60)}
         return {"values": said, **change}
 

@@ -33,6 +33,8 @@ def list_tables(gathering: Gathering, actor: Actor, at: datetime) -> Panel | Non
     """Name the tables of a gathering on its page."""
     del at
     tables, may_add = list(queries.tables_of(gathering, actor)), can_edit_gathering(actor, gathering)
+    if may_add and not tables and gatherings.host_of(gathering):
+        return None  # a workshop seats people at tables of its own
     told = {"tables": tables, "may_add": may_add, "is_any_public": any(one.is_public for one in tables)}
     return Panel(20, "gatherings/tables/_tables.html", told) if tables or may_add else None
 

@@ -38,6 +38,10 @@ def gathering(request: Request, public_id: str, slug: str) -> HttpResponse:
     found = _find_gathering(request, public_id)
     if slug != found.slug:
         return redirect(found, permanent=True)
+    return _show_gathering(request, found)
+
+
+def _show_gathering(request: Request, found: Gathering) -> HttpResponse:
     tasks, lessons = queries.split_tasks(found)
     return page(
         request,

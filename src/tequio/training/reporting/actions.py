@@ -62,7 +62,7 @@ def report_workshop(*, gathering: Gathering, told: Mapping[str, Any], actor: Act
         people=headcount(met).total,
         institutions=queries.count_institutions(met.workshop),
         licence=licence,
-        why=hash_text(report.reason),
+        why=hash_text(report.reason) if report.reason else "",
         evidence=(report.pdf.proof,),
     )
     record(fact, actor=actor, at=at)

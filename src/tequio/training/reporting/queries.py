@@ -124,7 +124,7 @@ def count_activities(commitment: Commitment, first: date, last: date) -> list[Co
     """Count a commitment's reported activities by kind, for its indicators (R118); one query."""
     found = _count_reported(gathering__occasions__commitment=commitment, gathering__on__range=(first, last))
     rows = [one for one in found if leads_on(one.get_absolute_url())]
-    groups = [(label, [one for one in rows if one.activity == code]) for code, label in Activity.choices]
+    groups = [(str(label), [one for one in rows if one.activity == code]) for code, label in Activity.choices]
     groups.append((_("Of these, with universities"), [one for one in rows if one.university]))
     return [Counted(what, _show_workshops(own), sum(one.people for one in own)) for what, own in groups if own]
 

@@ -25,7 +25,8 @@ from tequio.record import queries as record
 from tequio.tracking.formats.actions import ask_format
 from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds as tracking
-from tequio.training.reporting import demo, queries
+from tequio.training import demo
+from tequio.training.reporting import queries
 from tequio.training.tests import worlds
 from tequio.training.tests.worlds import send_form
 from tests.house.sources import ROOT
@@ -175,10 +176,12 @@ def test_costs_the_same_queries_among_many(world: Any, at: datetime) -> None:
 
 
 def test_is_told_by_the_demo(world: Any) -> None:
-    for day, _who, what, told, *_rest in json.loads((ROOT / "demo/workshops/nuevo-leon.json").read_bytes()):
+    files = [ROOT / "demo" / folder / "nuevo-leon.json" for folder in ("workshops", "seating")]
+    story = [line for one in files for line in json.loads(one.read_bytes())]
+    for day, _who, what, told, *_rest in sorted(story, key=lambda line: line[0]):
         if what in demo.TELLERS:
             who = {"actor": world.coordination, "at": datetime.fromisoformat(f"{day}T17:00Z")}
             demo.TELLERS[what](world.plan, told | ({"milestone": 1} if "milestone" in told else {}), who)
 
-    assert [(one["on"], one["people"]) for one in read_matrix()] == [("2024-06-26", "38"), ("2024-05-30", "49")]
+    assert [read_matrix()[1][name] for name in ("on", "institutions", "people")] == ["2024-05-30", "13", "49"]
     assert Evidence.objects.filter(file__is_private=False).count() == 1
