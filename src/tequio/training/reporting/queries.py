@@ -132,7 +132,7 @@ def count_activities(commitment: Commitment, first: date, last: date) -> list[Co
 def judge_outreach(place: Jurisdiction, today: date) -> list[Standing]:
     """Say how a place stands with requirement 3.2, if it publishes its workshops here."""
     public = all_workshops().filter(gathering__jurisdiction=place).exclude(gathering__state=State.DRAFT)
-    if not (leads_on(f"/{place.slug}/talleres/") and public.exists()):
+    if not public.exists():
         return []
     span = (today - timedelta(days=vocab.OUTREACH_DAYS), today)
     found = list(_count_reported(gathering__jurisdiction=place, gathering__on__range=span, is_outreach=True))

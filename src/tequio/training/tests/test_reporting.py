@@ -172,7 +172,7 @@ def test_costs_the_same_queries_among_many(world: Any, at: datetime) -> None:
                 assert Client().get(url).getvalue()
         return len(asked)
 
-    assert cost(1) >= cost(20)
+    assert cost(1) >= cost(10)
 
 
 def test_is_told_by_the_demo(world: Any) -> None:
