@@ -11,7 +11,7 @@ class Migration(migrations.Migration):
         ('catalogue', '0003_plans_that_are_withdrawn'),
         ('files', '0003_cleaned_copies'),
         ('gatherings', '0004_institutions_reminders_and_marks'),
-        ('people', '0009_who_is_spoken_for'),
+        ('people', '0010_relay_to_account'),
         ('questionnaires', '0003_salt_what_was_asked'),
     ]
 
@@ -154,6 +154,7 @@ class Migration(migrations.Migration):
                 ('licence', models.CharField(choices=[('cc-by-4.0', 'CC BY 4.0: free to use, naming the author'), ('cc-by-sa-4.0', 'CC BY-SA 4.0: free to use, naming the author and sharing alike'), ('cc0-1.0', 'CC0: no conditions'), ('libre-uso-mx', "Free use MX: the open licence of Mexico's public data"), ('odbl-1.0', 'ODbL 1.0: open database, naming the source and sharing alike'), ('official-text', 'Official text, without copyright'), ('cc-by-nc-sa-4.0', 'CC BY-NC-SA 4.0: not for commercial use, so not open'), ('reserved', 'All rights reserved, shown with permission: not open')], max_length=20)),
                 ('issued_on', models.DateField()),
                 ('reason', models.TextField(blank=True)),
+                ('earlier', models.JSONField(blank=True, default=list)),
                 ('revision', models.PositiveIntegerField()),
                 ('digest', models.CharField(max_length=64)),
                 ('pdf', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.blob')),

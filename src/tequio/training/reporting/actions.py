@@ -71,7 +71,8 @@ def report_workshop(*, gathering: Gathering, told: Mapping[str, Any], actor: Act
 
 def _freeze_pdf(report: Report, pdf: bytes, actor: Actor, at: datetime) -> None:
     """Keep a version in the place of the last, which may hold what had to be corrected."""
-    old = report.pdf_id
+    if old := report.pdf_id:
+        report.earlier.append(old)
     with open_incoming() as made:
         made.write(pdf)
         made.settle()

@@ -71,4 +71,18 @@ def tell_workshop_report(plan: Any, told: Told, who: Told) -> None:
         )
 
 
-TELLERS = {"cycle": tell_cycle, "workshop": tell_workshop, "workshop_report": tell_workshop_report}
+def tell_next_version(plan: Any, told: Told, who: Told) -> None:
+    """Issue a report again, with what its workshop has gained since."""
+    held = workshops_of(plan.jurisdiction, who["actor"]).get(gathering__title=told["title"])
+    met, report = held.gathering, held.report
+    same = {"summary": met.summary, "revision": met.revision, "credit": report.credit, "licence": report.licence}
+    rows = {"attendance": list(met.attendance.values()), "lessons": list(met.lessons.values("pk", "kind", "text"))}
+    report_workshop(gathering=met, told={**same, **rows, "moments": [], "reason": told["reason"]}, **who)
+
+
+TELLERS = {
+    "workshop_version": tell_next_version,
+    "cycle": tell_cycle,
+    "workshop": tell_workshop,
+    "workshop_report": tell_workshop_report,
+}

@@ -19,6 +19,8 @@ class Report(models.Model):
     issued_on = models.DateField()
     reason = models.TextField(blank=True)
     pdf = models.ForeignKey(Blob, on_delete=models.PROTECT, related_name="+")
+    # The hashes of earlier versions, by which the evidence that they became is found.
+    earlier = models.JSONField(default=list, blank=True)
     # What it was made of: the gathering's revision, and the hash of its sections.
     revision = models.PositiveIntegerField()
     digest = models.CharField(max_length=64)

@@ -104,8 +104,8 @@ def describe_evidence(report: Report, milestone: Milestone) -> dict[str, Any]:
 
 
 def list_pieces(report: Report, actor: Actor) -> list[Evidence]:
-    """Return the evidence that this version was handed in as, as far as an actor may see it."""
-    found = evidence_visible_to(actor).filter(file__original=report.pdf_id)
+    """Return the evidence that any version was handed in as, as far as an actor may see it."""
+    found = evidence_visible_to(actor).filter(file__original__in=[*report.earlier, report.pdf_id])
     return list(found.select_related("milestone__commitment__plan__jurisdiction"))
 
 

@@ -113,6 +113,7 @@ def test_is_evidence_once_somebody_else_accepts_it(world: Any, at: datetime, cli
     assert (piece.state, piece.licence, piece.proof.sha256) == ("submitted", report.licence, report.pdf_id)
     assert piece.get_absolute_url() not in client.get(made.get_absolute_url()).text
     tracking.accept(piece, world.civil_society, at)
+    assert worlds.report(world, made, at, summary="Otro.", reason="Errata").number == 2
     assert piece.get_absolute_url() in client.get(made.get_absolute_url()).text
     assert "2 49 2" in read_words(client.get(piece.address).getvalue())
 
@@ -178,6 +179,7 @@ def test_costs_the_same_queries_among_many(world: Any, at: datetime) -> None:
 def test_is_told_by_the_demo(world: Any) -> None:
     files = [ROOT / "demo" / folder / "nuevo-leon.json" for folder in ("workshops", "seating")]
     story = [line for one in files for line in json.loads(one.read_bytes())]
+    story = [["2025-01-10" if day.startswith("-") else day, *rest] for day, *rest in story]
     for day, _who, what, told, *_rest in sorted(story, key=lambda line: line[0]):
         if what in demo.TELLERS:
             who = {"actor": world.coordination, "at": datetime.fromisoformat(f"{day}T17:00Z")}
