@@ -205,7 +205,7 @@ def _candidate(world: SimpleNamespace, at: datetime) -> Ask:
 
     def ask(actor: Officer) -> Any:
         call = worlds_calls.published(world, at)
-        made = worlds_calls.admitted(world, call, world.liaison, at)
+        made = worlds_calls.admitted(world, call, world.citizen, at, institution=world.institutions.culture)
         jury = worlds_scoring.form_jury(world, call, at, {world.institutions.civil_society: actor}, least_scores=1)
         return can_score_application(actor, worlds_scoring.prepare(jury, [actor], at + timedelta(days=31)), made)
 

@@ -109,13 +109,13 @@ def has_declared(actor: Actor, jury: Jury) -> Decision:
     return allowed
 
 
-def is_impartial(actor: Actor, jury: Jury, application: Application) -> Decision:
-    """Tell whether somebody is a juror of an application, with no conflict; only they read it."""
+def is_impartial(actor: Actor, jury: Jury, *found: Application) -> Decision:
+    """Tell whether somebody is a juror of some applications, with no conflict; only they read them."""
     if not (allowed := has_declared(actor, jury)):
         return allowed
-    if not admitted_to(jury.call).filter(pk=application.pk).exists():
+    if admitted_to(jury.call).filter(pk__in=[one.pk for one in found]).count() < len(found):
         return no(_("This application does not compete."))
-    if application.urn in queries.find_conflicts(jury, [application])[queries.own_seat(actor, jury).pk]:
+    if {one.urn for one in found} & queries.find_conflicts(jury, found)[queries.own_seat(actor, jury).pk]:
         return no(_("You have a conflict of interest with this application: the others judge it."))
     return YES
 

@@ -30,25 +30,20 @@ from tequio.record.actions import audit, record
 
 
 @transaction.atomic
-def save_scorecard(
-    *,
-    jury: Jury,
-    application: Application,
-    marks: Sequence[int | None],
-    for_applicant: str = "",
-    for_jury: str = "",
-    actor: Actor,
-    at: datetime,
-) -> Scorecard:
-    """Keep a juror's draft about one application, however little it says."""
+def save_scorecards(
+    *, jury: Jury, drafts: Mapping[Application, Mapping[str, Any]], actor: Actor, at: datetime
+) -> list[Scorecard]:
+    """Keep a juror's drafts, however little they say: `marks` (some may be None), `for_applicant`, `for_jury`."""
     jury = juries.lock_jury(jury)
-    require(policies.can_score_application(actor, jury, application))
-    _check_marks(jury, [0 if one is None else one for one in marks])
-    seat = juries.own_seat(actor, jury)
-    said = {"marks": list(marks), "for_applicant": tidy(for_applicant), "for_jury": tidy(for_jury)}
-    card, _is_new = Scorecard.objects.update_or_create(member=seat.member, application=application, defaults=said)
+    require(policies.can_score_application(actor, jury, *drafts))
+    seat, cards = juries.own_seat(actor, jury), []
+    for application, said in drafts.items():
+        _check_marks(jury, [0 if one is None else one for one in said["marks"]])
+        words = {name: tidy(said.get(name, "")) for name in ("for_applicant", "for_jury")}
+        cards.append(Scorecard(member=seat.member, application=application, marks=said["marks"], **words))
+    seat.member.cards.filter(application__in=list(drafts)).delete()
     audit(events.ScorecardSaved(**jury.chain), actor=seat, at=at)
-    return card
+    return Scorecard.objects.bulk_create(cards)
 
 
 @transaction.atomic

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from functools import partial
+from itertools import cycle, islice
 from typing import Any
 
 from tequio.kit.actor import SYSTEM
@@ -60,10 +61,13 @@ def tell_ballots(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, An
     jurors, found = _gather_jurors(plan, who)
     for position, juror in enumerate(jurors):
         seating.declare_conflicts(conflicts=(), **juror)
-        for number, (application, marks) in enumerate(zip(found, told["marks"], strict=True)):
-            if marks[position]:
-                words = told["reasons"][(number + position) % len(told["reasons"])]
-                actions.save_scorecard(application=application, marks=marks[position], for_applicant=words, **juror)
+        reasons = islice(cycle(told["reasons"]), position, None)
+        drafts = {
+            one: {"marks": marks[position], "for_applicant": words}
+            for one, marks, words in zip(found, told["marks"], reasons, strict=False)
+            if marks[position]
+        }
+        actions.save_scorecards(drafts=drafts, **juror)
         actions.seal_ballot(**juror)
     actions.reveal_ballots(**jurors[0])
 

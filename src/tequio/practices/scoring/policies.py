@@ -32,9 +32,9 @@ def can_fill_ballot(actor: Actor, jury: Jury) -> Decision:
     return can_see_ballot(actor, jury) and jurors.is_unsealed(juries.own_seat(actor, jury))
 
 
-def can_score_application(actor: Actor, jury: Jury, application: Application) -> Decision:
+def can_score_application(actor: Actor, jury: Jury, *found: Application) -> Decision:
     """Never one's own, that of one's institution, or one with which a conflict was declared."""
-    return can_fill_ballot(actor, jury) and jurors.is_impartial(actor, jury, application)
+    return can_fill_ballot(actor, jury) and jurors.is_impartial(actor, jury, *found)
 
 
 def can_seal_ballot(actor: Actor, jury: Jury) -> Decision:

@@ -65,7 +65,7 @@ def test_a_juror_keeps_drafts_and_seals_only_a_whole_ballot(at: datetime) -> Non
 def test_it_sees_who_strays_and_a_revision_keeps_the_first_round(at: datetime) -> None:
     world = worlds.nearly_in(at)
     jury, severe, best = world.jury, world.jurors[0], world.applications[1]
-    actions.save_scorecard(jury=jury, application=best, marks=[4, 4], for_applicant="Poco.", actor=severe, at=at)
+    actions.save_scorecards(jury=jury, drafts={best: {"marks": [4, 4], "for_applicant": "Poco."}}, actor=severe, at=at)
     actions.seal_ballot(jury=jury, actor=severe, at=at)
     client, url = enter(severe), jury.address("compare", best.public_id)
     shown = client.post(jury.address("reveal"), follow=True).context

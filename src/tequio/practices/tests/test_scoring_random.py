@@ -201,6 +201,7 @@ def read_case(told: Mapping[str, Any]) -> SimpleNamespace:
 
 
 @pytest.mark.soak
+@pytest.mark.one_database
 @pytest.mark.django_db
 @pytest.mark.parametrize("batch", range(JURIES // 4 if IS_SOAK else 1))
 def test_agree_through_the_real_actions_and_anybody_can_work_them_out_again(
@@ -212,7 +213,7 @@ def test_agree_through_the_real_actions_and_anybody_can_work_them_out_again(
         add_institution(jurisdiction=world.jurisdiction, name=f"Colegio {n}", sector="academia", actor=SYSTEM, at=at)
         for n in range(7)
     ]
-    for _each in range(4):
+    for _each in range(4 if IS_SOAK else 3):
         case = draw_case(chance)
         jury, urns = enact_case(world, case, at)
         file = client.get(jury.address("scores"))

@@ -49,13 +49,16 @@ def list_addresses(world: SimpleNamespace) -> Iterator[str]:
             yield reverse(f"practices:{one.name}", kwargs={name: known[name] for name in one.pattern.regex.groupindex})
 
 
-def read_all(client: Client, url: str) -> str:
-    body = client.get(url, follow=True).getvalue()
+def read_all(client: Client, url: str, *, must_open: bool) -> str:
+    answer = client.get(url, follow=True)
+    body = answer.getvalue()
+    assert answer.status_code == 200 or not must_open, url
     if body.startswith(b"PK"):
         body = b"".join(map(ZipFile(BytesIO(body)).read, ZipFile(BytesIO(body)).namelist()))
     return body.decode(errors="replace")
 
 
+@pytest.mark.one_database
 def test_no_score_of_another_is_shown_or_even_read(at: datetime, mailoutbox: list[Any]) -> None:
     world = worlds.nearly_in(at)
     Scorecard.objects.filter(member__seat=world.jury.seats.all()[0]).delete()  # all that is left is of others
@@ -81,14 +84,13 @@ def test_no_score_of_another_is_shown_or_even_read(at: datetime, mailoutbox: lis
         drain()
         seen = [one.body for one in mailoutbox]
         for client in map(enter, (world.jurors[0], world.coordination)):
-            seen += [read_all(client, url) for url in (*public, *private)]
+            seen += [read_all(client, url, must_open=url in public) for url in (*public, *private)]
             seen.append(client.post(reverse("people:export-account")).text)
         assert queries.read_ranking(world.call) is None
     seen += [json.dumps([one.data, one.before, one.after], ensure_ascii=False) for one in Trail.objects.all()]
     seen += [bytes(one.entry).decode() for one in Entry.objects.all()]
 
     assert mailoutbox
-    assert {Client().get(url).status_code for url in public} == {200}
     assert [word for word in hidden if word in "".join(seen)] == []
     assert [one for one in asked if "practices_envelope" in one] == []
     cards = [one for one in asked if "practices_scorecard" in one]

@@ -80,18 +80,13 @@ def prepare(jury: Jury, jurors: Sequence[Any], at: datetime, **rubric: Any) -> J
 
 def fill_in(jury: Jury, juror: Any, at: datetime, marks: Mapping[Application, Any] | None = None) -> None:
     """Score all that a juror may: one mark for both criteria, or a list; unless told, less with each folio."""
+    drafts = {}
     for task in queries.list_tasks(juries.own_seat(juror, reread(jury))):
         if not task.is_conflict:
             mark = marks.get(task.application, 0) if marks else max(0, 10 - (task.application.number or 0))
-            actions.save_scorecard(
-                jury=jury,
-                application=task.application,
-                marks=[mark] * 2 if isinstance(mark, int) else mark,
-                for_applicant=REASON,
-                for_jury=NOTE,
-                actor=juror,
-                at=at,
-            )
+            given = [mark] * 2 if isinstance(mark, int) else mark
+            drafts[task.application] = {"marks": given, "for_applicant": REASON, "for_jury": NOTE}
+    actions.save_scorecards(jury=jury, drafts=drafts, actor=juror, at=at)
 
 
 def seal(jury: Jury, jurors: Sequence[Any], at: datetime, marks: Mapping[Application, Any] | None = None) -> None:

@@ -72,7 +72,7 @@ def score_application(request: Request, public_id: str, application_id: str) -> 
     )
     if form.is_valid():
         with form.showing_refusals():
-            card = actions.save_scorecard(jury=jury, application=one, **form.arguments, actor=request.actor, at=now())
+            (card,) = actions.save_scorecards(jury=jury, drafts={one: form.arguments}, actor=request.actor, at=now())
             return _lead_on(request, jury, card, tasks)
     return page(
         request,
