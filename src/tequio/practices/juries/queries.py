@@ -16,13 +16,13 @@ from tequio.kit import secret
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.policy import Denied, Refused
+from tequio.people.policies import can_act_for
 from tequio.people.queries import Request, account_of, bodies_served_by
 from tequio.practices.applications.models import Application
 from tequio.practices.applications.queries import admitted_to, bodies_of
 from tequio.practices.juries.models import Juror, Jury, JuryMotion, JurySeat
 from tequio.practices.juries.vocab import Stage
 from tequio.practices.models import Call
-from tequio.practices.policies import can_run_call
 from tequio.practices.queries import lock_call
 from tequio.record import queries as record
 from tequio.record.models import Entry
@@ -57,7 +57,7 @@ def find_jury(request: Request, public_id: str) -> Jury:
 
 def is_known_to(actor: Actor, jury: Jury) -> bool:
     """Tell whether somebody sees a jury: everybody once its list is public; before, its convener and its members."""
-    return bool(jury.is_public or member_of(actor, jury) or can_run_call(actor, jury.call))
+    return bool(jury.is_public or member_of(actor, jury) or can_act_for(actor, jury.call.convener))
 
 
 def lock_jury(jury: Jury) -> Jury:
@@ -174,14 +174,14 @@ class Poll:
         return self._list_side(is_for=False)
 
     @property
-    def needed(self) -> int:
+    def majority(self) -> int:
         """More than half of those who may vote."""
         return len(self.voters) // 2 + 1
 
     def describe_outcome(self, on: date) -> dict[str, Any]:
         """Return what is kept of a motion that is carried; nothing while it is not."""
         sides = {"for": [one.urn for one in self.ayes], "against": [one.urn for one in self.noes]}
-        return {**self.motion.content, **sides, "on": on.isoformat()} if len(sides["for"]) >= self.needed else {}
+        return {**self.motion.content, **sides, "on": on.isoformat()} if len(sides["for"]) >= self.majority else {}
 
 
 def describe_jury(jury: Jury) -> dict[str, Any]:

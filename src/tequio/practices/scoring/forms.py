@@ -91,8 +91,6 @@ class ClosingForm(RefusableForm):
             label=_("Mentions that stay void"),
             choices=[(one, one) for one in range(call.mentions + 1)],
             coerce=int,
-            empty_value=0,
-            required=False,
         )
         self.fields["reason"] = _ask_why(required=False)
 
