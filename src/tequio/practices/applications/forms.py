@@ -76,7 +76,7 @@ class ApplicationForm(RefusableForm):
         required=False,
     )
     accepts_bases = forms.BooleanField(
-        label=_("I accept the bases, and that its name and mine are published if the practice is recognised")
+        label=_("I accept the bases, and that a recognised practice is published with its organisation")
     )
 
     def __init__(self, data: Any, *, call: Call, application: Application | None = None) -> None:
