@@ -16,7 +16,6 @@ import pytest
 from allauth.mfa.totp.internal import auth as totp
 from django.core import mail
 from playwright.sync_api import Page
-from tequio.practices.rulings.queries import rulings
 
 from tequio.jobs.worker import drain
 from tequio.kit import clock
@@ -30,6 +29,7 @@ from tequio.practices.juries import actions as seating
 from tequio.practices.juries.models import JuryMotion
 from tequio.practices.juries.queries import juries
 from tequio.practices.models import Call
+from tequio.practices.rulings.queries import rulings
 from tequio.practices.scoring.actions import vote_decision
 from tequio.practices.tests import worlds, worlds_rulings, worlds_scoring
 from tests.browser import Visit, axe, overflow

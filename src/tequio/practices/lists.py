@@ -12,7 +12,7 @@ from tequio.practices import policies, queries
 from tequio.practices.models import Call
 from tequio.practices.vocab import CallPhase, CallState
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, ForPrograms, Order, PublicList, Urn
-from tequio.web.ways import Way
+from tequio.web.ways import Link, Way
 
 
 def mark_phase(call: Call) -> Badge:
@@ -35,7 +35,13 @@ CALLS = PublicList(
     columns=(
         Column("call", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
         Column("title", _("Title")),
-        Column("convener", _("Who calls it"), value=lambda one: one.convener.name, where=PAGE | FILES),
+        Column(
+            "convener",
+            _("Who calls it"),
+            value=lambda one: one.convener.name,
+            cell=lambda one: Link(one.convener.name, one.convener.name_url),
+            where=PAGE | FILES,
+        ),
         Column("convener", _("Institution (urn)"), value=lambda one: one.convener.urn, where=API),
         Column("objective", _("General objective"), where=DATA),
         Column(
