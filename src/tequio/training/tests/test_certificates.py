@@ -28,7 +28,7 @@ from tequio.kit import clock, ids
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied, Refused
 from tequio.record import guard, keeper
-from tequio.record.models import Delivery, Entry
+from tequio.record.queries import feed
 from tequio.tlog import merkle
 from tequio.training.certificates import actions, queries
 from tequio.training.certificates.models import Certificate, CertificateList
@@ -75,7 +75,7 @@ def test_it_comes_by_a_private_link_and_anybody_verifies_it(world: Any, client: 
 
 
 def test_a_stranger_checks_it_with_hashes_alone_and_counts_nobody(world: Any, client: Client) -> None:
-    cited = json.loads(bytes(Entry.objects.get(type="training.certificates-issued").entry))["data"]["text"]
+    cited = json.loads(bytes(feed().get(type="training.certificates-issued").entry))["data"]["text"]
     listed, code = client.get(f"/nl/constancias/{cited}.json").content, world.own.code.encode()
     seals = json.loads(listed)["seals"]
 
@@ -155,7 +155,7 @@ def test_an_invented_one_is_not_valid_however_many_rows_agree(world: Any) -> Non
     CertificateList.objects.update(document=forged)
     assert judge(world, code) == "unbacked"
 
-    entry = Entry.objects.filter(type="training.certificates-issued")
+    entry = feed().filter(type="training.certificates-issued")
     written = bytes(entry.get().entry).replace(listed.sha256.encode(), hash_text(forged).encode())
     connection.check_constraints()
     guard.lift(connection)
@@ -171,10 +171,9 @@ def test_deleting_a_revocation_brings_nothing_back(world: Any, at: datetime, is_
     actions.revoke_certificate(certificate=world.own, ground="absent", **world.by)
     if is_published:
         keeper.settle(at=at)
-    Delivery.objects.all().delete()
     connection.check_constraints()
     guard.lift(connection)
-    Entry.objects.filter(type="training.certificate-revoked").delete()
+    feed().filter(type="training.certificate-revoked").delete()
 
     assert judge(world) == validity
 

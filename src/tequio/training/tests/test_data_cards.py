@@ -20,7 +20,7 @@ from tequio.files.models import File
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.kit.policy import Refused
-from tequio.record.models import Entry
+from tequio.record.queries import feed
 from tequio.record.queries.beside import returned
 from tequio.training.cards import actions, queries
 from tequio.training.cards.models import DataCard
@@ -131,7 +131,7 @@ def test_its_words_are_corrected_and_a_restore_does_not_bring_it_back(world: Any
     for _twice in range(2):
         actions.describe_picture(picture=picture, values=CAPTION | {"alt": 'Dos "torres"'}, **world.by)
     assert 'alt="Dos &quot;torres&quot;"' in client.get(world.classroom.get_absolute_url()).text
-    assert Entry.objects.filter(type="training.picture-published").count() == 2
+    assert feed().filter(type="training.picture-published").count() == 2
 
     returned.ask("training.picture-erased", {"data": {"picture": picture.public_id}, "at": at.isoformat()})
 

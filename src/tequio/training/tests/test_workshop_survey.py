@@ -2,22 +2,31 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 from datetime import datetime, timedelta
+from io import BytesIO
 from typing import Any
 
 import pytest
 from django.test import Client
 
+from tequio.catalogue.tests import worlds as catalogue
+from tequio.files.models import File
 from tequio.gatherings.registration.actions import check_in
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
+from tequio.paper.pdf import read_pages
+from tequio.people.tests.worlds import officer
 from tequio.questionnaires.actions import enter_response
 from tequio.questionnaires.checks import Given
+from tequio.training.demo import TELLERS
+from tequio.training.seating.actions import arrange_tables
 from tequio.training.surveys import actions, queries, slots, tasks
 from tequio.training.tests import worlds
 from tequio.training.tests.worlds_classroom import classroom, read_letters
+from tests.house.sources import ROOT
 
 
 @pytest.fixture
@@ -35,8 +44,11 @@ def answer(world: Any, at: datetime, mark: str) -> None:
     enter_response(version=world.survey.questionnaire.versions.get(), given=given, actor=worlds.STRANGER, at=at)
 
 
-def test_a_place_keeps_its_own_questions_for_the_next_workshop(world: Any, at: datetime) -> None:
-    second = actions.offer_survey(workshop=worlds.announced(world, at), closes_on=at.date(), **world.by).questionnaire
+def test_facilitation_opens_the_next_with_the_questions_of_the_last(world: Any, at: datetime) -> None:
+    by = world.by | {
+        "actor": officer(world.institutions.culture, "facilitation", "f@nl.example", at, world.coordination)
+    }
+    second = actions.offer_survey(workshop=worlds.announced(world, at), closes_on=at.date(), **by).questionnaire
     asked = [one.text for one in second.versions.get().questions.all()]
 
     assert (len(asked), asked[1], second.naming, second.asks_profile) == (5, "¿Se oía bien?", "anonymous", False)
@@ -74,3 +86,18 @@ def test_it_closes_by_itself_hides_the_few_and_can_open_again(world: Any, at: da
     with pytest.raises(Refused):
         actions.offer_survey(closes_on=at.date(), **again)
     assert queries.takes_answers(actions.offer_survey(closes_on=later.date(), **again), later)
+
+
+def test_the_demo_tells_it_and_a_certificate_that_visitors_can_try(db: None, at: datetime, client: Client) -> None:
+    world = classroom(at)
+    arrange_tables(workshop=world.classroom, **world.by)
+    table = catalogue.REQUESTS.replace("fecha", "fecha_recepcion").replace("sexo", "municipio")
+    catalogue.published(world, at, table, title="Solicitudes de información, 2021 a 2023")
+
+    for _day, _who, what, told in json.loads((ROOT / "demo/classroom/nuevo-leon.json").read_bytes()):
+        TELLERS[what](world, told, world.by)
+
+    assert "Ilustración de torres" in client.get(world.classroom.get_absolute_url()).text
+    assert client.get(world.classroom.address("survey")).context["results"].counted == 30
+    sample = client.get(File.objects.get(name="constancia.pdf").get_absolute_url()).getvalue()
+    assert world.pupils[0].certificates.get().spoken_code in "".join(read_pages(BytesIO(sample)))

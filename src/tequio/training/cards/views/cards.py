@@ -45,7 +45,7 @@ def show_cards(request: Request, public_id: str) -> HttpResponse:
         is_dealt=bool(copies),
         has_drafts=any(not one.card.is_public for one in faces.values()),
         may_edit=may_edit,
-        versions=offer_versions(request.jurisdiction) if may_edit else (),
+        versions=offer_versions(request.jurisdiction) if may_edit and not is_by_team else (),
     )
 
 

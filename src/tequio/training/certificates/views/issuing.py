@@ -80,6 +80,7 @@ def correct_name(request: Request, public_id: str, certificate: str) -> HttpResp
         lede=_("The code stays. The record says that a name was corrected, never which."),
         back=Link(_("Certificates of attendance"), found.workshop.address("certificates")),
         done=_("It was saved."),
+        names_people=True,
     )
 
 
@@ -98,6 +99,7 @@ def revoke(request: Request, public_id: str, certificate: str) -> HttpResponse:
         is_danger=True,
         back=Link(_("Certificates of attendance"), found.workshop.address("certificates")),
         done=_("This certificate was revoked."),
+        names_people=True,
     )
 
 
