@@ -19,6 +19,7 @@ from tequio.gatherings.registration.vocab import (
 from tequio.gatherings.tables.models import Table
 from tequio.kit import ids
 from tequio.people.models import Institution, Profile
+from tequio.web.ways import Link
 
 
 class Seating(models.Model):
@@ -37,6 +38,11 @@ class Seating(models.Model):
 
     def __str__(self) -> str:
         return str(self.gathering)
+
+    @property
+    def edit_link(self) -> Link:
+        """The page of its list, where people name their institutions."""
+        return Link(str(self), self.gathering.address("door"))
 
     @property
     def last_day(self) -> date:
