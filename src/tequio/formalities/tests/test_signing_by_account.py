@@ -10,7 +10,7 @@ from django.test import Client
 from tequio.formalities.signing import policies
 from tequio.formalities.tests import worlds_signing
 from tequio.people.tests import worlds
-from tequio.record.models import Entry
+from tequio.record.queries import entries_of
 
 pytestmark = pytest.mark.django_db
 
@@ -27,4 +27,4 @@ def test_signs_their_line_and_nobody_else_does(client: Client, at: datetime) -> 
     assert not policies.can_sign_line(world.coordination, own)
     assert worlds_signing.sign(own, world.citizen, at).is_signed
     assert worlds_signing.sign(other, world.liaison, at).is_signed
-    assert not Entry.objects.filter(subject=paper.urn, actor=world.liaison.handle).exists()
+    assert not entries_of(paper.urn).filter(actor=world.liaison.handle).exists()

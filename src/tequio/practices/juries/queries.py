@@ -25,7 +25,6 @@ from tequio.practices.juries.vocab import Stage
 from tequio.practices.models import Call
 from tequio.practices.queries import lock_call
 from tequio.record import queries as record
-from tequio.record.models import Entry
 from tequio.record.queries import Resolved
 
 
@@ -65,12 +64,13 @@ def lock_jury(jury: Jury) -> Jury:
     call = lock_call(jury.call)
     found = juries().get(pk=jury.pk)
     found.call = call
-    check_signed(found, record.chain_of(found.urn, most=1))
+    check_signed(found)
     return found
 
 
-def check_signed(jury: Jury, chain: Sequence[Entry]) -> None:
+def check_signed(jury: Jury) -> None:
     """Raise Denied unless a jury's stage, seats, rules and rubric are those that its newest entry cites."""
+    chain = record.chain_of(jury.urn, most=1)
     stated = record.judge_entry(chain[0]).statement if chain else None
     if (chain or jury.is_public) and not (stated and stated.data.get("text") == write_text(jury)[1]):
         raise Denied(_("This jury is not as the public record says. Nothing goes on until its data are restored."))

@@ -27,10 +27,9 @@ from tequio.practices.scoring.models import Scorecard, ScoreFile
 from tequio.practices.scoring.verdict import Count, Placing, round_points, weigh_marks
 from tequio.practices.scoring.vocab import REVISION
 from tequio.record import queries as record
-from tequio.record.models import Entry
+from tequio.record.queries.truth import read_history
 
 _SEALING = {one.name for one in (BallotSealed, DecisionSealed, ScoreRevised)}
-_WHOLE_CHAIN = 1_000_000
 
 
 @dataclass(frozen=True)
@@ -71,29 +70,16 @@ def open_count(jury: Jury) -> Count:
     if jury.stage == Stage.PUBLISHED:
         told = json.loads(read_score_file(jury))
         return Count(told["rubric"], told["prizes"], told["mentions"], told["applications"], told["envelopes"])
-    chain = record.chain_of(jury.urn, most=_WHOLE_CHAIN)
-    juries.check_signed(jury, chain)
+    juries.check_signed(jury)
+    history, _proven = read_history(jury.urn)
     texts = list(jury.envelopes.values_list("text", flat=True))
-    _check_digests(texts, _list_digests(chain))
+    _check_digests(texts, [one.data["digest"] for one in history if one.type in _SEALING])
     competing = [record.urn("application", key) for key in admitted_to(jury.call).values_list("public_id", flat=True)]
     return Count(jury.rubric, jury.call.winners, jury.call.mentions, competing, [json.loads(one) for one in texts])
 
 
-def _list_digests(chain: Sequence[Entry]) -> list[str] | None:
-    """Return the digests in the signed bytes of a chain, the oldest first; None if a link of it is broken."""
-    digests, before = [], None
-    for truth in record.judge_entries(reversed(chain)):
-        stated = truth.statement
-        if stated is None or stated.prev != before:
-            return None
-        before = stated.hash.hex()
-        if stated.type in _SEALING:
-            digests.append(stated.data["digest"])
-    return digests
-
-
-def _check_digests(texts: Sequence[str], signed: Sequence[str] | None) -> None:
-    if list(map(hash_text, texts)) != signed:
+def _check_digests(texts: Sequence[str], signed: Sequence[str]) -> None:
+    if not signed or list(map(hash_text, texts)) != signed:
         raise Denied(
             _("The scores kept here are not those that were sealed. Nothing is counted until they are restored.")
         )
@@ -101,7 +87,7 @@ def _check_digests(texts: Sequence[str], signed: Sequence[str] | None) -> None:
 
 def read_score_file(jury: Jury) -> str:
     """Return the file that was published with the ruling. Raises Denied if it is not the one that was signed."""
-    juries.check_signed(jury, record.chain_of(jury.urn, most=1))
+    juries.check_signed(jury)
     texts = list(ScoreFile.objects.filter(jury=jury).values_list("text", flat=True))
     _check_digests(texts, [jury.scores_sha256])
     return texts[0]

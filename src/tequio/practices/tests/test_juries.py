@@ -27,7 +27,7 @@ from tequio.practices.scoring.tasks import erase_past_jurors
 from tequio.practices.tests import worlds as calls
 from tequio.practices.tests import worlds_scoring as worlds
 from tequio.practices.tests.worlds_scoring import enter, reread
-from tequio.record.models import Entry
+from tequio.record.queries import entries_of
 
 pytestmark = pytest.mark.django_db
 
@@ -127,7 +127,7 @@ def test_nobody_gets_their_own_their_institutions_or_what_they_declared(at: date
     assert barred == [[1], [2], [1, 5]]
     assert [bool(can_read_application(colleague, one)) for one in found[3:5]] == [True, False]
     assert "La asesoré." not in Client().get(jury.get_absolute_url()).text
-    assert not Entry.objects.filter(subject=jury.urn, actor=colleague.handle).exists()
+    assert not entries_of(jury.urn).filter(actor=colleague.handle).exists()
     worlds.seal(jury, list(seats.values()), at)
     with pytest.raises(Denied, match="P-0001"):
         scoring.reveal_ballots(jury=jury, actor=colleague, at=at)

@@ -26,7 +26,7 @@ from tequio.practices.scoring.models import Envelope
 from tequio.practices.tests import worlds as calls
 from tequio.practices.tests import worlds_scoring as worlds
 from tequio.practices.tests.worlds_scoring import enter
-from tequio.record.models import Entry
+from tequio.record.queries import entries_of
 
 pytestmark = pytest.mark.django_db
 
@@ -107,7 +107,7 @@ def test_a_tie_is_decided_by_those_without_a_conflict(at: datetime, mailoutbox: 
     assert rank(world.call).decisions[1]["abstained"] == [jury.seats.all()[3].urn]
     assert one.post(jury.address("compare", first), {"c1": 1, "c2": 1, "reason": "Tarde."}).status_code == 403
     assert one.get(jury.address("scores")).status_code == 404
-    assert not any(b":application:" in bytes(row.entry) for row in Entry.objects.filter(subject=jury.urn))
+    assert not any(b":application:" in bytes(row.entry) for row in entries_of(jury.urn))
 
 
 def test_lots_order_a_tie_in_which_nobody_is_impartial(at: datetime) -> None:

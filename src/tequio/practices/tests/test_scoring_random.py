@@ -28,7 +28,7 @@ from tequio.practices.scoring import actions
 from tequio.practices.scoring.verdict import Count
 from tequio.practices.tests import worlds as calls
 from tequio.practices.tests import worlds_scoring as worlds
-from tequio.record.models import Entry
+from tequio.record.queries import entries_of
 from tests.chance import IS_SOAK, dice
 
 JURIES = 500
@@ -222,9 +222,7 @@ def test_agree_through_the_real_actions_and_anybody_can_work_them_out_again(
             one["application"]: (Fraction(one["score"]), "mention" if one["is_mention"] else one["prize"])
             for one in told["ranking"]
         }
-        signed = [
-            json.loads(bytes(one.entry))["data"] for one in Entry.objects.filter(subject=jury.urn).order_by("seq")
-        ]
+        signed = [json.loads(bytes(one.entry))["data"] for one in entries_of(jury.urn).order_by("seq")]
         texts = [
             json.dumps(one, sort_keys=True, separators=(",", ":"), ensure_ascii=False) for one in told["envelopes"]
         ]

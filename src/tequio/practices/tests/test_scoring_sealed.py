@@ -29,7 +29,7 @@ from tequio.practices.scoring.models import Envelope, Scorecard
 from tequio.practices.tests import worlds_scoring as worlds
 from tequio.practices.tests.worlds_scoring import enter, reread
 from tequio.record import guard
-from tequio.record.models import Entry, Trail
+from tequio.record.queries import entries_of, trail_of
 from tequio.tlog.merkle import leaf_hash
 
 pytestmark = pytest.mark.django_db
@@ -87,8 +87,8 @@ def test_no_score_of_another_is_shown_or_even_read(at: datetime, mailoutbox: lis
             seen += [read_all(client, url, must_open=url in public) for url in (*public, *private)]
             seen.append(client.post(reverse("people:export-account")).text)
         assert queries.read_ranking(world.call) is None
-    seen += [json.dumps([one.data, one.before, one.after], ensure_ascii=False) for one in Trail.objects.all()]
-    seen += [bytes(one.entry).decode() for one in Entry.objects.all()]
+    seen += [json.dumps([one.data, one.before, one.after], ensure_ascii=False) for one in trail_of(world.jury.urn)]
+    seen += [bytes(one.entry).decode() for one in entries_of(world.jury.urn)]
 
     assert mailoutbox
     assert [word for word in hidden if word in "".join(seen)] == []
@@ -159,7 +159,7 @@ def _alter_marks(jury: Jury) -> tuple[str, str]:
 
 def _alter_entry_too(jury: Jury) -> None:
     old, new = _alter_marks(jury)
-    row = Entry.objects.filter(type="practices.ballot-sealed").order_by("pk")[0]
+    row = entries_of(jury.urn).filter(type="practices.ballot-sealed").order_by("pk")[0]
     row.entry = bytes(row.entry).replace(old.encode(), new.encode())
     row.leaf_hash = leaf_hash(row.entry)
     with guard.suspend(connection):
