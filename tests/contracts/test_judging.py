@@ -32,7 +32,6 @@ from tequio.practices.applications.policies import can_decide_admission
 from tequio.practices.bank.policies import can_accept_copy
 from tequio.practices.scoring.policies import can_score_application
 from tequio.practices.tests import worlds as awards
-from tequio.practices.tests import worlds as worlds_calls
 from tequio.practices.tests import worlds_bank, worlds_scoring
 from tequio.tracking import actions as tracking
 from tequio.tracking import policies
@@ -204,8 +203,8 @@ def _candidate(world: SimpleNamespace, at: datetime) -> Ask:
     """Whoever is asked sits in the jury for a third institution, and declared no conflict."""
 
     def ask(actor: Officer) -> Any:
-        call = worlds_calls.published(world, at)
-        made = worlds_calls.admitted(world, call, world.citizen, at, institution=world.institutions.culture)
+        call = awards.published(world, at)
+        made = awards.admitted(world, call, world.citizen, at, institution=world.institutions.culture)
         jury = worlds_scoring.form_jury(world, call, at, {world.institutions.civil_society: actor}, least_scores=1)
         return can_score_application(actor, worlds_scoring.prepare(jury, [actor], at + timedelta(days=31)), made)
 
