@@ -14,7 +14,7 @@ from tequio.web.templatetags.tequio import day
 def build_sheet(sheet: PracticeSheet, language: str) -> Paper:
     """Lay out what the page of a sheet says; `language` is the one in force."""
     title, *passages = queries.read_passages(sheet, language)
-    marks = (sheet.get_kind_display(), sheet.honour, "" if sheet.is_public else _("Draft"))
+    marks = (sheet.whose.text, sheet.get_kind_display(), sheet.honour, "" if sheet.is_public else _("Draft"))
     blocks: list[Block] = [Paragraph(" · ".join(filter(None, marks)), "lede")]
     if any(one.language != language for one in (title, *passages)):
         blocks.append(Paragraph(_("What nobody has written in English yet is shown in Spanish."), "aside"))

@@ -125,7 +125,6 @@ def list_facts(sheet: PracticeSheet) -> list[tuple[str, Link, str]]:
     """Return what else a sheet says, for page and paper: heading, words, and their language if people wrote them."""
     call = sheet.application.call.edit_link if sheet.application else None
     said = [
-        (_("Who carried it out"), sheet.whose, ""),
         (_("Sector"), Link(sheet.get_sector_display(), ""), ""),
         (_("Reach of the practice"), Link(sheet.get_scope_display(), ""), ""),
         (_("Components that it has"), Link(name_choices(Component, sheet.components), ""), ""),

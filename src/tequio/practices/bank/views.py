@@ -51,6 +51,7 @@ def show_sheet(request: Request, public_id: str, slug: str) -> HttpResponse:
         passages=passages[1:],
         is_mixed=any(one.language != language for one in passages),
         facts=facts,
+        description=sheet.objective if policies.is_in_bank(sheet) else "",
         mark=record.about(sheet.urn) if sheet.is_public else None,
         **_offer_verbs(request, sheet),
     )

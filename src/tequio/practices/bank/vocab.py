@@ -57,7 +57,7 @@ class Award(models.TextChoices):
 
 
 _OPENING = {"title": _("Name of the practice"), "objective": LIMITED["objective"]}
-_CLOSING = {"results": LIMITED["results"], "cost": _("What it cost"), "needs": _("What is needed to repeat it")}
+_REPEATING = {"results": LIMITED["results"], "cost": _("What it cost"), "needs": _("What is needed to repeat it")}
 _APPLIED = {"before": LIMITED["before"], "milestones": LIMITED["milestones"], **CRITERIA}
 _PROACTIVE = {
     "topic": _("Topic"),
@@ -70,10 +70,10 @@ _PROACTIVE = {
     "spread": _("4. Spread: how it reaches its audience"),
 }
 # What is written in Spanish and may be written in English too, in the order of each kind of sheet.
-HEADINGS = _OPENING | _APPLIED | _PROACTIVE | _CLOSING
+HEADINGS = _OPENING | _APPLIED | _PROACTIVE | _REPEATING
 TEXTS: dict[str, tuple[str, ...]] = {
-    PracticeKind.OPEN_GOVERNMENT: (*_OPENING, *_APPLIED, *_CLOSING),
-    PracticeKind.PROACTIVE: (*_OPENING, *_PROACTIVE, *_CLOSING),
+    PracticeKind.OPEN_GOVERNMENT: (*_OPENING, *_REPEATING, *_APPLIED),
+    PracticeKind.PROACTIVE: (*_OPENING, *_REPEATING, *_PROACTIVE),
 }
 LINES = ("title", "topic", "audience", "format")
 NEEDED = (*LINES, "objective", "need")

@@ -27,7 +27,7 @@ Told = Mapping[str, Any]
 def build_act(ruling: Ruling, *, is_draft: bool = False) -> Paper:
     """Lay out the act: what came before, who judged and how, what is resolved, and who signs."""
     told, digest = ruling.document, hash_text(ruling.text)
-    opening = _("In %(city)s, on %(day)s, the jury of “%(title)s”, convened by %(convener)s, issues this ruling.")
+    opening = _("In %(city)s, on %(day)s, the jury of “%(title)s” issues this ruling. Convener: %(convener)s.")
     signers = tuple((one["post"] or _("Member of the jury"), one["name"]) for one in told["seats"] if one["digest"])
     blocks = (
         Paragraph(opening % {**told, "day": _spell_ruled(told)}, "lede"),
@@ -137,7 +137,13 @@ def _tell_scoring(told: Told) -> Iterator[Block]:
         for one in told["ranking"]
     ]:
         yield table(
-            (_("Rank"), _("Folio"), _("Points of 100"), _("Jurors who scored"), _("What the jury gave it")),
+            (
+                _("Rank"),
+                _("Folio of the application"),
+                _("Points of 100"),
+                _("Jurors who scored"),
+                _("What the jury gave it"),
+            ),
             rows,
             (1, 1, 1.3, 1.6, 2),
         )
@@ -157,7 +163,7 @@ def list_decisions(told: Told) -> Iterator[str]:
         yield " ".join(
             (
                 what % {"day": day(one["on"]), "order": _name_folios(told, one.get("order", ()))},
-                _("Votes for: %(for)s; against: %(against)s; abstentions: %(abstained)s.") % votes,
+                _("Votes when it had its majority: %(for)s for, %(against)s against. Excused: %(abstained)s.") % votes,
                 _("Its reason: %(reason)s") % one if one["reason"] else "",
             )
         ).strip()

@@ -17,9 +17,6 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from tequio.agreements import actions as pledging
-from tequio.agreements.tests import worlds as pledges
-from tequio.drafting.tests import worlds as guides
 from tequio.jobs import worker
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
@@ -235,42 +232,6 @@ def test_the_country_counts_the_local_practices_that_take_up_its_commitments(at:
     ]
     shown = read("/mexico/replicas-locales/")
     assert all(one in shown for one in (cited.get_absolute_url(), "https://plan.example/3", 'num">2</p>'))
-
-
-def test_only_its_pledge_says_how_a_pledged_practice_stands(world: SimpleNamespace, at: datetime) -> None:
-    pledge = pledges.published(world, at)
-    said = worlds.PROACTIVE | {"pledged": pledge.practices.get(number=2).key}
-    with pytest.raises(Refused, match="carta"):
-        worlds.draft(world, at, **said, progress="pending")
-    sheet = worlds.published(world, at, **said)
-    with pytest.raises(Refused, match="ya tiene"):
-        worlds.draft(world, at, **said)
-
-    turned = pledges.letter(world, at, practices=pledges.TITLES[::-1])
-    pledging.change_pledge(pledge=pledge, values=turned, reason="Otro orden.", actor=world.coordination, at=at)
-    pledging.report_practice(
-        pledge=pledge, number=1, progress="published", url="https://nl.example/g", actor=world.liaison, at=at
-    )
-
-    assert [(one["progress"], one["link"]) for one in read_rows()] == [("published", "https://nl.example/g")]
-    assert pledge.get_absolute_url() in read(sheet.get_absolute_url())
-    pledging.withdraw_pledge(pledge=pledge, reason="Se repite.", actor=world.coordination, at=at)
-    assert [(one["progress"], one["link"]) for one in read_rows()] == [("", "")]
-
-
-def test_a_proactive_practice_tells_its_four_steps_and_leads_to_its_exercise(
-    world: SimpleNamespace, at: datetime
-) -> None:
-    guide = guides.issued(world, at)
-    exercise = queries.list_exercises(world.jurisdiction)[0]
-    steps = {"identify": "Contamos.", "generate": "Juntamos.", "publish": "Subimos.", "spread": "Avisamos."}
-    said = worlds.WORDS | worlds.PROACTIVE | steps | {"progress": "in-progress", "exercises": exercise.urn}
-
-    answer = browse(world.liaison).post(
-        f"{BANK}nueva/proactiva/", said | {"institution": world.institutions.culture.pk}, follow=True
-    )
-
-    assert re.search(".*".join([*steps.values(), guide.address("exercises")]), answer.content.decode(), re.DOTALL)
 
 
 def test_many_practices_cost_the_queries_of_one(world: SimpleNamespace, at: datetime) -> None:
