@@ -117,7 +117,7 @@ def extend_call(
 def cancel_call(*, call: Call, reason: str, actor: Actor, at: datetime) -> Call:
     """End a public call for good; its page stays, with the reason."""
     call = queries.lock_call(call)
-    require(policies.can_cancel_call(actor, call))
+    require(policies.can_cancel_call(actor, call, at))
     _note_change(call, "cancelled", reason, at)
     call.state = CallState.CANCELLED
     record(events.CallCancelled(**_name_call(call), text=_save_call(call, at)), actor=actor, at=at)

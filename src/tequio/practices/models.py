@@ -83,6 +83,8 @@ class Call(models.Model):
     revision = models.PositiveIntegerField(default=0)
     changed_at = models.DateTimeField()
 
+    is_altered = False  # whether its words or rules are not the signed ones; `queries.hold_to_record` finds out
+
     class Meta:
         ordering = ["-closes_at", "-pk"]
 

@@ -69,10 +69,12 @@ def can_extend_call(actor: Actor, call: Call, at: datetime) -> Decision:
     return can_run_call(actor, call)
 
 
-def can_cancel_call(actor: Actor, call: Call) -> Decision:
-    """End a public call without results. Once its jury scores, only a ruling ends it."""
+def can_cancel_call(actor: Actor, call: Call, at: datetime) -> Decision:
+    """End a public call without results. Once its jury scores, only a ruling ends it, unless that jury stalls."""
     if not call.is_public:
         return no(_("A draft is not cancelled: delete it."))
     if not (allowed := can_change_call(actor, call)):
         return allowed
-    return no(_("The jury is scoring already.")) if any(queries.is_scored.ask(call)) else YES
+    if any(queries.is_scored.ask(call)) and not any(queries.is_stalled.ask(call, at)):
+        return no(_("The jury is scoring already."))
+    return YES

@@ -18,12 +18,13 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.clock import now
 from tequio.kit.event import json_value
 from tequio.kit.finding import Document, Source
+from tequio.kit.policy import Denied
 from tequio.kit.slot import Slot
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, Request
-from tequio.practices.events import CallCancelled, CallExtended, CallPublished
+from tequio.practices.events import CallCancelled, CallCorrected, CallExtended, CallPublished
 from tequio.practices.models import Call
 from tequio.practices.vocab import RULES, WORDS, CallPhase, CallState
 from tequio.record import queries as record
@@ -34,6 +35,8 @@ BASES = 50  # the order of a call's own words among the panels of its page
 panels: Slot[[Call, Actor, datetime], Panel | None] = Slot("practices.panels")
 # Whether its jury has begun to score: who was admitted no longer changes.
 is_scored: Slot[[Call], bool] = Slot("practices.is_scored")
+# Whether its jury is long overdue with its final scores: it may be cancelled after all.
+is_stalled: Slot[[Call, datetime], bool] = Slot("practices.is_stalled")
 # Whether it has its ruling: nothing is withdrawn, corrected or cancelled any more.
 is_ruled: Slot[[Call], bool] = Slot("practices.is_ruled")
 
@@ -74,7 +77,14 @@ def find_signed_call(request: Request, public_id: str) -> Call:
 
 def lock_call(call: Call) -> Call:
     """Lock a call and return it with its signed term. Whatever is judged by its phase takes this lock first."""
-    return hold_to_record(calls().select_for_update(of=("self",)).get(pk=call.pk))
+    return refuse_altered(hold_to_record(calls().select_for_update(of=("self",)).get(pk=call.pk)))
+
+
+def refuse_altered(call: Call) -> Call:
+    """Return a call that was held to the record. Raises Denied if it was altered: nothing is judged by such rules."""
+    if call.is_altered:
+        raise Denied(_("This call is not as the public record says. Nothing goes on until its data are restored."))
+    return call
 
 
 def hold_to_record(call: Call) -> Call:
@@ -82,7 +92,7 @@ def hold_to_record(call: Call) -> Call:
 
     A call that claims to be public and has no publication in the record receives nothing.
     """
-    kinds = [one.name for one in (CallPublished, CallExtended, CallCancelled)]
+    kinds = [one.name for one in (CallPublished, CallCorrected, CallExtended, CallCancelled)]
     truths = record.judge_entries(record.entries_of(call.urn).filter(type__in=kinds))
     stated = [one.statement for one in truths if one.statement and one.statement.subject == call.urn]
     stated.sort(key=lambda one: one.seq)
@@ -97,6 +107,7 @@ def hold_to_record(call: Call) -> Call:
             call.state = CallState.CANCELLED
         elif one.type == CallExtended.name and call.is_extensible:
             call.closes_at = datetime.fromisoformat(one.data["closes_at"])
+    call.is_altered = write_text(call)[1] != stated[-1].data.get("text")
     return call
 
 

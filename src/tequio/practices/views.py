@@ -41,7 +41,7 @@ def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
         panels=queries.panels_of(call, actor, now()),
         may_change=may_change,
         may_extend=policies.can_extend_call(actor, call, now()),
-        may_cancel=may_change and policies.can_cancel_call(actor, call),
+        may_cancel=may_change and policies.can_cancel_call(actor, call, now()),
         mark=record.about(call.urn) if call.is_public else None,
     )
 
@@ -58,7 +58,7 @@ def download_text(request: Request, public_id: str, slug: str) -> HttpResponse:
 @require_safe
 def download_paper(request: Request, public_id: str) -> HttpResponse:
     """Hand over a call as a PDF."""
-    call = queries.find_signed_call(request, public_id)
+    call = queries.refuse_altered(queries.find_signed_call(request, public_id))
     return answer_file("pdf", call.slug, exports.write_call(call), is_open=call.is_public)
 
 
@@ -141,7 +141,7 @@ def extend_call(request: Request, public_id: str) -> HttpResponse:
 def cancel_call(request: Request, public_id: str) -> HttpResponse:
     """End a call without results."""
     call = queries.find_signed_call(request, public_id)
-    require(policies.can_cancel_call(request.actor, call))
+    require(policies.can_cancel_call(request.actor, call, now()))
     title, lede = _("Cancel the call for practices"), _("This cannot be undone. Whoever applied is told by mail.")
     form, cancel = forms.CancelForm(posted(request)), partial(actions.cancel_call, call=call)
     return answer_form(request, form, cancel, title=title, lede=lede, button=title, is_danger=True, back=call.edit_link)

@@ -178,6 +178,7 @@ def decide_admission(
     """
     application = _lock_application(application)
     require(policies.can_decide_admission(actor, application))
+    actor = queries.find_deputy(application, actor) or actor
     state = ApplicationState.ADMITTED if is_admitted else ApplicationState.REJECTED
     if not (reason := tidy(reason)):
         raise Refused("reason", _("Say why: whoever applied reads it."))

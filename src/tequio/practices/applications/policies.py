@@ -30,12 +30,13 @@ def is_applicant(actor: Actor, application: Application) -> Decision:
 
 
 def can_read_application(actor: Actor, application: Application) -> Decision:
-    """Its applicant; the convener while it is sent; the jury once it is admitted."""
+    """Its applicant; the convener while it is sent; the jury once it is admitted, or to admit it."""
     if application.state in SENT and can_run_call(actor, application.call):
         return YES
     if application.state == ApplicationState.ADMITTED and any(queries.readers.ask(application, actor)):
         return YES
-    return is_applicant(actor, application)
+    allowed = is_applicant(actor, application)
+    return YES if not allowed and queries.find_deputy(application, actor) else allowed
 
 
 def can_write_application(actor: Actor, application: Application, at: datetime) -> Decision:
@@ -62,8 +63,10 @@ def can_erase_application(actor: Actor, application: Application) -> Decision:
 
 
 def can_decide_admission(actor: Actor, application: Application) -> Decision:
-    """Admit it or not, and think again until the jury scores: the convener, unless it is her own."""
+    """Admit it or not, and think again until the jury scores: the convener; on her own, a juror decides."""
     call = application.call
+    if queries.find_deputy(application, actor):
+        return is_unsettled(call)
     if not (allowed := can_run_call(actor, call) and is_unsettled(call)):
         return allowed
     if application.state not in SENT:

@@ -19,7 +19,12 @@ from tequio.kit.slot import Slot
 from tequio.kit.text import fold, matches_search
 from tequio.people.models import Institution, Tenure, User
 from tequio.practices.applications.checks import check_application
-from tequio.practices.applications.events import ApplicationSubmitted
+from tequio.practices.applications.events import (
+    ApplicationAdmitted,
+    ApplicationRejected,
+    ApplicationSubmitted,
+    ApplicationWithdrawn,
+)
 from tequio.practices.applications.models import Application
 from tequio.practices.applications.vocab import (
     CRITERIA,
@@ -36,11 +41,14 @@ from tequio.practices.checks import name_choices
 from tequio.practices.models import Call
 from tequio.practices.vocab import LIMITED, Component
 from tequio.record import queries as record
+from tequio.record.leaf import Stated
 from tequio.record.queries import Resolved, beside
 from tequio.web.templatetags.tequio import day
 
 # All filled by the subjects above. Whether somebody else may read an admitted application and its evidence.
 readers: Slot[[Application, Actor], bool] = Slot("practices.readers")
+# As whom somebody decides on an application in the place of its convener, whose own it is.
+deputies: Slot[[Application, Actor], Actor | None] = Slot("practices.deputies")
 # More sections of an application's page.
 application_panels: Slot[[Application, Actor, datetime], Panel | None] = Slot("practices.application_panels")
 # Told that its "text" or its applicant's "name" is erased, by whoever keeps a copy.
@@ -77,6 +85,20 @@ def bodies_of(call: Call, found: Collection[Application]) -> dict[int, set[int]]
         | named[fold(one.applicant)]
         for one in found
     }
+
+
+def find_deputy(application: Application, actor: Actor) -> Actor | None:
+    """Return as whom somebody stands in for the convener on an application that waits, if they do."""
+    found = deputies.ask(application, actor) if application.state == ApplicationState.SUBMITTED else []
+    return next(filter(None, found), None)
+
+
+def read_last_facts(urns: Collection[str]) -> dict[str, Stated]:
+    """Return what the record last says of how some applications stand; one query."""
+    kinds = [one.name for one in (ApplicationSubmitted, ApplicationAdmitted, ApplicationRejected, ApplicationWithdrawn)]
+    truths = record.judge_entries(record.entries_of(*urns).filter(type__in=kinds))
+    stated = sorted((one.statement for one in truths if one.statement), key=lambda one: one.seq)
+    return {one.subject: one for one in stated}
 
 
 def find_affiliations(application: Application) -> list[int]:

@@ -10,6 +10,7 @@ from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
 from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
@@ -175,6 +176,7 @@ def decide_admission(request: Request, public_id: str) -> HttpResponse:
     """Admit an application or not, and go back to the others."""
     found = _find_application(request, public_id)
     require(policies.can_decide_admission(request.actor, found))
+    inbox = reverse("practices:inbox", args=[request.jurisdiction.slug, found.call.public_id])
     return answer_form(
         request,
         forms.AdmissionForm(posted(request), initial={"seen": request.GET.get("version", found.fact)}),
@@ -183,7 +185,7 @@ def decide_admission(request: Request, public_id: str) -> HttpResponse:
         lede=f"{found.folio} · {found}",
         back=_link_application(found),
         done=_("Your decision is in the record, and whoever applied is told."),
-        then=lambda _made: redirect("practices:inbox", request.jurisdiction.slug, found.call.public_id),
+        then=lambda _made: redirect(inbox if can_run_call(request.actor, found.call) else found.call),
     )
 
 

@@ -164,6 +164,14 @@ def write_text(sheet: PracticeSheet) -> tuple[str, str]:
     return encode_document(told | {"type": "practice", "id": sheet.urn, "copies": describe_copies(sheet)})
 
 
+def is_altered(sheet: PracticeSheet) -> bool:
+    """Tell whether a sheet of the bank says anything else than what its newest entry cites."""
+    if sheet.state != SheetState.PUBLISHED:
+        return False
+    truths = record.judge_entries(record.chain_of(sheet.urn, most=1)[:1])
+    return [one.statement.data.get("text") for one in truths if one.statement] != [write_text(sheet)[1]]
+
+
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what practices some urns name: the public ones."""
     return {

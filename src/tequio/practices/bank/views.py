@@ -51,6 +51,7 @@ def show_sheet(request: Request, public_id: str, slug: str) -> HttpResponse:
         passages=passages[1:],
         is_mixed=any(one.language != language for one in passages),
         facts=facts,
+        is_altered=queries.is_altered(sheet),
         description=sheet.objective if policies.is_in_bank(sheet) else "",
         mark=record.about(sheet.urn) if sheet.is_public else None,
         **_offer_verbs(request, sheet),
@@ -89,6 +90,8 @@ def download_pdf(request: Request, public_id: str, slug: str) -> HttpResponse:
         raise Http404
     if rate.is_spent(request, "practice pdf", most=MOST_PAPERS):
         return rate.answer_too_many(request)
+    if queries.is_altered(sheet):
+        return redirect(sheet)
     with translation.override(_LOCALES[language]):
         made = typeset.pdf(exports.build_sheet(sheet, language))
     return answer_file("pdf", f"{sheet.slug}-{language}", made, is_open=sheet.is_public)

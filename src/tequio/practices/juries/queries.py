@@ -19,7 +19,8 @@ from tequio.kit.policy import Denied, Refused
 from tequio.people.policies import can_act_for
 from tequio.people.queries import Request, account_of, bodies_served_by
 from tequio.practices.applications.models import Application
-from tequio.practices.applications.queries import admitted_to, bodies_of
+from tequio.practices.applications.queries import admitted_to, applications, bodies_of
+from tequio.practices.applications.vocab import ApplicationState
 from tequio.practices.juries.models import Juror, Jury, JuryMotion, JurySeat
 from tequio.practices.juries.vocab import Stage
 from tequio.practices.models import Call
@@ -68,11 +69,16 @@ def lock_jury(jury: Jury) -> Jury:
     return found
 
 
-def check_signed(jury: Jury) -> None:
-    """Raise Denied unless a jury's stage, seats, rules and rubric are those that its newest entry cites."""
+def is_as_signed(jury: Jury) -> bool:
+    """Tell whether a jury's stage, seats, rules and rubric are those that its newest entry cites."""
     chain = record.chain_of(jury.urn, most=1)
     stated = record.judge_entry(chain[0]).statement if chain else None
-    if (chain or jury.is_public) and not (stated and stated.data.get("text") == write_text(jury)[1]):
+    return stated.data.get("text") == write_text(jury)[1] if stated else not (chain or jury.is_public)
+
+
+def check_signed(jury: Jury) -> None:
+    """Raise Denied unless they are."""
+    if not is_as_signed(jury):
         raise Denied(_("This jury is not as the public record says. Nothing goes on until its data are restored."))
 
 
@@ -126,6 +132,15 @@ def find_conflicts(jury: Jury, found: Collection[Application]) -> dict[int, set[
     """Return what each seat does not score: its own work and what it declared; once sealed, as it stood then."""
     own = find_own_work(jury, found)
     return {one.pk: {*one.member.conflicts, *(() if one.is_sealed else own[one.pk])} for one in jury.seats.all()}
+
+
+def list_to_admit(seat: JurySeat) -> list[Application]:
+    """Return the convener's own applications that wait for admission, and with which a seat has no conflict."""
+    call = seat.jury.call
+    if not (found := list(applications().filter(call=call, state=ApplicationState.SUBMITTED).order_by("number"))):
+        return []
+    whose, barred = bodies_of(call, found), find_conflicts(seat.jury, found)[seat.pk]
+    return [one for one in found if call.convener.current_id in whose[one.pk] and one.urn not in barred]
 
 
 def find_underscored(jury: Jury, *, without: JurySeat | None = None) -> list[str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from django.db.models import Q
 from django.utils.translation import gettext as _
@@ -16,10 +16,10 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, account_of
 from tequio.practices import queries as calls
 from tequio.practices.applications.models import Application
-from tequio.practices.applications.queries import readers
+from tequio.practices.applications.queries import deputies, readers
 from tequio.practices.juries import policies, queries
 from tequio.practices.juries.models import JurySeat
-from tequio.practices.juries.vocab import SeatState
+from tequio.practices.juries.vocab import STALLED_DAYS, SeatState, Stage
 from tequio.practices.models import Call
 from tequio.practices.policies import can_run_call
 from tequio.practices.vocab import CallState
@@ -32,6 +32,8 @@ def fill() -> None:
     record.resolvers.add(queries.resolve_urns)
     calls.panels.add(lead_to_jury)
     calls.is_scored.add(lambda call: JurySeat.objects.filter(jury__call=call, state=SeatState.SEALED).exists())
+    calls.is_stalled.add(has_stalled_jury)
+    deputies.add(find_admitting_seat)
     readers.add(is_its_juror)
     people.account_pages.add(list_own_juries)
     people.duties.add(list_juries_owed)
@@ -50,6 +52,23 @@ def is_its_juror(application: Application, actor: Actor) -> bool:
     account = account_of(actor)
     jury = account and queries.juries().filter(call=application.call_id, seats__member__account=account).first()
     return bool(jury and policies.is_impartial(actor, jury, application))
+
+
+def find_admitting_seat(application: Application, actor: Actor) -> JurySeat | None:
+    """Return the seat from which somebody decides on an application of the convener's own."""
+    account = account_of(actor)
+    jury = account and queries.juries().filter(call=application.call_id, seats__member__account=account).first()
+    if not (jury and policies.has_declared(actor, jury)):
+        return None
+    seat = queries.own_seat(actor, jury)
+    return seat if application in queries.list_to_admit(seat) else None
+
+
+def has_stalled_jury(call: Call, at: datetime) -> bool:
+    """Tell whether the scores of a call are not final, long after its jury's last day."""
+    limit = call.jurisdiction.day_of(at) - timedelta(days=STALLED_DAYS)
+    late = queries.juries().filter(call=call, stage__in=(Stage.SCORING, Stage.CALIBRATION), scores_due__lt=limit)
+    return any(map(queries.is_as_signed, late))
 
 
 def list_own_juries(user: User) -> list[Link]:

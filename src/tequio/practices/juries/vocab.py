@@ -68,3 +68,4 @@ MOST_SEATS = 25
 LONGEST_LINE = 160
 LONGEST_WORDS = 2000
 KEPT_DAYS = 365  # who sat in a jury, and their private words, after the last day to score
+STALLED_DAYS = 60  # after the last day to score, from which a call whose scores are not final may be cancelled

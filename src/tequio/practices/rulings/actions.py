@@ -109,6 +109,10 @@ def _take_name(field: str, said: str) -> str:
 
 
 def _refuse_altered(call: Call) -> None:
+    if not queries.counts_all_admitted(call):
+        raise Refused(
+            None, _("The applications that compete are not those admitted in the record: restore them first.")
+        )
     if altered := ", ".join(one.folio for one in find_altered(admitted_to(call))):
         raise Refused(
             None,

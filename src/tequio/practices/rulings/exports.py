@@ -155,18 +155,23 @@ def list_decisions(told: Told) -> Iterator[str]:
     for one in told["decisions"]:
         if one["kind"] == Matter.CLOSE:
             what = _("On %(day)s the jury made its scores final.")
+        elif not one["for"]:
+            what = _("On %(day)s, as no order had a majority in time, lots broke a tie in this order: %(order)s.")
         elif one["by_lot"]:
             what = _("On %(day)s, as every member had a conflict, lots broke a tie in this order: %(order)s.")
         else:
             what = _("On %(day)s the jury broke a tie in this order: %(order)s.")
         votes = {name: len(one[name]) for name in ("for", "against", "abstained")}
-        yield " ".join(
-            (
-                what % {"day": day(one["on"]), "order": _name_folios(told, one.get("order", ()))},
-                _("Votes when it had its majority: %(for)s for, %(against)s against. Excused: %(abstained)s.") % votes,
-                _("Its reason: %(reason)s") % one if one["reason"] else "",
-            )
-        ).strip()
+        silent = sum(bool(seat["digest"]) for seat in told["seats"]) - sum(votes.values())
+        said = (
+            what % {"day": day(one["on"]), "order": _name_folios(told, one.get("order", ()))},
+            _("Votes when it had its majority: %(for)s for, %(against)s against. Excused: %(abstained)s.") % votes
+            if one["for"]
+            else "",
+            _("Had not voted when the majority was reached: %(n)s.") % {"n": silent} if one["for"] and silent else "",
+            _("Its reason: %(reason)s") % one if one["reason"] else "",
+        )
+        yield " ".join(filter(None, said))
 
 
 def list_voids(told: Told) -> list[str]:

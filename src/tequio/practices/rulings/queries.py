@@ -15,7 +15,9 @@ from tequio.formalities.signing.vocab import InstrumentState
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.policy import Denied
 from tequio.kit.urn import parse
+from tequio.practices.applications.events import ApplicationAdmitted
 from tequio.practices.applications.models import Application
+from tequio.practices.applications.queries import read_last_facts
 from tequio.practices.applications.vocab import ApplicationState
 from tequio.practices.bank.models import PracticeSheet, name_award
 from tequio.practices.bank.vocab import Award, SheetState
@@ -81,6 +83,15 @@ def has_final_order(call: Call) -> bool:
     return jury is not None and not scoring.open_count(jury).ties
 
 
+def counts_all_admitted(call: Call) -> bool:
+    """Tell whether exactly those applications compete that the record holds as admitted."""
+    count = scoring.open_count(juries.juries().get(call=call))
+    urns = count.scored | {one.urn for one in call.applications.exclude(number=None)}
+    stated = read_last_facts(urns)
+    admitted = {urn for urn, one in stated.items() if one.type == ApplicationAdmitted.name}
+    return set(stated) == urns and admitted == set(count.applications)
+
+
 def read_final(call: Call) -> scoring.Ranking:
     """Return the final ranking of a call. Raises Denied without one."""
     ranking = scoring.read_ranking(call)
@@ -96,7 +107,7 @@ def award_of(row: scoring.Ranked) -> str:
 
 def describe_outcome(ranking: scoring.Ranking) -> dict[str, Any]:
     """Return what a jury decided. Only what it recognised is named, and never a person."""
-    rows, awards = [], []
+    rows, awards, means = [], [], {}
     for row in ranking.rows:
         one = row.application
         told = {
@@ -108,13 +119,14 @@ def describe_outcome(ranking: scoring.Ranking) -> dict[str, Any]:
         }
         rows.append(told | {"rank": row.rank, "scores": row.scores})
         if told["award"]:
+            means[row.urn] = [[it["name"], str(mean)] for it, mean in zip(ranking.criteria, row.means, strict=True)]
             awards.append(told | {"title": one.title, "applicant": "" if one.is_individual else one.applicant})
     void = {
         "is_void": ranking.is_void,
         "void_prizes": list(ranking.void_prizes),
         "void_mentions": ranking.void_mentions,
     }
-    return {"ranking": rows, "awards": awards, "decisions": list(ranking.decisions), **void}
+    return {"ranking": rows, "awards": awards, "means": means, "decisions": list(ranking.decisions), **void}
 
 
 def _describe_jury(jury: Jury) -> dict[str, Any]:

@@ -56,15 +56,18 @@ def show_ruling(request: Request, public_id: str) -> HttpResponse:
 
 def _describe_results(ruling: Ruling) -> dict[str, Any]:
     told, sheets = ruling.document, queries.find_sheets(ruling.call)
+    means = told.get("means", {})
     return {
         "ruling": ruling,
         "jury": parse(told["jury"]).id,
+        "best_mark": told["rubric"]["best_mark"],
         "voids": exports.list_voids(told),
         "counts": exports.count_applications(told),
         "decisions": list(exports.list_decisions(told)),
         "ceremony": queries.describe_ceremony(ruling),
         "headings": [_("Practice"), _("Rank"), _("Points of 100")],
-        **{name: [queries.dress_row(one, sheets) for one in told[name]] for name in ("awards", "ranking")},
+        "awards": [queries.dress_row(one, sheets) | {"means": means.get(one["application"])} for one in told["awards"]],
+        "ranking": [queries.dress_row(one, sheets) for one in told["ranking"]],
     }
 
 

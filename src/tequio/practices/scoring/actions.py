@@ -160,6 +160,18 @@ def propose_order(*, jury: Jury, order: Sequence[str], reason: str, actor: Actor
 
 
 @transaction.atomic
+def draw_lots(*, jury: Jury, order: Sequence[str], reason: str, actor: Actor, at: datetime) -> None:
+    """Order by lots, without a vote, some tied applications (urns) on which no majority came about in time."""
+    jury = juries.lock_jury(jury)
+    count = queries.open_count(jury)
+    require(policies.can_draw_lots(actor, jury, count, order, at))
+    drawn = {"order": count.draw_lots(order), "by_lot": True, "for": [], "against": [], "abstained": []}
+    digest = _seal_envelope(jury, Matter.TIE, **drawn, reason=take_reason(reason), on=jury.place.day_of(at).isoformat())
+    _drop_rivals(juries.motions_in(jury), order)
+    record(events.DecisionSealed(**juries.cite_jury(jury), digest=digest), actor=juries.own_seat(actor, jury), at=at)
+
+
+@transaction.atomic
 def vote_decision(*, jury: Jury, number: int, is_for: bool, actor: Actor, at: datetime) -> None:
     """Vote on a closing or a tie-break. With more than half of those who may vote for it, it is decided and sealed."""
     jury = juries.lock_jury(jury)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from django.utils.translation import gettext_lazy as _
 
@@ -18,6 +19,7 @@ from tequio.practices.policies import can_run_call
 from tequio.practices.scoring import queries
 from tequio.practices.scoring.verdict import Count
 from tequio.practices.scoring.vocab import MOST_REVISIONS
+from tequio.web.templatetags.tequio import day
 
 
 def can_see_ballot(actor: Actor, jury: Jury) -> Decision:
@@ -41,7 +43,7 @@ def can_seal_ballot(actor: Actor, jury: Jury) -> Decision:
     """Only once it is settled who competes: the first seal ends admissions."""
     allowed = can_fill_ballot(actor, jury)
     if allowed and jury.call.applications.filter(state=ApplicationState.SUBMITTED).exists():
-        return no(_("The convener has still to admit or refuse some applications. Your drafts are kept meanwhile."))
+        return no(_("Some applications still await admission: the jury's page says if one is yours to decide."))
     return allowed
 
 
@@ -100,12 +102,26 @@ def can_revise_score(actor: Actor, jury: Jury, count: Count, application: Applic
     return YES
 
 
-def can_break_tie(actor: Actor, jury: Jury, count: Count, tied: Sequence[str]) -> Decision:
-    """Propose an order, and vote on one: after the calibration, whoever has no conflict with any of them."""
+def _sees_tie(actor: Actor, jury: Jury, count: Count, tied: Sequence[str]) -> Decision:
     if not (allowed := can_see_scores(actor, jury)):
         return allowed
     if jury.stage != Stage.CLOSED or not queries.is_tie(count, tied):
         return no(_("A tie is broken after the calibration, and only if a prize or a mention depends on it."))
+    return YES
+
+
+def can_draw_lots(actor: Actor, jury: Jury, count: Count, tied: Sequence[str], at: datetime) -> Decision:
+    """End a tie on which the jury is split or silent: whoever sealed a ballot, once its days have passed."""
+    allowed = _sees_tie(actor, jury, count, tied)
+    if allowed and jury.place.day_of(at) <= (due := queries.find_tie_due(jury, count)):
+        return no(_("If no order has a majority by %(day)s, any juror can then draw lots.") % {"day": day(due)})
+    return allowed
+
+
+def can_break_tie(actor: Actor, jury: Jury, count: Count, tied: Sequence[str]) -> Decision:
+    """Propose an order, and vote on one: after the calibration, whoever has no conflict with any of them."""
+    if not (allowed := _sees_tie(actor, jury, count, tied)):
+        return allowed
     if juries.own_seat(actor, jury) not in queries.list_voters(jury, count, tied):
         return no(_("You have a conflict with one of the tied applications, so you abstain."))
     return YES

@@ -6,7 +6,7 @@ import json
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any
@@ -17,7 +17,7 @@ from django.utils.translation import gettext as _
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied
 from tequio.practices.applications.models import Application
-from tequio.practices.applications.queries import admitted_to, applications
+from tequio.practices.applications.queries import admitted_to, applications, read_last_facts
 from tequio.practices.juries import queries as juries
 from tequio.practices.juries.models import Juror, Jury, JurySeat
 from tequio.practices.juries.vocab import BEFORE_REVEAL, KEPT_DAYS, Matter, SeatState, Stage
@@ -25,7 +25,7 @@ from tequio.practices.models import Call
 from tequio.practices.scoring.events import BallotSealed, DecisionSealed, ScoreRevised
 from tequio.practices.scoring.models import Scorecard, ScoreFile
 from tequio.practices.scoring.verdict import Count, Placing, round_points, weigh_marks
-from tequio.practices.scoring.vocab import REVISION
+from tequio.practices.scoring.vocab import REVISION, TIE_DAYS
 from tequio.record import queries as record
 from tequio.record.queries.truth import read_history
 
@@ -139,6 +139,13 @@ def list_voters(jury: Jury, count: Count, tied: Sequence[str]) -> list[JurySeat]
 def is_tie(count: Count, order: Sequence[str]) -> bool:
     """Tell whether some applications are exactly those of a tie that waits."""
     return sorted(order) in map(sorted, count.ties)
+
+
+def find_tie_due(jury: Jury, count: Count) -> date:
+    """Return the last day on which only a vote breaks a tie. A withdrawal may make a new one, so the days run anew."""
+    gone = read_last_facts(count.scored - set(count.applications)).values()
+    days = [jury.place.day_of(datetime.fromisoformat(one.at)) for one in gone]
+    return max([date.fromisoformat(count.closing["on"]), *days]) + timedelta(days=TIE_DAYS)
 
 
 def list_polls(jury: Jury, count: Count) -> list[juries.Poll]:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.jobs.actions import queue_letter
 from tequio.kit.heard import Heard, Reactions
 from tequio.kit.urn import parse
+from tequio.practices.applications.events import ApplicationWithdrawn
 from tequio.practices.juries import queries as juries
 from tequio.practices.juries.events import JuryAmended, JuryMotionMade, JuryPublished, RubricApproved
 from tequio.practices.juries.models import Jury
@@ -27,7 +28,7 @@ def _find_news(jury: Jury, heard: Heard) -> Any:
             one.is_sealed or one.is_absent for one in jury.seats.all()
         )
         return is_last and _("All ballots are in. Any juror who sealed can open them.")
-    if heard.type == DecisionSealed.name:
+    if heard.type in (DecisionSealed.name, ApplicationWithdrawn.name):  # a withdrawal may move a tie up to a prize
         return (
             jury.stage == Stage.CLOSED and queries.open_count(jury).ties and _("The jury has something more to decide.")
         )
@@ -47,8 +48,9 @@ def _find_news(jury: Jury, heard: Heard) -> Any:
 
 def tell_jurors(heard: Heard) -> None:
     """Write to those who take part in the present stage."""
-    jury = juries.juries().get(public_id=parse(heard.subject).id)
-    if not (news := _find_news(jury, heard)):
+    key = "call__applications__public_id" if heard.type == ApplicationWithdrawn.name else "public_id"
+    jury = juries.juries().filter(**{key: parse(heard.subject).id}).first()
+    if not (jury and (news := _find_news(jury, heard))):
         return
     for seat in jury.seats.all() if jury.stage in BEFORE_REVEAL else queries.list_present(jury):
         if seat.member.account:
@@ -73,5 +75,6 @@ REACTIONS: Reactions = {
         BallotSealed,
         BallotsRevealed,
         DecisionSealed,
+        ApplicationWithdrawn,
     )
 }

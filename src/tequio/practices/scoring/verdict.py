@@ -71,6 +71,11 @@ class Count:
                 found[urn][envelope["seat"]] = marks
         return {urn: found[urn] for urn in self.applications if urn in found}
 
+    @property
+    def scored(self) -> set[str]:
+        """Every application of the ballots, also those that were withdrawn since."""
+        return {urn for one in self.of_kind(BALLOT) for urn in one["marks"]}
+
     @cached_property
     def first_marks(self) -> Marks:
         """The marks of the sealed round."""
@@ -125,7 +130,7 @@ class Count:
         return [one["seat"] for one in self.of_kind(BALLOT) if all(urn in one["marks"] for urn in tied)]
 
     def draw_lots(self, tied: Sequence[str]) -> list[str]:
-        """Order a tie in which every juror has a conflict, by the salts of the ballots, which none of them chose."""
+        """Order a tie that no vote breaks, by the salts of the ballots, which none of them chose."""
         salts = "".join(one["salt"] for one in self.of_kind(BALLOT))
         return sorted(tied, key=lambda urn: hash_text(salts + urn))
 

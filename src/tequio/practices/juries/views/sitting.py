@@ -22,7 +22,7 @@ from tequio.people.queries import Request, claimed_account
 from tequio.practices.applications.queries import admitted_to
 from tequio.practices.juries import actions, forms, policies, queries
 from tequio.practices.juries.models import Jury, JurySeat
-from tequio.practices.juries.vocab import BEFORE_REVEAL, Amendment, Stage
+from tequio.practices.juries.vocab import BEFORE_REVEAL, Amendment, SeatState, Stage
 from tequio.practices.policies import can_run_call
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
@@ -47,6 +47,8 @@ def show_jury(request: Request, public_id: str) -> HttpResponse:
         may_vote=may_vote,
         may_declare=policies.can_declare_conflicts(actor, jury, now()),
         has_declared=policies.has_declared(actor, jury),
+        to_admit=queries.list_to_admit(member.seat) if member and member.seat.state == SeatState.DECLARED else [],
+        is_altered=not queries.is_as_signed(jury),
         polls=[queries.Poll(one, list(jury.seats.all())) for one in queries.motions_in(jury)] if may_vote else [],
         mark=record.about(jury.urn) if jury.is_public else None,
     )

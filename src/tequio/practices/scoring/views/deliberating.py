@@ -68,7 +68,13 @@ def _tell_decisions(actor: Actor, jury: Jury, count: Count, found: Mapping[str, 
     return {
         "may_close": policies.can_calibrate(actor, jury),
         "ties": [
-            (name_all(one), policies.can_break_tie(actor, jury, count, one)) for one in count.ties if count.closing
+            (
+                name_all(one),
+                policies.can_break_tie(actor, jury, count, one),
+                policies.can_draw_lots(actor, jury, count, one, now()),
+            )
+            for one in count.ties
+            if count.closing
         ],
         "polls": [(one, name_all(one.motion.content.get("order", ()))) for one in queries.list_polls(jury, count)],
         "decisions": [(one, name_all(one.get("order", ()))) for one in count.of_kind(Matter.CLOSE, Matter.TIE)],
@@ -142,11 +148,11 @@ def propose_order(request: Request, public_id: str, application_id: str) -> Http
     jury, found = seat.jury, admitted_to(seat.jury.call)
     urn = get_object_or_404(found, public_id=application_id).urn
     tied = next((one for one in count.ties if urn in one), [])
+    if "sorteo" in request.GET:
+        return _ask_for_lots(request, jury, count, [one for one in found if one.urn in tied])
     require(policies.can_break_tie(request.actor, jury, count, tied))
-    rank, by_lot = (
-        next(one.rank for one in count.placings if one.urn == urn),
-        not queries.list_impartial(jury, count, tied),
-    )
+    rank = next(one.rank for one in count.placings if one.urn == urn)
+    by_lot = not queries.list_impartial(jury, count, tied)
     form = forms.TieForm(posted(request), [one for one in found if one.urn in tied], rank, by_lot=by_lot)
     lede = (
         _("Every juror has a conflict in this tie, so lots give its order.")
@@ -174,6 +180,19 @@ def vote_decision(request: Request, public_id: str, number: str) -> HttpResponse
         )
         messages.success(request, _("Your vote is counted."))
     return redirect(jury.address("calibration"))
+
+
+def _ask_for_lots(request: Request, jury: Jury, count: Count, tied: list[Application]) -> HttpResponse:
+    require(policies.can_draw_lots(request.actor, jury, count, [one.urn for one in tied], now()))
+    return answer_form(
+        request,
+        forms.TieForm(posted(request), tied, 1, by_lot=True),
+        partial(actions.draw_lots, jury=jury),
+        title=_("Break the tie by lots"),
+        lede=_("No order had a majority in time, so lots give it, for good."),
+        button=_("Break the tie by lots"),
+        back=Link(_("The jury's scores"), jury.address("calibration")),
+    )
 
 
 def _open_for_juror(request: Request, public_id: str) -> tuple[JurySeat, Count]:
