@@ -312,7 +312,7 @@ ASKING = (
     Lie(
         "a proposal was merged in silence", lambda w: edit(w.offered_paper, merged_with=w.offered), field="merged_with"
     ),
-    Lie("a ballot is another", lambda w: edit(w.seat_sealed, digest="0" * 64), "text"),
+    Lie("a ballot is another", lambda w: edit(w.seat_sealed, w.jury_sealed.public_id, digest="0" * 64), "text"),
     Lie("a committee selects more", lambda w: edit(w.committee, places=9), "text"),
     Lie(
         "readers rated another text", lambda w: edit(w.clarity_survey, address="https://otro.example"), field="address"
