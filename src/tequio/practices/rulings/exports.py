@@ -162,13 +162,11 @@ def list_decisions(told: Told) -> Iterator[str]:
         else:
             what = _("On %(day)s the jury broke a tie in this order: %(order)s.")
         votes = {name: len(one[name]) for name in ("for", "against", "abstained")}
-        silent = sum(bool(seat["digest"]) for seat in told["seats"]) - sum(votes.values())
         said = (
             what % {"day": day(one["on"]), "order": _name_folios(told, one.get("order", ()))},
             _("Votes when it had its majority: %(for)s for, %(against)s against. Excused: %(abstained)s.") % votes
             if one["for"]
             else "",
-            _("Had not voted when the majority was reached: %(n)s.") % {"n": silent} if one["for"] and silent else "",
             _("Its reason: %(reason)s") % one if one["reason"] else "",
         )
         yield " ".join(filter(None, said))

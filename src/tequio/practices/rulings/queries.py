@@ -183,6 +183,10 @@ def describe_ceremony(ruling: Ruling) -> str:
     return " · ".join((ruling.ceremony, day(ruling.ceremony_on), ruling.venue)) if ruling.ceremony_on else ""
 
 
+def _explain_tie(decision: Mapping[str, Any]) -> str:
+    return _("Lots were drawn. %(reason)s") % decision if decision["by_lot"] else str(decision["reason"])
+
+
 def explain_results(ruling: Ruling, applications: Iterable[Application]) -> list[dict[str, Any]]:
     """Return what each of some applicants is told: place, marks and the jurors' words, or why it did not compete."""
     ranking, sheets = read_final(ruling.call), find_sheets(ruling.call)
@@ -202,7 +206,7 @@ def explain_results(ruling: Ruling, applications: Iterable[Application]) -> list
                     (it["name"], f"{mean} / {ranking.best_mark}")
                     for it, mean in zip(ranking.criteria, row.means, strict=True)
                 ],
-                "ties": [it["reason"] for it in ranking.decisions if one.urn in it.get("order", ())],
+                "ties": [_explain_tie(it) for it in ranking.decisions if one.urn in it.get("order", ())],
             }
         found.append(told)
     return found

@@ -45,8 +45,9 @@ def test_lots_end_a_tie_without_a_majority_a_week_after_the_last_withdrawal(at: 
     ruling = ruled(world, world.call, at + 9 * DAY)
     assert [one["application"] for one in ruling.document["awards"][2:4]] == drawn
     shown = client.get(ruling.get_absolute_url()).text
-    for words in ("por no reunirse a tiempo una mayoría", "alcanzarse la mayoría: 1.", "Impacto: 7.00 / 10"):
+    for words in ("por no reunirse a tiempo una mayoría", "Impacto: 7.00 / 10"):
         assert words in shown
+    assert "sorteo. Nadie contesta." in enter(world.applicants[3]).get(world.applications[3].get_absolute_url()).text
 
 
 def test_jurors_hear_of_a_tie_that_a_withdrawal_makes_matter(at: datetime) -> None:
