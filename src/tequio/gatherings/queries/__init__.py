@@ -39,6 +39,7 @@ class Panel:
 
 
 TERMS = -1  # the order of a panel that adds terms to the list of day and place
+BESIDE = 10  # up to this order a panel stands beside that list: what can be done here
 REPORT = 50  # the order of the report among the panels of a gathering
 # More sections of a gathering's page: filled by this room's subjects and by the rooms above.
 panels: Slot[[Gathering, Actor, datetime], Panel | None] = Slot("gatherings.panels")
@@ -105,7 +106,8 @@ def panels_of(gathering: Gathering, actor: Actor, at: datetime) -> dict[str, lis
     found = sorted([*filter(None, panels.ask(gathering, actor, at)), *more], key=lambda one: one.order)
     return {
         "terms": [one for one in found if one.order == TERMS],
-        "before": [one for one in found if TERMS < one.order < REPORT],
+        "beside": [one for one in found if TERMS < one.order <= BESIDE],
+        "before": [one for one in found if BESIDE < one.order < REPORT],
         "after": [one for one in found if one.order >= REPORT],
     }
 
