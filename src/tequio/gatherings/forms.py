@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.gatherings.models import Gathering, Lesson
 from tequio.gatherings.queries import Host
 from tequio.gatherings.vocab import (
+    COUNTED_SECTORS,
     COUNTS,
     LONGEST_LINE,
     LONGEST_TITLE,
@@ -28,7 +29,6 @@ from tequio.gatherings.vocab import (
 )
 from tequio.kit.when import when
 from tequio.people.models import Institution, Jurisdiction
-from tequio.people.vocab import Sector
 from tequio.web.fields import NumberField, WhenField, list_box
 from tequio.web.forms import RefusableForm, ValuesForm, add_blank_rows, reason_field
 
@@ -156,7 +156,7 @@ class ReportForm(RefusableForm):
 class AttendanceForm(forms.Form):
     """How many people of one sector took part."""
 
-    sector = forms.ChoiceField(label=_("Sector"), choices=Sector.choices, widget=forms.HiddenInput)
+    sector = forms.ChoiceField(label=_("Sector"), choices=COUNTED_SECTORS, widget=forms.HiddenInput)
     women = NumberField(label=_("Women"), required=False, min_value=0, max_value=MOST_PEOPLE, is_whole=True)
     men = NumberField(label=_("Men"), required=False, min_value=0, max_value=MOST_PEOPLE, is_whole=True)
     other = NumberField(label=_("Another identity"), required=False, min_value=0, max_value=MOST_PEOPLE, is_whole=True)
@@ -165,7 +165,7 @@ class AttendanceForm(forms.Form):
     @property
     def sector_label(self) -> Any:
         """The words of the sector of this line."""
-        return Sector(self["sector"].value()).label
+        return COUNTED_SECTORS.get(self["sector"].value(), "")
 
 
 class MomentForm(forms.Form):
@@ -236,7 +236,7 @@ class SettleForm(RefusableForm):
     outcome = forms.CharField(label=_("What was done"), widget=_LONG, help_text=_("It is published."))
 
 
-Attendances = formset_factory(AttendanceForm, extra=0, max_num=len(Sector.values), validate_max=True)
+Attendances = formset_factory(AttendanceForm, extra=0, max_num=len(COUNTED_SECTORS), validate_max=True)
 Moments = formset_factory(MomentForm, extra=2, max_num=40)
 Lessons = formset_factory(LessonRowForm, extra=MORE_LINES, max_num=MOST_LINES)
 Tasks = formset_factory(TaskRowForm, extra=MORE_LINES, max_num=MOST_LINES)
@@ -255,7 +255,7 @@ def rows_of(
     """Return the three tables of a report, with what is there or `offered`; a new one has the usual moments."""
     counted = {row.sector: {name: getattr(row, name) for name in COUNTS} for row in gathering.attendance.all()}
     counted = counted or dict(offered or {})
-    attendance = [{"sector": sector} | counted.get(sector, {}) for sector in Sector.values]
+    attendance = [{"sector": sector} | counted.get(sector, {}) for sector in COUNTED_SECTORS]
     moments = [{"title": one.title, "text": one.text} for one in gathering.moments.all()]
     if not moments and gathering.kind == Kind.ACCOUNTABILITY and not gathering.is_reported:
         moments = [{"title": str(title), "text": ""} for title in MOMENTS]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 from operator import attrgetter
-from typing import Any
+from typing import Any, Literal
 
 from django.db.models import QuerySet
 from django.urls import reverse
@@ -131,7 +131,7 @@ LESSONS = PublicList(
 class AttendanceOut(Schema):
     """How many people of a sector took part."""
 
-    sector: Sector = Field(description="Sector")
+    sector: Sector | Literal["unsorted"] = Field(description="Sector; unsorted where it is unknown or withheld")
     women: int = Field(description="Women")
     men: int = Field(description="Men")
     other: int = Field(description="Another identity")
@@ -139,10 +139,7 @@ class AttendanceOut(Schema):
 
 
 def _describe_attendance(one: Gathering) -> list[AttendanceOut]:
-    return [
-        AttendanceOut(sector=Sector(row.sector), **{name: getattr(row, name) for name in COUNTS})
-        for row in one.attendance.all()
-    ]
+    return [AttendanceOut(**{name: getattr(row, name) for name in ("sector", *COUNTS)}) for row in one.attendance.all()]
 
 
 def _all_gatherings() -> QuerySet[Gathering]:

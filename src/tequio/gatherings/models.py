@@ -11,6 +11,7 @@ from django.utils.text import Truncator, slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.vocab import (
+    COUNTED_SECTORS,
     COUNTS,
     LONGEST_LINE,
     LONGEST_TITLE,
@@ -23,7 +24,6 @@ from tequio.gatherings.vocab import (
 )
 from tequio.kit import ids, month
 from tequio.people.models import Institution, Jurisdiction
-from tequio.people.vocab import Sector
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
@@ -81,9 +81,8 @@ class Gathering(models.Model):
 
     @property
     def edit_link(self) -> Link:
-        """The page where it is changed; its own once it was cancelled."""
-        address = reverse("gatherings:edit", args=[self.jurisdiction.slug, self.public_id])
-        return Link(self.title, self.get_absolute_url() if self.state == State.CANCELLED else address)
+        """Its own page, which leads to whichever room changes it."""
+        return Link(self.title, self.get_absolute_url())
 
     @property
     def slug(self) -> str:
@@ -130,7 +129,7 @@ class Attendance(models.Model):
     """How many people of a sector took part, by sex (R093, C01)."""
 
     gathering = models.ForeignKey(Gathering, on_delete=models.CASCADE, related_name="attendance")
-    sector = models.CharField(_("sector"), max_length=16, choices=Sector.choices)
+    sector = models.CharField(_("sector"), max_length=16, choices=COUNTED_SECTORS)
     women = models.PositiveIntegerField(_("women"), default=0)
     men = models.PositiveIntegerField(_("men"), default=0)
     other = models.PositiveIntegerField(_("another identity"), default=0)

@@ -5,6 +5,8 @@ from __future__ import annotations
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from tequio.people.vocab import Sector
+
 
 class Kind(models.TextChoices):
     """What people met for."""
@@ -62,6 +64,9 @@ REPORT_NAMES = {Kind.MEETING: _("Minute of the meeting"), Kind.DIALOGUE: _("Rapp
 MINUTE = ("parties", "decisions", "practices")
 # The counts of one line of participants, as people.vocab.Sex names them.
 COUNTS = ("women", "men", "other", "unsaid")
+# The rows of a report. The last holds whoever gave no sector, and the sectors that would betray a few.
+UNSORTED = "unsorted"
+COUNTED_SECTORS = {**dict(Sector.choices), UNSORTED: _("Not broken down")}
 # The four moments of an accountability session (002-OGP): a default that each session may change.
 MOMENTS = (
     _("What was done"),

@@ -13,12 +13,11 @@ from tequio.gatherings import events, policies, queries
 from tequio.gatherings.actions._writing import correction_event, lock_gathering
 from tequio.gatherings.actions.lessons import assign_recommendation
 from tequio.gatherings.models import Attendance, Gathering, Lesson, Moment
-from tequio.gatherings.vocab import COUNTS, MINUTE, MOST_PEOPLE, LessonKind, State
+from tequio.gatherings.vocab import COUNTED_SECTORS, COUNTS, MINUTE, MOST_PEOPLE, LessonKind, State
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import split_points, tidy
-from tequio.people.vocab import Sector
 from tequio.record.actions import record
 
 
@@ -107,7 +106,7 @@ def _keep_attendance(gathering: Gathering, rows: Sequence[Mapping[str, Any]]) ->
     made = []
     for row in rows:
         counts = {name: int(row.get(name) or 0) for name in COUNTS}
-        if row.get("sector") not in Sector.values or min(counts.values()) < 0 or max(counts.values()) > MOST_PEOPLE:
+        if row.get("sector") not in COUNTED_SECTORS or min(counts.values()) < 0 or max(counts.values()) > MOST_PEOPLE:
             raise Refused(None, _("Count the people of each sector with whole numbers."))
         if any(counts.values()):
             made.append(Attendance(gathering=gathering, sector=row["sector"], **counts))

@@ -10,6 +10,11 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
+        migrations.AlterField(
+            model_name='attendance',
+            name='sector',
+            field=models.CharField(choices=[('government', 'Government'), ('autonomous', 'Autonomous body'), ('oversight', 'Oversight body for transparency'), ('civil-society', 'Civil society'), ('academia', 'Academia'), ('private', 'Private sector'), ('citizens', 'Citizens'), ('students', 'Students'), ('international', 'International'), ('media', 'Media'), ('unsorted', 'Not broken down')], max_length=16, verbose_name='sector'),
+        ),
         migrations.AddField(
             model_name='registration',
             name='institution',

@@ -41,7 +41,7 @@ def list_records(people: Iterable[Registration]) -> Iterator[dict[str, Any]]:
         yield said | {
             "code": one.spoken_code,
             "table": one.table.theme if one.table else "",
-            "arrived": one.has_arrived,
+            "arrived": one.was_seen,
             "institution": one.institution_name,
         }
 

@@ -19,6 +19,7 @@ from tequio.gatherings.registration.vocab import (
     REMIND_DAYS,
 )
 from tequio.gatherings.tables.queries import tables_of
+from tequio.kit.text import fold
 from tequio.people.queries import institutions_of, profile_fields
 from tequio.web.fields import DayInput, NumberField, list_box
 from tequio.web.forms import RefusableForm, TrappedForm, ValuesForm
@@ -65,7 +66,8 @@ class WalkInForm(ValuesForm):
 
     def __init__(self, data: Any = None, *, gathering: Gathering) -> None:
         super().__init__(data)
-        bodies = {one.public_id: one for one in institutions_of(gathering.jurisdiction)}
+        listed = sorted(institutions_of(gathering.jurisdiction), key=lambda one: fold(one.name))
+        bodies = {one.public_id: one for one in listed}
         self.fields["institution"] = forms.TypedChoiceField(
             label=_("Institution"),
             choices=[("", _("None, or another one")), *((key, one.name) for key, one in bodies.items())],

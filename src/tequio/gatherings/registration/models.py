@@ -71,7 +71,7 @@ class Registration(Profile):
     code = models.CharField(max_length=CODE_LENGTH, blank=True)
     # The one that they asked for; once they arrive, the one at which they sit.
     table = models.ForeignKey(Table, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
-    has_arrived = models.BooleanField(default=False)
+    has_arrived = models.BooleanField(default=False)  # as it is counted: the report freezes it
     # Each time that their arrival was noted, by its key: whether it stands. They have arrived while one does.
     marks = models.JSONField(default=dict, blank=True)
     institution = models.ForeignKey(Institution, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
@@ -102,6 +102,11 @@ class Registration(Profile):
     def all_marks(self) -> dict[str, bool]:
         """Its marks; an arrival that was written without one stands under the key of the registration."""
         return dict(self.marks) or ({self.public_id: True} if self.has_arrived else {})
+
+    @property
+    def was_seen(self) -> bool:
+        """Whether they came by all that the doors have sent, before the report or after."""
+        return any(self.all_marks.values())
 
 
 class RegistrationLink(models.Model):

@@ -63,6 +63,13 @@ def can_check_in(actor: Actor, seating: Seating, at: datetime) -> Decision:
     return YES
 
 
+def can_send_notes(actor: Actor, seating: Seating, at: datetime) -> Decision:
+    """Send what a telephone noted: whoever checks in, and after the report for as long as names are kept."""
+    if seating.gathering.is_reported and not seating.erased_at:
+        return can_keep_list(actor, seating)
+    return can_check_in(actor, seating, at)
+
+
 def can_erase_names(actor: Actor, seating: Seating, at: datetime) -> Decision:
     """Erase the names, also before their time, once the gathering is over or cancelled."""
     gathering = seating.gathering

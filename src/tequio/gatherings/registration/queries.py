@@ -16,7 +16,7 @@ from tequio.gatherings.queries import find_least
 from tequio.gatherings.queries.hiding import find_hidden_block, pool_small
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import KEEP_DAYS, REMIND_HOUR, Standing
-from tequio.gatherings.vocab import COUNTS, State
+from tequio.gatherings.vocab import COUNTS, UNSORTED, State
 from tequio.kit import ids, secret
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST, hide_small
@@ -78,6 +78,19 @@ def count_list(seating: Seating) -> dict[str, int]:
         needing=Count("pk", filter=NARROWED["apoyos"]),
         listed=Count("pk"),
     )
+
+
+def find_attendees(gathering: Gathering) -> QuerySet[Registration]:
+    """Return who came, also by what telephones sent after the report: for what each is owed, not for counts."""
+    listed = Registration.objects.filter(seating__gathering=gathering)
+    late = Q(pk__in=[one.pk for one in list_noted_late(gathering)])
+    return listed.filter((NARROWED["llegaron"] & ~late) | (~NARROWED["llegaron"] & late))
+
+
+def list_noted_late(gathering: Gathering) -> list[Registration]:
+    """Return whose arrival a telephone noted or undid, and sent after the report."""
+    listed = Registration.objects.filter(seating__gathering=gathering).exclude(name="")
+    return [one for one in listed if one.was_seen != one.has_arrived] if gathering.is_reported else []
 
 
 def waiting_list(seating: Seating) -> QuerySet[Registration]:
@@ -168,7 +181,7 @@ def count_for_report(gathering: Gathering) -> dict[str, dict[str, int]]:
 
 
 def fold_small(cells: dict[tuple[str, str], int], least: int = LEAST) -> dict[str, dict[str, int]]:
-    """Count everybody by sector and sex, but under "citizens" or "not said" where a count would betray a few.
+    """Count everybody by sector and sex, but under "unsorted" or "not said" where a count would betray a few.
 
     What the balance of the same people hides is folded too, so that neither can be subtracted from the other.
     """
@@ -178,12 +191,12 @@ def fold_small(cells: dict[tuple[str, str], int], least: int = LEAST) -> dict[st
         sexes[sex] += people
     if sectors.total() < least:
         return {}
-    citizens, unsaid = Sector.CITIZENS.value, Sex.UNSAID.value
-    no_sector = pool_small(sectors, begun=["", citizens, *_list_hidden(sectors, least)], least=least)
+    unsaid = Sex.UNSAID.value
+    no_sector = pool_small(sectors, begun=["", *_list_hidden(sectors, least)], least=least)
     no_sex = pool_small(sexes, begun=[unsaid, *_list_hidden(sexes, least)], least=least)
     pooled = Counter[tuple[str, str]]()
     for (sector, sex), people in sorted(cells.items()):
-        pooled[citizens if sector in no_sector else sector, unsaid if sex in no_sex else sex] += people
+        pooled[UNSORTED if sector in no_sector else sector, unsaid if sex in no_sex else sex] += people
     rows, columns = find_hidden_block(pooled, least)
     told: dict[str, dict[str, int]] = {}
     for (sector, sex), people in pooled.items():

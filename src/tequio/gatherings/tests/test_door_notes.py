@@ -106,8 +106,24 @@ def test_a_telephone_is_told_what_was_not_taken_and_gets_no_more_than_it_needs(w
     assert answer.json()["roster"]["people"][0]["marks"] == {good["key"]: True}
     assert not [one for one in ("Rampa", "@") if one in answer.text]
     assert "Vecina 1" not in staff.get(world.forum.address("door_telephone")).text
-    worlds.report(world.forum, world, at)
-    assert list(staff.post(url, {"notes": json.dumps([good])}).json()) == ["refusal"]
+
+
+def test_what_is_sent_after_the_report_is_kept_and_moves_no_public_count(world: Any, at: datetime) -> None:
+    staff, url = browser(world.coordination), world.forum.address("door_notes")
+    late, mistaken, seen = (register(world.seating, at, n)[0].code for n in range(3))
+    send(world, note("a", mistaken), note("b", seen))
+    met = worlds.report(world.forum, world, at)
+    counted = queries.count_arrivals(met)
+    sent = {"notes": json.dumps([note("a", mistaken, True), note("c", late), note("d", "abc123", name="De paso")])}
+
+    for _again in range(2):
+        answer = staff.post(url, sent).json()
+
+    assert (answer["unknown"], answer["roster"], queries.count_arrivals(met)) == ([], None, counted)
+    assert {one.code for one in queries.find_attendees(met)} == {late, seen, "abc123"}
+    assert [one.code for one in staff.get(met.address("door")).context["late"]] == [late, mistaken, "abc123"]
+    actions.erase_names(seating=world.seating, **world.by)
+    assert list(staff.post(url, sent).json()) == ["refusal"]
 
 
 def test_whoever_has_a_place_is_reminded_once(world: Any, at: datetime) -> None:

@@ -86,7 +86,7 @@ def test_a_table_of_three_is_not_betrayed_by_the_totals_of_the_forum(world: Any,
     walk_in(world, seating, at, 3, table=small, sex="women", sector="academia")
     assert queries.hear_gathering(world.forum) is None, "nothing is told while people still arrive"
     offered = browser(world.coordination).get(world.forum.address("report")).context["offered"]
-    assert offered == {"citizens": {"women": 15, "men": 11}}
+    assert offered == {"unsorted": {"women": 15, "men": 11}}
 
     met = worlds.report(world.forum, world, at)
 
@@ -182,3 +182,16 @@ def test_what_is_offered_to_the_report_is_whole_and_has_no_small_count() -> None
             said = sum(line.get(sex, 0) for line in told.values())
             left = sum(n for (_sector, one), n in cells.items() if one == sex) - said
             assert not (said and 0 < left < 5), "the balance less the report"
+
+
+@pytest.mark.parametrize(
+    ("came", "told"),
+    [
+        ({"government": 30, "": 19}, {"government": 30, "unsorted": 19}),
+        ({"government": 48, "citizens": 1}, {"unsorted": 49}),
+        ({"citizens": 9, "": 6}, {"citizens": 9, "unsorted": 6}),
+    ],
+)
+def test_nobody_is_counted_in_a_sector_that_is_not_theirs(came: dict[str, int], told: dict[str, int]) -> None:
+    offered = fold_small({(sector, "women"): n for sector, n in came.items()})
+    assert offered == {sector: {"women": n} for sector, n in told.items()}

@@ -11,6 +11,7 @@ from django.utils import translation
 
 from tequio.gatherings.queries import manages
 from tequio.gatherings.registration.models import Registration
+from tequio.gatherings.registration.queries import find_attendees
 from tequio.kit.part import leads_on
 from tequio.people.models import Jurisdiction
 from tequio.questionnaires.models import Question, Questionnaire
@@ -52,7 +53,7 @@ def usual_questions(place: Jurisdiction) -> dict[str, str]:
 
 def find_unasked(survey: Survey) -> QuerySet[Registration]:
     """Return who attended, and whose address was not written to yet."""
-    came = Registration.objects.filter(seating__gathering=survey.workshop.gathering_id, has_arrived=True)
+    came = find_attendees(survey.workshop.gathering)
     return came.exclude(email="").exclude(email__in=survey.mailed.values("email"))
 
 

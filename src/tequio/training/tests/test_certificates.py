@@ -22,6 +22,7 @@ from hypothesis import strategies as st
 
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.registration import actions as door
+from tequio.gatherings.registration.actions import take_notes
 from tequio.gatherings.registration.models import Registration
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock, ids
@@ -206,3 +207,12 @@ def test_a_code_is_read_however_it_is_typed(code: str, chance: Any, anything: st
     assert read_code(typed) == read_code(f"https://nl.example/nl/constancias/{code}/") == code
     assert read_code(typed[1:]) == read_code(typed + "7") == ""
     assert len(read_code(anything)) in (0, 16)
+
+
+def test_an_arrival_that_is_sent_after_the_report_still_earns_one(world: Any, at: datetime) -> None:
+    worlds.report(world, world.classroom, at)
+    take_notes(
+        seating=world.class_list, notes=[{"key": "a", "code": world.absent.code, "is_undone": False}], **world.by
+    )
+    (made,) = actions.issue_certificates(workshop=world.classroom, **world.by)
+    assert made.registration == world.absent

@@ -12,7 +12,7 @@ const SIGNS = "0123456789abcdefghjkmnpqrstvwxyz";
 
 let roster = null; // {people: [{code, name, institution, seat, waits, marks: {key: whether it stands}}], opens}
 let notes = []; // {door, key, code, is_undone, isUnknown}; of a walk-in also name, other_institution and sex
-let line = "up"; // or "down", or "out": nobody who keeps this list is signed in
+let line = "up"; // or "down", or "late": the report is out, or "out": nobody who keeps this list is signed in
 let token = "", refusal = "", lastCode = "", drawn = "", askedAt = 0, isSending = false;
 
 // ---- What is kept ---------------------------------------------------------------------------------------------------
@@ -129,7 +129,7 @@ function show() {
   for (const [id, words] of Object.entries(said)) if (find(`#${id}`).textContent !== words) find(`#${id}`).textContent = words;
   const is = {
     [line]: true,
-    empty: !roster && !refusal,
+    empty: !roster && !refusal && line !== "late",
     ready: roster,
     counts: roster || notes.length,
     nobody: text && !found.length,
@@ -162,9 +162,9 @@ async function exchange(sent, isFirst = false) {
   const answer = await fetch(`${door}notas/`, sent.length ? { ...how, method: "POST", body } : how).catch(() => null);
   const told = await answer?.json().catch(() => null); // a network's own page is none
   const isOut = answer?.type === "opaqueredirect" || answer?.status === 403;
-  line = isOut ? "out" : told?.roster || told?.refusal ? "up" : "down";
+  line = isOut ? "out" : told?.roster || told?.refusal ? "up" : told?.token ? "late" : "down";
   [token, refusal, askedAt] = [told?.token, told?.refusal ?? "", Date.now()];
-  if (line !== "up") return false;
+  if (line === "out" || line === "down") return false;
   // First the list that has them, then they are forgotten; not one that was undone while it travelled.
   await (told.roster ? keepRoster(told.roster, isFirst) : forgetRoster());
   if (refusal) return false;

@@ -72,9 +72,11 @@ def take_notes(*, seating: Seating, notes: Sequence[Mapping[str, Any]], actor: A
     A note has a `key`, a `code` and `is_undone`; of a walk-in, also what `admit_walk_in` takes. A key that was undone
     stays so, and somebody has arrived while any key of theirs stands. So neither the order of notes nor their
     repetition matters, and a mistake that one door takes back does not erase what another door saw.
+
+    After the report notes are kept and not counted: a public count that moved by one would tell what that one said.
     """
     seating = lock_seating(seating)
-    require(policies.can_check_in(actor, seating, at))
+    require(policies.can_send_notes(actor, seating, at))
     people = {one.code: one for one in seating.registrations.filter(code__in={note["code"] for note in notes})}
     for note in notes:
         if note.get("name") and note["code"] not in people and note["code"] not in seating.walked_in:
@@ -83,7 +85,7 @@ def take_notes(*, seating: Seating, notes: Sequence[Mapping[str, Any]], actor: A
     changed = {person for note in notes if (person := people.get(note["code"])) and _join_mark(person, note)}
     if not changed:
         return unknown
-    Registration.objects.bulk_update(changed, ["marks", "has_arrived"])
+    Registration.objects.bulk_update(changed, ["marks"] if seating.gathering.is_reported else ["marks", "has_arrived"])
     audit(events.NotesTaken(**name_gathering(seating), people=len(changed)), actor=actor, at=at)
     return unknown
 
@@ -103,7 +105,7 @@ def _join_mark(person: Registration, note: Mapping[str, Any]) -> bool:
     """Add a note to the marks of a person; tell whether it was news."""
     before = person.all_marks
     person.marks = before | {note["key"]: before.get(note["key"], True) and not note["is_undone"]}
-    person.has_arrived = any(person.marks.values())
+    person.has_arrived = person.was_seen
     return bool(person.marks != before)
 
 

@@ -82,10 +82,11 @@ def show_telephone(request: Request, public_id: str) -> HttpResponse:
 
 @login_required
 def exchange_notes(request: Request, public_id: str) -> HttpResponse:
-    """Take what a telephone noted, if it sends any, and answer with the list as it is now."""
+    """Take what a telephone noted, if it sends any, and answer with the list as it is now; none after the report."""
     seating, form, at = _find_seating(request, public_id), forms.NotesForm(posted(request)), clock.now()
-    if not (allowed := policies.can_carry_list(request.actor, seating)):
-        return keep_private(JsonResponse({"refusal": allowed.reason}))
+    may_carry = policies.can_carry_list(request.actor, seating)
+    if not (may_carry or policies.can_send_notes(request.actor, seating, at)):
+        return keep_private(JsonResponse({"refusal": may_carry.reason}))
     told: dict[str, Any] = {"token": get_token(request)}
     try:
         if form.is_valid():
@@ -94,7 +95,7 @@ def exchange_notes(request: Request, public_id: str) -> HttpResponse:
             told["refusal"] = form.errors["notes"][0]
     except (Denied, Refused) as refusal:
         told["refusal"] = refusal.reason
-    told["roster"] = exports.write_roster(seating, at)
+    told["roster"] = exports.write_roster(seating, at) if may_carry else None
     return keep_private(JsonResponse(told, status=422 if "refusal" in told else 200))
 
 
@@ -212,6 +213,7 @@ def _describe_door(seating: Seating, people: Page[Registration]) -> dict[str, An
         "seating": seating,
         "counts": queries.count_list(seating),
         "people": people,
+        "late": queries.list_noted_late(gathering),
         "seated": [(one, seats.get(one.pk)) for one in people],
         "tables": list(tables_of(gathering)),
         "turnout": [(title, _list_counts(counts, labels)) for title, counts, labels in sides if counts],

@@ -14,6 +14,7 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import find_least, headcount
 from tequio.gatherings.queries.hiding import find_hidden_block, pool_small
 from tequio.gatherings.tables.models import Table
+from tequio.gatherings.vocab import UNSORTED
 from tequio.kit.share import whole_percent
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST
@@ -105,5 +106,6 @@ def _hear_whole(gathering: Gathering, crowds: Crowds) -> Hearing:
         return Hearing("door", balance_of(add_heard(*crowds.values()), place, least=least))
     count = headcount(gathering)
     sexes = {code: people for code, people in count.totals.items() if people and code != Sex.UNSAID}
-    counts = {Trait.SECTOR.value: {row.sector: row.total for row in count.rows}, Trait.SEX.value: sexes}
+    sectors = {row.sector: row.total for row in count.rows if row.sector != UNSORTED}
+    counts = {Trait.SECTOR.value: sectors, Trait.SEX.value: sexes}
     return Hearing("report", balance_of({"total": count.total, "counts": counts}, place, least=least))

@@ -15,14 +15,13 @@ from django.utils.translation import ngettext
 
 from tequio.gatherings import queries as gatherings
 from tequio.gatherings.models import Gathering, Lesson
-from tequio.gatherings.vocab import COUNTS, Kind
+from tequio.gatherings.vocab import COUNTED_SECTORS, COUNTS, Kind
 from tequio.gatherings.vocab import State as GatheringState
 from tequio.kit import month
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
 from tequio.kit.prepared import prepared
 from tequio.people.models import Jurisdiction
-from tequio.people.vocab import Sector
 from tequio.plans.models import Commitment
 from tequio.tracking.evaluations.models import EvaluationRules, Occasion
 from tequio.tracking.queries.lists import public
@@ -85,8 +84,8 @@ def accountability_of(commitment: Commitment, actor: Actor, at: datetime) -> Acc
     for row in (row for one in found if one.is_reported for row in one.attendance.all()):
         by_sector.setdefault(row.sector, Counter()).update({name: getattr(row, name) for name in COUNTS})
     sectors = [
-        SectorCount(Sector(code).label, {name: by_sector[code][name] for name in COUNTS})
-        for code in Sector.values
+        SectorCount(label, {name: by_sector[code][name] for name in COUNTS})
+        for code, label in COUNTED_SECTORS.items()
         if code in by_sector
     ]
     lessons = [lesson for one in found for lesson in one.lessons.all()]

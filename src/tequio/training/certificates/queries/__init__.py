@@ -6,6 +6,7 @@ from django.core import signing
 from django.db.models import Q, QuerySet
 
 from tequio.gatherings.registration.models import Registration
+from tequio.gatherings.registration.queries import find_attendees
 from tequio.kit.text import fold
 from tequio.people.models import Jurisdiction
 from tequio.training.certificates.models import Certificate
@@ -28,7 +29,7 @@ def search_certificates(workshop: Workshop, text: str = "") -> QuerySet[Certific
 
 def find_uncertified(workshop: Workshop, again: Certificate | None = None) -> QuerySet[Registration]:
     """Return who attended and never had a certificate; or the holder of one, if all of theirs were revoked."""
-    came = Registration.objects.filter(seating__gathering=workshop.gathering_id, has_arrived=True).exclude(name="")
+    came = find_attendees(workshop.gathering).exclude(name="")
     if again:
         return came.filter(certificates=again).exclude(certificates__revoked_for="")
     return came.filter(certificates=None)
