@@ -6,6 +6,9 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import Any
 
+from django.conf import settings
+from django.utils import translation
+
 from tequio.config import rooms
 from tequio.config.telling import read_dates
 from tequio.contributions import actions as contributions
@@ -52,7 +55,8 @@ class Living:
         """Let one line happen. The line's second word names the method, or what a room tells in its `demo.py`."""
         by = {"actor": self.people_of[who] if who else Visitor(), "at": at}
         if what in TELLERS:
-            TELLERS[what](self.plan, told, by)
+            with translation.override(settings.LANGUAGE_CODE):  # not the terminal's: what they write is kept
+                TELLERS[what](self.plan, told, by)
             return
         step: Callable[..., None] = getattr(self, f"_{what}")
         step(told, by)

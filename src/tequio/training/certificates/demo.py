@@ -14,10 +14,12 @@ from tequio.training.queries import workshops_of
 
 
 def tell_certificates(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:
-    """Issue theirs to the invented people who came to a workshop, and publish one for visitors to verify."""
+    """Issue theirs to the invented people who came to a workshop, and perhaps publish one for visitors to verify."""
     workshop = workshops_of(plan.jurisdiction, who["actor"]).get(gathering__title=told["workshop"])
-    upload = SimpleUploadedFile("constancia.pdf", write_certificate(issue_certificates(workshop=workshop, **who)[0]))
-    save_material(jurisdiction=plan.jurisdiction, values=told["sample"] | {"upload": upload, "publish": True}, **who)
+    first, *_rest = issue_certificates(workshop=workshop, **who)
+    if "sample" in told:
+        values = told["sample"] | {"upload": SimpleUploadedFile("constancia.pdf", write_certificate(first))}
+        save_material(jurisdiction=plan.jurisdiction, values=values | {"publish": True}, workshop=workshop, **who)
 
 
 TELLERS = {"workshop_certificates": tell_certificates}

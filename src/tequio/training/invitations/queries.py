@@ -9,8 +9,10 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from django.conf import settings
 from django.core import signing
 from django.db.models import Q, QuerySet
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.gatherings.registration.models import Seating
@@ -43,7 +45,8 @@ def find_own_profiles(place: Jurisdiction) -> Profiles:
 
 def profiles_of(place: Jurisdiction) -> Profiles:
     """Return the profiles that a place invites, each with the words of its posts."""
-    return find_own_profiles(place) or {str(name): list(words) for name, words in DEFAULT_PROFILES}
+    with translation.override(settings.LANGUAGE_CODE):  # their names are kept with each person
+        return find_own_profiles(place) or {str(name): list(words) for name, words in DEFAULT_PROFILES}
 
 
 def match_profile(text: str, profiles: Profiles) -> str:

@@ -12,6 +12,7 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 from django.views.decorators.http import require_POST, require_safe
 
 from tequio.gatherings.registration.models import Seating
@@ -156,7 +157,12 @@ def _tell_mapped(request: Request, seating: Seating, form: forms.MappingForm, ad
     messages.success(request, _("People added: %(n)s. Addresses that were listed already: %(again)s.") % counts)
     if skipped := form.reading.skipped:
         lines = Truncator(", ".join(map(str, skipped))).words(40)
-        messages.warning(request, _("Lines left out for having no address: %(lines)s.") % {"lines": lines})
+        told = ngettext(
+            "Left out for having no address: line %(lines)s.",
+            "Left out for having no address: lines %(lines)s.",
+            len(skipped),
+        )
+        messages.warning(request, told % {"lines": lines})
     return redirect(_link_invitees(seating).url)
 
 

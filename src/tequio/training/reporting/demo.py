@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import date, time
+from datetime import date, time, timedelta
 from typing import Any
 
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -34,10 +34,11 @@ def tell_cycle(plan: Any, told: Told, who: Told) -> None:
 
 
 def tell_workshop(plan: Any, told: Told, who: Told) -> None:
-    """Announce a workshop with its programme and materials."""
+    """Announce a workshop with its programme and materials: on a day, or so many days ahead."""
     place = plan.jurisdiction
+    ahead = place.day_of(who["at"]) + timedelta(days=told.get("in_days", 0))
     values = dict(told) | {
-        "on": date.fromisoformat(told["on"]),
+        "on": date.fromisoformat(told["on"]) if "on" in told else ahead,
         "starts": time.fromisoformat(told["starts"]),
         "stage": Stage.objects.get(cycle__jurisdiction=place, order=told["stage"]),
         "commitment": commitments_to_serve(place).filter(plan=plan)[told["commitment"] - 1],

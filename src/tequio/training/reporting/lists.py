@@ -89,7 +89,7 @@ WORKSHOPS = PublicList(
             "institutions",
             _("Institutions that took part"),
             int | None,
-            lambda one: queries.count_institutions(one) if one.gathering.is_reported else None,
+            lambda one: (queries.count_institutions(one) or None) if one.gathering.is_reported else None,
             where=DATA,
         ),
         Column("women", _("People: women"), int | None, _read_count("women"), where=DATA),

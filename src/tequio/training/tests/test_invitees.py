@@ -146,7 +146,7 @@ def test_files_and_addressees_are_read_and_nobody_is_listed_twice(world: Any) ->
         book.worksheets[0].append(row)
     book.save(held)
     for content in (held.getvalue(), text.encode("cp1252"), text.encode("utf-16")):
-        assert "no tener correo: 4." in bring(world, upload=SimpleUploadedFile("lista", content)).text
+        assert "el renglón 4 porque" in bring(world, upload=SimpleUploadedFile("lista", content)).text
         assert listed(world) == [("a@mapa.example", "Ána Núñez", "", IT)]
 
     bring(world, pasted='"Núñez, Ana" <A@mapa.example>; Luis <l@mapa.example>, m@mapa.example;')

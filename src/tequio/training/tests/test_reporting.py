@@ -16,7 +16,9 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
+from django.utils import translation
 
+from tequio.gatherings.registration.tasks import erase_expired_names
 from tequio.gatherings.tests import worlds_forum as door
 from tequio.kit import clock
 from tequio.kit.policy import Refused
@@ -26,7 +28,9 @@ from tequio.tracking.formats.actions import ask_format
 from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds as tracking
 from tequio.training import demo
+from tequio.training.models import Workshop
 from tequio.training.reporting import queries
+from tequio.training.seating.queries import read_room
 from tequio.training.tests import worlds
 from tequio.training.tests.worlds import send_form
 from tests.house.sources import ROOT
@@ -187,3 +191,28 @@ def test_is_told_by_the_demo(world: Any) -> None:
 
     assert [read_matrix()[1][name] for name in ("on", "institutions", "people")] == ["2024-05-30", "13", "49"]
     assert Evidence.objects.filter(file__is_private=False).count() == 1
+
+
+def test_the_demo_has_tables_and_certificates_that_its_first_night_does_not_erase(world: Any, at: datetime) -> None:
+    old, recent = (
+        json.loads((ROOT / "demo" / one / "nuevo-leon.json").read_bytes()) for one in ("workshops", "training")
+    )
+    with translation.override("en"):
+        for days, _who, what, told in [["-20", *old[0][1:]], *recent]:
+            demo.TELLERS[what](world.plan, told, {"actor": world.coordination, "at": at + timedelta(days=int(days))})
+    with clock.frozen(at + timedelta(days=1)):
+        erase_expired_names.call()
+
+    held = Workshop.objects.get(stage__order=2)
+    assert [one.size for one in read_room(held).tables] == [8, 7]
+    assert held.certificates.exclude(name="").count() == 15
+    assert held.gathering.seating.invitees.filter(profile="Toma de decisiones").count() == 6
+
+
+def test_what_a_report_does_not_know_is_not_made_up(world: Any, client: Client, at: datetime) -> None:
+    held = worlds.announced(world, at, title="Sin lista")
+    worlds.report(world, held, at, attendance=[{"sector": "unsorted", "women": 9}], minute={"parties": ""})
+
+    assert "Sin desglosar" in client.get(held.get_absolute_url()).text
+    assert '"unsorted"' in client.get("/api/v1/gatherings").text
+    assert [(one["institutions"], one["people"]) for one in read_matrix() if one["title"] == "Sin lista"] == [("", "9")]
