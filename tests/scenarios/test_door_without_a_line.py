@@ -201,6 +201,7 @@ def test_a_door_without_a_line_takes_names_codes_and_walk_ins_and_then_forgets_t
     came = queries.count_attendance(world.seating.gathering)
     assert (came.total, came.institutions) == (4, {world.institutions.culture: 1})
     page.click("[data-do=discard]")
+    page.click("#finish summary")
     page.click("[data-do=finish]")
     until(lambda: not page.evaluate(HOLDS_NAMES))
     prepare(page)

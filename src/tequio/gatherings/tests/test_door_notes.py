@@ -122,6 +122,7 @@ def test_what_is_sent_after_the_report_is_kept_and_moves_no_public_count(world: 
     assert (answer["unknown"], answer["roster"], queries.count_arrivals(met)) == ([], None, counted)
     assert {one.code for one in queries.find_attendees(met)} == {late, seen, "abc123"}
     assert [one.code for one in staff.get(met.address("door")).context["late"]] == [late, mistaken, "abc123"]
+    assert met.address("door_telephone") in staff.get(met.address("door")).text
     actions.erase_names(seating=world.seating, **world.by)
     assert list(staff.post(url, sent).json()) == ["refusal"]
 

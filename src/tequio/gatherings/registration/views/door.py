@@ -65,6 +65,7 @@ def show_door(request: Request, public_id: str) -> HttpResponse:
         is_next=not text or all(one.has_arrived for one in people),  # nobody in sight waits to be checked in
         narrowed=narrowed if narrowed in queries.NARROWED else "",
         may_carry=policies.can_carry_list(request.actor, seating),
+        may_send=policies.can_send_notes(request.actor, seating, clock.now()),
         may_check_in=policies.can_check_in(request.actor, seating, clock.now()),
         may_erase=policies.can_erase_names(request.actor, seating, clock.now()),
     )
