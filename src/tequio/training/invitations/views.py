@@ -19,6 +19,7 @@ from tequio.gatherings.registration.models import Seating
 from tequio.gatherings.registration.queries import seating_of
 from tequio.gatherings.registration.vocab import PER_PAGE
 from tequio.kit.clock import now
+from tequio.kit.part import leads_on
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.training.invitations import actions, exports, forms, policies, queries
@@ -114,15 +115,15 @@ def remove_invitee(request: Request, public_id: str, person_id: str) -> HttpResp
 def decline_invitation(request: Request, public_id: str, token: str) -> HttpResponse:
     """Let whoever has the link say that they do not come, which erases them."""
     gathering = find_workshop(request, public_id).gathering
-    seating = seating_of(gathering)
+    seating, place, url = seating_of(gathering), gathering.jurisdiction, gathering.get_absolute_url()
+    back = Link(gathering, url) if leads_on(url) else Link(place.name, f"/{place.slug}/")
     if not seating or not (invitee := queries.invitee_by_token(seating, token)):
         messages.info(request, _("This link opens no invitation: its data were erased, or it is cut short."))
-        return keep_private(redirect(gathering))
-    return keep_private(_ask_to_decline(request, invitee))
+        return keep_private(redirect(back.url))
+    return keep_private(_ask_to_decline(request, invitee, back))
 
 
-def _ask_to_decline(request: Request, invitee: Invitee) -> HttpResponse:
-    gathering = invitee.seating.gathering
+def _ask_to_decline(request: Request, invitee: Invitee, back: Link) -> HttpResponse:
     stays = _("Your registration stays. To cancel it, use the link in the mail that brought your code.")
     return answer_form(
         request,
@@ -132,7 +133,7 @@ def _ask_to_decline(request: Request, invitee: Invitee) -> HttpResponse:
         lede=_("We erase your name and address from the invitations to this workshop, and send you no reminder."),
         warnings=[Link(stays, "")] if invitee.registration_id else [],
         button=_("Erase my data"),
-        back=Link(gathering, gathering.get_absolute_url()),
+        back=back,
         done=_("The data of the invitation were erased."),
     )
 
