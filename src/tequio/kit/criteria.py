@@ -16,7 +16,7 @@ LONGEST_CRITERION = 120
 
 
 def take_criteria(criteria: Sequence[tuple[str, int]]) -> list[dict[str, Any]]:
-    """Return each criterion as it is kept: its name and its weight. Raises Refused past a limit, or for one said twice."""
+    """Return the name and the weight of each criterion. Raises Refused past a limit, or for one said twice."""
     names = [" ".join(tidy(name).split()) for name, _weight in criteria]
     if not 0 < len(names) <= MOST_CRITERIA or not all(0 < len(one) <= LONGEST_CRITERION for one in names):
         why = _("Write from 1 to %(most)s criteria, each of up to %(longest)s characters.")

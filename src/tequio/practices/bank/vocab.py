@@ -64,10 +64,10 @@ _PROACTIVE = {
     "need": _("The need for information that it meets"),
     "audience": _("Whom the information is for"),
     "format": _("In which format it is published"),
-    "identify": _("1. Identify: how the need was found"),
-    "generate": _("2. Generate: how the information is made"),
-    "publish": _("3. Publish: how it is made available"),
-    "spread": _("4. Spread: how it reaches its audience"),
+    "identify": _("Step 1. Identify: how the need was found"),
+    "generate": _("Step 2. Generate: how the information is made"),
+    "publish": _("Step 3. Publish: how it is made available"),
+    "spread": _("Step 4. Spread: how it reaches its audience"),
 }
 # What is written in Spanish and may be written in English too, in the order of each kind of sheet.
 HEADINGS = _OPENING | _APPLIED | _PROACTIVE | _REPEATING

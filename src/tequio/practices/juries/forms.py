@@ -64,6 +64,12 @@ class JuryRulesForm(AmendingForm):
         min_value=1,
         max_value=100,
     )
+    tie_days = NumberField(
+        label=_("Days to break a tie before lots may be drawn"), is_whole=True, min_value=1, max_value=365
+    )
+    stalled_days = NumberField(
+        label=_("Days of delay after which the call may be cancelled"), is_whole=True, min_value=1, max_value=365
+    )
 
     def __init__(self, data: Any, jury: Jury) -> None:
         super().__init__(data, jury)

@@ -10,7 +10,16 @@ from django.utils.translation import gettext as _
 
 from tequio.kit import ids
 from tequio.people.models import Institution, Jurisdiction, User
-from tequio.practices.juries.vocab import LEAST_SCORES, LONGEST_LINE, OUTLIER_POINTS, Matter, SeatState, Stage
+from tequio.practices.juries.vocab import (
+    LEAST_SCORES,
+    LONGEST_LINE,
+    OUTLIER_POINTS,
+    STALLED_DAYS,
+    TIE_DAYS,
+    Matter,
+    SeatState,
+    Stage,
+)
 from tequio.practices.models import Call
 from tequio.record import queries as record
 from tequio.web.ways import Link
@@ -28,6 +37,8 @@ class Jury(models.Model):
     quorum = models.PositiveSmallIntegerField(null=True, blank=True)
     least_scores = models.PositiveSmallIntegerField(default=LEAST_SCORES)
     outlier_points = models.PositiveSmallIntegerField(default=OUTLIER_POINTS)
+    tie_days = models.PositiveSmallIntegerField(default=TIE_DAYS)
+    stalled_days = models.PositiveSmallIntegerField(default=STALLED_DAYS)
     # Counts what was put to its vote.
     motions_made = models.PositiveIntegerField(default=0)
     # Once approved: {criteria: [{name, weight}], best_mark, guide, version, on, for, against}, for ever.

@@ -217,6 +217,8 @@ def describe_jury(jury: Jury) -> dict[str, Any]:
             "quorum": count_quorum(jury),
             "least_scores": jury.least_scores,
             "outlier_points": jury.outlier_points,
+            "tie_days": jury.tie_days,
+            "stalled_days": jury.stalled_days,
         },
         "seats": seats,
         "rubric": jury.rubric or None,

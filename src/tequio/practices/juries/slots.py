@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from django.db.models import Q
 from django.utils.translation import gettext as _
@@ -19,7 +19,7 @@ from tequio.practices.applications.models import Application
 from tequio.practices.applications.queries import deputies, readers
 from tequio.practices.juries import policies, queries
 from tequio.practices.juries.models import JurySeat
-from tequio.practices.juries.vocab import STALLED_DAYS, SeatState, Stage
+from tequio.practices.juries.vocab import SeatState, Stage
 from tequio.practices.models import Call
 from tequio.practices.policies import can_run_call
 from tequio.practices.vocab import CallState
@@ -66,9 +66,9 @@ def find_admitting_seat(application: Application, actor: Actor) -> JurySeat | No
 
 def has_stalled_jury(call: Call, at: datetime) -> bool:
     """Tell whether the scores of a call are not final, long after its jury's last day."""
-    limit = call.jurisdiction.day_of(at) - timedelta(days=STALLED_DAYS)
-    late = queries.juries().filter(call=call, stage__in=(Stage.SCORING, Stage.CALIBRATION), scores_due__lt=limit)
-    return any(map(queries.is_as_signed, late))
+    today = call.jurisdiction.day_of(at)
+    late = queries.juries().filter(call=call, stage__in=(Stage.SCORING, Stage.CALIBRATION), scores_due__lt=today)
+    return any((today - one.scores_due).days > one.stalled_days and queries.is_as_signed(one) for one in late)
 
 
 def list_own_juries(user: User) -> list[Link]:

@@ -68,4 +68,5 @@ MOST_SEATS = 25
 LONGEST_LINE = 160
 LONGEST_WORDS = 2000
 KEPT_DAYS = 365  # who sat in a jury, and their private words, after the last day to score
+TIE_DAYS = 7  # that a jury has to break a tie, before any of its members may draw lots
 STALLED_DAYS = 60  # after the last day to score, from which a call whose scores are not final may be cancelled

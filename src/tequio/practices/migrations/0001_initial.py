@@ -149,6 +149,8 @@ class Migration(migrations.Migration):
                 ('quorum', models.PositiveSmallIntegerField(blank=True, null=True)),
                 ('least_scores', models.PositiveSmallIntegerField(default=3)),
                 ('outlier_points', models.PositiveSmallIntegerField(default=20)),
+                ('tie_days', models.PositiveSmallIntegerField(default=7)),
+                ('stalled_days', models.PositiveSmallIntegerField(default=60)),
                 ('motions_made', models.PositiveIntegerField(default=0)),
                 ('rubric', models.JSONField(blank=True, default=dict)),
                 ('amendments', models.JSONField(blank=True, default=list)),

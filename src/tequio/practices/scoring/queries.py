@@ -25,7 +25,7 @@ from tequio.practices.models import Call
 from tequio.practices.scoring.events import BallotSealed, DecisionSealed, ScoreRevised
 from tequio.practices.scoring.models import Scorecard, ScoreFile
 from tequio.practices.scoring.verdict import Count, Placing, round_points, weigh_marks
-from tequio.practices.scoring.vocab import REVISION, TIE_DAYS
+from tequio.practices.scoring.vocab import REVISION
 from tequio.record import queries as record
 from tequio.record.queries.truth import read_history
 
@@ -145,7 +145,7 @@ def find_tie_due(jury: Jury, count: Count) -> date:
     """Return the last day on which only a vote breaks a tie. A withdrawal may make a new one, so the days run anew."""
     gone = read_last_facts(count.scored - set(count.applications)).values()
     days = [jury.place.day_of(datetime.fromisoformat(one.at)) for one in gone]
-    return max([date.fromisoformat(count.closing["on"]), *days]) + timedelta(days=TIE_DAYS)
+    return max([date.fromisoformat(count.closing["on"]), *days]) + timedelta(days=jury.tie_days)
 
 
 def list_polls(jury: Jury, count: Count) -> list[juries.Poll]:

@@ -11,4 +11,3 @@ MOST_REVISIONS = 2
 # Of two scores, nobody can say which one strays.
 LEAST_FOR_OUTLIERS = 3
 PER_PAGE = 50
-TIE_DAYS = 7  # that a jury has to break a tie, before any of its members may draw lots

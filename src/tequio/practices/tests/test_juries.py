@@ -38,6 +38,7 @@ def test_an_outsider_takes_a_seat_by_mail_and_gets_no_other_power(
     world = people.nuevo_leon(at)
     call, chief = calls.published(world, at, jury_by=at.date() + timedelta(days=20)), enter(world.coordination)
     rules = {"scores_due": now().date() + timedelta(days=9), "least_scores": 1, "outlier_points": 20}
+    rules |= {"tie_days": 3, "stalled_days": 30}
     url = chief.post(reverse("practices:form_jury", args=["nl", call.public_id]), rules)["Location"]
     jury = Jury.objects.get()
     assert chief.post(jury.address("publish")).status_code == 422

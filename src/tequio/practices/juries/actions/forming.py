@@ -25,7 +25,7 @@ from tequio.practices.models import Call
 from tequio.practices.queries import lock_call
 from tequio.record.actions import audit, record
 
-RULES = ("scores_due", "quorum", "least_scores", "outlier_points")
+RULES = ("scores_due", "quorum", "least_scores", "outlier_points", "tie_days", "stalled_days")
 
 
 @transaction.atomic
