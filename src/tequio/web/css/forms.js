@@ -21,9 +21,7 @@ const shelf = account ? localStorage : sessionStorage;
 const pages = `forms-${account}`;
 
 async function forgetPages(mine) {
-  for (const name of (await globalThis.caches?.keys()) ?? []) {
-    if (name.split(" ")[0] !== mine) await caches.delete(name); // door.js says more after the account
-  }
+  for (const name of (await globalThis.caches?.keys()) ?? []) if (name.split(" ")[0] !== mine) await caches.delete(name);
 }
 
 function forgetOthers() {
