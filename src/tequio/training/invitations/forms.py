@@ -55,8 +55,9 @@ class MappingForm(RefusableForm):
         self.known = queries.map_directory(place, on, profiles, public_only=not can_manage_institutions(actor, place))
         counts = Counter(one.profile for one in self.known)
         fields: Any = self.fields
-        fields["directory"].choices = [(name, f"{name} ({counts[name]})") for name in profiles]
-        fields["profile"].choices = [("", _("No profile")), *((name, name) for name in profiles)]
+        labels = queries.label_profiles(profiles)
+        fields["directory"].choices = [(name, f"{label} ({counts[name]})") for name, label in labels.items()]
+        fields["profile"].choices = [("", _("No profile")), *labels.items()]
 
     def clean_upload(self) -> None:
         """Read the file, which is not kept."""

@@ -49,6 +49,13 @@ def profiles_of(place: Jurisdiction) -> Profiles:
         return find_own_profiles(place) or {str(name): list(words) for name, words in DEFAULT_PROFILES}
 
 
+def label_profiles(profiles: Profiles) -> dict[str, str]:
+    """Return how each profile reads: a default one in the reader's language, a place's own as it was written."""
+    with translation.override(settings.LANGUAGE_CODE):
+        usual = {str(name): name for name, _words in DEFAULT_PROFILES}
+    return {name: str(usual.get(name, name)) for name in profiles}
+
+
 def match_profile(text: str, profiles: Profiles) -> str:
     """Return the profile that a text names, else the first with a word in it; or none."""
     plain = fold(text)

@@ -29,8 +29,8 @@ from tequio.training.invitations.queries import Mapped
 from tequio.training.seating.queries import read_room
 from tequio.training.tests import worlds
 from tests.chance import dice
+from tests.changed import ROOT
 from tests.dumping import dump_database
-from tests.house.sources import ROOT
 
 UT, IT = "Unidad de transparencia", "Tecnologías de la información"
 

@@ -33,7 +33,7 @@ from tequio.training.reporting import queries
 from tequio.training.seating.queries import read_room
 from tequio.training.tests import worlds
 from tequio.training.tests.worlds import send_form
-from tests.house.sources import ROOT
+from tests.changed import ROOT
 
 
 @pytest.fixture

@@ -26,7 +26,7 @@ from tequio.training.seating.actions import arrange_tables
 from tequio.training.surveys import actions, queries, slots, tasks
 from tequio.training.tests import worlds
 from tequio.training.tests.worlds_classroom import classroom, read_letters
-from tests.house.sources import ROOT
+from tests.changed import ROOT
 
 
 @pytest.fixture
