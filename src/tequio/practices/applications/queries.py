@@ -41,8 +41,8 @@ from tequio.practices.checks import name_choices
 from tequio.practices.models import Call
 from tequio.practices.vocab import LIMITED, Component
 from tequio.record import queries as record
-from tequio.record.leaf import Stated
 from tequio.record.queries import Resolved, beside
+from tequio.record.queries.truth import Stated
 from tequio.web.templatetags.tequio import day
 
 # All filled by the subjects above. Whether somebody else may read an admitted application and its evidence.

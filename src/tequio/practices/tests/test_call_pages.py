@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from django.core import mail
+from django.db import connection
 from django.test import Client
 from icalendar import Calendar
 
@@ -24,10 +25,9 @@ from tequio.practices.applications.slots import list_duties
 from tequio.practices.models import Call
 from tequio.practices.tests import worlds
 from tequio.practices.tests.worlds import browse, locate
-from tequio.record import keeper
+from tequio.record import guard, keeper
 from tequio.record.actions import record
 from tequio.record.queries import entries_of
-from tests.scenarios.lying import forge
 
 pytestmark = pytest.mark.django_db
 SECOND, WEEK = timedelta(seconds=1), timedelta(days=7)
@@ -165,7 +165,10 @@ def test_is_not_extended_by_a_rewritten_or_an_added_entry(at: datetime, settings
     entry = entries_of(call.urn).get()
     extension = events.CallExtended(tenant=entry.tenant, subject=call.urn, closes_at=(late + WEEK).isoformat(), text="")
     record(extension, actor=world.coordination, at=at)
-    forge(entry, entry=bytes(entry.entry).replace(b'"is_extensible":false', b'"is_extensible":true'))
+    forged = bytes(entry.entry).replace(b'"is_extensible":false', b'"is_extensible":true')
+    assert forged != bytes(entry.entry)
+    with guard.suspend(connection):
+        entries_of(call.urn).filter(pk=entry.pk).update(entry=forged)
 
     assert queries.find_phase(call, late) == "closed"
 

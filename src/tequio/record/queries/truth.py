@@ -16,7 +16,8 @@ from uuid import UUID
 
 from django.db.models import F, Subquery
 
-from tequio.record.leaf import Stated, read_leaf
+from tequio.record.leaf import Stated as Stated
+from tequio.record.leaf import read_leaf
 from tequio.record.models import Entry, Log, SubjectHead
 from tequio.record.queries.log import folder_of
 from tequio.tlog import checkpoint, merkle
