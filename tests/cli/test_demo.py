@@ -222,6 +222,7 @@ def test_it_and_its_restored_copy_keep_to_their_record(told: tuple[Installation,
 
     found = ask("watching.py", demo, asked)
     assert found["code"] == 0, found["lines"]
+    assert [one for one in found["lines"] if "what entries of its type do" in one] == []
 
     demo.run("backup", str(tmp_path / "site.tar"))
     copy.run("restore", str(tmp_path / "site.tar"))

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
-from tequio.kit.shown import Shown, first_file
+from tequio.kit.shown import Shown, if_so, just, public_file
 from tequio.kit.topic import Topic
 
 
@@ -24,9 +24,14 @@ class ReportIssued(Fact):
             "workshops",
             is_listed=True,
             has_others=True,
-            says={"version": "number", "people": "people", "institutions": "institutions", "licence": "licence"},
+            says={
+                "version": "number",
+                "people": "people",
+                "institutions": if_so("institutions", "institutions", just(None)),
+                "licence": "licence",
+            },
             cites={"reason": "why"},
-            files={"pdf": first_file},
+            files={"pdf": public_file},
         ),
     )
 
