@@ -133,6 +133,7 @@ def _ask_to_decline(request: Request, invitee: Invitee, back: Link) -> HttpRespo
         lede=_("We erase your name and address from the invitations to this workshop, and send you no reminder."),
         warnings=[Link(stays, "")] if invitee.registration_id else [],
         button=_("Erase my data"),
+        has_side_title=True,
         back=back,
         done=_("The data of the invitation were erased."),
     )
