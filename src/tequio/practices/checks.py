@@ -1,4 +1,4 @@
-"""What a call asks of a practice, in the sentences that its page, its paper and each applicant's checklist share."""
+"""What a call asks of a practice, in the sentences that pages and papers share; and what typed words must be."""
 
 from __future__ import annotations
 
@@ -7,9 +7,11 @@ from collections.abc import Collection
 from django.db.models import TextChoices
 from django.utils.translation import gettext as _
 
+from tequio.kit.policy import Refused
+from tequio.kit.text import tidy
 from tequio.people.vocab import Sector
 from tequio.practices.models import Call
-from tequio.practices.vocab import Component, Maturity
+from tequio.practices.vocab import LONGEST_LINE, Component, Maturity
 from tequio.web.templatetags.tequio import day
 
 
@@ -40,3 +42,13 @@ def state_requirements(call: Call) -> dict[str, str]:
     if call.needs_evidence:
         said["evidence"] = _("It comes with evidence of its results.")
     return said
+
+
+def take_words(name: str, said: str, most: int = LONGEST_LINE, *, is_needed: bool = False) -> str:
+    """Return what somebody wrote in a field, tidy; a line is one line."""
+    words = " ".join(tidy(said).split()) if most == LONGEST_LINE else tidy(said)
+    if is_needed and not words:
+        raise Refused(name, _("Write something here."))
+    if len(words) > most:
+        raise Refused(name, _("At most %(most)s characters.") % {"most": most})
+    return words

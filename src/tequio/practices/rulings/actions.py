@@ -14,18 +14,17 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
-from tequio.kit.text import tidy
 from tequio.paper import typeset
 from tequio.practices.applications.queries import admitted_to, find_altered
 from tequio.practices.bank import actions as bank
 from tequio.practices.bank.policies import can_enter_application
+from tequio.practices.checks import take_words
 from tequio.practices.models import Call
 from tequio.practices.queries import lock_call
 from tequio.practices.rulings import events, exports, policies, queries
 from tequio.practices.rulings.models import Ruling
 from tequio.practices.scoring import actions as scoring
 from tequio.practices.scoring.queries import list_signers
-from tequio.practices.vocab import LONGEST_LINE
 from tequio.record.actions import audit, record
 
 
@@ -37,7 +36,9 @@ def freeze_ruling(*, call: Call, city: str, actor: Actor, at: datetime) -> Rulin
     _refuse_altered(call)
     ruling = Ruling.objects.filter(call=call).first() or Ruling()
     ruling.call = call
-    ruling.text = queries.write_ruling(ruling, city=_take_name("city", city), on=call.on_its_clock(at).date())
+    ruling.text = queries.write_ruling(
+        ruling, city=take_words("city", city, is_needed=True), on=call.on_its_clock(at).date()
+    )
     with translation.override(settings.LANGUAGE_CODE):
         act, signers = exports.build_act(ruling), list_signers(call)
         pdf = typeset.pdf(act)
@@ -88,7 +89,8 @@ def set_ceremony(*, ruling: Ruling, ceremony: str, ceremony_on: date, venue: str
     require(policies.can_set_ceremony(actor, ruling))
     if ceremony_on < date.fromisoformat(ruling.document["ruled_on"]):
         raise Refused("ceremony_on", _("Choose a day that is not before the ruling."))
-    ruling.ceremony, ruling.venue = _take_name("ceremony", ceremony), _take_name("venue", venue)
+    ruling.ceremony = take_words("ceremony", ceremony, is_needed=True)
+    ruling.venue = take_words("venue", venue, is_needed=True)
     ruling.ceremony_on = ceremony_on
     if not has_changes(ruling):
         return ruling
@@ -98,14 +100,6 @@ def set_ceremony(*, ruling: Ruling, ceremony: str, ceremony_on: date, venue: str
     )
     record(fact, actor=actor, at=at)
     return ruling
-
-
-def _take_name(field: str, said: str) -> str:
-    if not (words := " ".join(tidy(said).split())):
-        raise Refused(field, _("Write something here."))
-    if len(words) > LONGEST_LINE:
-        raise Refused(field, _("At most %(most)s characters.") % {"most": LONGEST_LINE})
-    return words
 
 
 def _refuse_altered(call: Call) -> None:

@@ -1,4 +1,4 @@
-"""What the actions of cards, surveys and certificates share."""
+"""What the actions of seating, cards, surveys and certificates share."""
 
 from __future__ import annotations
 

@@ -15,6 +15,7 @@ from tequio.gatherings.models import Gathering
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit
+from tequio.training.actions._classroom import name_workshop
 from tequio.training.models import Workshop
 from tequio.training.seating import events, policies, queries, verdict
 from tequio.training.seating.models import Layout, Seat, Team
@@ -45,9 +46,7 @@ def arrange_tables(
     Seat.objects.filter(team__workshop=workshop).delete()
     workshop.teams.filter(Q(table__gt=tables) | Q(side__gt=teams)).delete()
     _give_seats(workshop, people, verdict.deal_seats([one.body for one in people], tables, teams), teams)
-    trace = events.TablesArranged(
-        tenant=workshop.jurisdiction.urn, subject=workshop.urn, people=len(people), tables=tables
-    )
+    trace = events.TablesArranged(**name_workshop(workshop), people=len(people), tables=tables)
     audit(trace, actor=actor, at=at)
 
 
@@ -71,7 +70,7 @@ def seat_latecomers(*, workshop: Workshop, frees_absent: bool = False, actor: Ac
         return
     late = room.unseated
     _give_seats(workshop, late, _find_late_spots(room), room.layout.teams)
-    trace = events.LatecomersSeated(tenant=workshop.jurisdiction.urn, subject=workshop.urn, people=len(late))
+    trace = events.LatecomersSeated(**name_workshop(workshop), people=len(late))
     audit(trace, actor=actor, at=at)
 
 
@@ -96,7 +95,7 @@ def move_person(*, workshop: Workshop, person: str, to: str, actor: Actor, at: d
     moves = {who.person: team} | ({other.person: who.team} if other else {})
     Seat.objects.filter(registration__in=list(moves)).delete()
     Seat.objects.bulk_create(Seat(registration=one, team=there) for one, there in moves.items() if there)
-    trace = events.PersonMoved(tenant=workshop.jurisdiction.urn, subject=workshop.urn, registration=person)
+    trace = events.PersonMoved(**name_workshop(workshop), registration=person)
     audit(trace, actor=actor, at=at)
 
 

@@ -10,24 +10,14 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.link import slip
 from tequio.kit.policy import Refused
 from tequio.kit.proactive import Progress
-from tequio.kit.text import tidy
 from tequio.people.vocab import Level
 from tequio.practices.bank import queries
 from tequio.practices.bank.models import PracticeSheet
 from tequio.practices.bank.vocab import LINES, LONGEST_ADDRESS, NEEDED, TEXTS, PracticeKind, PracticeTag, SheetState
+from tequio.practices.checks import take_words
 from tequio.practices.vocab import LONGEST_LINE, LONGEST_TEXT, Component
 
 _CHOSEN = ("institution", "sector", "scope", "relation", "commitment", "pledged", "progress")
-
-
-def take_words(name: str, said: str, most: int = LONGEST_LINE, *, is_needed: bool = False) -> str:
-    """Return what somebody wrote in a field, tidy; a line is one line."""
-    words = " ".join(tidy(said).split()) if most == LONGEST_LINE else tidy(said)
-    if is_needed and not words:
-        raise Refused(name, _("Write something here."))
-    if len(words) > most:
-        raise Refused(name, _("At most %(most)s characters.") % {"most": most})
-    return words
 
 
 def take_text(name: str, said: str, *, is_needed: bool = False) -> str:

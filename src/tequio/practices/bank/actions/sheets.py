@@ -21,9 +21,10 @@ from tequio.people.policies import can_act_in, can_erase_entry
 from tequio.people.queries import Officer, account_of
 from tequio.practices.applications.models import Application
 from tequio.practices.bank import events, policies, queries
-from tequio.practices.bank.actions._filling import fill_sheet, take_address, take_text, take_words
+from tequio.practices.bank.actions._filling import fill_sheet, take_address, take_text
 from tequio.practices.bank.models import PracticeCopy, PracticeSheet
 from tequio.practices.bank.vocab import HEADINGS, LONGEST_COPY, MOST_WAITING, TEXTS, PracticeKind, SheetState
+from tequio.practices.checks import take_words
 from tequio.record.actions import audit, record
 
 
