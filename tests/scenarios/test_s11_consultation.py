@@ -142,10 +142,12 @@ def rank(page: Any) -> None:
     fill(page)
     for topic, data in (("Agua", "4"), ("Transporte", "2")):
         page.locator("article", has=page.locator("h3", has_text=topic)).locator("a.btn").click()
+        page.select_option("[name=priority]", "3")
+        page.fill("[name=priority_reason]", "No puede esperar mucho.")
         fill(page, feasibility="4", feasibility_reason="Hay equipo.", data=data, data_reason="Hay registros.")
     page.click("text=Publicar la priorización")
     fill(page)
-    assert "4 × 5 × 5 × 4 = 400 puntos" in " ".join(page.locator("main").inner_text().split())
+    assert "4 × 5 × 5 × 4 × 3 = 1,200 puntos" in " ".join(page.locator("main").inner_text().split())
 
 
 def read_what_came_of_it(call: Consultation, visit: Visit) -> None:

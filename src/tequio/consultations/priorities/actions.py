@@ -208,6 +208,8 @@ def _fill_ranking(ranking: Ranking, title: str, purpose: str, weights: Mapping[s
     ranking.title = " ".join(take_words("title", title, LONGEST_TITLE).split())
     ranking.purpose = take_words("purpose", purpose, LONGEST_TEXT)
     ranking.weights = {factor: weights.get(factor, 1) for factor in Factor.values}
+    if not weights.get(Factor.PRIORITY):
+        del ranking.weights[Factor.PRIORITY]
     for factor, weight in ranking.weights.items():
         if weight not in WEIGHTS:
             raise Refused(factor, _("Choose one from the list."))

@@ -33,6 +33,9 @@ class RankingForm(RefusableForm):
         for factor in Factor:
             label = _("Weight: %(factor)s") % {"factor": factor.label}
             self.fields[factor.value] = forms.TypedChoiceField(label=label, choices=WEIGHTS.items(), coerce=int)
+        optional: Any = self.fields[Factor.PRIORITY]
+        optional.choices, optional.required = [*WEIGHTS.items(), ("", _("Does not count"))], False
+        optional.initial = "" if ranking else 1
 
     @property
     def arguments(self) -> dict[str, Any]:
@@ -63,7 +66,7 @@ class NeedsForm(RefusableForm):
 
 
 class TopicForm(RefusableForm):
-    """A topic, its three scores and their reasons."""
+    """A topic, its scores and their reasons."""
 
     title = forms.CharField(label=_("Topic"), max_length=LONGEST_TITLE)
 
@@ -81,7 +84,7 @@ class TopicForm(RefusableForm):
                 empty_label=_("None"),
                 required=False,
             )
-        for factor in Factor:
+        for factor in ranking.factors:
             self._ask_score(factor)
         newest = published_datasets().filter(jurisdiction=ranking.jurisdiction).values_list("pk", flat=True)
         if offered := [*cited, *newest[:MOST_OFFERED]]:
@@ -114,5 +117,5 @@ class TopicForm(RefusableForm):
     def arguments(self) -> dict[str, Any]:
         """The topic as its action takes it."""
         said = self.cleaned_data
-        scores = {one: (said[one], said[f"{one}_reason"]) for one in Factor.values}
+        scores = {one: (said[one], said[f"{one}_reason"]) for one in Factor.values if one in said}
         return {"scores": scores} | {name: said[name] for name in ("title", "datasets", "proposal") if name in said}

@@ -59,7 +59,7 @@ RANKINGS = PublicList(
 
 
 def _read_factor(way: str, factor: str, standing: Standing) -> Any:
-    return attrgetter(way)(standing.topic).get(factor)
+    return attrgetter(way)(standing.topic).get(factor) if factor in standing.topic.ranking.weights else None
 
 
 def _factor_columns(factor: str, score: Any, weight: Any, reason: Any) -> tuple[Column, ...]:
@@ -80,6 +80,7 @@ TOPIC_COLUMNS = (
     Column("consultation", _("Consultation (urn)"), Urn, lambda one: getattr(one.topic.consultation, "urn", "")),
     Column("proposal", _("Proposal (urn)"), Urn, lambda one: getattr(one.topic.proposal, "urn", "")),
     Column("datasets", _("Datasets (urn)"), list[str], lambda one: [cited.urn for cited in one.topic.datasets.all()]),
+    *_factor_columns(Factor.PRIORITY.value, _("Priority"), _("Weight of priority"), _("Why that priority")),
 )
 _RANKED = (Column("ranking", _("Ranking (urn)"), Urn, attrgetter("topic.ranking.urn")), *TOPIC_COLUMNS)
 

@@ -17,7 +17,7 @@ from tequio.record import queries as record
 
 
 class Ranking(models.Model):
-    """Topics in the order of feasibility, demand and data available (R131). Once published nothing in it changes."""
+    """Topics in the order of feasibility, priority, demand and data (R131). Once published nothing in it changes."""
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="rankings")
@@ -51,6 +51,11 @@ class Ranking(models.Model):
     def is_public(self) -> bool:
         return self.state != State.DRAFT
 
+    @property
+    def factors(self) -> list[Factor]:
+        """What it scores its topics by."""
+        return [one for one in Factor if one in self.weights]
+
 
 class Candidate(models.Model):
     """A topic of a ranking, in the words of staff: from a need of a call, from a proposal, or added by hand."""
@@ -75,4 +80,4 @@ class Candidate(models.Model):
 
     @property
     def is_scored(self) -> bool:
-        return all(factor in self.scores for factor in Factor.values)
+        return all(factor in self.scores for factor in self.ranking.factors)

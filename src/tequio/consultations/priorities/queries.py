@@ -44,13 +44,15 @@ class Standing:
     @property
     def lines(self) -> list[tuple[Factor, int | None, str]]:
         """Each factor with its score and the reason."""
-        return [(one, self.topic.scores.get(one), self.topic.reasons.get(one, "")) for one in Factor]
+        return [
+            (one, self.topic.scores.get(one), self.topic.reasons.get(one, "")) for one in self.topic.ranking.factors
+        ]
 
     @property
     def product(self) -> str:
         """The sum written out, each score as many times as it counts."""
         weights, scores = self.topic.ranking.weights, self.topic.scores
-        written = (str(scores[one]) for one in Factor.values for _time in range(weights[one]))
+        written = (str(scores[one]) for one in self.topic.ranking.factors for _time in range(weights[one]))
         return " \N{MULTIPLICATION SIGN} ".join(written)
 
     @property
@@ -92,7 +94,7 @@ def say_what_lacks(topics: Sequence[Candidate]) -> str:
     if len(topics) < 2:
         return gettext("A ranking compares at least two topics: add another one.")
     if lacking := next((one for one in topics if not one.is_scored), None):
-        return gettext("“%(name)s” lacks a score: give it all three, or remove it.") % {"name": lacking}
+        return gettext("“%(name)s” lacks a score: give it all of them, or remove it.") % {"name": lacking}
     return ""
 
 
@@ -131,8 +133,8 @@ def describe_topics(ranking: Ranking) -> list[dict[str, Any]]:
             "place": one.place,
             "points": one.points,
             "title": topic.title,
-            "scores": topic.scores,
-            "reasons": topic.reasons,
+            "scores": {factor: score for factor, score in topic.scores.items() if factor in ranking.weights},
+            "reasons": {factor: reason for factor, reason in topic.reasons.items() if factor in ranking.weights},
             "consultation": topic.consultation.urn if topic.consultation else None,
             "need": topic.need or None,
             "proposal": topic.proposal.urn if topic.proposal else None,

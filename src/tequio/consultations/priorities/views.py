@@ -15,7 +15,7 @@ from tequio.consultations.forms import ReasonForm
 from tequio.consultations.priorities import actions, forms, policies, queries
 from tequio.consultations.priorities.lists import RANKINGS, TOPIC_COLUMNS
 from tequio.consultations.priorities.models import Ranking
-from tequio.consultations.priorities.vocab import BEST, SCALES, WEIGHTS, Factor
+from tequio.consultations.priorities.vocab import BEST, SCALES, WEIGHTS
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
@@ -41,7 +41,7 @@ def show_ranking(request: Request, public_id: str, slug: str) -> HttpResponse:
         rows=[(one, proposals.get(one.topic.proposal.urn) if one.topic.proposal else None) for one in standings],
         winners=[one for one in standings if one.place == 1],
         bars=make_bars((f"{one.place}. {one.topic}", one.points) for one in standings if one.place),
-        factors=[(one.label, WEIGHTS[ranking.weights[one]], SCALES[one]) for one in Factor],
+        factors=[(one.label, WEIGHTS[ranking.weights[one]], SCALES[one]) for one in ranking.factors],
         most=BEST ** sum(ranking.weights.values()),
         may_keep=policies.can_keep_rankings(request.actor, request.jurisdiction),
         may_change=policies.can_change_ranking(request.actor, ranking),

@@ -55,6 +55,16 @@ def test_exact_ties_are_ties_and_a_weight_moves_the_order(world, at, by):
         actions.publish_ranking(ranking=ranking, **by)
 
 
+def test_priority_counts_where_a_ranking_weighs_it_and_is_told_nowhere_else(world, at, by):
+    ranking = worlds.ranking(world, at, {"Aire": (5, 2, 4, 1), "Agua": (2, 3, 2, 5), "Falta": (1, 1, 1)}, priority=1)
+    assert list_places(ranking) == [(1, "Agua", 60), (2, "Aire", 40), (None, "Falta", None)]
+
+    ranking = actions.change_ranking(ranking=ranking, title="Tema", purpose="Elegir.", weights={}, **by)
+
+    assert list_places(ranking) == [(1, "Aire", 40), (2, "Agua", 12), (3, "Falta", 1)]
+    assert "priority" not in queries.write_text(ranking)[0]
+
+
 @pytest.mark.parametrize(
     ("title", "scores", "field"),
     [
