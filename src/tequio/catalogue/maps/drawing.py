@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -16,6 +15,7 @@ from tequio.catalogue.maps.tiles.clipping import choose_zoom
 from tequio.catalogue.maps.tiles.pyramid import bound_places, sample_places
 from tequio.catalogue.maps.vocab import MOST_PLACES, MOST_SHAPE_BYTES, TONES
 from tequio.catalogue.vocab import Role
+from tequio.kit.tones import choose_tone, choose_tops
 
 SIDE, _MARGIN = 1000, 24
 _APART = 300  # so many places are each drawn by themselves, and say their name
@@ -78,11 +78,11 @@ def _draw_places(read: _Read, label: str, amount: str) -> dict[str, Any]:
     frame, amounts, placed = _survey_places(read, amount)
     if frame is None:
         return {}
-    tops = _choose_tops(amounts)
+    tops = choose_tops(amounts)
     drawn: dict[tuple[str, int, int, str], dict[str, None]] = defaultdict(dict)
     label = label if placed <= _APART else ""
     for number, (strokes, cells) in enumerate(read([one for one in (label, amount) if one])):
-        tone = _choose_tone(cells.get(amount), tops) if amount else TONES - 1
+        tone = choose_tone(cells.get(amount), tops) if amount else TONES - 1
         for stroke in strokes:
             apart = (number, str(cells.get(label) or "")) if placed <= _APART else (0, "")
             moves = _trace_stroke(stroke, frame, 1 if placed <= _APART else _GRID)
@@ -117,18 +117,8 @@ def _is_amount(cell: Any) -> bool:
     return cell is not None and math.isfinite(float(cell))
 
 
-def _choose_tops(amounts: Sequence[float]) -> list[float]:
-    """Return the greatest amount of each tone, so that all have about as many places."""
-    return sorted({amounts[math.ceil(len(amounts) * n / TONES) - 1] for n in range(1, TONES + 1)}) if amounts else []
-
-
-def _choose_tone(cell: Any, tops: Sequence[float]) -> int:
-    """Count from 1; the greatest amounts always have the last tone."""
-    return bisect_left(tops, float(cell)) + 1 + TONES - len(tops) if _is_amount(cell) else 0
-
-
 def _write_legend(amounts: Iterable[float], tops: Sequence[float]) -> list[dict[str, Any]]:
-    tones = ((tone, list(same)) for tone, same in groupby(amounts, lambda one: _choose_tone(one, tops)))
+    tones = ((tone, list(same)) for tone, same in groupby(amounts, lambda one: choose_tone(one, tops)))
     return [{"tone": tone, "least": same[0], "most": same[-1], "count": len(same)} for tone, same in tones]
 
 

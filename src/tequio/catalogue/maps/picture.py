@@ -12,8 +12,8 @@ from django.utils.translation import gettext as _
 
 from tequio.catalogue.models import Version
 from tequio.files.vocab import LICENCE_URL, Licence
+from tequio.kit.tones import TONE_COLOURS
 
-_TONES = ("#e0d8ca", "#f6dfa8", "#eab45a", "#d6783f", "#ad3a44", "#67182e")  # those of map.css by day
 _TITLE, _TEXT, _NOTE = 28, 20, 15  # sizes of letters
 _WIDTH, _LETTER, _MARGIN = 952, 0.62, 24  # a letter is at most about so wide, as a part of its size
 _UNWRITABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")  # in XML
@@ -43,11 +43,11 @@ def write_picture(
     lines.y = top + drawing["height"]
     lacking = [{"text": _("(no value)"), "count": drawing["lacking"], "tone": 0}] if drawing["lacking"] else []
     for one in [*legend, *lacking]:
-        lines.add(f"{one['text']} ({one['count']:,})", _TEXT, _TONES[one["tone"]])
+        lines.add(f"{one['text']} ({one['count']:,})", _TEXT, TONE_COLOURS[one["tone"]])
     lines.y += _MARGIN // 2
     for note in _list_notes(version, drawing, address, has_legend=bool(legend)):
         lines.add(note, _NOTE)
-    paths = [one | {"colour": _TONES[one["tone"]]} for one in drawing["paths"]]
+    paths = [one | {"colour": TONE_COLOURS[one["tone"]]} for one in drawing["paths"]]
     told = {"title": dataset.title, "drawing": drawing, "paths": paths, "lines": lines.written, "top": top}
     return _UNWRITABLE.sub(" ", render_to_string("catalogue/maps/picture.svg", told | {"height": lines.y + _MARGIN}))
 
