@@ -262,3 +262,11 @@ class Seal(StrEnum):
     PRESENT = "present"
     OLD = "old"
     LOST = "lost"
+
+
+class Publicity(models.TextChoices):
+    """Private until published; then corrected or withdrawn, with a reason."""
+
+    DRAFT = "draft", _("Draft")
+    PUBLISHED = "published", _("Published")
+    WITHDRAWN = "withdrawn", _("Withdrawn")

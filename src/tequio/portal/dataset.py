@@ -39,6 +39,7 @@ from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
 from tequio.kit.dataset import PAGE, OpenTable, every_table
 from tequio.kit.dictionary import DICTIONARY_FIELDS, Field, column, explain
+from tequio.lab.events import WorkWithdrawn
 from tequio.outreach.events import ItemWithdrawn
 from tequio.people.events import (
     AllyHidden,
@@ -64,7 +65,7 @@ from tequio.web.page import demo_notice
 # TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
-    CopyRemoved, SheetWithdrawn,
+    CopyRemoved, SheetWithdrawn, WorkWithdrawn,
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,

@@ -68,6 +68,7 @@ _LISTS = {
     "handouts": (_("deliveries of copies"), _("delivery of copies “%(name)s”")),
     "launches": (_("public presentations"), _("public presentation “%(name)s”")),
     "outings": (_("visits of outreach"), _("visit of outreach “%(name)s”")),
+    "works": (_("works of the lab"), _("work of the lab “%(name)s”")),
     "handles": (_("official accounts"), _("official account “%(name)s”")),
     "holdings": (_("lines of inventories"), _("line of an inventory, “%(name)s”")),
     "indicator-evidence": (_("pieces of evidence of indicators"), _("evidence of an indicator, “%(name)s”")),

@@ -97,6 +97,7 @@ def delete_account(*, user: User, actor: Actor, at: datetime) -> None:
     Raises Denied for anybody but its owner, and Refused for the last coordination of a place.
     """
     require(policies.can_manage_account(actor, user))
+    queries.leavers.ask(user, actor, at)
     for tenure in queries.running_tenures_of(user, at):
         end_office(tenure=tenure, reason="", actor=actor, at=at)
     audit(AccountDeleted(tenant=record.urn("site", record.site()), subject=user.urn), actor=actor, at=at)

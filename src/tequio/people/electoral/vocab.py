@@ -78,6 +78,8 @@ GUARDED = frozenset(
         "gatherings.gathering-announced",
         "gatherings.gathering-corrected",
         "gatherings.registration-offered",
+        "lab.work-corrected",
+        "lab.work-published",
         "outreach.bulletin-released",
         "outreach.item-corrected",
         "outreach.item-published",

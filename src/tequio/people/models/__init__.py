@@ -16,3 +16,4 @@ from tequio.people.models.people import (
     UserManager,
     place_at_hand,
 )
+from tequio.people.models.publishable import Publishable, refuse_deletion

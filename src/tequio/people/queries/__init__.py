@@ -84,6 +84,7 @@ from tequio.people.queries.people import (
     jurisdiction_by_slug,
     keep_settings,
     last_left,
+    leavers,
     linkers,
     name_site,
     personal_data,

@@ -51,6 +51,9 @@ DEFAULT_REVIEWERS_OF_COORDINATION = ["civil-society", "monitoring-body"]
 # Filled by the rooms above: what else each keeps about an account, under a heading of its own.
 personal_data: Slot[[User], Mapping[str, Any]] = Slot("people.personal_data")
 
+# Filled by the rooms above: what each erases of an account, just before it is deleted.
+leavers: Slot[[User, Actor, datetime], None] = Slot("people.leavers")
+
 # Filled by the rooms above: where an account has something to do without holding an office.
 account_pages: Slot[[User], Sequence[Link]] = Slot("people.account_pages")
 

@@ -1,0 +1,209 @@
+"""Writing, reviewing, publishing, correcting and withdrawing works, of whichever kind."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from copy import copy
+from datetime import datetime
+from typing import Any, TypeVar
+
+from django.db import transaction
+from django.db.models import ProtectedError
+from django.utils.translation import gettext as _
+
+from tequio.kit.actor import Actor
+from tequio.kit.canonical import hash_text
+from tequio.kit.policy import Refused, require
+from tequio.kit.reason import take_reason
+from tequio.kit.text import tidy
+from tequio.lab import events, policies, queries
+from tequio.lab.models import Work
+from tequio.lab.vocab import MOST_DRAFTS, State
+from tequio.people.models import Jurisdiction, refuse_deletion
+from tequio.people.queries import account_of
+from tequio.record.actions import audit, record
+
+T = TypeVar("T", bound=Work)
+
+
+@transaction.atomic
+def draft_work(
+    *,
+    kind: type[T],
+    jurisdiction: Jurisdiction,
+    values: Mapping[str, Any],
+    origin: Work | None = None,
+    actor: Actor,
+    at: datetime,
+) -> T:
+    """Write down a work, in private. `values` are of its TOLD, and `credit`; a fork takes the others from `origin`."""
+    require(policies.can_draft_work(actor, jurisdiction, kind))
+    work = kind(jurisdiction=jurisdiction, kind=kind.NOUN, author=account_of(actor), origin=origin)
+    drafts = Work.objects.filter(author=work.author, state=State.DRAFT)
+    if not policies.can_run_lab(actor, jurisdiction) and drafts.count() >= MOST_DRAFTS:
+        raise Refused(None, _("You have %(n)s drafts already: delete one in “My works” first.") % {"n": MOST_DRAFTS})
+    if origin:
+        origin = queries.lock_work(origin)
+        require(policies.can_fork_work(actor, origin))
+        values = {**{name: getattr(origin, name) for name in origin.TOLD}, **values}
+    _fill_work(work, values)
+    _keep_work(work)
+    require(policies.can_change_work(actor, work))
+    audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
+    return work
+
+
+@transaction.atomic
+def change_work(
+    *, work: T, values: Mapping[str, Any], reason: str = "", revision: int | None = None, actor: Actor, at: datetime
+) -> T:
+    """Change a work. Once it is public that takes a reason, and but for the coordination a review."""
+    work = queries.lock_work(work)
+    require(policies.can_change_work(actor, work))
+    values = {name: value for name, value in values.items() if name != "credit" or policies.is_author(actor, work)}
+    is_reviewed = work.is_public and not policies.can_run_lab(actor, work.jurisdiction_id)
+    changed = copy(queries.preview_proposal(work) if is_reviewed else work)
+    _fill_work(changed, values)
+    before = queries.read_columns(work)
+    news = {name: value for name, value in queries.read_columns(changed).items() if value != before[name]}
+    if not news:
+        return recall_work(work=work, actor=actor, at=at) if is_reviewed and work.proposal else work
+    changed.count_change(reason, revision)
+    # Nobody hands a work to another team. Of a proposal this is only tried.
+    with transaction.atomic():
+        _keep_work(changed)
+        require(policies.can_change_work(actor, changed))
+        transaction.set_rollback(is_reviewed)
+    if is_reviewed:
+        work.proposal, work.revision = news | {"reason": changed.reason}, changed.revision
+        _queue_work(work, actor, at)
+    elif work.is_public:
+        _state_correction(changed, actor, at)
+    else:
+        audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
+    return work if is_reviewed else changed
+
+
+@transaction.atomic
+def send_work(*, work: T, actor: Actor, at: datetime) -> T:
+    """Ask the coordination to publish a draft, or a correction that came back. Once more changes nothing."""
+    work = queries.lock_work(work)
+    require(policies.can_change_work(actor, work))
+    if work.sent_at or (work.is_public and not work.proposal):
+        return work
+    _fill_work(copy(work), queries.read_proposal(work))
+    _queue_work(work, actor, at)
+    return work
+
+
+@transaction.atomic
+def recall_work(*, work: T, actor: Actor, at: datetime) -> T:
+    """Take a draft back from review, or drop a correction that is not public."""
+    work = queries.lock_work(work)
+    require(policies.can_recall_work(actor, work))
+    _end_review(work)
+    work.save()
+    audit(events.WorkRecalled(**work.envelope), actor=actor, at=at)
+    return work
+
+
+@transaction.atomic
+def return_work(*, work: T, reason: str, actor: Actor, at: datetime) -> T:
+    """Give back what was sent, and say in private what to change."""
+    work = queries.lock_work(work)
+    require(policies.can_review_work(actor, work))
+    work.sent_at, work.objection = None, tidy(reason)
+    if not work.objection:
+        raise Refused("reason", _("Say what must change for it to be published."))
+    work.save()
+    audit(events.WorkReturned(**work.envelope), actor=actor, at=at)
+    return work
+
+
+@transaction.atomic
+def publish_work(*, work: T, revision: int | None = None, actor: Actor, at: datetime) -> T:
+    """Publish a draft, or the correction that waits. Raises Refused if it changed since `revision` was read."""
+    work = queries.lock_work(work)
+    require(policies.can_publish_work(actor, work))
+    if work.is_public and not work.sent_at:
+        return work
+    proposed = queries.read_proposal(work)
+    work.count_change(proposed.get("reason", ""), revision)
+    work.state, work.published_at = State.PUBLISHED, work.published_at or at
+    _fill_work(work, proposed)
+    _end_review(work)
+    _keep_work(work)
+    if proposed:
+        _state_correction(work, actor, at)
+    else:
+        record(events.WorkPublished(**work.envelope, text=work.write_text()[1]), actor=actor, at=at)
+    return work
+
+
+@transaction.atomic
+def withdraw_work(*, work: T, reason: str = "", actor: Actor, at: datetime) -> T:
+    """Take a work from the public, at once. Only the coordination gives a reason: nobody would review another's."""
+    work = queries.lock_work(work)
+    require(policies.can_withdraw_work(actor, work))
+    work.reason = take_reason(reason) if policies.can_run_lab(actor, work.jurisdiction_id) else ""
+    work.state, work.credit = State.WITHDRAWN, ""
+    _end_review(work)
+    work.save()
+    record(events.WorkWithdrawn(**work.envelope, why=hash_text(work.reason)), actor=actor, at=at)
+    return work
+
+
+@transaction.atomic
+def delete_work(*, work: Work, actor: Actor, at: datetime) -> None:
+    """Delete a work that was never public, unless others belong to it."""
+    work = queries.lock_work(work)
+    require(policies.can_delete_work(actor, work))
+    audit(events.WorkDeleted(**work.envelope), actor=actor, at=at)
+    try:
+        work.delete()
+    except ProtectedError as held:
+        raise refuse_deletion(held) from held
+
+
+@transaction.atomic
+def erase_credit(*, work: T, actor: Actor, at: datetime) -> T:
+    """Take the name of its author from a work, and from its correction, without any review."""
+    work = queries.lock_work(work)
+    require(policies.can_erase_credit(actor, work))
+    shown, proposed = work.credit, work.proposal.pop("credit", "")
+    if not (shown or proposed):
+        return work
+    if set(work.proposal) == {"reason"}:
+        _end_review(work)
+    work.credit, work.revision = "", work.revision + 1
+    work.save()
+    if shown and work.is_public:
+        record(events.CreditErased(**work.envelope), actor=actor, at=at)
+    else:
+        audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
+    return work
+
+
+def _fill_work(work: Work, values: Mapping[str, Any]) -> None:
+    work.credit = tidy(values.get("credit", work.credit))
+    work.take_values(values)
+
+
+def _keep_work(work: Work) -> None:
+    work.save()
+    work.versions.set(list(work.list_versions()))
+
+
+def _queue_work(work: Work, actor: Actor, at: datetime) -> None:
+    work.sent_at, work.sender, work.objection = work.sent_at or at, account_of(actor), ""
+    work.save()
+    audit(events.WorkSent(**work.envelope), actor=actor, at=at)
+
+
+def _end_review(work: Work) -> None:
+    work.sent_at, work.proposal, work.objection = None, {}, ""
+
+
+def _state_correction(work: Work, actor: Actor, at: datetime) -> None:
+    fact = events.WorkCorrected(**work.envelope, text=work.write_text()[1], why=hash_text(work.reason))
+    record(fact, actor=actor, at=at)

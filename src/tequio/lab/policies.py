@@ -1,0 +1,85 @@
+"""Who may write, review and withdraw a work; and the reason when not."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.actor import Actor, System
+from tequio.kit.policy import YES, Decision, no
+from tequio.lab import queries
+from tequio.lab.models import Work
+from tequio.lab.vocab import Writer
+from tequio.people.models import Jurisdiction
+from tequio.people.policies import coordinates
+from tequio.people.queries import account_of
+
+_NOT_WAITING = no(_("Nothing of this work waits for review."))
+
+
+def can_run_lab(actor: Actor, place: Jurisdiction | int) -> Decision:
+    """Review, publish, and write in the name of the lab: the coordination of the place."""
+    return YES if coordinates(actor, place) else no(_("Only the coordination of this place writes this."))
+
+
+def can_draft_work(actor: Actor, place: Jurisdiction, kind: type[Work]) -> Decision:
+    """Begin one. Whether it is of one's own team is asked once it is filled in."""
+    if kind.WRITER is Writer.COORDINATION:
+        return can_run_lab(actor, place)
+    return YES if account_of(actor) else no(_("Sign in to save it: anybody can open an account."))
+
+
+def can_fork_work(actor: Actor, work: Work) -> Decision:
+    """Begin from a copy of a published work."""
+    if not (work.stands and work.own_table.FORKS):
+        return no(_("This work cannot be copied: begin a new one."))
+    return can_draft_work(actor, work.jurisdiction, work.own_table)
+
+
+def is_author(actor: Actor, work: Work) -> bool:
+    """Tell whether a work was begun by somebody."""
+    account = account_of(actor)
+    return account is not None and account.pk == work.author_id
+
+
+def is_writer(actor: Actor, work: Work) -> Decision:
+    """Its author or its team; and the coordination, which answers for what is public."""
+    if (work.is_public and coordinates(actor, work.jurisdiction_id)) or queries.writes_work(actor, work):
+        return YES
+    return no(_("Only those who made this work can do that."))
+
+
+def can_change_work(actor: Actor, work: Work) -> Decision:
+    """Change it, correct it or send it, unless it was withdrawn."""
+    return work.is_changeable and is_writer(actor, work) and work.can_write(actor)
+
+
+def can_recall_work(actor: Actor, work: Work) -> Decision:
+    """Take it back from review, or drop its correction. The coordination returns what others sent, with a reason."""
+    if not (work.sent_at or work.proposal):
+        return _NOT_WAITING
+    return YES if queries.writes_work(actor, work) else no(_("Only those who made this work can do that."))
+
+
+def can_review_work(actor: Actor, work: Work) -> Decision:
+    """Publish or return what was sent."""
+    return can_run_lab(actor, work.jurisdiction_id) and (YES if work.sent_at else _NOT_WAITING)
+
+
+def can_publish_work(actor: Actor, work: Work) -> Decision:
+    """The coordination: what it writes itself, and what was sent to it."""
+    return can_review_work(actor, work) or (can_run_lab(actor, work.jurisdiction_id) and can_change_work(actor, work))
+
+
+def can_delete_work(actor: Actor, work: Work) -> Decision:
+    """Delete a draft."""
+    return work.is_deletable and is_writer(actor, work)
+
+
+def can_withdraw_work(actor: Actor, work: Work) -> Decision:
+    """Take it from the public."""
+    return work.is_withdrawable and work.is_changeable and is_writer(actor, work)
+
+
+def can_erase_credit(actor: Actor, work: Work) -> Decision:
+    """Whoever is named, at any time; whoever writes it; and the installation, after a restore."""
+    return YES if isinstance(actor, System) or is_author(actor, work) else is_writer(actor, work)

@@ -1,0 +1,207 @@
+"""Who sees which works, and what is said of them elsewhere."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from copy import copy
+from datetime import datetime
+from typing import Any, TypeVar
+
+from django.conf import settings
+from django.db.models import Max, Q, QuerySet
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from tequio.catalogue.models import Dataset, Version
+from tequio.catalogue.queries.citing import Citation
+from tequio.catalogue.queries.datasets import pick_ids, public_versions
+from tequio.gatherings.queries import Panel as Panel
+from tequio.kit.actor import Actor
+from tequio.kit.event import json_value
+from tequio.kit.finding import Document
+from tequio.kit.policy import Refused
+from tequio.kit.slot import Slot
+from tequio.lab.models import Work, list_kinds
+from tequio.lab.vocab import MOST_CITING, NAME, State, Writer
+from tequio.people.electoral.queries import Outgoing
+from tequio.people.models import Jurisdiction, User
+from tequio.people.policies import coordinates
+from tequio.people.queries import Request, account_of
+from tequio.record.queries import Resolved
+
+T = TypeVar("T", bound=Work)
+
+# Filled by this room's subjects: buttons, sections and cards of its front page (vocab.SECTIONS).
+panels: Slot[[Jurisdiction, Actor, datetime], Panel | None] = Slot("lab.panels")
+
+
+def works_of(kind: type[Work] = Work) -> QuerySet[Any]:
+    """Return every work of a kind, with what its page shows."""
+    return kind.objects.select_related("jurisdiction", "origin__jurisdiction", *kind.RELATED)
+
+
+def published_works(kind: type[Work] = Work) -> QuerySet[Any]:
+    """Return those that stand in the public list."""
+    return works_of(kind).filter(state=State.PUBLISHED)
+
+
+def waiting_works(place: Jurisdiction | int) -> QuerySet[Any]:
+    """Return those that wait for review, the oldest first."""
+    return works_of().filter(jurisdiction=place, sent_at__isnull=False).order_by("sent_at", "pk")
+
+
+def written_by(actor: Actor, place: Jurisdiction | int) -> Q:
+    """Keep the works that an actor writes: as their author, in their team, or as the coordination."""
+    account, kinds = account_of(actor), list_kinds()
+    if not account:
+        return Q(pk__in=[])
+    personal = Q(kind__in=[noun for noun, one in kinds.items() if one.WRITER is Writer.ANYBODY])
+    found = personal & Q(author=account)
+    for one in kinds.values():
+        if shared := one.shared_with(account):
+            found |= Q(pk__in=one.objects.filter(shared).values("pk"))
+    return found | ~personal if coordinates(actor, place) else found
+
+
+def writes_work(actor: Actor, work: Work) -> bool:
+    """Tell the same of one; no query for a stranger."""
+    return Work.objects.filter(written_by(actor, work.jurisdiction_id), pk=work.pk).exists()
+
+
+def works_for(actor: Actor, place: Jurisdiction, kind: type[Work] = Work) -> QuerySet[Any]:
+    """Return those whose page an actor may see. Not even the coordination reads a person's draft before it is sent."""
+    seen = ~Q(state=State.DRAFT) | written_by(actor, place)
+    return works_of(kind).filter(
+        seen | Q(sent_at__isnull=False) if coordinates(actor, place) else seen, jurisdiction=place
+    )
+
+
+def find_work(request: Request, kind: type[Work], public_id: str) -> Any:
+    """Return the work of an address with all that its kind adds, if its reader may see it; else raise Http404."""
+    return read_whole(get_object_or_404(works_for(request.actor, request.jurisdiction, kind), public_id=public_id))
+
+
+def read_whole(work: Work) -> Any:
+    """Return a work as one of its kind."""
+    return get_object_or_404(works_of(work.own_table), pk=work.pk) if type(work) is Work else work
+
+
+def lock_work(work: T) -> T:
+    """Return a work as it is now, as one of its kind, and make others wait for this transaction."""
+    locked: T = read_whole(work).lock_row()
+    return locked
+
+
+def read_columns(work: Work) -> dict[str, Any]:
+    """Return all that its writers can change, as a proposal keeps it."""
+    return {name: json_value(work.serializable_value(name)) for name in (*work.TOLD, "credit")}
+
+
+def read_proposal(work: Work) -> dict[str, Any]:
+    """Return the values that a correction proposes; none for what it points at and is gone since."""
+    values = {}
+    for name, kept in work.proposal.items():
+        field: Any = work._meta.get_field(name)
+        if not field.is_relation or kept is None:
+            values[name] = field.to_python(kept)
+        elif row := field.related_model._base_manager.filter(pk=kept).first():
+            values[name] = row
+    return values
+
+
+def preview_proposal(work: T) -> T:
+    """Return a work as its correction would leave it: to be looked at, never to be saved or remembered."""
+    if not work.proposal:
+        return work
+    shown = copy(work)
+    for name, value in read_proposal(work).items():
+        setattr(shown, name, value)
+    with suppress(Refused):  # whoever publishes it is told
+        shown.clean()
+    return shown
+
+
+def list_differences(work: Work) -> list[tuple[Any, Any, Any]]:
+    """Return what a correction changes: what each field is called, what it says, and what it would say."""
+    fields: dict[str, Any] = {one.name: one for one in work._meta.fields}
+    return [
+        (fields[name].verbose_name, _spell_value(fields[name], getattr(work, name)), _spell_value(fields[name], value))
+        for name, value in read_proposal(work).items()
+        if name != "reason"
+    ]
+
+
+def _spell_value(field: Any, value: Any) -> Any:
+    if isinstance(value, bool):
+        return _("Yes") if value else _("No")
+    if isinstance(value, list | dict):
+        return _("See the page")
+    return dict(field.flatchoices).get(value, value)
+
+
+def versions_used_by(work: Work) -> QuerySet[Version]:
+    """Return the versions that a work rests on, also those that were withdrawn since."""
+    keys = [getattr(one, "pk", one) for one in work.list_versions()]
+    return public_versions().filter(pk__in=keys).order_by("dataset__title", "number")
+
+
+def cite_dataset(dataset: Dataset) -> list[Citation]:
+    """Tell the page of a dataset which works use it, in one query."""
+    using = published_works().filter(versions__dataset=dataset).annotate(number=Max("versions__number"))
+    newest = using.order_by("-published_at", "-pk")[: MOST_CITING + 1]
+    found = [Citation(one.kind_label, one.title, one.get_absolute_url(), one.number) for one in newest]
+    if len(found) > MOST_CITING:
+        url = f"{reverse('lab:works', args=[dataset.jurisdiction.slug])}?text={dataset.public_id}"
+        found[-1] = Citation(NAME, _("All the works that use these data"), url)
+    return found
+
+
+def cite_work(work: Work) -> str:
+    """Write the reference of a work in the order of APA 7: without an author, the title comes first."""
+    place = work.jurisdiction
+    year = place.day_of(work.published_at).year if work.published_at else _("Draft")
+    title = f"{work.title} [{work.kind_label}]"
+    head = f"{work.credit.rstrip('.')}. ({year}). {title}" if work.credit else f"{title}. ({year})"
+    return f"{head}. {NAME}, {place.name}. {settings.BASE_URL}{work.get_absolute_url()}"
+
+
+def resolve_works(urns: Iterable[str]) -> dict[str, Resolved]:
+    """Say what works some urns name, but no draft."""
+    found = works_of().filter(public_id__in=pick_ids("work", urns)).exclude(state=State.DRAFT)
+    return {one.urn: Resolved(one.title, one.get_absolute_url(), one.jurisdiction.urn, one.urn) for one in found}
+
+
+def read_findable(urns: Iterable[str]) -> Iterator[Document]:
+    """Tell the search of some works."""
+    for one in published_works().filter(public_id__in=pick_ids("work", urns)):
+        place = one.jurisdiction
+        yield Document(one.urn, "work", one.urn, one.title, one.summary, one.get_absolute_url(), place.pk, place.name)
+
+
+def describe_outgoing(work: Work) -> Outgoing:
+    """Tell the electoral guard of a work that invites or promotes."""
+    whole = read_whole(work)
+    on, until = whole.span_days()
+    return Outgoing(
+        place=work.jurisdiction,
+        subject=work.urn,
+        title=work.title,
+        url=work.get_absolute_url(),
+        read=lambda: [getattr(whole, name) for name in (*whole.TOLD, "credit") if name != "title"],
+        on=on,
+        until=until,
+    )
+
+
+def list_personal_data(user: User) -> dict[str, Any]:
+    """Return what an account wrote here, for its owner."""
+    own = Work.objects.filter(author=user)
+    kinds = (list_kinds()[noun] for noun in sorted(set(own.values_list("kind", flat=True))))
+    works = [
+        one.public_data | {name: getattr(one, name) for name in ("state", "credit", "proposal", "objection")}
+        for kind in kinds
+        for one in works_of(kind).filter(author=user)
+    ]
+    return {"works": works} if works else {}

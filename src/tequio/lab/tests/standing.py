@@ -1,0 +1,14 @@
+"""What this room adds to the standing world (`tests/contracts/world.py`)."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from types import SimpleNamespace
+
+from tequio.lab.tests import standing_initiatives, worlds
+
+
+def build(world: SimpleNamespace, at: datetime) -> None:
+    """Publish a table, and let each subject add something of each kind."""
+    world.lab_version = worlds.publish_data(world, at)
+    standing_initiatives.build(world, at)

@@ -1,0 +1,242 @@
+"""The front page of the lab, and the pages that every work has."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.core.paginator import Paginator
+from django.db.models import Count
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+from django.views.decorators.http import require_POST, require_safe
+
+from tequio.kit.clock import now
+from tequio.kit.policy import require
+from tequio.lab import actions, policies, queries
+from tequio.lab.forms import ObjectionForm, StepForm, WorkForm
+from tequio.lab.lists import FRONT, Shelf, find_shelf, shelves
+from tequio.lab.models import Work
+from tequio.lab.vocab import CARDS, PURPOSE, SECTIONS, State, Writer
+from tequio.people.queries import Request
+from tequio.record import queries as record
+from tequio.web.downloads import answer_file
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted, showing_refusals
+from tequio.web.page import page
+from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.lists import PER_PAGE
+from tequio.web.ways import Link
+
+NEWEST = 6
+_SENT = _("It was sent for review. You will get a mail with the answer.")
+_STEPS: dict[str, tuple[Any, Any]] = {
+    "send": (actions.send_work, _SENT),
+    "recall": (actions.recall_work, _("It no longer waits for review.")),
+    "publish": (actions.publish_work, _("Everybody can read it now.")),
+    "erase": (actions.erase_credit, _("The credit was erased.")),
+}
+
+
+@require_safe
+def show_front(request: Request) -> HttpResponse:
+    """Show what can be done in the lab, and what others did."""
+    place = request.jurisdiction
+    panels = sorted(filter(None, queries.panels.ask(place, request.actor, now())), key=lambda one: one.order)
+    works = queries.published_works().filter(jurisdiction=place)
+    counts = dict(works.values_list("kind").annotate(Count("pk")))
+    told: dict[str, Any] = {
+        "buttons": [one for one in panels if one.order < SECTIONS],
+        "sections": [one for one in panels if SECTIONS <= one.order < CARDS],
+        "cards": [one for one in panels if one.order >= CARDS],
+        "kinds": [_describe_shelf(request, one, counts) for one in shelves.ask() if one.lede],
+        "newest": works.order_by("-published_at", "-pk")[:NEWEST],
+    }
+    return page(request, "lab/front.html", description=PURPOSE, purpose=PURPOSE, **told)
+
+
+def _describe_shelf(request: Request, shelf: Shelf, counts: dict[str, int]) -> dict[str, Any]:
+    kind, place = shelf.kind, request.jurisdiction
+    is_offered = shelf.new and (kind.WRITER is Writer.ANYBODY or policies.can_run_lab(request.actor, place))
+    new = Link(shelf.new, shelf.lead_to_new(place)) if is_offered else None
+    return {"noun": kind.NOUN, "title": kind.PLURAL, "lede": shelf.lede, "count": counts.get(kind.NOUN), "new": new}
+
+
+@login_required
+@require_safe
+def show_own_works(request: Request) -> HttpResponse:
+    """Show what somebody writes; to the coordination, first what waits for it."""
+    place = request.jurisdiction
+    own = queries.works_of().filter(queries.written_by(request.actor, place), jurisdiction=place)
+    page_obj = Paginator(own.order_by("state", "-pk"), PER_PAGE).get_page(request.GET.get("page"))
+    waiting = Paginator(queries.waiting_works(place), PER_PAGE).get_page(1) if _reviews(request) else None
+    return page(request, "lab/own.html", page_obj=page_obj, waiting=waiting)
+
+
+@require_safe
+def show_work(request: Request, public_id: str) -> HttpResponse:
+    """Show a work; to those who write or review its correction, as that would leave it."""
+    work = queries.find_work(request, Work, public_id)
+    shelf, mark = find_shelf(work.kind), record.about(work.urn) if work.is_public else None
+    if work.state == State.WITHDRAWN:
+        return page(request, "lab/withdrawn.html", work=work, mark=mark)
+    told = _read_keeping(request, work)
+    if told["differences"]:
+        work = queries.preview_proposal(work)
+    told |= {
+        "citation": queries.cite_work(work),
+        "used_versions": queries.versions_used_by(work),
+        "forks": queries.published_works().filter(origin=work).order_by("-pk")[:NEWEST] if work.FORKS else (),
+        "description": f"{work.kind_label}: {work.title}. {work.summary or PURPOSE}",
+        **(shelf.reads(request, work) if shelf.reads else {}),
+    }
+    return page(request, shelf.template, **{"work": work, "shelf": shelf, "mark": mark} | told)
+
+
+def _read_keeping(request: Request, work: Work) -> dict[str, Any]:
+    """Return what only those see who write or review a work."""
+    is_own, may_review = queries.writes_work(request.actor, work), policies.can_review_work(request.actor, work)
+    is_writer = is_own or (work.is_public and _reviews(request))
+    return {
+        "is_own": is_own,
+        "is_writer": is_writer,
+        "runs_lab": _reviews(request),
+        "may_change": is_writer and policies.can_change_work(request.actor, work),
+        "may_review": may_review,
+        "differences": queries.list_differences(work) if may_review or (is_own and not _reviews(request)) else (),
+    }
+
+
+@require_safe
+def download_work_text(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the text that the record cites."""
+    work = queries.find_work(request, Work, public_id)
+    if not work.stands:
+        raise Http404
+    return answer_file("json", f"{work.kind}-{public_id}", work.write_text()[0])
+
+
+@login_required
+def draft_work(request: Request, noun: str) -> HttpResponse:
+    """Write down a work; the address may fill in some of its fields."""
+    shelf, place = find_shelf(noun), request.jurisdiction
+    require(policies.can_draft_work(request.actor, place, shelf.kind))
+    if shelf.drafts:
+        return shelf.drafts(request)
+    if shelf.begins:
+        return redirect(shelf.lead_to_new(place))
+    form = shelf.form(posted(request), item=shelf.kind(jurisdiction=place, kind=noun, author=request.user))
+    form.initial.update(request.GET.dict())
+    return answer_work_form(request, form)
+
+
+@login_required
+def change_work(request: Request, public_id: str) -> HttpResponse:
+    """Change or correct a work; whoever proposed a correction goes on from that."""
+    work = queries.find_work(request, Work, public_id)
+    require(policies.can_change_work(request.actor, work))
+    shelf, work = find_shelf(work.kind), work if _reviews(request) else queries.preview_proposal(work)
+    if shelf.changes:
+        return shelf.changes(request, work)
+    return answer_work_form(request, shelf.form(posted(request), item=work))
+
+
+def answer_work_form(request: Request, form: WorkForm, **more: Any) -> HttpResponse:
+    """Show the form of a new work, or of one that is there, and save it. `more` is as in `answer_form`."""
+    work, place = form.item, request.jurisdiction
+    told: dict[str, Any]
+    if not work.pk:
+        save = partial(actions.draft_work, kind=type(work), jurisdiction=place, origin=work.origin)
+        told = {"title": find_shelf(work.NOUN).new or work.LABEL, "back": FRONT.link(place)}
+        told |= {"lede": _("It is saved as a private draft."), "done": _("The draft was saved.")}
+    else:
+        save = partial(actions.change_work, work=work)
+        told = {"title": _("Correct"), "lede": work, "back": _link_work(work), "done": _("The change was saved.")}
+        if work.is_public and not _reviews(request):
+            told |= {"button": _("Send for review"), "done": ""}
+        if not policies.is_author(request.actor, work):
+            form.fields.pop("credit", None)
+    return answer_form(request, form, save, **told | {"links": form.list_missing(), "then": redirect} | more)
+
+
+@login_required
+def fork_work(request: Request, public_id: str) -> HttpResponse:
+    """Begin a draft of one's own from a published work."""
+    work = queries.find_work(request, Work, public_id)
+    require(policies.can_fork_work(request.actor, work))
+    return answer_form(
+        request,
+        RefusableForm(posted(request)),
+        partial(actions.draft_work, kind=type(work), jurisdiction=work.jurisdiction, values={}, origin=work),
+        title=_("Make my own version"),
+        lede=_("You get a private copy to change as you like. It will always say where it comes from."),
+        button=_("Make my own version"),
+        back=_link_work(work),
+        then=lambda made: redirect(made.address("change_work")),
+    )
+
+
+@login_required
+@require_POST
+def move_work(request: Request, public_id: str) -> HttpResponse:
+    """Do what a button of a work says."""
+    work, form = queries.find_work(request, Work, public_id), StepForm(request.POST)
+    if form.is_valid() and (step := form.cleaned_data["step"]) in _STEPS:
+        action, done = _STEPS[step]
+        read = {"revision": form.cleaned_data["revision"]} if step == "publish" else {}
+        with showing_refusals(request):
+            action(work=work, **read, actor=request.actor, at=now())
+            messages.success(request, done)
+    return redirect(work)
+
+
+@login_required
+def return_work(request: Request, public_id: str) -> HttpResponse:
+    """Give a work back, with what must change."""
+    work = queries.find_work(request, Work, public_id)
+    require(policies.can_review_work(request.actor, work))
+    return answer_form(
+        request,
+        ObjectionForm(posted(request)),
+        partial(actions.return_work, work=work),
+        title=_("Return it with a reason"),
+        lede=work,
+        button=_("Return it with a reason"),
+        back=_link_work(work),
+        done=_("It was returned, and whoever sent it gets your reason."),
+        then=lambda _made: redirect("lab:own_works", request.jurisdiction.slug),
+    )
+
+
+@login_required
+def withdraw_work(request: Request, public_id: str) -> HttpResponse:
+    """Take a work from the public, or delete a draft; after asking."""
+    work = queries.find_work(request, Work, public_id)
+    if not work.is_public:
+        require(policies.can_delete_work(request.actor, work))
+        own = reverse("lab:own_works", args=[request.jurisdiction.slug])
+        return ask_to_delete(
+            request, partial(actions.delete_work, work=work), name=work, back=_link_work(work), then=own
+        )
+    require(policies.can_withdraw_work(request.actor, work))
+    return answer_form(
+        request,
+        (WithdrawalForm if _reviews(request) else RefusableForm)(posted(request)),
+        partial(actions.withdraw_work, work=work),
+        title=_("Withdraw"),
+        lede=_("Only its title stays on its page. This cannot be undone."),
+        button=_("Withdraw"),
+        is_danger=True,
+        back=_link_work(work),
+    )
+
+
+def _reviews(request: Request) -> bool:
+    return bool(policies.can_run_lab(request.actor, request.jurisdiction))
+
+
+def _link_work(work: Work) -> Link:
+    return Link(work, work.get_absolute_url())
