@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from itertools import chain
 from urllib.parse import parse_qsl, urlencode
 
-from django.http import HttpRequest, HttpResponse, StreamingHttpResponse
+from django.http import HttpRequest, HttpResponse, QueryDict, StreamingHttpResponse
 from django.http.response import HttpResponseBase
 
 from tequio.kit.dictionary import Field, column, with_heading
@@ -29,6 +29,15 @@ def workbook_address(csv_url: str) -> str:
     path, _mark, query = csv_url.partition("?")
     asked = [one for one in parse_qsl(query, keep_blank_values=True) if one[0] != WORD]
     return f"{path}?{urlencode([*asked, (WORD, 'xlsx')])}"
+
+
+def choose_ending(request: HttpRequest, ending: str) -> str:
+    """Return `xlsx` where a CSV is asked for as a workbook: this module would make one without types, in memory.
+
+    That word is hidden from `request.GET`.
+    """
+    is_asked = QueryDict(request.META.get("QUERY_STRING", "")).get(WORD) == "xlsx"
+    return "xlsx" if is_asked and ending.endswith("csv") else ending
 
 
 def put_mark(answer: Answer) -> Answer:

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from tequio.catalogue.explorer import exports, queries
 from tequio.catalogue.explorer.fields import name_fields
-from tequio.catalogue.explorer.forms import WishReader
+from tequio.catalogue.explorer.queries.reading import WishReader
 from tequio.catalogue.explorer.wish import Wish
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import ask_version, find_written, keep_written, list_types

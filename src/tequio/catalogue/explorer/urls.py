@@ -1,4 +1,4 @@
-"""Addresses of the explorer, below a version. All three take the same query (forms.py)."""
+"""Addresses of the explorer, below a version. All three take the same query (queries/reading.py)."""
 
 from __future__ import annotations
 

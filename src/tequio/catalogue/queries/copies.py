@@ -23,6 +23,7 @@ from tequio.catalogue.vocab import Shape
 from tequio.files import queries as files
 from tequio.tables.limits import Unreadable
 from tequio.tables.query.keeping import Written
+from tequio.tables.query.lanes import Lanes
 from tequio.tables.query.question import Question
 from tequio.tables.query.serving import Result, Serving, Whole
 from tequio.tables.store import files as store
@@ -31,6 +32,7 @@ from tequio.web.problems import Unavailable
 logger = logging.getLogger(__name__)
 _AGAIN = 5  # seconds
 _SERVING = Serving()
+_LANES = Lanes(seats=max(1, settings.WEB_THREADS // 2))
 _WATCH = 5  # seconds
 _SPARE = 50 * 1024 * 1024  # bytes that a copy leaves free
 _SOON = 10_000_000  # bytes of rows whose index is made in some two seconds: 100,000 points
@@ -41,6 +43,7 @@ _SEATED: set[int] = set()  # the threads of this process that make a larger inde
 def forget_removed() -> None:
     """Close the databases of this process whose files are gone, and keep none of their answers."""
     _SERVING.forget_removed()
+    _LANES.forget_removed()
 
 
 @cache
@@ -234,6 +237,12 @@ def _hold_folder(folder: Path, how: int) -> Iterator[None]:
 def ask_version(version: Version, question: Question) -> Result:
     """Answer a question about the rows of a version. Raises tables.query.refused.Refused."""
     return _SERVING.answer(provide_database(version), question)
+
+
+def ask_in_sql(version: Version, sql: str, *, visitor: str) -> Result:
+    """Answer the SQL of a visitor in the sandbox, or without one SQL that was reviewed. Raises Refused."""
+    path = str(provide_database(version))
+    return _LANES.ask_as_stranger(path, sql, visitor) if visitor else _LANES.ask_reviewed(path, sql)
 
 
 def find_written(version: Version, address: str) -> Written | None:

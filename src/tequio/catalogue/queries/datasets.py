@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from django.db.models import Q, QuerySet
+from django.utils.translation import gettext as _
 
 from tequio.catalogue.models import Dataset, Distribution, Rules, Version
 from tequio.catalogue.vocab import Shape, Standing, State
@@ -15,6 +16,7 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.people.vocab import CIVIL_SOCIETY, LIAISON, MONITORING, Sector
 from tequio.record import queries as record
+from tequio.web.problems import Gone
 
 # Why a version cannot be published yet: sentences that say what to do.
 obstacles: Slot[[Version], Sequence[str]] = Slot("catalogue.obstacles")
@@ -83,6 +85,17 @@ def public_versions() -> QuerySet[Version]:
 def has_rows(version: Version) -> bool:
     """Tell whether everybody may read the rows of a version."""
     return version.standing == Standing.PUBLISHED and version.dataset.state == State.PUBLISHED
+
+
+def require_rows(version: Version) -> Version:
+    """Return a version that serves its rows. Raises Gone."""
+    if has_rows(version):
+        return version
+    is_erased = version.standing == Standing.ERASED
+    title = _("This version was erased") if is_erased else _("This version was withdrawn")
+    reason = version.dataset.reason if version.standing == Standing.PUBLISHED else version.reason
+    told = {"dataset": version.dataset, "version": version, "reason": reason, "is_erased": is_erased}
+    raise Gone("catalogue/gone.html", title, f"{reason} (SHA-256 {version.sha256})", **told)
 
 
 def readable_versions() -> QuerySet[Version]:

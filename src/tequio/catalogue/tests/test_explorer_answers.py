@@ -21,8 +21,8 @@ from tequio.catalogue.actions.versions import withdraw_version
 from tequio.catalogue.erasure.actions import erase_version
 from tequio.catalogue.explorer import answering, vocab
 from tequio.catalogue.explorer.fields import name_fields
-from tequio.catalogue.explorer.forms import WishReader
-from tequio.catalogue.explorer.views.saying import say_answer
+from tequio.catalogue.explorer.queries.reading import WishReader
+from tequio.catalogue.explorer.queries.saying import say_answer
 from tequio.catalogue.queries import copies
 from tequio.catalogue.tests import worlds
 from tequio.catalogue.tests.test_explorer_pages import REQUESTS

@@ -5,18 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from django.http import QueryDict
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, re_path
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.models import Dataset, Version
-from tequio.catalogue.queries.datasets import datasets_for, has_rows, public_versions
-from tequio.catalogue.vocab import Standing
+from tequio.catalogue.queries.datasets import datasets_for, public_versions, require_rows
 from tequio.kit.ids import PUBLIC_ID
 from tequio.people.queries import Request
-from tequio.web import excel
-from tequio.web.problems import Gone
 from tequio.web.ways import Link
 
 PLACE = r"^(?P<jurisdiction>[-\w]+)/datos"
@@ -47,23 +43,7 @@ def find_version(request: Request, public_id: str, number: str) -> Version:
 
 def find_rows(request: Request, public_id: str, number: str) -> Version:
     """Return the version of an address that serves its rows; of one that was taken back, the answer is 410."""
-    version = find_version(request, public_id, number)
-    if has_rows(version):
-        return version
-    is_erased = version.standing == Standing.ERASED
-    title = _("This version was erased") if is_erased else _("This version was withdrawn")
-    reason = version.dataset.reason if version.standing == Standing.PUBLISHED else version.reason
-    told = {"dataset": version.dataset, "version": version, "reason": reason, "is_erased": is_erased}
-    raise Gone("catalogue/gone.html", title, f"{reason} (SHA-256 {version.sha256})", **told)
-
-
-def choose_ending(request: Request, ending: str) -> str:
-    """Return `xlsx` where a CSV is asked for as a workbook: web/excel.py would make one without types, in memory.
-
-    It hides that word from `request.GET`.
-    """
-    is_asked = QueryDict(request.META.get("QUERY_STRING", "")).get(excel.WORD) == "xlsx"
-    return "xlsx" if is_asked and ending.endswith("csv") else ending
+    return require_rows(find_version(request, public_id, number))
 
 
 def link_catalogue(request: Request) -> Link:

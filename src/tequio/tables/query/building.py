@@ -37,7 +37,7 @@ _DAY = re.compile(r"\d{4}-\d\d-\d\d")
 _FOLIO = re.compile(r"[1-9][0-9]{0,17}")  # a word that is also looked for among whole numbers
 _AMOUNT = re.compile(r"-?(?:0|[1-9][0-9]{0,37})(?:\.([0-9]{1,38}))?")  # and among decimals
 _MOST_DIGITS = 38
-_AGGREGATE = {
+AGGREGATES = {
     "count": "count({0})",
     "distinct": "count(DISTINCT {0})",
     "sum": "sum({0})",
@@ -135,6 +135,10 @@ class Builder:
             tuple(names),
         )
 
+    def list_conditions(self) -> tuple[tuple[str, ...], tuple[Value, ...]]:
+        """Return what every row must meet, and the parameters of it all."""
+        return self._where, self._values
+
     def _limit_sql(self) -> str:
         limit = f" LIMIT {self.question.size + 1}" if self.question.size else ""  # no parsed question has size 0
         return limit + (f" OFFSET {self.question.skip:d}" if self.question.skip else "")
@@ -219,7 +223,7 @@ class Builder:
         kind = self.columns[self._require_column(one.column)]
         if one.measure in ("sum", "mean", "median") and _base_type(kind) not in _NUMBERS:
             raise Refused("question-not-number", name=one.column, measure=one.measure)
-        made = _AGGREGATE[one.measure].format(engine.quote_name(one.column))
+        made = AGGREGATES[one.measure].format(engine.quote_name(one.column))
         return f"{made}::VARCHAR" if one.measure in ("min", "max") and _base_type(kind) not in _EXACT else made
 
     def _require_column(self, name: str) -> str:

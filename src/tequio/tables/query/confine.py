@@ -16,6 +16,7 @@ from pathlib import Path
 
 MEMORY = 3_000_000_000  # bytes of addresses: what memory_limit does not bound is bounded here
 _NOBODY = 65534
+_NICE = 10  # a tenth of a core that another process wants
 
 _SET_NO_NEW_PRIVS, _SET_DUMPABLE, _SET_SECCOMP = 38, 4, 22
 _NEW_USER, _NEW_NETWORK = 0x10000000, 0x40000000
@@ -43,6 +44,16 @@ def bound() -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
     _prctl(_SET_NO_NEW_PRIVS, 1)
+
+
+def give_way() -> None:
+    """Work when the site does not, and be the first to be killed when memory runs out."""
+    with suppress(OSError):
+        os.nice(_NICE)
+    # Where the kernel shares time by session, it is the niceness of this process's own session that counts (sched(7)).
+    for name, value in (("autogroup", _NICE), ("oom_score_adj", 1000)):
+        with suppress(OSError):
+            Path("/proc/self", name).write_bytes(b"%d" % value)
 
 
 def part() -> set[str]:

@@ -34,22 +34,28 @@ _CLASSES = {
 }  # fmt: skip
 # Columns that are functions when the table has no such column: they would tell how the server is set up.
 _SPOKEN = {"current_catalog", "current_role", "current_schema", "current_user", "session_user", "user"}
+_CLOCK = {"current_date", "current_time", "current_timestamp", "localtime", "localtimestamp"}
+_CHANCE = {"now", "today", "random", "uuid"}
 _INTERVALS = {"to_days", "to_weeks", "to_months", "to_quarters", "to_years"}
 _SIGNS = {"-", "+", "trunc"}
 _DATE = re.compile(r"\d{4}-\d\d-\d\d")
 _PATH = re.compile(r"(?<![\w.~-])(?:[A-Za-z]:|\.{1,2})?(?:[/\\][\w.~+=-]+)+[/\\]?")
+_POINTER = re.compile(r"\n(LINE (\d{1,5}): (?:\.\.\.)?)(.*)\n( *)\^+\s*$")
 _LONGEST_DETAIL = 300
 _READ_OF_A_DETAIL = 4_000
 
 
-def judge(sql: str, *, tables: Iterable[str], parser: duckdb.DuckDBPyConnection) -> None:
-    """Let a question pass or raise Refused. `parser` is any connection: nothing of the SQL is run on it."""
+def judge(sql: str, *, tables: Iterable[str], parser: duckdb.DuckDBPyConnection, must_last: bool = False) -> None:
+    """Let a question pass or raise Refused. `parser` is any connection: nothing of the SQL is run on it.
+
+    An answer that `must_last` may depend on neither the clock nor chance.
+    """
     if len(sql.encode("utf-8", "replace")) > MOST_BYTES_OF_SQL:
         raise Refused("sql-too-long", most=MOST_BYTES_OF_SQL)
     root = _parse_sql(sql, parser)
     own = tuple(name.lower() for name in tables)
     try:
-        _Walk(frozenset(own), own[0]).judge_query(root, frozenset())
+        _Walk(frozenset(own), own[0], must_last=must_last).judge_query(root, frozenset())
     except RecursionError:
         raise Refused("sql-too-deep", most=MOST_DEPTH) from None
 
@@ -58,6 +64,15 @@ def scrub(message: str) -> str:
     """Return what the database says, on one line and without anything that looks like a path of the server."""
     first = message[:_READ_OF_A_DETAIL].split("\n\n", 1)[0].split("\nLINE ", 1)[0].split("Traceback", 1)[0]
     return _PATH.sub("…", " ".join(first.split()))[:_LONGEST_DETAIL]
+
+
+def locate_error(message: str, sql: str) -> int:
+    """Return the character of some SQL that the database's message points at; -1 if it points at none."""
+    found, lines = _POINTER.search(message[-_READ_OF_A_DETAIL:]), sql.split("\n")
+    if not found or not 0 <= (line := int(found[2]) - 1) < len(lines):
+        return -1
+    start = lines[line].find(found[3].removesuffix("..."))
+    return -1 if start < 0 else sum(map(len, lines[:line])) + line + start + len(found[4]) - len(found[1])
 
 
 def _parse_sql(sql: str, parser: duckdb.DuckDBPyConnection) -> Node:
@@ -69,7 +84,8 @@ def _parse_sql(sql: str, parser: duckdb.DuckDBPyConnection) -> Node:
     if said["error"]:
         if said.get("error_type") == "not implemented":
             raise Refused("sql-not-a-select")
-        raise Refused("sql-unreadable", detail=scrub(said.get("error_message", "")))
+        at = len(sql.encode()[: int(said["position"])].decode(errors="ignore")) if "position" in said else -1
+        raise Refused("sql-unreadable", detail=scrub(said.get("error_message", "")), at=at)
     statements = said["statements"]
     if not statements:
         raise Refused("sql-empty")
@@ -89,6 +105,7 @@ class _Walk:
     tables: int = 0
     # How many reads of tables each WITH stands for: two that double each other ten times are a thousand.
     weights: dict[str, int] = field(default_factory=dict)
+    must_last: bool = False
 
     def judge_query(self, node: Node, scope: frozenset[str], depth: int = 0) -> None:
         """Judge a query: its WITHs in order, each seeing those before it, then the rest."""
@@ -115,6 +132,8 @@ class _Walk:
         return scope | {name}
 
     def _judge_below(self, node: Node, scope: frozenset[str], depth: int) -> None:
+        if self.must_last and node.get("sample"):
+            raise Refused("sql-passing", name="SAMPLE")
         for key, part in node.items():
             if key != "cte_map":
                 self._judge_part(part, scope, depth + 1)
@@ -148,6 +167,8 @@ class _Walk:
     def _judge_expression(self, node: Node, depth: int) -> None:
         self._count_part(depth)
         kind = node["class"]
+        if self.must_last:
+            _require_lasting(node)
         if kind == "PARAMETER":
             raise Refused("sql-parameter", name=f"${node.get('identifier', '')}")
         if kind not in _CLASSES:
@@ -183,6 +204,15 @@ class _Walk:
         self.tables += times
         if self.tables > MOST_TABLES:
             raise Refused("sql-too-many-tables", most=MOST_TABLES)
+
+
+def _require_lasting(node: Node) -> None:
+    column, function = str(node.get("column_names", [""])[-1]).lower(), str(node.get("function_name", "")).lower()
+    is_until_today = function == "age" and len(node.get("arguments", ())) == 1
+    if column in _CLOCK or function in _CLOCK | _CHANCE or is_until_today:
+        raise Refused("sql-passing", name=column or function)
+    if function == "list_aggregate":  # it calls any aggregate by a text, also those that draw samples
+        raise Refused("sql-function", name=function)
 
 
 def _judge_function(node: Node, known: frozenset[str]) -> None:

@@ -26,12 +26,18 @@ SAYS: dict[str, Says] = {
     "sql-too-many-parts": _("The SQL has too many parts: at most %(most)s values, columns and functions. Simplify it."),
     "sql-too-deep": _("The SQL is nested too deeply: at most %(most)s levels. Simplify it."),
     "sql-too-many-tables": _("The SQL reads tables too many times: at most %(most)s. Simplify it."),
+    "sql-passing": _(
+        "“%(name)s” gives another answer each time, and an answer here must last. "
+        "Write the date itself, or choose rows with ORDER BY and LIMIT."
+    ),
     # What came of it
     "wrong-question": _("The database could not answer: %(detail)s"),
     "no-answer": _("The database could not answer this. Ask it in another way."),
     "too-slow": _("The answer took longer than %(seconds)s seconds. Ask for less: filter first, or group."),
     "too-big": _("The answer needs too much memory. Ask for less: fewer columns, fewer rows, or a group."),
     "busy": _("Too many people are asking at this moment. Try again in a little while."),
+    "spent": _("Your questions have taken a long time together. Wait a minute, so that others get their turn."),
+    "too-wide": _("The answer has more than %(most)s columns. Name those that you need after SELECT."),
     "no-version": _("This version of the data cannot be opened."),
     # The structured question
     "question-shape": _("The question is not understood: “%(name)s” must be %(wanted)s."),

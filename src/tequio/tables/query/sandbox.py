@@ -58,6 +58,8 @@ class Bounds:
     deadline: float  # seconds
     most_rows: int
     most_bytes: int
+    must_last: bool = False  # neither the clock nor chance may be asked
+    gives_way: bool = False  # to every other process
 
 
 class Child:
@@ -89,6 +91,8 @@ class Child:
             "seconds": self.bounds.deadline,
             "most_rows": self.bounds.most_rows,
             "most_bytes": self.bounds.most_bytes,
+            "must_last": self.bounds.must_last,
+            "gives_way": self.bounds.gives_way,
         }
         try:
             said = self._exchange(order, until=time.monotonic() + _START)
@@ -185,10 +189,12 @@ class Sandbox:
         patience: float = 10.0,
         *,
         boot: Sequence[str] = (),
+        must_last: bool = False,
+        gives_way: bool = False,
     ) -> None:
         self.workers = workers
         self.patience = patience
-        self.bounds = Bounds(deadline, most_rows, most_bytes)
+        self.bounds = Bounds(deadline, most_rows, most_bytes, must_last, gives_way)
         self._boot = tuple(boot) or (_BOOT,)
         self._free = threading.Condition()
         self._is_closed = False
@@ -232,6 +238,13 @@ class Sandbox:
             self._pool.idle, self._pool.blank = [], []
         for child in resting:
             child.end()
+
+    def forget_removed(self) -> None:
+        """End the processes at rest whose version's file is gone: they hold its rows."""
+        with self._free:
+            for child in self._pool.idle if self._pool.owner == os.getpid() else ():
+                if not os.path.exists(child.version):
+                    child.end()
 
     def _start_child(self) -> Child:
         return Child(self.bounds, *self._boot)

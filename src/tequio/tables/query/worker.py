@@ -69,6 +69,10 @@ def judge(sql: str, parser: duckdb.DuckDBPyConnection) -> None:
     gate.judge(sql, tables=(TABLE,), parser=parser)
 
 
+def _judge_lasting(sql: str, parser: duckdb.DuckDBPyConnection) -> None:
+    gate.judge(sql, tables=(TABLE,), parser=parser, must_last=True)
+
+
 def serve(number: int, judge: Judge = judge) -> None:
     """Answer on a socket (its descriptor) until the other side closes it."""
     _leave_the_terminal()
@@ -79,11 +83,13 @@ def serve(number: int, judge: Judge = judge) -> None:
         order = frames.read(frames.receive(line, most=_MOST_SQL))
         bounds = Bounds(order["seconds"], order["most_rows"], order["most_bytes"])
         path = Path(order["open"])
+        if order.get("gives_way"):
+            confine.give_way()
         walls |= confine.seclude(path.parent)
         base = _open_version(Path("/", path.name) if "root" in walls else path, bounds)
         walls |= confine.drop()
         frames.send(line, frames.encode({"walls": sorted(walls)}))
-        _answer_all(line, base, bounds, judge, hidden=str(path.parent))
+        _answer_all(line, base, bounds, _judge_lasting if order.get("must_last") else judge, hidden=str(path.parent))
 
 
 def _answer_all(
@@ -159,7 +165,8 @@ def _answer_question(
     except (duckdb.OutOfMemoryException, MemoryError):
         return _refusal_frame("too-big", {}), True
     except _ABOUT_THE_QUESTION as error:
-        return _refusal_frame("wrong-question", {"detail": gate.scrub(str(error).replace(hidden, "…"))}), False
+        said = str(error).replace(hidden, "…")
+        return _refusal_frame("wrong-question", {"detail": gate.scrub(said), "at": gate.locate_error(said, sql)}), False
     except Exception as error:  # a stranger's SQL: whatever went wrong is told as no answer
         return _refusal_frame("no-answer", {}), isinstance(error, _LAST_WORDS) or not isinstance(error, duckdb.Error)
 

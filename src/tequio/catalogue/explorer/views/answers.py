@@ -11,18 +11,19 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.explorer import exports, queries
 from tequio.catalogue.explorer.answering import HEADERS, answer_version, cite_version, explain_refusal
 from tequio.catalogue.explorer.fields import Field, make_fields
-from tequio.catalogue.explorer.forms import WishReader
-from tequio.catalogue.explorer.views.saying import say_answer
+from tequio.catalogue.explorer.queries.reading import WishReader
+from tequio.catalogue.explorer.queries.saying import say_answer
 from tequio.catalogue.explorer.wish import Wish
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import write_address
 from tequio.catalogue.queries.copies import ask_version
-from tequio.catalogue.views.asked import choose_ending, find_rows
+from tequio.catalogue.views.asked import find_rows
 from tequio.people.queries import Request
 from tequio.tables.query.question import Question
 from tequio.tables.query.refused import Refused
 from tequio.web.cors import open_to_all, open_to_programs
 from tequio.web.downloads import TYPES
+from tequio.web.excel import choose_ending
 from tequio.web.page import page
 from tequio.web.problems import answer_problem
 from tequio.web.rate import answer_too_many, is_spent

@@ -12,8 +12,8 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.explorer import queries, vocab
 from tequio.catalogue.explorer.chart import draw_bars
 from tequio.catalogue.explorer.fields import Field
-from tequio.catalogue.explorer.forms import LONGEST
-from tequio.catalogue.explorer.views.saying import say_condition, say_search
+from tequio.catalogue.explorer.queries.reading import LONGEST
+from tequio.catalogue.explorer.queries.saying import say_condition, say_search
 from tequio.catalogue.explorer.vocab import DISTINCT, MEASURES, MONTH, PARTS, TESTS, YEAR, Holds, Test
 from tequio.catalogue.explorer.wish import Condition, Grouping, Measuring, Wish
 from tequio.catalogue.models import Version

@@ -16,21 +16,20 @@ from tequio.catalogue.explorer import exports, queries, vocab
 from tequio.catalogue.explorer.answering import explain_refusal
 from tequio.catalogue.explorer.chart import draw_bars, draw_time
 from tequio.catalogue.explorer.fields import Field, make_fields
-from tequio.catalogue.explorer.forms import WishReader
-from tequio.catalogue.explorer.views import saying
+from tequio.catalogue.explorer.queries import saying
+from tequio.catalogue.explorer.queries.reading import WishReader
 from tequio.catalogue.explorer.views.controls import Controls, can_link
 from tequio.catalogue.explorer.vocab import BY_COUNT, BY_MEASURE, Holds, Test
 from tequio.catalogue.explorer.wish import Wish
 from tequio.catalogue.queries.copies import ask_version
 from tequio.catalogue.views.asked import find_rows
+from tequio.kit.part import keep_used
 from tequio.kit.route import address_of
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.tables.query.question import MOST_ROWS
 from tequio.tables.query.refused import Refused
 from tequio.web.page import page
-
-_SHORT, _LONG = 28, 140  # characters of a cell that stays on one line, and of one that is folded
 
 
 @require_safe
@@ -67,6 +66,7 @@ def _offer_ways(controls: Controls) -> dict[str, Any]:
         "fields": controls.fields,
         "chips": controls.list_chips(),
         "views": controls.list_views(),
+        "steps": keep_used(one for some in queries.next_steps.ask(controls.version, wish) for one in some),
         "rows_url": controls.link(wish.regroup()),
         "first_url": controls.link(wish.change()),
         "link": settings.BASE_URL + controls.link(wish),
@@ -113,13 +113,7 @@ def _show_rows(controls: Controls) -> dict[str, Any]:
 
 
 def _show_cell(field: Field, value: Any) -> tuple[str, str, str]:
-    """Return the class of a cell, its text, and the beginning of that if it is folded."""
-    if value is None:
-        return "", "", ""
-    text = field.show(value)
-    if field.holds != Holds.TEXT or len(text) <= _SHORT:
-        return "r" if field.is_amount else "", text, ""
-    return "long", text, Truncator(text).chars(_LONG // 2) if len(text) > _LONG else ""
+    return ("", "", "") if value is None else saying.fold_cell(field, field.show(value))
 
 
 def _make_heading(controls: Controls, text: str, key: str, is_figure: bool, unit: str = "") -> dict[str, Any]:
@@ -136,7 +130,7 @@ def _show_groups(controls: Controls, found: int) -> dict[str, Any]:
     answer = ask_version(controls.version, wish.make_question())
     groups = [
         {
-            "names": [Truncator(one).chars(_LONG) for one in saying.name_group(wish, row)],
+            "names": [Truncator(one).chars(saying.LONG) for one in saying.name_group(wish, row)],
             "url": _link_group(controls, row),
             "count": (count := row[len(wish.groups)]),
             "share": f"{100 * count / (found or 1):.1f}",

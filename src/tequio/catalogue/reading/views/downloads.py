@@ -17,12 +17,13 @@ from tequio.catalogue.reading.exports.standards import STANDARDS, Document
 from tequio.catalogue.reading.queries.dictionary import DICTIONARY, list_dictionary
 from tequio.catalogue.reading.queries.versions import fits_workbook, locate_file
 from tequio.catalogue.reading.vocab import MARKED_CSV, XLSX
-from tequio.catalogue.views.asked import choose_ending, find_dataset, find_rows
+from tequio.catalogue.views.asked import find_dataset, find_rows
 from tequio.catalogue.views.sending import check_conditions, mark_open, send_copy, send_file
 from tequio.catalogue.vocab import MEDIA_TYPES, Shape
 from tequio.people.queries import Request
 from tequio.web.cors import open_to_all
 from tequio.web.downloads import TYPES, hand_over
+from tequio.web.excel import choose_ending
 
 
 @open_to_all

@@ -6,20 +6,27 @@ from collections.abc import Sequence
 
 from django.db.models import QuerySet
 
-from tequio.catalogue.explorer.fields import Field
+from tequio.catalogue.explorer.fields import Field as Field
 from tequio.catalogue.explorer.fields import make_fields as make_fields  # other subjects show cells as it does
 from tequio.catalogue.explorer.vocab import MONTH, YEAR, Holds, Test
-from tequio.catalogue.explorer.wish import Grouping, Wish
+from tequio.catalogue.explorer.wish import Grouping as Grouping
+from tequio.catalogue.explorer.wish import Measuring as Measuring
+from tequio.catalogue.explorer.wish import Wish as Wish
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import ask_version
 from tequio.catalogue.queries.datasets import readable_versions
 from tequio.kit.prepared import prepared
+from tequio.kit.slot import Slot
 from tequio.tables.query.question import Measure, Question
 from tequio.tables.query.serving import Result
+from tequio.web.ways import Link
 
 MOST_FACETS, MOST_DATES = 8, 2
 FEW = 2_500  # different values of a column that is worth counting: the municipalities of the country
 FEW_NUMBERS = 12
+
+# Filled by the rooms above: what else can be done with an answer.
+next_steps: Slot[[Version, Wish], Sequence[Link]] = Slot("catalogue.next_steps")
 
 
 @prepared

@@ -10,12 +10,14 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from tequio.catalogue.explorer.fields import Field
 from tequio.catalogue.explorer.vocab import BY_COUNT, BY_MEASURE, DISTINCT, YES, Holds, Test
 from tequio.catalogue.explorer.wish import Condition, Wish
 from tequio.kit.text import visible
 
 _NAMED = 3  # values, and leading groups, that a sentence names
 _LONGEST = 60
+_SHORT, LONG = 28, 140  # characters of a cell that stays on one line, and of one that is folded
 
 
 def say_condition(condition: Condition) -> str:
@@ -98,6 +100,13 @@ def show_figure(wish: Wish, row: Sequence[Any]) -> str:
     if isinstance(figure, float):
         figure = Decimal(f"{figure:.4g}" if abs(figure) < 1 else f"{figure:.2f}".removesuffix(".00"))
     return wish.measure.field.show(figure)
+
+
+def fold_cell(field: Field, text: str) -> tuple[str, str, str]:
+    """Return the class of a cell, its text, and the beginning of that if it is folded."""
+    if field.holds != Holds.TEXT or len(text) <= _SHORT:
+        return "r" if field.is_amount else "", text, ""
+    return "long", text, Truncator(text).chars(LONG // 2) if len(text) > LONG else ""
 
 
 def _join_words(parts: Sequence[str], last: str) -> str:

@@ -20,7 +20,7 @@ from tequio.tables.query.question import MOST_ROWS, MOST_WORDS
 LONGEST = 1_000  # characters of a value
 MOST_VALUES = 200
 # These say where a reader came from, or are read before any view.
-_IGNORED = re.compile(r"utm_\w*|fbclid|gclid|igshid|formato|_")
+IGNORED = re.compile(r"utm_\w*|fbclid|gclid|igshid|formato|_")
 _LISTED = 12  # columns that a message names
 
 
@@ -68,7 +68,7 @@ class WishReader:
                 vocab.EDIT: lambda key: setattr(self, "editing", self._find_field(key)),
             }
             readers[name](_take_only(name, values))
-        elif name in self._by_key or not _IGNORED.fullmatch(name):
+        elif name in self._by_key or not IGNORED.fullmatch(name):
             self._read_condition(name, values)
 
     def _find_field(self, key: str) -> Field:
