@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from tequio.lab.initiatives import demo as initiatives
+from tequio.lab.questions import demo as questions
 
 TELLERS: dict[str, Callable[..., None]] = {
+    **questions.TELLERS,
     **initiatives.TELLERS,
 }

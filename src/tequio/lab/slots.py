@@ -25,6 +25,7 @@ from tequio.lab import actions, events, policies, queries, vocab
 from tequio.lab.initiatives import slots as initiatives
 from tequio.lab.lists import FRONT, WORKS
 from tequio.lab.models import Work, list_kinds
+from tequio.lab.questions import slots as questions
 from tequio.people import queries as people
 from tequio.people.electoral.queries import Outlet, outlets
 from tequio.people.models import Jurisdiction, User
@@ -62,6 +63,7 @@ _FINDABLE = finding.Source(
 
 def fill() -> None:
     """Let each subject speak, in the order of the front page; and speak in the slots of the rooms below."""
+    questions.fill()
     initiatives.fill()
     parts.add(lambda: [PART])
     outlets.add(lambda: _OUTLET)

@@ -6,6 +6,7 @@ from django.urls import path, re_path
 
 from tequio.lab import views
 from tequio.lab.lists import WORKS
+from tequio.lab.questions import urls as questions
 from tequio.lab.vocab import ROUTE, WORK_ROUTE
 from tequio.web.views.lists import addresses_of
 
@@ -22,5 +23,6 @@ urlpatterns = [
     re_path(rf"{WORK_ROUTE}/paso/$", views.move_work, name="move_work"),
     re_path(rf"{WORK_ROUTE}/devolver/$", views.return_work, name="return_work"),
     re_path(rf"{WORK_ROUTE}/retirar/$", views.withdraw_work, name="withdraw_work"),
+    *questions.urlpatterns,
     *addresses_of(WORKS),
 ]

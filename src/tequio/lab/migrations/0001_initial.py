@@ -58,4 +58,17 @@ class Migration(migrations.Migration):
             },
             bases=('lab.work',),
         ),
+        migrations.CreateModel(
+            name='SavedQuestion',
+            fields=[
+                ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
+                ('wish', models.TextField(blank=True, verbose_name='What was chosen')),
+                ('sql', models.TextField(blank=True, verbose_name='Your question in SQL')),
+                ('version', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='catalogue.version', verbose_name='Version')),
+            ],
+            options={
+                'abstract': False,
+            },
+            bases=('lab.work', models.Model),
+        ),
     ]

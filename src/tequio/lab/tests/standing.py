@@ -5,10 +5,11 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.lab.tests import standing_initiatives, worlds
+from tequio.lab.tests import standing_initiatives, standing_questions, worlds
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
     """Publish a table, and let each subject add something of each kind."""
     world.lab_version = worlds.publish_data(world, at)
+    standing_questions.build(world, at)
     standing_initiatives.build(world, at)
