@@ -25,6 +25,7 @@ from tequio.lab import actions, events, policies, queries, vocab
 from tequio.lab.initiatives import slots as initiatives
 from tequio.lab.lists import FRONT, WORKS
 from tequio.lab.models import Work, list_kinds
+from tequio.lab.programme import slots as programme
 from tequio.lab.questions import slots as questions
 from tequio.people import queries as people
 from tequio.people.electoral.queries import Outlet, outlets
@@ -65,6 +66,7 @@ def fill() -> None:
     """Let each subject speak, in the order of the front page; and speak in the slots of the rooms below."""
     questions.fill()
     initiatives.fill()
+    programme.fill()
     parts.add(lambda: [PART])
     outlets.add(lambda: _OUTLET)
     citers.add(queries.cite_dataset)

@@ -6,6 +6,7 @@ from django.urls import path, re_path
 
 from tequio.lab import views
 from tequio.lab.lists import WORKS
+from tequio.lab.programme import urls as programme
 from tequio.lab.questions import urls as questions
 from tequio.lab.vocab import ROUTE, WORK_ROUTE
 from tequio.web.views.lists import addresses_of
@@ -24,5 +25,6 @@ urlpatterns = [
     re_path(rf"{WORK_ROUTE}/devolver/$", views.return_work, name="return_work"),
     re_path(rf"{WORK_ROUTE}/retirar/$", views.withdraw_work, name="withdraw_work"),
     *questions.urlpatterns,
+    *programme.urlpatterns,
     *addresses_of(WORKS),
 ]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime, time, timedelta
 from typing import Any
@@ -16,7 +15,7 @@ from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import Standing
 from tequio.gatherings.vocab import State
 from tequio.kit.dictionary import column
-from tequio.kit.text import fold
+from tequio.kit.hours import read_hours
 from tequio.paper import ical
 
 FIELDS = (
@@ -29,9 +28,6 @@ FIELDS = (
     column("arrived", "boolean", "Si llegó", "Whether they arrived", heading=("Llegó", "Arrived")),
     column("institution", "string", "De dónde viene", "Where they come from", heading=("Institución", "Institution")),
 )
-_HOUR = r"([01]?\d|2[0-3])(?:[:.]([0-5]\d))? ?(?:([ap])\.? ?m\.?|h(?:oras|rs?)?\.?)?"
-_SPAN = re.compile(rf"(?:de (?:las? )?|from )?{_HOUR} ?(?:a(?: las?)?|to|[-–—]) ?{_HOUR}")
-_DAWN = 7  # “4 a 6” does not say that it is the afternoon
 
 
 def list_records(people: Iterable[Registration]) -> Iterator[dict[str, Any]]:
@@ -85,20 +81,6 @@ def make_meeting(gathering: Gathering) -> ical.Meeting:
         is_cancelled=gathering.state == State.CANCELLED,
         is_all_day=hours is None,
     )
-
-
-def read_hours(text: str) -> tuple[timedelta, timedelta] | None:
-    """Read “10:00 a 12:00” or “de 4 a 6 p. m.” as two times since midnight; None if it is not just that."""
-    if not (found := _SPAN.fullmatch(fold(text))):
-        return None
-    starts, ends = _read_hour(*found.groups()[:3]), _read_hour(*found.groups()[3:])
-    if not found[3] and found[6] == "p" and starts + timedelta(hours=12) < ends:
-        starts += timedelta(hours=12)
-    return (starts, ends) if timedelta(hours=_DAWN) <= starts < ends else None
-
-
-def _read_hour(hour: str, minute: str | None, half: str | None) -> timedelta:
-    return timedelta(hours=int(hour) % 12 + 12 if half == "p" else int(hour), minutes=int(minute or 0))
 
 
 def _find_midnight(gathering: Gathering) -> datetime:

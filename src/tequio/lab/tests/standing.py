@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.lab.tests import standing_initiatives, standing_questions, worlds
+from tequio.lab.tests import standing_initiatives, standing_programme, standing_questions, worlds
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -13,3 +13,4 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.lab_version = worlds.publish_data(world, at)
     standing_questions.build(world, at)
     standing_initiatives.build(world, at)
+    standing_programme.build(world, at)

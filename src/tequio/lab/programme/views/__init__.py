@@ -1,0 +1,1 @@
+"""The pages of the programme that show more than public facts."""
