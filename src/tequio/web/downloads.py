@@ -20,6 +20,7 @@ from tequio.paper import spreadsheet
 TYPES = {
     "csv": "text/csv; charset=utf-8",
     "docx": "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+    "html": "text/html; charset=utf-8",
     "ics": "text/calendar; charset=utf-8",
     "json": "application/json; charset=utf-8",
     "odt": "application/vnd.oasis.opendocument.text",

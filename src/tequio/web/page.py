@@ -51,7 +51,10 @@ class TemplateLoader(cached.Loader):
 
 
 def page(request: HttpRequest, template: str, *, status: int = 200, **context: Any) -> HttpResponse:
-    """Render a full page; 422 when a bound form in it is invalid, so that nobody takes it for done."""
+    """Render a full page; 422 when a bound form in it is invalid, so that nobody takes it for done.
+
+    One that `is_passing` lacks something only for the moment, so no cache keeps it.
+    """
     forms = [value for value in context.values() if isinstance(value, BaseForm | BaseFormSet)]
     if status == 200 and any(form.is_bound and not form.is_valid() for form in forms):
         status = 422
@@ -59,7 +62,8 @@ def page(request: HttpRequest, template: str, *, status: int = 200, **context: A
     html = clarity.offer_checks(render_to_string(template, context, request))
     if status == 200 and head.is_for_everybody(request):
         html = head.describe_page(request, html, context)
-    return HttpResponse(html, status=status)
+    headers = {"Cache-Control": "private, no-store"} if context.get("is_passing") else {}
+    return HttpResponse(html, status=status, headers=headers)
 
 
 def canonical(request: HttpRequest, thing: Any, slug: str) -> HttpResponse | None:

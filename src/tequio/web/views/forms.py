@@ -27,6 +27,7 @@ def answer_form(
     back: Link,
     done: Any = "",
     then: Callable[[Any], HttpResponse] | None = None,
+    template: str = "web/form.html",
     **more: Any,
 ) -> HttpResponse:
     """Show a form; once it is filled in well, do its action with what it holds, say that it is done, and go back.
@@ -42,7 +43,7 @@ def answer_form(
             if done:
                 messages.success(request, done)
             return then(made) if then else redirect(back.url)
-    return page(request, "web/form.html", form=form, title=title, back=back, **more)
+    return page(request, template, form=form, title=title, back=back, **more)
 
 
 def ask_to_delete(
