@@ -11,10 +11,10 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.part import leads_on
 from tequio.outreach import policies, queries
-from tequio.outreach.forms import ItemForm
 from tequio.outreach.models import Item
 from tequio.outreach.vocab import State
 from tequio.people.models import Institution
+from tequio.web.forms import PublishableForm
 from tequio.web.lists import API, DATA, FILES, PAGE, Column, PublicList, Urn
 from tequio.web.ways import Link, Way
 
@@ -27,7 +27,7 @@ class Shelf:
 
     kind: type[Item]
     listing: PublicList
-    form: type[ItemForm] = ItemForm
+    form: type[PublishableForm] = PublishableForm
     body: str = "outreach/_terms.html"
     reads: Callable[[Any, Any], Mapping[str, Any]] | None = None
     drafts: Callable[..., Any] | None = None  # the view that makes one, where it is not typed

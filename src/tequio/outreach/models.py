@@ -3,44 +3,22 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Any, ClassVar
 
-from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from tequio.kit import ids
 from tequio.kit.clock import today
-from tequio.kit.event import json_value
 from tequio.kit.policy import Refused
-from tequio.outreach.vocab import State
-from tequio.people.models import Jurisdiction
+from tequio.people.models import Jurisdiction, Publishable
 from tequio.people.vocab import Level
-from tequio.record import queries as record
 from tequio.tables.mexico.areas import COUNTRY, Territory, find_state_key, read_territory
 
 
-class Item(models.Model):
-    """An item of one of this room's lists. What its fields cannot say together is Refused by its `clean()`."""
-
-    NOUN: ClassVar[str]  # in its address
-    TOLD: ClassVar[tuple[str, ...]]  # the fields of its form, and of its public text
-    RELATED: ClassVar[tuple[str, ...]] = ()  # what is read with it
-    PROMOTES: ClassVar[bool] = False  # if so, its subject describes it to the electoral guard; else it only informs
-
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
-    jurisdiction = models.ForeignKey(Jurisdiction, models.PROTECT, related_name="+")
-    revision = models.PositiveIntegerField(default=0)
-    state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
-    reason = models.TextField(blank=True)  # of its withdrawal or last correction: public
-
-    objects: ClassVar[models.Manager[Any]] = models.Manager()
+class Item(Publishable):
+    """An item of one of this room's lists."""
 
     class Meta:
         abstract = True
-
-    def __str__(self) -> str:
-        return str(getattr(self, self.TOLD[0]))
 
     def get_absolute_url(self) -> str:
         return self.address("item")
@@ -51,21 +29,7 @@ class Item(models.Model):
 
     @property
     def kind(self) -> str:
-        return str(self._meta.model_name)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != State.DRAFT
-
-    @property
-    def urn(self) -> str:
-        return record.urn(self.kind, self.public_id)
-
-    @property
-    def public_data(self) -> dict[str, Any]:
-        """What the text that the record cites says of it; other things by their urn."""
-        told = ((name, getattr(self, name)) for name in self.TOLD)
-        return {name: json_value(getattr(value, "urn", value)) for name, value in told}
+        return self.urn_kind
 
 
 def check_happened(item: Item, on: date) -> None:

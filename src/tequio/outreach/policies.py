@@ -7,7 +7,6 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.outreach.models import Item
-from tequio.outreach.vocab import State
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 
@@ -19,9 +18,7 @@ def can_keep_outreach(actor: Actor, jurisdiction: Jurisdiction | int) -> Decisio
 
 def can_change_item(actor: Actor, item: Item) -> Decision:
     """Change or correct it, unless it was withdrawn."""
-    if item.state == State.WITHDRAWN:
-        return no(_("This was withdrawn: write it down anew."))
-    return can_keep_outreach(actor, item.jurisdiction_id)
+    return item.is_changeable and can_keep_outreach(actor, item.jurisdiction_id)
 
 
 def can_publish_item(actor: Actor, item: Item) -> Decision:
@@ -31,11 +28,9 @@ def can_publish_item(actor: Actor, item: Item) -> Decision:
 
 def can_delete_item(actor: Actor, item: Item) -> Decision:
     """Delete a draft."""
-    if item.is_public:
-        return no(_("It was public and the record tells of it, so it stays."))
-    return can_change_item(actor, item)
+    return item.is_deletable and can_change_item(actor, item)
 
 
 def can_withdraw_item(actor: Actor, item: Item) -> Decision:
     """Take it from its public list."""
-    return can_change_item(actor, item) if item.is_public else no(_("It is a draft: delete it instead."))
+    return item.is_withdrawable and can_change_item(actor, item)

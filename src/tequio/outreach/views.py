@@ -16,13 +16,12 @@ from django.views.decorators.http import require_POST, require_safe
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.outreach import actions, policies, queries
-from tequio.outreach.forms import WithdrawalForm
 from tequio.outreach.lists import Shelf, list_item_terms
 from tequio.outreach.models import Item
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import posted, showing_refusals
+from tequio.web.forms import WithdrawalForm, posted, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
@@ -59,7 +58,7 @@ def download_item_text(request: Request, shelves: Shelves, noun: str, public_id:
     item = queries.find_item(request, shelves[noun].kind, public_id)
     if not item.is_public:
         raise Http404
-    return answer_file("json", f"{noun}-{public_id}", queries.write_item_text(item)[0])
+    return answer_file("json", f"{noun}-{public_id}", item.write_text()[0])
 
 
 @login_required

@@ -6,6 +6,8 @@ from django.core.validators import URLValidator
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from tequio.people.vocab import Publicity
+
 PART = "outreach"
 # Every address of the room stands below it.
 ROUTE = "difusion"
@@ -25,13 +27,7 @@ class Network(models.TextChoices):
     OTHER = "other", _("Another network")
 
 
-class State(models.TextChoices):
-    """Private until published; then corrected or withdrawn, with a reason."""
-
-    DRAFT = "draft", _("Draft")
-    PUBLISHED = "published", _("Published")
-    WITHDRAWN = "withdrawn", _("Withdrawn")
-
+State = Publicity
 
 LONGEST_LINE = 200
 LONGEST_TEXT = 6000

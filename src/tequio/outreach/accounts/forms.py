@@ -7,11 +7,11 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from tequio.outreach.forms import ItemForm
 from tequio.outreach.models import Item
+from tequio.web.forms import PublishableForm
 
 
-class HandleForm(ItemForm):
+class HandleForm(PublishableForm):
     """Its address follows from its name; that it is an institution's, only a person can say."""
 
     is_institutional = forms.BooleanField(label=_("It is the institution's account, not that of a person in it"))

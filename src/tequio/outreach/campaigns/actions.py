@@ -13,7 +13,6 @@ from tequio.outreach.actions import publish_item
 from tequio.outreach.campaigns import events, policies, queries
 from tequio.outreach.campaigns.models import Bulletin
 from tequio.outreach.policies import can_publish_item
-from tequio.outreach.queries import lock_item
 from tequio.outreach.vocab import State
 from tequio.people.electoral.actions import hold_item
 from tequio.record.actions import audit
@@ -22,7 +21,7 @@ from tequio.record.actions import audit
 @transaction.atomic
 def schedule_bulletin(*, bulletin: Bulletin, is_scheduled: bool = True, actor: Actor, at: datetime) -> Bulletin:
     """Let a bulletin leave by itself on its day, or no longer. If a period will hold it, its sign-off is asked for."""
-    bulletin = lock_item(bulletin)
+    bulletin = bulletin.lock_row()
     require(policies.can_schedule_bulletin(actor, bulletin))
     place = bulletin.jurisdiction
     if is_scheduled:
@@ -43,7 +42,7 @@ def release_bulletin(*, bulletin: Bulletin, actor: Actor, at: datetime) -> Bulle
 
     Raises Refused before its day, and Held where an electoral period stops it.
     """
-    bulletin = lock_item(bulletin)
+    bulletin = bulletin.lock_row()
     require(can_publish_item(actor, bulletin))
     if bulletin.released_on or (isinstance(actor, System) and not bulletin.is_scheduled):
         return bulletin

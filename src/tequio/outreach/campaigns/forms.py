@@ -11,8 +11,8 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.part import keep_used
 from tequio.outreach.campaigns import imports
-from tequio.outreach.forms import ItemForm
 from tequio.web.fields import NumberField, list_box
+from tequio.web.forms import PublishableForm
 from tequio.web.ways import Link
 
 
@@ -32,7 +32,7 @@ class PastedRows(forms.CharField):
         return self.read(super().clean(value))
 
 
-class CampaignItemForm(ItemForm):
+class CampaignItemForm(PublishableForm):
     """Something that belongs to a strategy."""
 
     def list_missing(self) -> list[Link]:

@@ -6,11 +6,11 @@ from django import forms
 from django.utils.translation import gettext as _
 
 from tequio.kit.text import fold
-from tequio.outreach.forms import ItemForm
 from tequio.outreach.models import territory_of
+from tequio.web.forms import PublishableForm
 
 
-class OutingForm(ItemForm):
+class OutingForm(PublishableForm):
     """Its area is chosen where the place has a map, and typed where it has none."""
 
     def build_field(self, name: str) -> forms.Field:

@@ -17,7 +17,6 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
 from tequio.outreach import events, policies
-from tequio.outreach.queries import lock_item, write_item_text
 from tequio.outreach.social import document, queries, vocab
 from tequio.outreach.social.imports.cells import mask_people
 from tequio.outreach.social.merging import find_period
@@ -48,7 +47,7 @@ def import_report(
 @transaction.atomic
 def add_sources(*, report: SocialReport, sources: Sources, reason: str = "", actor: Actor, at: datetime) -> None:
     """Add files to a report. One that says the same as another is there already."""
-    report = lock_item(report)
+    report = report.lock_row()
     require(policies.can_change_item(actor, report))
     _keep_sources(report, sources)
     _save_report(report, reason, actor, at)
@@ -57,7 +56,7 @@ def add_sources(*, report: SocialReport, sources: Sources, reason: str = "", act
 @transaction.atomic
 def remove_source(*, report: SocialReport, id: str, reason: str = "", actor: Actor, at: datetime) -> None:
     """Take a file out of a report, unless it is the last one."""
-    report = lock_item(report)
+    report = report.lock_row()
     require(policies.can_change_item(actor, report))
     SocialSource.objects.filter(report=report, key=id).delete()
     if not report.sources.exists():
@@ -70,7 +69,7 @@ def choose_period(
     *, report: SocialReport, period: Sequence[date], reason: str = "", actor: Actor, at: datetime
 ) -> None:
     """Say which days count; without any, those of its files."""
-    report = lock_item(report)
+    report = report.lock_row()
     require(policies.can_change_item(actor, report))
     report.edits[vocab.PERIOD] = list(map(str, period))
     _save_report(report, reason, actor, at)
@@ -79,7 +78,7 @@ def choose_period(
 @transaction.atomic
 def correct_figure(*, report: SocialReport, id: str, value: str, reason: str = "", actor: Actor, at: datetime) -> None:
     """Put a typed number, or none, in the place of a figure. The number that was read undoes that."""
-    report = lock_item(report)
+    report = report.lock_row()
     require(policies.can_change_item(actor, report))
     read = _require_row(queries.list_read(queries.work_report(report)), id)["figure"]
     try:
@@ -95,7 +94,7 @@ def correct_post(
     *, report: SocialReport, id: str, day: date | None, text: str, reason: str = "", actor: Actor, at: datetime
 ) -> None:
     """Correct the day or the words of a post. Without words, nothing leads to it either."""
-    report = lock_item(report)
+    report = report.lock_row()
     require(policies.can_change_item(actor, report))
     _require_row(report.posts, id)
     report.edits[id] = {"day": str(day or ""), "text": mask_people(text)} | ({} if text else {"url": ""})
@@ -105,7 +104,7 @@ def correct_post(
 @transaction.atomic
 def answer_doubt(*, report: SocialReport, id: str, answer: str, reason: str = "", actor: Actor, at: datetime) -> None:
     """Explain a doubt, which stays beside its answer. Without words it is open again."""
-    report = lock_item(report)
+    report = report.lock_row()
     require(policies.can_change_item(actor, report))
     _require_row(report.doubts, id)
     report.edits[id] = tidy(answer)
@@ -158,7 +157,7 @@ def _save_report(report: SocialReport, reason: str, actor: Actor, at: datetime) 
     report.save()
     named: dict[str, Any] = {"tenant": report.jurisdiction.urn, "subject": report.urn}
     if is_news:
-        text, why = write_item_text(report)[1], hash_text(report.reason)
+        text, why = report.write_text()[1], hash_text(report.reason)
         record(events.ItemCorrected(**named, kind=report.kind, text=text, why=why), actor=actor, at=at)
     else:
         audit(events.ItemDrafted(**named, after={"item": str(report)}), actor=actor, at=at)
