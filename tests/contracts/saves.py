@@ -27,6 +27,7 @@ from tequio.gatherings import actions as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.tables import actions as working_tables
 from tequio.notices import actions as notices
+from tequio.lab.actions import change_work
 from tequio.outreach.actions import change_item
 from tequio.people import actions as people
 from tequio.people.electoral.actions import correct_period
@@ -305,6 +306,9 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("catalogue.line-corrected", "change_line"): lambda world, by: inventory.change_line(
         line=world.holding, values={"title": " Otro padrón "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("lab.work-corrected", "change_work"): lambda world, by: change_work(
+        work=world.initiative, values={"licence": " MIT "}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("outreach.item-corrected", "change_item"): lambda world, by: change_item(
         item=world.outing, values={"area": " MINA "}, reason=f"Otra razón: {by['at']}", **by

@@ -218,6 +218,7 @@ VOICES = (
     Lie("a ban ends sooner", lambda w: edit(p := w.electoral_period, ends_on=p.starts_on), field="ends_on"),
     Lie("a sign-off had another reason", lambda w: edit(w.sign_off, reason="Otra."), field="reason"),
     Lie("a call closes later", lambda w: edit(w.award, closes_at=w.award.closes_at + timedelta(1)), field="closes_at"),
+    Lie("an initiative leads elsewhere", lambda w: edit(w.initiative, link="https://example.org/otra"), "text"),
     Lie("a visit went elsewhere", lambda w: edit(w.outing, area="Mina"), "text"),
     Lie("a report of networks has no doubts", lambda w: edit(w.social_report, doubts=[]), "text"),
     Lie("fewer requests came", lambda w: edit(w.demand.tallies.all()[0], w.demand.urn, received=1), "text"),

@@ -11,7 +11,7 @@ from django.db import transaction
 from django.db.models import ProtectedError
 from django.utils.translation import gettext as _
 
-from tequio.kit.actor import Actor
+from tequio.kit.actor import Actor, System
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
@@ -177,7 +177,7 @@ def erase_credit(*, work: T, actor: Actor, at: datetime) -> T:
         _end_review(work)
     work.credit, work.revision = "", work.revision + 1
     work.save()
-    if shown and work.is_public:
+    if shown and work.is_public and not isinstance(actor, System):  # after a restore, the record has it already
         record(events.CreditErased(**work.envelope), actor=actor, at=at)
     else:
         audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)

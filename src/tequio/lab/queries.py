@@ -125,11 +125,13 @@ def preview_proposal(work: T) -> T:
 
 def list_differences(work: Work) -> list[tuple[Any, Any, Any]]:
     """Return what a correction changes: what each field is called, what it says, and what it would say."""
-    fields: dict[str, Any] = {one.name: one for one in work._meta.fields}
+    after = read_proposal(work)
+    before = {
+        one: getattr(work, one.name) for one in work._meta.fields if one.name in work.proposal.keys() - {"reason"}
+    }
     return [
-        (fields[name].verbose_name, _spell_value(fields[name], getattr(work, name)), _spell_value(fields[name], value))
-        for name, value in read_proposal(work).items()
-        if name != "reason"
+        (field.verbose_name, _spell_value(field, value), _spell_value(field, after.get(field.name, value)))
+        for field, value in before.items()
     ]
 
 
@@ -151,7 +153,10 @@ def cite_dataset(dataset: Dataset) -> list[Citation]:
     """Tell the page of a dataset which works use it, in one query."""
     using = published_works().filter(versions__dataset=dataset).annotate(number=Max("versions__number"))
     newest = using.order_by("-published_at", "-pk")[: MOST_CITING + 1]
-    found = [Citation(one.kind_label, one.title, one.get_absolute_url(), one.number) for one in newest]
+    found = [
+        Citation(f"{one.kind_label} · {one.credit}".rstrip(" ·"), one.title, one.get_absolute_url(), one.number)
+        for one in newest
+    ]
     if len(found) > MOST_CITING:
         url = f"{reverse('lab:works', args=[dataset.jurisdiction.slug])}?text={dataset.public_id}"
         found[-1] = Citation(NAME, _("All the works that use these data"), url)

@@ -1,0 +1,204 @@
+"""Of a work of any kind…"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import Any
+
+import pytest
+from django.core import mail
+from django.db.models import Q
+
+from tequio.jobs.worker import drain
+from tequio.kit.policy import Denied, Refused
+from tequio.lab import actions, queries, slots
+from tequio.lab.initiatives.models import Initiative
+from tequio.lab.models import Work
+from tequio.lab.tests import worlds
+from tequio.lab.tests.worlds import INITIATIVE, browse
+from tequio.lab.vocab import Writer
+from tequio.people.actions import delete_account
+from tequio.people.queries import account_data
+from tequio.record import queries as record
+
+OWN, LIST, NAME = "/nl/laboratorio/mis-trabajos/", "/nl/trabajos-del-laboratorio", "Colectivo Mezquite"
+
+
+@pytest.fixture
+def world(db: None, at: datetime) -> Any:
+    made = worlds.build(at)
+    made.author, made.reviewer = ({"actor": one, "at": at} for one in (made.citizen, made.coordination))
+    return made
+
+
+@pytest.fixture
+def work(world: Any, at: datetime) -> Any:
+    return worlds.publish(world, at, Initiative, world.citizen, **INITIATIVE, credit=NAME)
+
+
+def press(who: Any, work: Work, step: str) -> str:
+    """Press a button that its page offers, and return the next page."""
+    client = browse(who)
+    shown = client.get(work.get_absolute_url())
+    assert f'value="{step}"' in shown.text
+    sent = {"step": step, "revision": shown.context["work"].revision}
+    return client.post(work.address("move_work"), sent, follow=True).text
+
+
+def read_files(work: Work) -> str:
+    return "".join(browse().get(one).text for one in (work.address("work_text"), f"{LIST}.csv", "/api/v1/works"))
+
+
+def read_public(work: Work) -> str:
+    return read_files(work) + "".join(
+        browse().get(one).text for one in (work.get_absolute_url(), f"{LIST}/", "/nl/laboratorio/")
+    )
+
+
+def read_mail(who: Any) -> list[str]:
+    """Return what was written to somebody since the last look."""
+    mail.outbox.clear()
+    drain()
+    return [f"{one.subject} {one.body}" for one in mail.outbox if one.to == [who.user.email]]
+
+
+def test_a_draft_is_sent_returned_and_published(world: Any, at: datetime) -> None:
+    draft = worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE)
+    reviewer = browse(world.coordination)
+    assert reviewer.get(draft.get_absolute_url()).status_code == 404
+    for who in (world.author, world.reviewer):
+        with pytest.raises(Denied):
+            actions.publish_work(work=draft, **who)
+
+    press(world.citizen, draft, "send")
+    assert any(OWN in one for one in read_mail(world.coordination))
+    assert [one.url for one in slots.list_reviews(world.coordination, at)] == [OWN]
+    assert draft.title in reviewer.get(OWN).text
+    assert draft.title not in read_public(draft)
+
+    reviewer.post(draft.address("return_work"), {"reason": "Quita el teléfono."})
+    assert "Quita el teléfono." in read_mail(world.citizen)[0]
+    assert "Quita el teléfono." in browse(world.citizen).get(draft.get_absolute_url()).text
+    assert slots.list_reviews(world.coordination, at) == []
+
+    press(world.citizen, draft, "send")
+    press(world.coordination, draft, "publish")
+    assert "ya es público" in read_mail(world.citizen)[0]
+    assert draft.get_absolute_url() in browse().get("/nl/buscar/?q=fugas").text
+    assert "Quita el" not in read_public(draft)
+
+
+def test_only_what_was_read_is_published(world: Any, at: datetime) -> None:
+    read = actions.send_work(work=worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE), **world.author)
+    actions.change_work(work=read, values={"summary": "Compre aquí."}, **world.author)
+
+    browse(world.coordination).post(read.address("move_work"), {"step": "publish", "revision": read.revision})
+
+    assert not Work.objects.get().is_public
+
+
+def test_a_correction_waits_whole_for_its_review(world: Any, work: Any, at: datetime) -> None:
+    version = worlds.publish_data(world, at)
+    typed = {"title": "Zeta uno", "credit": "Zeta dos", "reason": "Zeta tres", "sources": [version.urn]}
+    browse(world.citizen).post(work.address("change_work"), INITIATIVE | typed | {"revision": work.revision})
+    assert f"<del>{work.title}</del>" in browse(world.coordination).get(work.get_absolute_url()).text
+    actions.change_work(work=work, values={"licence": "MIT", "credit": "Otro"}, reason="Faltaba.", **world.reviewer)
+    actions.return_work(work=work, reason="Zeta cuatro", **world.reviewer)
+    assert actions.publish_work(work=work, **world.reviewer).credit == NAME
+
+    assert "Zeta" not in read_public(work) + browse(world.liaison).get(work.get_absolute_url()).text
+    assert queries.cite_dataset(version.dataset) == []
+    assert "Zeta uno" in browse(world.citizen).get(work.address("change_work")).text
+
+    press(world.citizen, work, "send")
+    press(world.coordination, work, "publish")
+
+    work.refresh_from_db()
+    assert (work.title, work.credit, work.reason, work.licence) == ("Zeta uno", "Zeta dos", "Zeta tres", "MIT")
+    assert list(work.versions.all()) == [version]
+
+
+def test_a_correction_can_be_dropped(world: Any, work: Any) -> None:
+    actions.change_work(work=work, values={"title": "Zeta"}, reason="Errata.", **world.author)
+
+    assert "Zeta" not in press(world.citizen, work, "recall")
+    assert not queries.waiting_works(world.jurisdiction)
+
+
+def test_the_credit_is_only_on_pages_and_goes_at_once(world: Any, work: Any, at: datetime) -> None:
+    assert f"{NAME}. ({at.year}). Alerta de fugas [Iniciativa]." in read_public(work)
+    assert NAME not in read_files(work) + "".join(bytes(one.entry).decode() for one in record.feed())
+    with pytest.raises(Denied):
+        actions.erase_credit(work=work, actor=world.liaison, at=at)
+
+    press(world.citizen, work, "erase")
+
+    assert NAME not in read_public(work)
+    assert Initiative.objects.get().write_text() == work.write_text()
+
+
+def test_an_erasure_is_repeated_after_a_restore(work: Any, at: datetime) -> None:
+    slots.erase_credit_again("lab.credit-erased", {"subject": work.urn, "at": at.isoformat()})
+
+    assert Work.objects.get().credit == ""
+    assert record.feed().filter(subject=work.urn).count() == 1
+
+
+def test_a_deleted_account_leaves_only_what_is_public_and_no_name(world: Any, work: Any, at: datetime) -> None:
+    worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE)
+    actions.change_work(work=work, values={"title": "Zeta"}, reason="Errata.", **world.author)
+    assert NAME in str(account_data(world.citizen.user))
+
+    delete_account(user=world.citizen.user, **world.author)
+
+    assert list(Work.objects.values_list("pk", "credit", "author", "sender", "proposal")) == [
+        (work.pk, "", None, None, {})
+    ]
+
+
+def test_its_author_withdraws_it_and_adds_no_words(world: Any, work: Any) -> None:
+    assert work.summary in read_public(work)
+
+    actions.withdraw_work(work=work, reason="Compre aquí", **world.author)
+
+    left = read_public(work)
+    assert "Así lo decidieron" in left
+    assert [one for one in (work.summary, NAME, "Compre aquí") if one in left] == []
+    with pytest.raises(Denied):
+        actions.publish_work(work=work, **world.reviewer)
+
+
+def test_a_fork_is_private_and_says_where_it_comes_from(world: Any, work: Any, monkeypatch: Any) -> None:
+    monkeypatch.setattr(Initiative, "FORKS", True)
+    other = browse(world.liaison)
+
+    other.post(work.address("fork_work"))
+
+    fork = Initiative.objects.get(origin=work)
+    assert (fork.summary, fork.credit, fork.author) == (work.summary, "", world.liaison.user)
+    assert f'Deriva de <a href="{work.get_absolute_url()}"' in other.get(fork.get_absolute_url()).text
+    assert fork.public_id not in read_public(work)
+    assert other.post(fork.address("withdraw_work"))["Location"] == OWN
+    assert Work.objects.count() == 1
+
+
+def test_nobody_writes_for_another_team(world: Any, at: datetime, monkeypatch: Any) -> None:
+    monkeypatch.setattr(Initiative, "WRITER", Writer.TEAM)
+    monkeypatch.setattr(Initiative, "shared_with", lambda account: Q(licence=account.email))
+    ours = worlds.publish(world, at, Initiative, world.citizen, **INITIATIVE, licence=world.citizen.user.email)
+
+    with pytest.raises(Denied):
+        worlds.draft(world, at, Initiative, world.liaison, **INITIATIVE, licence=ours.licence)
+    with pytest.raises(Denied):
+        actions.change_work(work=ours, values={"licence": world.liaison.user.email}, reason="Suyo.", **world.author)
+
+
+def test_drafts_have_an_end_and_a_queue_is_one_mail(world: Any, at: datetime, monkeypatch: Any) -> None:
+    monkeypatch.setattr(actions, "MOST_DRAFTS", 2)
+    for minutes in range(2):
+        draft = worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE)
+        actions.send_work(work=draft, actor=world.citizen, at=at + timedelta(minutes=minutes))
+
+    with pytest.raises(Refused, match="2"):
+        worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE)
+    assert sum(OWN in one for one in read_mail(world.coordination)) == 1
