@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from tequio.lab.charts import demo as charts
 from tequio.lab.initiatives import demo as initiatives
 from tequio.lab.questions import demo as questions
 
 TELLERS: dict[str, Callable[..., None]] = {
+    **charts.TELLERS,
     **questions.TELLERS,
     **initiatives.TELLERS,
 }

@@ -22,6 +22,7 @@ from tequio.kit.part import Part, parts
 from tequio.kit.policy import Refused
 from tequio.kit.urn import parse
 from tequio.lab import actions, events, policies, queries, vocab
+from tequio.lab.charts import slots as charts
 from tequio.lab.initiatives import slots as initiatives
 from tequio.lab.lists import FRONT, WORKS
 from tequio.lab.models import Work, list_kinds
@@ -64,6 +65,7 @@ _FINDABLE = finding.Source(
 
 def fill() -> None:
     """Let each subject speak, in the order of the front page; and speak in the slots of the rooms below."""
+    charts.fill()
     questions.fill()
     initiatives.fill()
     programme.fill()

@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.urls import path, re_path
 
 from tequio.lab import views
+from tequio.lab.charts import urls as charts
 from tequio.lab.lists import WORKS
 from tequio.lab.programme import urls as programme
 from tequio.lab.questions import urls as questions
@@ -14,6 +15,7 @@ from tequio.web.views.lists import addresses_of
 app_name = "lab"
 
 urlpatterns = [
+    *charts.urlpatterns,
     path(f"<slug:jurisdiction>/{ROUTE}/", views.show_front, name="front"),
     path(f"<slug:jurisdiction>/{ROUTE}/mis-trabajos/", views.show_own_works, name="own_works"),
     path(f"<slug:jurisdiction>/{ROUTE}/crear/<slug:noun>/", views.draft_work, name="draft_work"),

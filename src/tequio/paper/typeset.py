@@ -86,6 +86,19 @@ def _run_typst(template: Path, data: str) -> bytes:
     return made
 
 
+def paint_drawing(svg: str, width: int, height: int = 0) -> bytes:
+    """Return an SVG as a PNG of so many pixels, whole and on white; without a `height`, as high as it needs."""
+    tall, fitted = (f"{height}pt", "100%") if height else ("auto", "auto")
+    source = (
+        f'#set page(width: {width}pt, height: {tall}, margin: 0pt)\n#set text(font: "Source Sans Pro")\n'
+        f'#image(bytes(sys.inputs.svg), format: "svg", width: 100%, height: {fitted}, fit: "contain")'
+    )
+    compiler = typst.Compiler(input=source.encode(), font_paths=_find_fonts(), sys_inputs={"svg": svg})
+    made = compiler.compile(format="png", ppi=72)
+    assert isinstance(made, bytes)  # noqa: S101 - one page makes one file
+    return made
+
+
 @cache
 def _find_fonts() -> typst.Fonts:
     """Find the fonts of the wheel, never those of the machine: a paper looks the same everywhere."""

@@ -11,20 +11,18 @@ import hashlib
 from collections.abc import Callable
 from typing import Any
 
-from csp.constants import NONE
-from csp.decorators import csp_replace
 from django.core.cache import caches
 from django.db.models import Model
 from django.http import HttpRequest, HttpResponse
 from django.utils.cache import get_conditional_response, patch_vary_headers
 from django.utils.translation import get_language
-from django.views.decorators.clickjacking import xframe_options_exempt
 
 from tequio.kit import clock
 from tequio.kit.build import identify_build
 from tequio.people.queries import Visitor
 from tequio.portal.queries.told import Told, list_zones, told_by
 from tequio.record import queries as record
+from tequio.web.page import let_frame
 
 # A page made while a fact commits may show it under the older tag; such a page is forgotten after this many seconds,
 # and its tag no longer matches anyhow.
@@ -74,7 +72,7 @@ class RecordCacheMiddleware:
 
 
 class FramingMiddleware:
-    """Let any site frame a card, and nothing else. No view can: a remembered page and a 304 are answered before it."""
+    """Let any site frame a card. Its view cannot: a remembered page and a 304 are answered before it."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
@@ -82,13 +80,8 @@ class FramingMiddleware:
     def __call__(self, request: HttpRequest) -> HttpResponse:
         response, match = self.get_response(request), request.resolver_match
         if match and match.view_name == "portal:card" and response.status_code in (200, 304):
-            _let_frame(lambda _request: response)(request)  # the decorators mark the answer
+            let_frame(request, response)
         return response
-
-
-def _let_frame(view: Callable[[HttpRequest], HttpResponse]) -> Any:
-    policy = {"frame-ancestors": ["*"], "form-action": [NONE], "script-src": [NONE]}
-    return xframe_options_exempt(csp_replace(policy)(view))
 
 
 def _is_visitor(request: HttpRequest) -> bool:

@@ -6,6 +6,8 @@ import re
 from datetime import date
 from typing import Any
 
+from csp.constants import NONE
+from csp.decorators import csp_replace
 from django.conf import settings
 from django.forms import BaseForm, BaseFormSet
 from django.http import HttpRequest, HttpResponse
@@ -14,6 +16,7 @@ from django.template.base import Origin
 from django.template.loader import render_to_string
 from django.template.loaders import cached
 from django.utils.translation import gettext as _
+from django.views.decorators.clickjacking import xframe_options_exempt
 
 from tequio.kit.aspect import Aspect, Invitation
 from tequio.kit.slot import Slot
@@ -88,6 +91,13 @@ def keep_private(response: HttpResponse) -> HttpResponse:
     response["Cache-Control"] = "private, no-store"
     response["X-Robots-Tag"] = "noindex"
     response["Referrer-Policy"] = "same-origin"
+    return response
+
+
+def let_frame(request: HttpRequest, response: HttpResponse) -> HttpResponse:
+    """Let any site frame a page, which may then run no script and send no form."""
+    policy = {"frame-ancestors": ["*"], "form-action": [NONE], "script-src": [NONE]}
+    xframe_options_exempt(csp_replace(policy)(lambda _request: response))(request)  # the decorators mark the answer
     return response
 
 

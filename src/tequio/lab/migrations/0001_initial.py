@@ -61,6 +61,21 @@ class Migration(migrations.Migration):
             bases=('lab.work',),
         ),
         migrations.CreateModel(
+            name='Chart',
+            fields=[
+                ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
+                ('wish', models.TextField(blank=True, verbose_name='What was chosen')),
+                ('sql', models.TextField(blank=True, verbose_name='Your question in SQL')),
+                ('shape', models.CharField(blank=True, choices=[('barras', 'Bars'), ('lineas', 'Lines'), ('areas', 'Areas'), ('puntos', 'Dots'), ('mapa', 'Map'), ('multiples', 'Small charts')], max_length=12, verbose_name='Kind of chart')),
+                ('reflection', models.TextField(blank=True, help_text='What surprised you, what these data do not tell, or what you would ask next.', max_length=2000, verbose_name='What do you see in it?')),
+                ('version', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='catalogue.version', verbose_name='Version')),
+            ],
+            options={
+                'abstract': False,
+            },
+            bases=('lab.work', models.Model),
+        ),
+        migrations.CreateModel(
             name='Programme',
             fields=[
                 ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),

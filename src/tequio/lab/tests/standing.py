@@ -5,12 +5,13 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.lab.tests import standing_initiatives, standing_programme, standing_questions, worlds
+from tequio.lab.tests import standing_charts, standing_initiatives, standing_programme, standing_questions, worlds
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
     """Publish a table, and let each subject add something of each kind."""
     world.lab_version = worlds.publish_data(world, at)
+    standing_charts.build(world, at)
     standing_questions.build(world, at)
     standing_initiatives.build(world, at)
     standing_programme.build(world, at)

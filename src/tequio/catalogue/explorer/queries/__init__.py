@@ -9,6 +9,7 @@ from django.db.models import QuerySet
 from tequio.catalogue.explorer.fields import Field as Field
 from tequio.catalogue.explorer.fields import make_fields as make_fields  # other subjects show cells as it does
 from tequio.catalogue.explorer.vocab import MONTH, YEAR, Holds, Test
+from tequio.catalogue.explorer.wish import Condition as Condition
 from tequio.catalogue.explorer.wish import Grouping as Grouping
 from tequio.catalogue.explorer.wish import Measuring as Measuring
 from tequio.catalogue.explorer.wish import Wish as Wish

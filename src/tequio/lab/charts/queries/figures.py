@@ -1,0 +1,125 @@
+"""From a question to its figure: title, drawing and table."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from html import escape
+
+from django.db.models import prefetch_related_objects
+from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+
+from tequio.catalogue.models import Version
+from tequio.lab.charts.models import Chart
+from tequio.lab.charts.queries.keeping import make_once
+from tequio.lab.charts.queries.titles import write_title
+from tequio.lab.charts.vocab import LONGEST_CELL, MOST_CELLS, MOST_TABLE_ROWS
+from tequio.lab.plots.queries import draw, suit_kinds
+from tequio.lab.plots.vocab import Column, Kind, Sheet
+from tequio.lab.questions.models import Asking
+from tequio.lab.questions.queries import Answer, Heading, Unanswered, answer_asking
+from tequio.tables.mexico.areas import find_state_key
+from tequio.web.templatetags.tequio import day
+
+
+@dataclass(frozen=True)
+class Figure:
+    """A chart as pages show it, or the `problem` why there is none. `shapes` are those that suit it, the best first."""
+
+    title: str
+    shape: str = ""
+    shapes: Sequence[str] = ()
+    alt: str = ""
+    plot: str = ""
+    table: str = ""
+    problem: str = ""
+    status: int = 200
+    is_passing: bool = False
+
+
+def draw_figure(asking: Asking, shape: str = "", *, visitor: str = "") -> Figure:
+    """Return the figure of a question, drawn once however many ask. `visitor` is as `answer_asking` takes it."""
+    kind = read_shape(shape)
+    try:
+        told = json.loads(make_once(asking, kind, lambda: _write_figure(asking, kind, visitor), visitor=visitor))
+    except Unanswered as no:
+        return explain_absence(no)
+    return Figure(**told | {name: SafeString(told[name]) for name in ("plot", "table")})
+
+
+def explain_absence(no: Unanswered) -> Figure:
+    """Return what stands in the place of a chart whose question has no answer."""
+    return Figure(_("Chart"), problem=str(no), status=no.status, is_passing=no.is_passing)
+
+
+def draw_charts(charts: Iterable[Chart]) -> list[Figure]:
+    """Return the figures of some published charts, in the same queries however many they are."""
+    charts = list(charts)
+    prefetch_related_objects(charts, "version__columns")
+    return [draw_figure(one.asking, one.shape) for one in charts]
+
+
+def read_shape(shape: str) -> Kind | None:
+    """Return the kind of chart that a word names; None leaves the choice to the data."""
+    return Kind(shape) if shape in Kind.values else None
+
+
+def read_sheet(asking: Asking, *, visitor: str = "") -> Sheet:
+    """Return the rows that a chart draws. Raises Unanswered."""
+    return _make_sheet(asking, answer_asking(asking, visitor=visitor))
+
+
+def credit_version(version: Version) -> str:
+    """Say whose figures these are, of when, and under which licence."""
+    dataset = version.dataset
+    said = _("Source: %(title)s, version %(number)s, of %(day)s. Published by %(who)s. Licence: %(licence)s.") % {
+        "title": dataset.title,
+        "number": version.number,
+        "day": day(version.published_at and dataset.jurisdiction.day_of(version.published_at)),
+        "who": dataset.institution.name,
+        "licence": dataset.get_licence_display(),
+    }
+    return f"{said} {dataset.source}".strip()
+
+
+def _make_sheet(asking: Asking, answer: Answer) -> Sheet:
+    place = asking.version.dataset.jurisdiction
+    columns = tuple(Column(one.label, one.is_amount, one.adds_up, one.unit, one.period) for one in answer.columns)
+    return Sheet(columns, answer.rows, answer.is_cut, find_state_key(place.name, place.slug))
+
+
+def _write_figure(asking: Asking, kind: Kind | None, visitor: str) -> bytes:
+    answer = answer_asking(asking, visitor=visitor)
+    sheet = _make_sheet(asking, answer)
+    plot, title = draw(sheet, kind), write_title(asking, answer)
+    figure = Figure(title, plot.kind or "", suit_kinds(sheet), plot.alt, plot.html, _write_table(answer))
+    return json.dumps(vars(figure), ensure_ascii=False).encode()
+
+
+def _write_table(answer: Answer) -> str:
+    """Write the table by hand: a template would take longer than the question and its drawing together."""
+    if not answer.rows:
+        return ""
+    sides = [(one, ' class="r"' * one.is_amount) for one in answer.columns]
+    parts, most = ['<table class="num">'], min(MOST_TABLE_ROWS, max(1, MOST_CELLS // len(sides)))
+    if len(answer.rows) > most:
+        says = _("The first %(shown)s rows of %(all)s. Download the table to see the others.")
+        says %= {"shown": most, "all": f"{len(answer.rows):,}"}
+        parts.append(f"<caption>{escape(says)}</caption>")
+    parts.append("<thead><tr>")
+    for one, side in sides:
+        unit = f" ({one.unit})" * bool(one.unit)
+        parts.append(f'<th scope="col"{side}>{escape(one.label + unit)}</th>')
+    parts.append("</tr></thead><tbody>")
+    for row in answer.rows[:most]:
+        cells = (f"<td{side}>{_write_cell(one, cell)}</td>" for (one, side), cell in zip(sides, row, strict=True))
+        parts += ["<tr>", *cells, "</tr>"]
+    return "".join([*parts, "</tbody></table>"])
+
+
+def _write_cell(heading: Heading, cell: object) -> str:
+    if isinstance(cell, str) and len(cell) > LONGEST_CELL:
+        cell = cell[:LONGEST_CELL] + "…"
+    return escape(heading.show(cell))

@@ -1,0 +1,54 @@
+"""The title of a chart, written from what was chosen. Anybody writes addresses: it has only words of the data."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TypeVar
+
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+
+from tequio.catalogue.explorer.queries import Condition, Grouping, Measuring, Wish
+from tequio.catalogue.explorer.queries.saying import say_condition
+from tequio.catalogue.explorer.vocab import Holds, Test
+from tequio.lab.questions.models import Asking
+from tequio.lab.questions.queries import Answer, answer_asking
+
+Choice = TypeVar("Choice", Condition, Grouping, Measuring)
+
+
+def lower_label(choice: Choice) -> Choice:
+    """Return a choice whose column is called as within a sentence; initials keep their capitals."""
+    label = choice.field.label.replace("_", " ")
+    label = label[:1].lower() + label[1:] if label[1:2].islower() else label
+    return replace(choice, field=replace(choice.field, label=label))
+
+
+def write_title(asking: Asking, answer: Answer) -> str:
+    """Say what is counted, by what, and of which rows."""
+    if (wish := answer.wish) is None:
+        return answer.title
+    title, joint = answer.title, " " + _("and") + " "
+    if wish.groups:
+        what = lower_label(wish.measure) if wish.measure else _("Number of rows")
+        by = joint.join(str(lower_label(one)) for one in wish.groups)
+        title = _("%(what)s by %(groups)s") % {"what": what, "groups": by}
+    clauses = [_say_found(asking, one) for one in wish.conditions] + [_("some words appear")] * bool(wish.words)
+    if clauses:
+        title = _("%(title)s, where %(clauses)s") % {"title": title, "clauses": joint.join(clauses)}
+    if answer.is_cut and wish.groups and wish.size > 1 and wish.ordering.startswith("-."):
+        title = _("%(title)s: the %(number)s greatest") % {"title": title, "number": wish.size}
+    return str(capfirst(title))
+
+
+def _say_found(asking: Asking, condition: Condition) -> str:
+    """Say a condition; of its texts, only those that the table has."""
+    condition, field = lower_label(condition), condition.field
+    if field.holds != Holds.TEXT or condition.test == Test.LACKS:
+        return say_condition(condition)
+    query = Wish(conditions=(condition,), groups=(Grouping(field),)).write_address("")[1:]
+    found = {row[0] for row in answer_asking(replace(asking, wish=query)).rows}
+    values = tuple(one for one in condition.values if one in found or (found and condition.test == Test.CONTAINS))
+    if not values:
+        return _("%(column)s is something that the table does not have") % {"column": condition.field}
+    return say_condition(replace(condition, values=values))

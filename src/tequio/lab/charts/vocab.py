@@ -1,0 +1,18 @@
+"""The words of charts in an address, and their limits."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+# Beside those of the question: its kind, the saved chart that is being changed, and the version of what is saved.
+SHAPE, WORK, VERSION = OWN_WORDS = ("tipo", "trabajo", "datos")
+SVG, PNG, CSV, FRAME, CARD = FILES = ("grafica.svg", "grafica.png", "grafica.csv", "grafica.html", "tarjeta.png")
+
+MOST_TABLE_ROWS, MOST_CELLS, LONGEST_CELL = 600, 1_800, 200  # beside a chart; its CSV has the rest
+MOST_OFFERED = 600  # values of a column to choose from: the municipalities of Oaxaca
+MOST_PARTS = 60  # values of a column by which a chart may be split
+FEW_ROWS = 60  # a table of no more is taken for figures that somebody has counted already
+LEADERS = (5, 10, 20)
+CHARTS_OF_A_PAGE, DATASETS_OF_A_PAGE = 10, 20
+
+UNREVIEWED = _("Nobody reviewed this SQL: its words and figures are those of whoever wrote it.")
