@@ -20,6 +20,7 @@ from tequio.gatherings.registration import actions, exports, queries, tasks
 from tequio.gatherings.tests import worlds
 from tequio.gatherings.tests.worlds_forum import browser, forum, offer, register, walk_in
 from tequio.jobs.worker import drain
+from tequio.kit.hours import read_hours
 from tequio.kit import clock
 from tequio.kit.policy import Refused
 from tests.dumping import dump_database
@@ -173,9 +174,9 @@ def test_hours_are_read_however_they_are_written(minutes: list[int], data: st.Da
     shape = data.draw(st.sampled_from(["{} a {}", "De las {} a las {}", "{}–{}"]))
     span = tuple(timedelta(minutes=one) for one in sorted(minutes))
     written = [(datetime(2024, 1, 1, tzinfo=UTC) + one).strftime(hour) for one in span]
-    assert exports.read_hours(shape.format(*written)) == span
+    assert read_hours(shape.format(*written)) == span
 
 
 def test_doubtful_hours_are_not_guessed() -> None:
-    assert exports.read_hours("de 4 a 6 p. m.") == (timedelta(hours=16), timedelta(hours=18))
-    assert not any(map(exports.read_hours, ["4 a 6", "10 a 2", "10:00", "9 a 11 y 16 a 18", "10 a 25", ""]))
+    assert read_hours("de 4 a 6 p. m.") == (timedelta(hours=16), timedelta(hours=18))
+    assert not any(map(read_hours, ["4 a 6", "10 a 2", "10:00", "9 a 11 y 16 a 18", "10 a 25", ""]))
