@@ -11,7 +11,7 @@
    data engine with 100 MB (tables.py), its commands as people type them (typed.py), the catalogue (catalogue.py)
    with its search (datasets.py), its harvests (harvesting.py), its layers (layers.py) and its tiles (tiles.py);
    a matrix of 2,000 and of 20,000 points, its files and its workbook that comes back (matrix.py).
-4. A flood on an open survey, and honest people meanwhile (flood.py).
+4. A flood on an open survey, and honest people meanwhile (flood.py); hostile SQL, and charts meanwhile (siege.py).
 5. The results and files of a survey with 10,000 and with 100,000 responses (answers.py).
 6. From the click to an act of 40 and of 400 pages, ready to sign (acts.py).
 7. A session that 200 people follow, and its secretary meanwhile (following.py).
@@ -51,6 +51,7 @@ from benchmarks import (
     matrix,
     recording,
     searching,
+    siege,
     tables,
     tiles,
     typed,
@@ -73,6 +74,7 @@ OTHERS = {
     "layers": layers,
     "tiles": tiles,
     "matrix": matrix,
+    "siege": siege,
     "flood": flood,
     "following": following,
     "answers": answers,

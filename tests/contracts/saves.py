@@ -26,8 +26,8 @@ from tequio.forum.sessions import actions as sessions
 from tequio.gatherings import actions as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.tables import actions as working_tables
-from tequio.notices import actions as notices
 from tequio.lab.actions import change_work
+from tequio.notices import actions as notices
 from tequio.outreach.actions import change_item
 from tequio.people import actions as people
 from tequio.people.electoral.actions import correct_period

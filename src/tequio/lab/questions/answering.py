@@ -12,10 +12,10 @@ from tequio.catalogue.explorer.queries.saying import fold_cell
 from tequio.lab.questions import queries
 from tequio.lab.questions.models import Asking, SavedQuestion
 from tequio.lab.questions.queries import Answer, Unanswered
-from tequio.lab.questions.vocab import AGAIN, FILES, MOST_CELLS_SHOWN, MOST_SHOWN, ROWS_OF_A_PAGE
+from tequio.lab.questions.queries.starting import lead_to_chart
+from tequio.lab.questions.vocab import FILES, MOST_CELLS_SHOWN, MOST_SHOWN, ROWS_OF_A_PAGE
 from tequio.people.queries import Request
 from tequio.tables.query.lanes import lacks_order
-from tequio.web.problems import Unavailable
 from tequio.web.rate import visitor_key
 from tequio.web.ways import Link
 
@@ -27,10 +27,8 @@ def read_saved(request: Request, work: SavedQuestion) -> dict[str, Any]:
     try:
         answer = queries.answer_asking(asking, visitor="" if is_reviewed else visitor_key(request))
     except Unanswered as no:
-        if no.is_passing and not is_known:  # the page of a visitor would be remembered
-            raise Unavailable(_("The question was not answered"), str(no), seconds=AGAIN[503]) from None
-        return {"lesson": no.lesson, "is_gone": no.status == 410}
-    steps = [Link(_("Try changes"), asking.get_absolute_url())]
+        return {"lesson": no.lesson, "is_gone": no.status == 410, "is_passing": no.is_passing}
+    steps = [Link(_("Try changes"), asking.get_absolute_url()), lead_to_chart(asking)]
     return show_answer(request, asking, answer) | {"steps": steps, "version": asking.version}
 
 

@@ -25,7 +25,7 @@ class Asking:
     @property
     def query(self) -> str:
         """What stands for it in an address."""
-        return urlencode({SQL: self.sql}, safe=",()*") if self.sql else self.wish
+        return urlencode({SQL: self.sql}) if self.sql else self.wish
 
     def address(self, name: str, *more: str) -> str:
         """Return the address of a page that takes a version and a question."""

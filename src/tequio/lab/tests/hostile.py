@@ -77,3 +77,10 @@ NEW_HARMLESS = {
 KINDS = KNOWN | {f"new: {name}": sql for name, sql in (NEW_REFUSED | NEW_HARMLESS).items()}
 # What may be answered. A bomb that the engine finishes in time has done no harm either.
 ANSWERABLE = {*attacks.BOMBS, *(f"new: {name}" for name in NEW_HARMLESS)}
+# These pass the gate, or hang its parser: they keep a seat for seconds, or cost a process.
+COSTLY = (
+    "range of ranges", "recursion without end", "cross joins", "cross join sorted", "ten WITHs inside each other",
+    "brackets without end", "brackets of tables", "values without end", "text that doubles", "list that doubles",
+    "replace that swells", "cube of 17", "cubes multiplied", "expression a thousand deep", "distinct lists",
+    "window over everything", "correlated to the bottom", "factorial in a loop", "histogram of everything",
+)  # fmt: skip

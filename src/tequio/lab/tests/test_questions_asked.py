@@ -43,7 +43,7 @@ MISTAKES = {
     "FROM data WHERE fecha > '31/01/2023'": ("'2023-05-31'", "'31/01/2023'"),
     "SELECT TOP 3 * FROM data": ("LIMIT 10", "TOP"),
     "SELECT tema": ("FROM data", "tema"),
-    "SELECT * FROM datos": ("«data»", "datos"),
+    "SELECT * FROM datos": ("“data”", "datos"),
     "SELECT now()": ("debe poder repetirse", "now"),
     "SELECT " + "tema, " * 40 + "nada FROM data": ("lista de columnas", "nada"),
 }
@@ -107,7 +107,7 @@ def test_teaches_what_to_write_and_shows_where(world: SimpleNamespace) -> None:
 @tries(100, soak=5000)
 @given(st.text("SELECT from'\"()%ñ\n\\[", max_size=40), st.integers(-2, 50), st.booleans())
 def test_has_a_lesson_whatever_was_written(sql: str, place: int, is_column: bool) -> None:
-    detail = f'Referenced column "{sql}" not found' if is_column else sql
+    detail = f'Referenced column "{sql}" not found in' if is_column else sql
     lesson = explain_mistake(Refused("sql-unreadable", detail=detail, at=place), sql, ["Mi columna"])
 
     assert lesson.says
@@ -133,6 +133,7 @@ def test_is_cited_and_downloaded_whole_or_not_at_all(world: SimpleNamespace) -> 
 def test_is_saved_from_the_explorer_published_and_forked(world: SimpleNamespace, at: datetime) -> None:
     author, other, wish = worlds.browse(world.citizen), worlds.browse(world.liaison), "agrupar=tema&medir=reportes.suma"
     explorer = author.get(Asking(world.version, wish).get_absolute_url())
+    assert ">397<" in author.get(find_link(explorer, "Hacer una gráfica"), follow=True).text
     assert "GROUP BY tema" in author.get(find_link(explorer, "Seguir en SQL")).text
 
     url = author.post(find_link(explorer, "Guardar esta pregunta"), {"title": "¿Qué se reporta?"}).url

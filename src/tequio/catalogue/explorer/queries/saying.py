@@ -93,13 +93,18 @@ def name_group(wish: Wish, row: Sequence[Any]) -> list[str]:
 
 
 def show_figure(wish: Wish, row: Sequence[Any]) -> str:
-    """Write what was asked of a group: its measure, or else its count. An average has two decimals, or four digits."""
+    """Write what was asked of a group: its measure, or else its count."""
     figure = row[-1]
     if wish.measure is None or wish.measure.word == DISTINCT:
         return f"{figure:,}"
+    return wish.measure.field.show(round_figure(figure))
+
+
+def round_figure(figure: Any) -> Any:
+    """Give a figure that is not exact, such as an average, two decimals or four digits."""
     if isinstance(figure, float):
-        figure = Decimal(f"{figure:.4g}" if abs(figure) < 1 else f"{figure:.2f}".removesuffix(".00"))
-    return wish.measure.field.show(figure)
+        return Decimal(f"{figure:.4g}" if abs(figure) < 1 else f"{figure:.2f}".removesuffix(".00"))
+    return figure
 
 
 def fold_cell(field: Field, text: str) -> tuple[str, str, str]:

@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from decimal import Decimal
 from typing import Any
 
 from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.explorer.queries import Field, Measuring, Wish, make_fields
+from tequio.catalogue.explorer.queries.saying import round_figure
 from tequio.catalogue.explorer.vocab import DISTINCT, MEASURES, MONTH, PARTS, Holds
 from tequio.catalogue.models import Column
 from tequio.catalogue.vocab import Role
@@ -43,10 +43,10 @@ class Heading:
     is_municipality: bool = False
 
     def show(self, value: Any) -> str:
-        """Write a cell for people. An amount that is not exact has two decimals, or four digits."""
-        if isinstance(value, float) and self.is_amount:
-            value = Decimal(f"{value:.4g}" if abs(value) < 1 else f"{value:.2f}".removesuffix(".00"))
-        return self.field.show(value, MONTH if self.period == "month" else "")
+        """Write a cell for people."""
+        return self.field.show(
+            round_figure(value) if self.is_amount else value, MONTH if self.period == "month" else ""
+        )
 
 
 def head_wish(wish: Wish, found: Result, columns: Sequence[Column]) -> list[Heading]:

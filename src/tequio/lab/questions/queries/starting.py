@@ -76,9 +76,17 @@ def list_examples(version: Version, columns: Sequence[Column]) -> list[Link]:
     ]
 
 
+def lead_to_chart(asking: Asking) -> Link:
+    """Return the way to draw an answer."""
+    return Link(_("Make a chart"), asking.address("lab:make_chart"))
+
+
 def list_steps(asking: Asking) -> list[Link]:
     """Return what can be done next with a question."""
     version = asking.version
     saving = address_of("lab:draft_work", version.dataset.jurisdiction.slug, SavedQuestion.NOUN)
-    steps = [Link(_("Save this question"), f"{saving}?{VERSION}={version.public_id}&{asking.query}".removesuffix("&"))]
+    steps = [
+        lead_to_chart(asking),
+        Link(_("Save this question"), f"{saving}?{VERSION}={version.public_id}&{asking.query}".removesuffix("&")),
+    ]
     return steps if asking.sql else [*steps, Link(_("Continue in SQL"), asking.address("lab:ask"))]

@@ -88,7 +88,7 @@ def explain_mistake(refused: Refused, sql: str, columns: Sequence[str]) -> Lesso
 def _explain_detail(detail: str, sql: str, columns: Sequence[str]) -> str:
     if any(one in "“”\u2018\u2019«»" for word in _WORD.findall(sql) if word[0] not in "'\"" for one in word):
         return _("These quotes are a word processor's. Write a text between straight single quotes: 'Monterrey'.")
-    if unknown := re.search(r'Referenced column "?(.+?)"? not found', detail):
+    if unknown := re.search(r'Referenced column "?(.+?)"? not found in', detail):
         return _explain_column(unknown[1], sql, columns)
     for said, means in _LESSONS.items():
         if found := re.search(said, detail):
