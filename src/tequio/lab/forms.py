@@ -43,4 +43,4 @@ class StepForm(forms.Form):
     """Which button of a work was pressed, at which revision."""
 
     step = forms.CharField()
-    revision = forms.IntegerField()
+    revision = forms.IntegerField(widget=forms.HiddenInput)

@@ -98,7 +98,8 @@ def list_reviews(officer: people.Officer, _at: datetime) -> list[Duty]:
 def lead_to_own_works(user: User) -> list[Link]:
     """Lead from an account to its works in each place."""
     places = Jurisdiction.objects.filter(pk__in=Work.objects.filter(author=user).values("jurisdiction"))
-    return [Link(f"{_('My works')}: {one.name}", reverse("lab:own_works", args=[one.slug])) for one in places]
+    mine = _("My works")
+    return [Link(f"{mine}: {one.name}", reverse("lab:own_works", args=[one.slug])) for one in places]
 
 
 def forget_author(user: User, actor: Actor, at: datetime) -> None:

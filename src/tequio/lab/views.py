@@ -22,7 +22,7 @@ from tequio.lab.forms import ObjectionForm, StepForm, WorkForm
 from tequio.lab.lists import FRONT, Shelf, find_shelf, shelves
 from tequio.lab.models import Work
 from tequio.lab.vocab import CARDS, PURPOSE, SECTIONS, State, Writer
-from tequio.people.queries import Request
+from tequio.people.queries import Request, account_of
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, WithdrawalForm, posted, showing_refusals
@@ -128,7 +128,7 @@ def draft_work(request: Request, noun: str) -> HttpResponse:
         return shelf.drafts(request)
     if shelf.begins:
         return redirect(shelf.lead_to_new(place))
-    form = shelf.form(posted(request), item=shelf.kind(jurisdiction=place, kind=noun, author=request.user))
+    form = shelf.form(posted(request), item=shelf.kind(jurisdiction=place, kind=noun, author=account_of(request.actor)))
     form.initial.update(request.GET.dict())
     return answer_work_form(request, form)
 
