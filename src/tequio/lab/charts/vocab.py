@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 # Beside those of the question: its kind, the saved chart that is being changed, and the version of what is saved.
 SHAPE, WORK, VERSION = OWN_WORDS = ("tipo", "trabajo", "datos")
+SUM, AVERAGE = "suma", "promedio"  # of the explorer's measures
 SVG, PNG, CSV, FRAME, CARD = FILES = ("grafica.svg", "grafica.png", "grafica.csv", "grafica.html", "tarjeta.png")
 
 MOST_TABLE_ROWS, MOST_CELLS, LONGEST_CELL = 600, 1_800, 200  # beside a chart; its CSV has the rest
@@ -16,3 +17,4 @@ LEADERS = (5, 10, 20)
 CHARTS_OF_A_PAGE, DATASETS_OF_A_PAGE = 10, 20
 
 UNREVIEWED = _("Nobody reviewed this SQL: its words and figures are those of whoever wrote it.")
+MANY_YEARS = _("This adds several years together. If you want only one, choose it under “Only where”.")

@@ -96,10 +96,23 @@ def test_its_form_keeps_every_filter_of_the_address(world: Any) -> None:
     assert again.xpath("//main//a[@aria-current]/text()") == ["Puntos"]
 
 
+@pytest.mark.one_database
+def test_each_choice_that_it_offers_is_answered_and_stays_chosen(world: Any, at: datetime) -> None:
+    rows = ["2023-01-05 10:30:00,sí,items,-1.5,", '2024-02-01 08:00:00,no,"<a&b>",0,', ",,,,"] * 2
+    maker = make(world, at, "\n".join(["cuándo,¿urge?,tipo,saldo $,nada", *rows, "2024-02-01 09:00:00,,,,"]))
+    lists = read(maker).xpath("//main//select")
+    offered = {(one.name, value) for one in lists for value in one.value_options if value}
+
+    assert len(offered) > 15
+    for choice in sorted(offered):
+        assert choice in read(f"{maker}?{urlencode([choice])}").find(".//main//form").form_values()
+
+
 def test_it_says_what_could_mislead(world: Any, at: datetime) -> None:
     maker = f"{make(world, at, CENSUS)}?agrupar=zona&medir=habitantes.suma"
 
     assert "varios años" in read(maker).text_content()
+    assert "sumando los años" in read(maker).findtext(".//h1")
     assert "varios años" not in read(f"{maker}&anio.es=2020").text_content()
     assert read(f"{world.maker}?{SUMS}&filas=2").findtext(".//h1").endswith("los 2 mayores")
     assert len(cells(read(f"{world.maker}?{SUMS}&agrupar=tema&filas=2"))) == 8 * 3

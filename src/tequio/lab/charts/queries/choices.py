@@ -14,12 +14,11 @@ from tequio.catalogue.explorer.queries.saying import say_condition, say_search
 from tequio.catalogue.explorer.vocab import DISTINCT, MEASURES, MONTH, YEAR, Holds, Test
 from tequio.catalogue.models import Version
 from tequio.kit.text import fold
-from tequio.lab.charts.queries.titles import lower_label
-from tequio.lab.charts.vocab import FEW_ROWS, LEADERS, MOST_OFFERED, MOST_PARTS
+from tequio.lab.charts.queries.titles import find_fixed, lower_label
+from tequio.lab.charts.vocab import AVERAGE, FEW_ROWS, LEADERS, MOST_OFFERED, MOST_PARTS, SUM
 from tequio.lab.questions.models import Asking
 from tequio.lab.questions.queries import Answer, answer_asking
 
-_SUM, _AVERAGE = "suma", "promedio"
 _RATES = {"%", "porcentaje", "tasa", "indice", "promedio", "edad", "precio", "calificacion", "dias"}
 _YEARS_OF_MONTHS = 4
 
@@ -49,7 +48,7 @@ def complete_wish(version: Version, wish: Wish) -> Wish:
     if wish.groups:
         return wish if _has_leaders(wish) else replace(wish, size=0)
     fields = make_fields(version.columns.all())
-    fixed = {one.field for one in wish.conditions if one.test == Test.IS and len(one.values) == 1}
+    fixed = find_fixed(wish)
     axis = min(_list_groupings(fields), key=lambda one: (one.field in fixed, *_rank_axis(one)), default=None)
     if axis is None:
         return wish
@@ -61,7 +60,7 @@ def complete_wish(version: Version, wish: Wish) -> Wish:
     measure, amount = wish.measure, next((one for one in fields if one.is_amount and one != axis.field), None)
     # Where counting rows would tell nothing, the table holds figures.
     if amount and not measure and (len(set(counts)) == 1 or (version.rows <= FEW_ROWS and not _is_rate(amount))):
-        measure = Measuring(amount, _AVERAGE if _is_rate(amount) else _SUM)
+        measure = Measuring(amount, AVERAGE if _is_rate(amount) else SUM)
     return Wish(wish.words, wish.conditions, (axis,), measure)
 
 
@@ -89,6 +88,12 @@ def _list_groupings(fields: Sequence[Field]) -> Iterator[Grouping]:
             yield Grouping(one)
 
 
+def _list_facets(fields: Sequence[Field]) -> list[Grouping]:
+    """Return the columns whose values repeat, but no key that has as many names beside it."""
+    named = {one.distinct for one in fields if one.holds == Holds.TEXT and not one.is_code}
+    return choose_facets([one for one in fields if one.is_year or not (one.is_code and one.distinct in named)])
+
+
 def _count_by(version: Version, grouping: Grouping) -> Answer:
     return answer_asking(ask_wish(version, Wish(groups=(grouping,))))
 
@@ -104,7 +109,7 @@ def offer_choices(version: Version, wish: Wish) -> list[Select]:
     measures += [Measuring(one, DISTINCT) for one in fields if one.holds == Holds.TEXT]
     measures += [wish.measure] if wish.measure else []
     axes = sorted(_list_groupings(fields), key=lambda one: one.field.is_amount)
-    parts = [one for one in choose_facets(fields) if one.part or (one.field.distinct or 0) <= MOST_PARTS]
+    parts = [one for one in _list_facets(fields) if one.part or (one.field.distinct or 0) <= MOST_PARTS]
     first, second, *_none = (*(one.key for one in wish.groups), "", "")
     counted = {"": _("Number of rows")} | _name_options(measures)
     split = {"": _("Do not split")} | _name_options([*parts, *wish.groups[1:]])
@@ -123,7 +128,7 @@ def offer_filters(version: Version, wish: Wish) -> list[Select]:
     """Return a list for each column whose values repeat, and for each other condition. Raises Unanswered."""
     offered, left = [], {one.key: one for one in wish.conditions}
     named = [one for one in wish.groups if one.field.holds == Holds.TEXT]
-    for facet in dict.fromkeys([*choose_facets(make_fields(version.columns.all())), *named]):
+    for facet in dict.fromkeys([*_list_facets(make_fields(version.columns.all())), *named]):
         field, label = facet.field, _name_options([facet])[facet.key]
         if not facet.part and (field.distinct or 0) > MOST_OFFERED:
             continue
@@ -143,13 +148,3 @@ def offer_filters(version: Version, wish: Wish) -> list[Select]:
         Select(name, _("Another filter"), {value: says, "": _("Without this filter")}, value)
         for name, value, says in kept
     ]
-
-
-def warn_of_years(version: Version, wish: Wish) -> str:
-    """Say that a sum takes several years together: inhabitants would be counted once in each."""
-    apart = {one.field for one in wish.groups}
-    apart |= {one.field for one in wish.conditions if one.test == Test.IS and len(one.values) == 1}
-    years = [one for one in make_fields(version.columns.all()) if one.is_year and (one.distinct or 0) > 1]
-    if not (wish.measure and wish.measure.word == _SUM and years) or apart & set(years):
-        return ""
-    return _("This adds several years together. If you want only one, choose it under “Only where”.")

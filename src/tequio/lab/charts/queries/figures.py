@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from html import escape
 
 from django.db.models import prefetch_related_objects
@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.models import Version
 from tequio.lab.charts.models import Chart
 from tequio.lab.charts.queries.keeping import make_once
-from tequio.lab.charts.queries.titles import write_title
+from tequio.lab.charts.queries.titles import lower_label, write_title
 from tequio.lab.charts.vocab import LONGEST_CELL, MOST_CELLS, MOST_TABLE_ROWS
 from tequio.lab.plots.queries import draw, suit_kinds
 from tequio.lab.plots.vocab import Column, Kind, Sheet
@@ -87,6 +87,8 @@ def credit_version(version: Version) -> str:
 def _make_sheet(asking: Asking, answer: Answer) -> Sheet:
     place = asking.version.dataset.jurisdiction
     columns = tuple(Column(one.label, one.is_amount, one.adds_up, one.unit, one.period) for one in answer.columns)
+    if answer.wish and answer.wish.measure:
+        columns = (*columns[:-1], replace(columns[-1], label=str(lower_label(answer.wish.measure))))
     return Sheet(columns, answer.rows, answer.is_cut, find_state_key(place.name, place.slug))
 
 

@@ -8,9 +8,11 @@ from typing import TypeVar
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
-from tequio.catalogue.explorer.queries import Condition, Grouping, Measuring, Wish
+from tequio.catalogue.explorer.queries import Condition, Field, Grouping, Measuring, Wish, make_fields
 from tequio.catalogue.explorer.queries.saying import say_condition
 from tequio.catalogue.explorer.vocab import Holds, Test
+from tequio.catalogue.models import Version
+from tequio.lab.charts.vocab import SUM
 from tequio.lab.questions.models import Asking
 from tequio.lab.questions.queries import Answer, answer_asking
 
@@ -24,6 +26,19 @@ def lower_label(choice: Choice) -> Choice:
     return replace(choice, field=replace(choice.field, label=label))
 
 
+def find_fixed(wish: Wish) -> set[Field]:
+    """Return the columns of which one value was chosen."""
+    return {one.field for one in wish.conditions if one.test == Test.IS and len(one.values) == 1}
+
+
+def adds_years(version: Version, wish: Wish) -> bool:
+    """Tell whether a sum may take several years together: inhabitants would be counted once in each."""
+    if not wish.measure or wish.measure.word != SUM:
+        return False
+    years = {one for one in make_fields(version.columns.all()) if one.is_year and (one.distinct or 0) > 1}
+    return bool(years) and years.isdisjoint({*find_fixed(wish), *(one.field for one in wish.groups)})
+
+
 def write_title(asking: Asking, answer: Answer) -> str:
     """Say what is counted, by what, and of which rows."""
     if (wish := answer.wish) is None:
@@ -33,6 +48,8 @@ def write_title(asking: Asking, answer: Answer) -> str:
         what = lower_label(wish.measure) if wish.measure else _("Number of rows")
         by = joint.join(str(lower_label(one)) for one in wish.groups)
         title = _("%(what)s by %(groups)s") % {"what": what, "groups": by}
+    if adds_years(asking.version, wish):
+        title = _("%(title)s (years added together)") % {"title": title}
     clauses = [_say_found(asking, one) for one in wish.conditions] + [_("some words appear")] * bool(wish.words)
     if clauses:
         title = _("%(title)s, where %(clauses)s") % {"title": title, "clauses": joint.join(clauses)}

@@ -19,7 +19,8 @@ from tequio.lab.charts.models import Chart
 from tequio.lab.charts.queries import Figure, choices, draw_figure
 from tequio.lab.charts.queries.addresses import lead_to_maker, offer_sharing, write_query
 from tequio.lab.charts.queries.figures import explain_absence, read_shape
-from tequio.lab.charts.vocab import DATASETS_OF_A_PAGE, OWN_WORDS, SHAPE, UNREVIEWED, WORK
+from tequio.lab.charts.queries.titles import adds_years
+from tequio.lab.charts.vocab import DATASETS_OF_A_PAGE, MANY_YEARS, OWN_WORDS, SHAPE, UNREVIEWED, WORK
 from tequio.lab.plots.vocab import Kind
 from tequio.lab.questions.models import Asking
 from tequio.lab.questions.queries import Unanswered, find_readable, read_asking, read_wish
@@ -65,7 +66,7 @@ def _offer_form(asking: Asking) -> tuple[Asking, dict[str, Any]]:
         "selects": choices.offer_choices(version, wish),
         "filters": choices.offer_filters(version, wish),
         "is_narrowed": wish.is_narrowed,
-        "warning": choices.warn_of_years(version, wish),
+        "warning": MANY_YEARS if adds_years(version, wish) else "",
     }
 
 
