@@ -88,8 +88,11 @@ def draw_picture(name: str, sentence: str, heading: bytes) -> Image.Image:
 def take_maplibre(folder: Path) -> None:
     """Copy MapLibre GL, whose head names its licence. It points at a source map that its package lacks."""
     shutil.copyfile(MAPLIBRE / "maplibre-gl.css", folder / "maplibre-gl.css")
-    script = (MAPLIBRE / "maplibre-gl.js").read_bytes()
-    (folder / "maplibre-gl.js").write_bytes(script.replace(b"//# sourceMappingURL=maplibre-gl.js.map", b""))
+    script = (MAPLIBRE / "maplibre-gl.js").read_bytes().replace(b"//# sourceMappingURL=maplibre-gl.js.map", b"")
+    (folder / "maplibre-gl.js").write_bytes(script)
+    # Its worker as a file: by itself it starts one from a blob, which the content policy refuses.
+    before, after = script.split(b"modules.index(maplibregl, sharedModule);")
+    (folder / "maplibre-worker.js").write_bytes(before + b"modules.worker(sharedModule);" + after)
 
 
 def build_look(folder: Path = BUILT) -> None:

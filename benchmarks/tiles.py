@@ -27,8 +27,8 @@ import mapbox_vector_tile
 import shapely
 
 from benchmarks.served_catalogue import Site, serve_catalogue
-from tequio.catalogue.maps.tiles import mvt
-from tequio.catalogue.maps.tiles.clipping import WORLD, Tile, project, unproject
+from tequio.catalogue.maps.queries.tiles import mvt
+from tequio.catalogue.maps.queries.tiles.clipping import WORLD, Tile, project, unproject
 
 POINTS, FASTER, ROUNDS = 10_000, 10, 9
 TILE = Tile(10, 226, 436)  # Monterrey

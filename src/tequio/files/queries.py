@@ -14,9 +14,10 @@ from django.core import signing
 from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
 from django.db.models import ManyToOneRel
 
-from tequio.files import storage
+from tequio.files import screening, storage
 from tequio.files.models import Blob, File, Screening
-from tequio.files.sniff import names
+from tequio.files.screening.finding import WHOLE, Screened
+from tequio.files.sniff import KINDS, names
 from tequio.files.vocab import Cause
 from tequio.kit.actor import Actor
 from tequio.kit.slot import Slot
@@ -144,6 +145,11 @@ def named_bytes(hashes: Collection[str]) -> set[str]:
             rows = relation.field.model._base_manager.filter(**{f"{column}__in": hashes})
             found.update(rows.order_by().values_list(column, flat=True).distinct())
     return found
+
+
+def screen_table(path: Path) -> Screened:
+    """Search a whole CSV that a job wrote for personal data, as any file that is handed in."""
+    return screening.screen(KINDS["csv"], path, WHOLE)
 
 
 def holds(blob: Blob) -> bool:

@@ -6,10 +6,12 @@ from collections.abc import Callable
 
 from tequio.lab.charts import demo as charts
 from tequio.lab.initiatives import demo as initiatives
+from tequio.lab.maps import demo as maps
 from tequio.lab.questions import demo as questions
 
 TELLERS: dict[str, Callable[..., None]] = {
     **charts.TELLERS,
     **questions.TELLERS,
+    **maps.TELLERS,
     **initiatives.TELLERS,
 }

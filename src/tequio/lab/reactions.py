@@ -6,6 +6,7 @@ from tequio.jobs.actions import queue_letter
 from tequio.kit.heard import Heard, Reactions, join_reactions
 from tequio.kit.urn import parse
 from tequio.lab import events, queries
+from tequio.lab.maps import reactions as maps
 from tequio.lab.programme import reactions as programme
 from tequio.people.queries import coordination_of
 from tequio.web.letters import write_letter
@@ -29,6 +30,7 @@ def tell_sender(heard: Heard) -> None:
 
 _ANSWERS = (events.WorkPublished, events.WorkReturned, events.WorkCorrected, events.WorkWithdrawn)
 REACTIONS: Reactions = join_reactions(
+    maps.REACTIONS,
     programme.REACTIONS,
     {events.WorkSent: [tell_reviewers]},
     {one: [tell_sender] for one in _ANSWERS},

@@ -25,6 +25,7 @@ from tequio.lab import actions, events, policies, queries, vocab
 from tequio.lab.charts import slots as charts
 from tequio.lab.initiatives import slots as initiatives
 from tequio.lab.lists import FRONT, WORKS
+from tequio.lab.maps import slots as maps
 from tequio.lab.models import Work, list_kinds
 from tequio.lab.programme import slots as programme
 from tequio.lab.questions import slots as questions
@@ -67,6 +68,7 @@ def fill() -> None:
     """Let each subject speak, in the order of the front page; and speak in the slots of the rooms below."""
     charts.fill()
     questions.fill()
+    maps.fill()
     initiatives.fill()
     programme.fill()
     parts.add(lambda: [PART])

@@ -7,6 +7,7 @@ from django.urls import path, re_path
 from tequio.lab import views
 from tequio.lab.charts import urls as charts
 from tequio.lab.lists import WORKS
+from tequio.lab.maps import urls as maps
 from tequio.lab.programme import urls as programme
 from tequio.lab.questions import urls as questions
 from tequio.lab.vocab import ROUTE, WORK_ROUTE
@@ -26,6 +27,7 @@ urlpatterns = [
     re_path(rf"{WORK_ROUTE}/paso/$", views.move_work, name="move_work"),
     re_path(rf"{WORK_ROUTE}/devolver/$", views.return_work, name="return_work"),
     re_path(rf"{WORK_ROUTE}/retirar/$", views.withdraw_work, name="withdraw_work"),
+    *maps.urlpatterns,
     *questions.urlpatterns,
     *programme.urlpatterns,
     *addresses_of(WORKS),

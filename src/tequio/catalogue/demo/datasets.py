@@ -13,6 +13,7 @@ from stdnum.mx import curp
 
 from tequio.catalogue.actions import describe_columns, draft_dataset, keep_version, publish_version
 from tequio.catalogue.demo.requests import write_requests
+from tequio.catalogue.demo.town import write_mains, write_neighbourhoods, write_tanks
 from tequio.catalogue.demo.zones import write_lamps, write_lanes, write_zones
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.copies import provide_database
@@ -74,6 +75,9 @@ _INVENTED = {
     "zones": write_zones,
     "lamps": write_lamps,
     "lanes": write_lanes,
+    "neighbourhoods": write_neighbourhoods,
+    "mains": write_mains,
+    "tanks": write_tanks,
     "grants": _write_grants,
 }
 

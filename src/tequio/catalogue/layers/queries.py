@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from dataclasses import dataclass
-from functools import reduce
-from operator import or_
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import F, Q, QuerySet
 
 from tequio.catalogue.layers.vocab import MOST_LAYERS
-from tequio.catalogue.maps.queries import Box, Layer, make_layer
+from tequio.catalogue.maps.queries import Box, Layer, make_layer, says_where
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.datasets import public_versions
 from tequio.catalogue.queries.places import choose_places, keeps_catalogue
@@ -63,9 +61,7 @@ def list_layers(service: Service, start: str) -> tuple[list[Offered], str]:
 
     They hold only the columns that say where and when, so no index may be made of them.
     """
-    held = Column.objects.filter(version=OuterRef("pk"))
-    has_map = reduce(or_, (Q(*(Exists(held.filter(role=one)) for one in sorted(roles))) for roles in MAP_ROLES))
-    found = _served_versions(service).filter(_IN_FORCE, has_map, dataset__state=State.PUBLISHED)
+    found = _served_versions(service).filter(_IN_FORCE, says_where(), dataset__state=State.PUBLISHED)
     versions = list(found.filter(dataset__public_id__gte=start).order_by("dataset__public_id")[: MOST_LAYERS + 1])
     following = versions.pop().dataset.public_id if len(versions) > MOST_LAYERS else ""
     telling = Q(role__in=set().union(*MAP_ROLES)) | Q(kind__in=("date", "datetime"))

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from tequio.catalogue.maps.drawing import draw_map
 from tequio.catalogue.maps.queries import Layer, read_places, write_value
+from tequio.catalogue.maps.queries.drawing import draw_map
 from tequio.catalogue.maps.vocab import AT_ONCE
 from tequio.catalogue.queries.copies import provide_copy
 from tequio.kit.canonical import hash_text

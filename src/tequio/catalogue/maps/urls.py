@@ -2,20 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from csp.decorators import csp_update
 from django.urls import URLPattern
 
 from tequio.catalogue.maps import views
 from tequio.catalogue.views.asked import route_version
 
-# MapLibre starts its workers from a part of its own script.
-_WITH_WORKERS: Any = csp_update({"worker-src": ["'self'", "blob:"]})
 _WHOLE = "-?[0-9]{1,40}"
 
 urlpatterns: list[URLPattern] = [
-    route_version(_WITH_WORKERS(views.show_map), "map", "mapa/"),
+    route_version(views.show_map, "map", "mapa/"),
     route_version(views.download_geojson, "geojson", r"datos\.geojson"),
     route_version(views.download_picture, "map_picture", r"mapa\.svg"),
     route_version(views.show_tilejson, "tilejson", r"teselas\.json"),

@@ -18,11 +18,13 @@ from tequio.catalogue.explorer.queries import Field, make_fields
 from tequio.catalogue.maps import exports
 from tequio.catalogue.maps.picture import write_picture
 from tequio.catalogue.maps.queries import Layer, ask_layer, find_layer
+from tequio.catalogue.maps.queries.drawing import say_range
+from tequio.catalogue.maps.queries.layer import layer_uses
 from tequio.catalogue.maps.queries.shapefiles import explain_too_large, provide_shapefile
-from tequio.catalogue.maps.tiles.clipping import Tile
-from tequio.catalogue.maps.tiles.mvt import MEDIA_TYPE
-from tequio.catalogue.maps.tiles.pyramid import bound_places, make_tile, name_tiles
-from tequio.catalogue.maps.tiles.tilejson import describe_tiles, frame_tiles
+from tequio.catalogue.maps.queries.tiles.clipping import Tile
+from tequio.catalogue.maps.queries.tiles.mvt import MEDIA_TYPE
+from tequio.catalogue.maps.queries.tiles.pyramid import bound_places, make_tile, name_tiles
+from tequio.catalogue.maps.queries.tiles.tilejson import describe_tiles, frame_tiles
 from tequio.catalogue.maps.vocab import DEEPEST, LISTED, NO_AMOUNT, ROW_NUMBERS
 from tequio.catalogue.models import Version
 from tequio.catalogue.views.asked import find_rows
@@ -49,7 +51,7 @@ def show_map(request: Request, public_id: str, number: str) -> HttpResponse:
         return page(request, "catalogue/maps/map.html", **told)
     fields = make_fields(layer.told)
     told |= _draw_asked(request, layer, fields)
-    told |= _list_places(layer, fields, told["amount"])
+    told |= _list_places(layer, fields, told["amount"]) | {"uses": layer_uses.ask(version)}
     return page(request, "catalogue/maps/map.html", layer=layer, ways=_list_ways(request, version), **told)
 
 
@@ -88,9 +90,7 @@ def _locate_tiles(request: Request, version: Version) -> str:
 
 
 def _say_tone(tone: dict[str, Any], amount: Field) -> dict[str, Any]:
-    least, most = (amount.show(int(one) if one.is_integer() else one) for one in (tone["least"], tone["most"]))
-    text = least if least == most else _("%(least)s to %(most)s") % {"least": least, "most": most}
-    return tone | {"text": text, "most": repr(tone["most"])}
+    return tone | {"text": say_range(tone, amount), "most": repr(tone["most"])}
 
 
 def _list_places(layer: Layer, fields: list[Field], amount: Field | None) -> dict[str, Any]:

@@ -16,10 +16,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tequio.catalogue.actions.versions import describe_columns, publish_version, withdraw_version
-from tequio.catalogue.maps import drawing, exports, vocab
+from tequio.catalogue.maps import exports, vocab
 from tequio.catalogue.maps.checks import read_point, read_shape
-from tequio.catalogue.maps.drawing import draw_map
-from tequio.catalogue.maps.queries import find_layer
+from tequio.catalogue.maps.queries import drawing, find_layer
+from tequio.catalogue.maps.queries.drawing import draw_map
 from tequio.catalogue.queries import copies
 from tequio.catalogue.tests import worlds
 from tequio.people.tests import worlds as people

@@ -13,8 +13,8 @@ from hypothesis import strategies as st
 from mapbox_vector_tile.Mapbox.vector_tile_pb2 import tile as Message
 from shapely.geometry import shape
 
-from tequio.catalogue.maps.tiles.clipping import BUFFER, WORLD, Tile, cut_parts, project, unproject
-from tequio.catalogue.maps.tiles.mvt import AREA, EXTENT, LINE, POINT, write_points, write_shape, write_shapes
+from tequio.catalogue.maps.queries.tiles.clipping import BUFFER, WORLD, Tile, cut_parts, project, unproject
+from tequio.catalogue.maps.queries.tiles.mvt import AREA, EXTENT, LINE, POINT, write_points, write_shape, write_shapes
 from tests.chance import dice, tries
 
 HELD = shapely.box(-BUFFER, -BUFFER, EXTENT + BUFFER, EXTENT + BUFFER)

@@ -13,8 +13,9 @@ from lxml import etree, html
 from shapely.geometry import shape
 
 from tequio.catalogue.actions.versions import withdraw_version
-from tequio.catalogue.maps import drawing, views, vocab
-from tequio.catalogue.maps.tiles.clipping import project
+from tequio.catalogue.maps import views, vocab
+from tequio.catalogue.maps.queries import drawing
+from tequio.catalogue.maps.queries.tiles.clipping import project
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.queries.copies import copies_folder
 from tequio.catalogue.tests import worlds

@@ -11,6 +11,7 @@ class Migration(migrations.Migration):
 
     dependencies = [
         ('catalogue', '0003_plans_that_are_withdrawn'),
+        ('files', '0003_cleaned_copies'),
         ('gatherings', '0005_only_for_servants'),
         ('people', '0011_electoral_guard'),
         ('plans', '0011_principles_of_open_parliament'),
@@ -61,6 +62,17 @@ class Migration(migrations.Migration):
             bases=('lab.work',),
         ),
         migrations.CreateModel(
+            name='Map',
+            fields=[
+                ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
+                ('layers', models.JSONField(blank=True, default=list, verbose_name='Layers')),
+            ],
+            options={
+                'abstract': False,
+            },
+            bases=('lab.work',),
+        ),
+        migrations.CreateModel(
             name='Chart',
             fields=[
                 ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
@@ -74,6 +86,30 @@ class Migration(migrations.Migration):
                 'abstract': False,
             },
             bases=('lab.work', models.Model),
+        ),
+        migrations.CreateModel(
+            name='Reading',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('public_id', models.CharField(default=tequio.kit.ids.public_id, editable=False, max_length=10, unique=True)),
+                ('url', models.CharField(max_length=2000)),
+                ('name', models.TextField(blank=True)),
+                ('box', models.JSONField(default=list)),
+                ('at', models.DateTimeField()),
+                ('trouble', models.CharField(blank=True, max_length=20)),
+                ('detail', models.TextField(blank=True)),
+                ('protocol', models.CharField(blank=True, max_length=20)),
+                ('choices', models.JSONField(default=list)),
+                ('title', models.CharField(blank=True, max_length=120)),
+                ('places', models.PositiveIntegerField(default=0)),
+                ('columns', models.JSONField(default=list)),
+                ('left_out', models.JSONField(default=list)),
+                ('extent', models.JSONField(default=list)),
+                ('was_public', models.BooleanField(default=False)),
+                ('blob', models.ForeignKey(null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='files.blob')),
+                ('jurisdiction', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='people.jurisdiction')),
+                ('map', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='readings', to='lab.map')),
+            ],
         ),
         migrations.CreateModel(
             name='Programme',

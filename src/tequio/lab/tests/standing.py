@@ -5,7 +5,14 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
-from tequio.lab.tests import standing_charts, standing_initiatives, standing_programme, standing_questions, worlds
+from tequio.lab.tests import (
+    standing_charts,
+    standing_initiatives,
+    standing_maps,
+    standing_programme,
+    standing_questions,
+    worlds,
+)
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -13,5 +20,6 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.lab_version = worlds.publish_data(world, at)
     standing_charts.build(world, at)
     standing_questions.build(world, at)
+    standing_maps.build(world, at)
     standing_initiatives.build(world, at)
     standing_programme.build(world, at)

@@ -7,9 +7,12 @@ import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import reduce
+from operator import or_
 from pathlib import Path
 from typing import Any
 
+from django.db.models import Exists, OuterRef, Q
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -17,15 +20,20 @@ from tequio.catalogue.maps.checks import Place, read_point, read_shape
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.copies import ask_version
 from tequio.catalogue.vocab import MAP_ROLES, Role, Shape
+from tequio.kit.slot import Slot
 from tequio.tables.query.question import MOST_ROWS, Question
 from tequio.tables.query.refused import Refused
 from tequio.tables.query.serving import Result
 from tequio.tables.store.exporting import read_rows
 from tequio.web.problems import Unavailable
+from tequio.web.ways import Link
 
 _WHERE = set().union(*MAP_ROLES)
 _AGAIN = 5  # seconds
 _ENCODER = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), default=lambda when: when.isoformat())
+
+# Filled by the rooms above: what else can be done with a layer.
+layer_uses: Slot[[Version], Link] = Slot("catalogue.layer_uses")
 
 
 @dataclass(frozen=True)
@@ -46,6 +54,12 @@ class Layer:
     def dated(self) -> Column | None:
         """The column that says when: the first of days or moments."""
         return next((one for one in self.told if one.kind in ("date", "datetime")), None)
+
+
+def says_where() -> Q:
+    """Keep the versions that are layers."""
+    held = Column.objects.filter(version=OuterRef("pk"))
+    return reduce(or_, (Q(*(Exists(held.filter(role=one)) for one in sorted(roles))) for roles in MAP_ROLES))
 
 
 def find_layer(version: Version) -> Layer | None:

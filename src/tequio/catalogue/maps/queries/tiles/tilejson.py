@@ -7,7 +7,7 @@ from typing import Any
 
 from tequio.catalogue.maps.checks import Box
 from tequio.catalogue.maps.queries import Layer
-from tequio.catalogue.maps.tiles.clipping import FARTHEST, choose_zoom
+from tequio.catalogue.maps.queries.tiles.clipping import FARTHEST, choose_zoom
 from tequio.catalogue.maps.vocab import DEEPEST, TILE_LAYER
 from tequio.catalogue.models import Column
 from tequio.files.vocab import LICENCE_URL, Licence

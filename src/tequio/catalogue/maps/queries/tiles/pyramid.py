@@ -21,8 +21,8 @@ from tequio.catalogue.maps import vocab
 from tequio.catalogue.maps.checks import Box, Stroke, bound_place
 from tequio.catalogue.maps.queries.indexing import open_index, provide_layer_index
 from tequio.catalogue.maps.queries.layer import Layer, read_stored_places
-from tequio.catalogue.maps.tiles import mvt
-from tequio.catalogue.maps.tiles.clipping import Part, Run, Tile, cut_parts, project, unproject
+from tequio.catalogue.maps.queries.tiles import mvt
+from tequio.catalogue.maps.queries.tiles.clipping import Part, Run, Tile, cut_parts, project, unproject
 from tequio.catalogue.maps.vocab import DEEPEST
 from tequio.catalogue.models import Column
 from tequio.kit.canonical import hash_text

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby, pairwise
 
-from tequio.catalogue.maps.tiles.mvt import AREA, EXTENT, LINE, POINT, Spot
+from tequio.catalogue.maps.queries.tiles.mvt import AREA, EXTENT, LINE, POINT, Spot
 from tequio.catalogue.maps.vocab import DEEPEST
 
 WORLD = EXTENT << DEEPEST  # units of its side: one is under 4 cm

@@ -1,0 +1,1 @@
+"""Reading the layers of others' servers. Nothing that they say is trusted."""
