@@ -102,7 +102,7 @@ def write_well(well):
     return f'<member><p>{cells}<en><g:Point srsName="{URN}"><g:pos>{y} {x}</g:pos></g:Point></en></p></member>'
 
 
-@pytest.mark.parametrize(("shape", "total"), [("text/xml", "unknown"), ("application/json", 5)])
+@pytest.mark.parametrize(("shape", "total"), [("text/xml", "unknown"), ("text/xml", 2), ("application/json", 5)])
 def test_a_wfs_is_found_and_paged_in_gml_or_in_geojson(server, shape, total) -> None:
     def answer(asked):
         if asked.get("REQUEST") == "GetCapabilities":

@@ -16,7 +16,7 @@ from tequio.kit import reach
 WELLS = [
     {
         "type": "Feature",
-        "properties": {"pozo": f"Pozo {n}", "clave": f"00{n}", "litros": n * 10},
+        "properties": {"pozo": f"Pozo {n}", "clave": f"00{n}", "CVEGEO": "19039", "litros": n * 10},
         "geometry": {"type": "Point", "coordinates": [round(-100.41 + n / 50, 2), 25.61]},
     }
     for n in range(1, 6)

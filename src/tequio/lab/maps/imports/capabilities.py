@@ -51,7 +51,13 @@ def read_wfs(visit: Visit, root: Any) -> Brought:
         asked["BBOX"] = f"{write_box(visit.box, is_north_first=True)},{_URN}"
     url = write_request(visit, "WFS", "GetFeature", **asked)
     total = 0 if version == "1.0.0" else _count_hits(visit, url)
-    found = _page_wfs(visit, set_parameters(url, OUTPUTFORMAT=shape), system, total, can_page=version >= "2")
+    found = _page_wfs(
+        visit,
+        set_parameters(url, OUTPUTFORMAT=shape),
+        system,
+        total,
+        limit="COUNT" if version >= "2" else "MAXFEATURES",
+    )
     return Brought(vocab.WFS, titles[name], features=found)
 
 
@@ -63,15 +69,27 @@ def _count_hits(visit: Visit, url: str) -> int:
     return count_matched(hits) or int(hits.get("numberOfFeatures", 0))
 
 
-def _page_wfs(visit: Visit, url: str, system: str, total: int, *, can_page: bool) -> list[dict[str, Any]]:
-    """Ask for all, and go on from where the server stopped; if it does not know how many it has, until none come."""
+def _page_wfs(visit: Visit, url: str, system: str, total: int, *, limit: str) -> list[dict[str, Any]]:
+    """Ask for all, and go on from where the server stopped. MapServer counts no further than its own limit."""
     found: list[dict[str, Any]] = []
+
+    def read_on(most: int | None = None) -> list[dict[str, Any]]:
+        asked: dict[str, Any] = {"STARTINDEX": len(found) or None, limit: most}
+        page = visit.read(set_parameters(url, **asked))
+        return list_features(page) if isinstance(page, dict) else read_members(page, system)
+
+    def has_more() -> bool:
+        try:
+            return read_on(1)[:1] not in ([], found[:1])
+        except Unread as why:
+            if why.trouble != Trouble.REFUSED or len(found) != total:
+                raise
+            return False  # it cannot page, and gave what it counted
+
     add_page(found, [], total)
-    while True:
-        page = visit.read(set_parameters(url, STARTINDEX=len(found) or None))
-        add_page(found, more := list_features(page) if isinstance(page, dict) else read_members(page, system))
-        total = max(total, count_matched(page))
-        if not more or not (len(found) < total if total else can_page):
+    while more := read_on():
+        add_page(found, more)
+        if len(found) >= total and not has_more():
             break
     if len(found) < total:
         raise Unread(Trouble.PARTIAL)

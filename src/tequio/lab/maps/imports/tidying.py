@@ -56,7 +56,7 @@ def copy_layer(brought: Brought, box: Box | None) -> Copied:
         raise Unread(Trouble.EMPTY)
     columns = _gather_columns([one.get("properties") or {} for _place, one in rows])
     left_out = _screen_columns(columns, places)
-    typed = {name: _type_cells(cells) for name, cells in columns.items() if name not in left_out}
+    typed = {name: _type_cells(name, cells) for name, cells in columns.items() if name not in left_out}
     told |= {"places": len(rows), "left_out": left_out, "columns": [[name, one[0]] for name, one in typed.items()]}
     return Copied(told, _write_collection(places, {name: one[1] for name, one in typed.items()}))
 
@@ -112,9 +112,10 @@ def _flatten_cell(cell: Any) -> Any:
     return _tidy_words(cell if isinstance(cell, str) else json.dumps(cell, ensure_ascii=False)).strip() or None
 
 
-def _type_cells(cells: list[Any]) -> tuple[str, list[Any]]:
+def _type_cells(name: str, cells: list[Any]) -> tuple[str, list[Any]]:
     """Return the type of a column, as the catalogue calls it, and its cells. In GML numbers too are text."""
-    filled = [one for one in cells if one is not None]
+    is_key = name.lower().startswith("cve")  # INEGI's: CVEGEO, CVE_MUN
+    filled = [] if is_key else [one for one in cells if one is not None]
     if filled and all(isinstance(one, bool) for one in filled):
         return "BOOLEAN", cells
     if filled and all(isinstance(one, float) or _NUMBER.fullmatch(str(one)) for one in filled):

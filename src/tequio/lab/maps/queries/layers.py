@@ -6,6 +6,7 @@ import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
+from threading import Lock
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -31,6 +32,7 @@ from tequio.tables.query.question import MOST_WORDS, Question, Sort
 from tequio.web.problems import Unavailable
 
 _OF_COPIES: Kept[Written] = Kept(32_000_000)
+_TURNS = [Lock() for _turn in range(64)]  # of many who ask for the same at once, one makes it
 
 
 @dataclass
@@ -126,14 +128,16 @@ def list_drawable(layer: Opened, names: list[str]) -> Iterable[Drawable]:
 def recall_made(layer: Opened, key: Any, make: Callable[[], Any]) -> Any:
     """Return some JSON that is made of a layer once. That of a version stays and goes with its answers."""
     name = json.dumps(["map", key, layer.own and layer.own.where])
-    found = copies.find_written(layer.own.version, name) if layer.own else _OF_COPIES.get((layer.told["sha256"], name))
-    if found is None:
-        found = Written("", json.dumps(make()).encode())
-        if layer.own:
-            copies.provide_database(layer.own.version)
-            copies.keep_written(layer.own.version, name, found)
-        else:
-            _OF_COPIES.add((layer.told["sha256"], name), found)
+    own, kept_as = layer.own, (layer.told["sha256"], name)
+    with _TURNS[hash(kept_as) % len(_TURNS)]:
+        found = copies.find_written(own.version, name) if own else _OF_COPIES.get(kept_as)
+        if found is None:
+            found = Written("", json.dumps(make()).encode())
+            if own:
+                copies.provide_database(own.version)
+                copies.keep_written(own.version, name, found)
+            else:
+                _OF_COPIES.add(kept_as, found)
     return json.loads(found.content)
 
 
