@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import json
 import re
-import subprocess
 from datetime import UTC, date, datetime
 from decimal import Decimal
+from io import BytesIO
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -20,6 +20,7 @@ from tequio.lab.plots.queries.amounts import choose_scale
 from tequio.lab.plots.queries.canvas import COLOURS
 from tequio.lab.plots.vocab import Column, Credit, Kind, Sheet
 from tequio.lab.tests.sheets import COUNT, TOWNS, list_examples, list_months, make_sheet
+from tequio.paper.pdf import read_pages
 from tequio.paper.typeset import fill_template
 from tests.chance import IS_SOAK, dice
 
@@ -154,7 +155,10 @@ def test_ticks_are_round(values: list[float], ticks: str) -> None:
     assert [text for _value, text in choose_scale(values).list_ticks()] == ticks.split("|")
 
 
-@pytest.mark.parametrize("names", [("Lunes", "Miércoles", "Domingo"), ("Menos de 5", "5 a 14", "15 a 29", "30 y más")])
+@pytest.mark.parametrize(
+    "names",
+    [("2023-T4", "2024-T1"), ("Lunes", "Miércoles", "Domingo"), ("Menos de 5", "5 a 14", "15 a 29", "30 y más")],
+)
 def test_weekdays_and_brackets_keep_their_order(names: tuple[str, ...]) -> None:
     svg = draw_wide(["Grupo", COUNT], [(one, names.index(one)) for one in sorted(names)], Kind.BARS)
 
@@ -190,6 +194,6 @@ def test_typst_draws_every_file_with_its_title_source_and_date(tmp_path: Path) -
     )
 
     pdf = fill_template(template, {"files": files})
-    text = subprocess.run(["pdftotext", "-", "-"], input=pdf, capture_output=True, check=True).stdout.decode()
+    text = " ".join(read_pages(BytesIO(pdf)))
 
     assert [text.count(one) for one in (credit.title, credit.source, credit.dated)] == [len(files)] * 3

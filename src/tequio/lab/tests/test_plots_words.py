@@ -134,6 +134,10 @@ def test_a_map_knows_names_and_keys(label: str, names: Any, leader: str) -> None
     assert f"En el mapa, {leader} tiene" in hear([label, COUNT], zip(names, (1, 2), strict=True), Kind.MAP)
 
 
+def test_short_keys_are_of_the_state_that_the_rows_name() -> None:
+    assert "Guadalajara tiene" in hear(["cve_ent", "cve_mun", COUNT], [(14, 1, 1), (14, 39, 2)], Kind.MAP)
+
+
 def test_a_map_tells_what_it_cannot_place_and_joins_spellings_only_of_what_adds_up() -> None:
     rows = [("Monterrey", 2), ("MONTERREY", 2), ("Apodaca", 3), ("Mina", 1), ("Foráneo", 9)]
     counts, means = (hear(["Municipio", one], rows, Kind.MAP) for one in (COUNT, MEAN))

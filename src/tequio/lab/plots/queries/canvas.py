@@ -14,14 +14,14 @@ from tequio.lab.plots.queries.columns import Series
 
 NARROW, WIDE = 320, 640
 SIZE, LINE = 14, 17  # of letters, and of a line of them
-DYES = ("#3f6aa6", "#c28410", "#8f2438", "#3a9c84", "#33291f", "#9a9084")
+DYES = ("#3f6aa6", "#bf820f", "#8f2438", "#3a9c84", "#33291f", "#9a9084")
 COLOURS = {"paper": "#ffffff", "ink": "#211c18", "soft": "#544b43", "grid": "#e4dccf", "edge": "#8d8376"}
 COLOURS |= {f"d{n}": one for n, one in enumerate(DYES)} | {f"t{n}": one for n, one in enumerate(TONE_COLOURS)}
-# A series has a shape as well as a dye: circle, square, triangle, rhombus, cross, and a triangle on its head.
+# A series has a shape as well as a dye: circle, triangle, square, rhombus, cross, and a triangle on its head.
 _SHAPES = (
     "m-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0z",
-    "m-4-4h8v8h-8z",
-    "m0-6 5.5 10h-11z",
+    "m0-6.5 6 11h-12z",
+    "m-4.5-4.5h9v9h-9z",
     "m0-6 5.5 6-5.5 6-5.5-6z",
     "m-2-5.5h4v3.5h3.5v4h-3.5v3.5h-4v-3.5h-3.5v-4h3.5z",
     "m0 6 5.5-10h-11z",
@@ -122,7 +122,7 @@ class Canvas:
         """Write a paragraph at the end."""
         more = ('font-weight="600"' if bold else "") + (f' font-size="{size}"' if size != SIZE else "")
         for line in wrap_text(text, self.width * SIZE / size / (BOLDER if bold else 1), most):
-            self.add_text(0, self.y + size - 4, line, fill, more=more)
+            self.add_text(1, self.y + size - 4, line, fill, more=more)
             self.y += size + 4
 
     def add_callout(self, x: float, y: float, text: str) -> None:

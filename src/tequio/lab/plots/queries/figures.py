@@ -20,7 +20,7 @@ from tequio.lab.plots.vocab import MOST_CATEGORIES, MOST_ROWS, MOST_SERIES, Shee
 
 _TOTALS = {"total", "totales", "total general", "gran total", "total estatal", "total nacional"}
 _DAYS = {name: n for n, name in enumerate(("lunes", "martes", "miercoles", "jueves", "viernes", "sabado", "domingo"))}
-_BRACKET = re.compile(r"(de )?\d+ ?(a|-|–|y|o|\+) ?(\d|mas|$)")
+_BRACKET = re.compile(r"(de )?\d+ ?(a|-|–|y|o|\+) ?(\d|mas|$)|(19|20)\d\d\b")
 _UNLIKE = 20  # amounts of which one is so many times the other share no scale
 
 
@@ -115,7 +115,7 @@ def _arrange_rows(groups: list[Group], amounts: list[Series], count: int) -> Fig
         return Figures(labels=labels, series=amounts)
     axis = _choose_axis(named)
     others, whole = [one for one in named if one is not axis], _join_groups(named)
-    rows = Figures(whole.label, whole.names, amounts, groups=telling)
+    rows = Figures(whole.label, whole.names, amounts, groups=groups)
     if len(set(whole.names)) < count:
         rows.notes.append(_("Some names repeat: each row counts by itself. Group the rows to join them."))
         return rows
@@ -233,7 +233,7 @@ def rank_categories(figures: Figures, most: int) -> Figures:
 
 
 def _find_order(labels: Sequence[str]) -> list[int]:
-    """Return the rank of each month, weekday or bracket (“15 a 29”); nothing, of other names."""
+    """Return the rank of each month, weekday or bracket (“15 a 29”, “2024-T1”); nothing, of other names."""
     names, nothing = [fold(one) for one in labels], fold(_("(no value)"))
     for known in (MONTHS, _DAYS):
         if all(one in known or one == nothing for one in names):

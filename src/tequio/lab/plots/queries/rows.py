@@ -27,7 +27,7 @@ def _lay_rows(canvas: Canvas, figures: Figures, left: float, height: float, gap:
         top = canvas.y
         lines = wrap_text(label, left - 10) if left else []
         if not left:
-            canvas.add_lines(label, "ink")
+            canvas.add_lines(label, "ink", 3)
             canvas.y += 2
         room = max(height, len(lines) * LINE)
         for at, line in enumerate(lines):

@@ -43,7 +43,7 @@ class Located:
 
 def locate_rows(figures: Figures, state: str) -> Located | None:
     """Find the column and the territory in which most rows name an area of their own: half of them at least."""
-    tried = []
+    tried, state = [], _read_state(figures) or state
     for group in figures.groups:
         label = fold_label(group.label)
         if group.is_time or _SMALLER.search(label):
@@ -55,6 +55,15 @@ def locate_rows(figures: Figures, state: str) -> Located | None:
                 tried.append(Located(territory, group, [_find_area(territory, one, label) for one in group.names]))
     best = max(tried, key=lambda one: one.count, default=None)
     return best if best and best.count >= max(2, len(figures.labels) / 2) else None
+
+
+def _read_state(figures: Figures) -> str:
+    """Return the state that all rows name, if they do: each state has a municipality 001."""
+    for group in figures.groups:
+        if _OF_STATES.search(fold_label(group.label)) and len(set(group.names)) == 1:
+            area = read_territory(COUNTRY).find_area(group.names[0])
+            return area.key if area else ""
+    return ""
 
 
 def _find_area(territory: Territory, name: str, label: str) -> Area | None:
