@@ -2,16 +2,50 @@
 
 from __future__ import annotations
 
+from django.http import HttpResponse
+from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
-from tequio.lab.charts.answering import change_chart, draft_chart, read_chart
+from tequio.lab.charts.answering import read_chart, read_chosen
 from tequio.lab.charts.forms import ChartForm
 from tequio.lab.charts.models import Chart
+from tequio.lab.charts.queries.addresses import lead_to_maker
 from tequio.lab.lists import Shelf, shelves
 from tequio.lab.queries import Panel, panels
+from tequio.lab.questions.models import Asking
+from tequio.lab.views import answer_work_form
+from tequio.lab.vocab import LONGEST_LINE
 from tequio.people.models import Jurisdiction
-from tequio.people.queries import place_pages
+from tequio.people.queries import Request, place_pages
+from tequio.web.forms import posted
+from tequio.web.ways import Link
+
+
+def draft_chart(request: Request) -> HttpResponse:
+    """Save what was chosen in the maker."""
+    if not (chosen := read_chosen(request)):
+        return redirect("lab:choose_data", request.jurisdiction.slug)
+    asking, figure = chosen
+    title = "" if asking.sql else Truncator(figure.title).chars(LONGEST_LINE)
+    chart = Chart(jurisdiction=request.jurisdiction, kind=Chart.NOUN, title=title)
+    form = ChartForm(posted(request), item=chart, chosen=chosen)
+    back = Link(_("Make a chart"), lead_to_maker(asking, figure.shape))
+    return answer_work_form(request, form, title=_("Save this chart"), back=back)
+
+
+def change_chart(request: Request, chart: Chart) -> HttpResponse:
+    """Change the words of a chart and, coming back from the maker, what it shows."""
+    chosen = read_chosen(request)
+    asking, shape = (chosen[0], chosen[1].shape) if chosen else (chart.asking, chart.shape)
+    links = [Link(_("First change what it shows"), lead_to_maker(asking, shape, work=chart.public_id))]
+    if (newest := asking.version.dataset.current) and newest != asking.version:
+        again = lead_to_maker(Asking(newest, asking.wish, asking.sql), shape, work=chart.public_id)
+        links.append(Link(_("Draw it with the newest data"), again))
+    told = {"lede": _("It will show: %(title)s.") % {"title": chosen[1].title}} if chosen else {}
+    return answer_work_form(request, ChartForm(posted(request), item=chart, chosen=chosen), links=links, **told)
+
 
 _SHELF = Shelf(
     Chart,
