@@ -8,10 +8,12 @@ from tequio.lab.charts import demo as charts
 from tequio.lab.initiatives import demo as initiatives
 from tequio.lab.maps import demo as maps
 from tequio.lab.questions import demo as questions
+from tequio.lab.stories import demo as stories
 
 TELLERS: dict[str, Callable[..., None]] = {
     **charts.TELLERS,
     **questions.TELLERS,
+    **stories.TELLERS,
     **maps.TELLERS,
     **initiatives.TELLERS,
 }

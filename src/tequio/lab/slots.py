@@ -29,6 +29,7 @@ from tequio.lab.maps import slots as maps
 from tequio.lab.models import Work, list_kinds
 from tequio.lab.programme import slots as programme
 from tequio.lab.questions import slots as questions
+from tequio.lab.stories import slots as stories
 from tequio.people import queries as people
 from tequio.people.electoral.queries import Outlet, outlets
 from tequio.people.models import Jurisdiction, User
@@ -68,6 +69,7 @@ def fill() -> None:
     """Let each subject speak, in the order of the front page; and speak in the slots of the rooms below."""
     charts.fill()
     questions.fill()
+    stories.fill()
     maps.fill()
     initiatives.fill()
     programme.fill()

@@ -10,6 +10,7 @@ from tequio.lab.lists import WORKS
 from tequio.lab.maps import urls as maps
 from tequio.lab.programme import urls as programme
 from tequio.lab.questions import urls as questions
+from tequio.lab.stories import urls as stories
 from tequio.lab.vocab import ROUTE, WORK_ROUTE
 from tequio.web.views.lists import addresses_of
 
@@ -27,6 +28,7 @@ urlpatterns = [
     re_path(rf"{WORK_ROUTE}/paso/$", views.move_work, name="move_work"),
     re_path(rf"{WORK_ROUTE}/devolver/$", views.return_work, name="return_work"),
     re_path(rf"{WORK_ROUTE}/retirar/$", views.withdraw_work, name="withdraw_work"),
+    *stories.urlpatterns,
     *maps.urlpatterns,
     *questions.urlpatterns,
     *programme.urlpatterns,

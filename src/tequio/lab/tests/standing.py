@@ -11,6 +11,7 @@ from tequio.lab.tests import (
     standing_maps,
     standing_programme,
     standing_questions,
+    standing_stories,
     worlds,
 )
 
@@ -20,6 +21,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.lab_version = worlds.publish_data(world, at)
     standing_charts.build(world, at)
     standing_questions.build(world, at)
+    standing_stories.build(world, at)
     standing_maps.build(world, at)
     standing_initiatives.build(world, at)
     standing_programme.build(world, at)

@@ -1,0 +1,29 @@
+"""Stories among the works of the lab, and on the pages of their datasets."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.catalogue.queries.citing import citers
+from tequio.lab.lists import Shelf, shelves
+from tequio.lab.stories.answering import draft_story, read_story, write_story
+from tequio.lab.stories.models import Story
+from tequio.lab.stories.queries.claims import cite_claims
+from tequio.people.queries import place_pages
+
+_SHELF = Shelf(
+    Story,
+    reads=read_story,
+    template="lab/stories/story.html",
+    lede=_("Texts in which each number leads to the data that it comes from."),
+    new=_("Write a story"),
+    drafts=draft_story,
+    changes=write_story,
+)
+
+
+def fill() -> None:
+    """Speak in the slots below."""
+    shelves.add(lambda: _SHELF)
+    citers.add(cite_claims)
+    place_pages.add(lambda: ["lab:rerun_story", "lab:story_file", "lab:claims"])
