@@ -120,7 +120,9 @@ def test_only_who_joined_is_named_among_those_approached(world: SimpleNamespace)
 
 
 def test_an_evaluation_brings_every_score_once_it_is_published(world: SimpleNamespace) -> None:
-    (one,) = everything("evaluations")
+    listed = {row["urn"]: row for row in everything("evaluations")}
+    assert listed.keys() == {world.evaluation.urn, world.pilot.evaluation.urn}
+    one = listed[world.evaluation.urn]
 
     assert [row["scores"][0]["score"] for row in one["evaluators"]] == [4, 4, 4]
     assert [row["name"] for row in one["criteria"]] == ["Utilidad"]

@@ -226,6 +226,7 @@ VOICES = (
     Lie("an application was left out", lambda w: edit(w.application, state="rejected"), field="state"),
     Lie("an application came late", lambda w: edit(w.application_draft, state="admitted", number=9), "unsaid"),
     Lie("an ally promised less", lambda w: edit(w.pact_promise, w.pact.urn, frequency="never"), "text"),
+    Lie("a pilot was never adopted", lambda w: edit(w.handover, answer="declined"), "text"),
     Lie("other clauses were approved", lambda w: edit(w.pact_template, text="Nada."), "text"),
     Lie("a pledge was invented", lambda w: edit(w.pledge_draft, state="published"), "unsaid"),
     Lie("a dataset has another title", lambda w: edit(w.dataset, title="Nada que ver"), "text"),

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from tequio.lab.charts import demo as charts
 from tequio.lab.initiatives import demo as initiatives
 from tequio.lab.maps import demo as maps
+from tequio.lab.pilots import demo as pilots
 from tequio.lab.questions import demo as questions
 from tequio.lab.stories import demo as stories
 
@@ -16,4 +17,5 @@ TELLERS: dict[str, Callable[..., None]] = {
     **stories.TELLERS,
     **maps.TELLERS,
     **initiatives.TELLERS,
+    **pilots.TELLERS,
 }

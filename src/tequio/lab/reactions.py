@@ -7,6 +7,7 @@ from tequio.kit.heard import Heard, Reactions, join_reactions
 from tequio.kit.urn import parse
 from tequio.lab import events, queries
 from tequio.lab.maps import reactions as maps
+from tequio.lab.pilots import reactions as pilots
 from tequio.lab.programme import reactions as programme
 from tequio.people.queries import coordination_of
 from tequio.web.letters import write_letter
@@ -32,6 +33,7 @@ _ANSWERS = (events.WorkPublished, events.WorkReturned, events.WorkCorrected, eve
 REACTIONS: Reactions = join_reactions(
     maps.REACTIONS,
     programme.REACTIONS,
+    pilots.REACTIONS,
     {events.WorkSent: [tell_reviewers]},
     {one: [tell_sender] for one in _ANSWERS},
 )

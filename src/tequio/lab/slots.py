@@ -27,6 +27,7 @@ from tequio.lab.initiatives import slots as initiatives
 from tequio.lab.lists import FRONT, WORKS
 from tequio.lab.maps import slots as maps
 from tequio.lab.models import Work, list_kinds
+from tequio.lab.pilots import slots as pilots
 from tequio.lab.programme import slots as programme
 from tequio.lab.questions import slots as questions
 from tequio.lab.stories import slots as stories
@@ -73,6 +74,7 @@ def fill() -> None:
     maps.fill()
     initiatives.fill()
     programme.fill()
+    pilots.fill()
     parts.add(lambda: [PART])
     outlets.add(lambda: _OUTLET)
     citers.add(queries.cite_dataset)

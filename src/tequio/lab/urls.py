@@ -8,6 +8,7 @@ from tequio.lab import views
 from tequio.lab.charts import urls as charts
 from tequio.lab.lists import WORKS
 from tequio.lab.maps import urls as maps
+from tequio.lab.pilots import urls as pilots
 from tequio.lab.programme import urls as programme
 from tequio.lab.questions import urls as questions
 from tequio.lab.stories import urls as stories
@@ -32,5 +33,6 @@ urlpatterns = [
     *maps.urlpatterns,
     *questions.urlpatterns,
     *programme.urlpatterns,
+    *pilots.urlpatterns,
     *addresses_of(WORKS),
 ]

@@ -79,5 +79,9 @@ class Candidate(models.Model):
         return self.title
 
     @property
+    def urn(self) -> str:
+        return record.urn("ranked-topic", self.public_id)
+
+    @property
     def is_scored(self) -> bool:
         return all(factor in self.scores for factor in self.ranking.factors)

@@ -24,12 +24,17 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.kit.finding import Document, Source
+from tequio.kit.slot import Slot
 from tequio.kit.text import fold
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.web.ways import Link
+
+# Filled from above: the ways to what was begun on the topics of a ranking.
+sequels: Slot[[Ranking, Actor], Sequence[Link]] = Slot("consultations.ranking_sequels")
 
 
 @dataclass(frozen=True)
@@ -103,6 +108,11 @@ def find_winners(jurisdiction: Jurisdiction, ranking: Ranking | None = None) -> 
     found = published_rankings().filter(jurisdiction=jurisdiction)
     chosen = (found.filter(pk=ranking.pk) if ranking else found).first()
     return [one for one in rank_topics(chosen) if one.place == 1] if chosen else []
+
+
+def find_standing(topic: Candidate) -> Standing:
+    """Return the place of a topic in its ranking."""
+    return next(one for one in rank_topics(rankings().get(pk=topic.ranking_id)) if one.topic == topic)
 
 
 def rankings_fed_by(consultation: Consultation) -> QuerySet[Ranking]:

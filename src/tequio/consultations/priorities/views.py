@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -16,6 +17,7 @@ from tequio.consultations.priorities import actions, forms, policies, queries
 from tequio.consultations.priorities.lists import RANKINGS, TOPIC_COLUMNS
 from tequio.consultations.priorities.models import Ranking
 from tequio.consultations.priorities.vocab import BEST, SCALES, WEIGHTS
+from tequio.kit.part import keep_used
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
@@ -43,8 +45,7 @@ def show_ranking(request: Request, public_id: str, slug: str) -> HttpResponse:
         bars=make_bars((f"{one.place}. {one.topic}", one.points) for one in standings if one.place),
         factors=[(one.label, WEIGHTS[ranking.weights[one]], SCALES[one]) for one in ranking.factors],
         most=BEST ** sum(ranking.weights.values()),
-        may_keep=policies.can_keep_rankings(request.actor, request.jurisdiction),
-        may_change=policies.can_change_ranking(request.actor, ranking),
+        **_read_next_steps(request, ranking),
         lacking=queries.say_what_lacks([one.topic for one in standings]),
         mark=record.about(ranking.urn) if ranking.is_public else None,
     )
@@ -184,6 +185,14 @@ def withdraw_ranking(request: Request, public_id: str) -> HttpResponse:
 
 def _back_to_ranking(ranking: Ranking) -> Link:
     return Link(ranking, ranking.get_absolute_url())
+
+
+def _read_next_steps(request: Request, ranking: Ranking) -> dict[str, Any]:
+    return {
+        "may_keep": policies.can_keep_rankings(request.actor, request.jurisdiction),
+        "may_change": policies.can_change_ranking(request.actor, ranking),
+        "sequels": keep_used(one for links in queries.sequels.ask(ranking, request.actor) for one in links),
+    }
 
 
 def _find_ranking(request: Request, public_id: str) -> Ranking:

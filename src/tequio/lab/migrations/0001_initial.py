@@ -11,10 +11,12 @@ class Migration(migrations.Migration):
 
     dependencies = [
         ('catalogue', '0003_plans_that_are_withdrawn'),
+        ('consultations', '0001_calls_and_proposals'),
         ('files', '0003_cleaned_copies'),
         ('gatherings', '0005_only_for_servants'),
         ('people', '0011_electoral_guard'),
         ('plans', '0011_principles_of_open_parliament'),
+        ('tracking', '0015_evidence_that_is_a_version'),
         migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
@@ -124,6 +126,63 @@ class Migration(migrations.Migration):
             ],
         ),
         migrations.CreateModel(
+            name='Pilot',
+            fields=[
+                ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
+                ('why', models.TextField(blank=True, help_text='Needed unless it came first in its ranking. Everybody reads it.', max_length=2000, verbose_name='Why this topic')),
+                ('plan', models.TextField(max_length=6000, verbose_name='What the team will do')),
+                ('starts_on', models.DateField(verbose_name='First day')),
+                ('prototype_by', models.DateField(verbose_name='Last day for the prototype')),
+                ('report_by', models.DateField(verbose_name='Last day for the results')),
+                ('evaluation_by', models.DateField(verbose_name='Last day for the evaluation')),
+                ('handover_by', models.DateField(verbose_name='Last day for the adoption')),
+                ('sources', models.JSONField(blank=True, default=list, verbose_name='Data of the catalogue that it uses')),
+                ('maps', models.JSONField(blank=True, default=list, verbose_name='Maps that it uses')),
+                ('stopped_on', models.DateField(blank=True, null=True)),
+                ('why_stopped', models.TextField(blank=True)),
+                ('commitment', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='plans.commitment', verbose_name='Commitment that it is part of')),
+                ('evaluation', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='tracking.evaluation')),
+                ('topic', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='consultations.candidate', verbose_name='Topic')),
+            ],
+            options={
+                'abstract': False,
+            },
+            bases=('lab.work',),
+        ),
+        migrations.CreateModel(
+            name='Handover',
+            fields=[
+                ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
+                ('answer_by', models.DateField(verbose_name='Last day for its answer')),
+                ('answer', models.CharField(blank=True, choices=[('accepted', 'We adopt it'), ('declined', 'We do not adopt it')], max_length=10)),
+                ('reply', models.TextField(blank=True)),
+                ('answered_on', models.DateField(blank=True, null=True)),
+                ('became', models.CharField(blank=True, max_length=200)),
+                ('commitment', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='plans.commitment')),
+                ('institution', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='people.institution', verbose_name='Institution that would adopt it')),
+                ('milestone', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='plans.milestone')),
+                ('pilot', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='lab.pilot', verbose_name='Pilot project')),
+            ],
+            options={
+                'abstract': False,
+            },
+            bases=('lab.work',),
+        ),
+        migrations.CreateModel(
+            name='PilotReport',
+            fields=[
+                ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
+                ('results', models.TextField(max_length=6000, verbose_name='What was achieved, and what was not')),
+                ('learnings', models.TextField(max_length=6000, verbose_name='What the pilot taught')),
+                ('adjustments', models.TextField(max_length=6000, verbose_name='What must be adjusted')),
+                ('pilot', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='lab.pilot', verbose_name='Pilot project')),
+            ],
+            options={
+                'abstract': False,
+            },
+            bases=('lab.work',),
+        ),
+        migrations.CreateModel(
             name='Programme',
             fields=[
                 ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
@@ -146,6 +205,23 @@ class Migration(migrations.Migration):
                 ('opens_on', models.DateField(verbose_name='First day')),
                 ('closes_on', models.DateField(blank=True, help_text='Leave it empty for a permanent call.', null=True, verbose_name='Last day')),
                 ('programme', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='lab.programme', verbose_name='Programme')),
+            ],
+            options={
+                'abstract': False,
+            },
+            bases=('lab.work',),
+        ),
+        migrations.CreateModel(
+            name='Prototype',
+            fields=[
+                ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
+                ('problem', models.TextField(max_length=2000, verbose_name='The problem that it takes on')),
+                ('hypothesis', models.TextField(help_text='What you expect, so that it can be checked: “If we do this, then that will happen”.', max_length=2000, verbose_name='Hypothesis')),
+                ('sort', models.CharField(choices=[('application', 'Application or website'), ('board', 'Map or dashboard'), ('service', 'Service or way of working'), ('device', 'Object or sensor'), ('material', 'Printed or audiovisual material')], max_length=12, verbose_name='Type of prototype')),
+                ('licence', models.CharField(choices=[('mit', 'MIT'), ('apache-2.0', 'Apache 2.0'), ('bsd-3-clause', 'BSD-3'), ('mpl-2.0', 'MPL 2.0'), ('gpl-3.0-or-later', 'GPL 3.0+'), ('agpl-3.0-or-later', 'AGPL 3.0+'), ('cc-by-4.0', 'CC BY 4.0: free to use, naming the author'), ('cc-by-sa-4.0', 'CC BY-SA 4.0: free to use, naming the author and sharing alike'), ('cc0-1.0', 'CC0: no conditions'), ('libre-uso-mx', "Free use MX: the open licence of Mexico's public data"), ('odbl-1.0', 'ODbL 1.0: open database, naming the source and sharing alike'), ('official-text', 'Official text, without copyright'), ('cc-by-nc-sa-4.0', 'CC BY-NC-SA 4.0: not for commercial use, so not open'), ('reserved', 'All rights reserved, shown with permission: not open')], max_length=20, verbose_name='Licence')),
+                ('repository', models.URLField(blank=True, max_length=500, validators=[django.core.validators.URLValidator(schemes=('http', 'https'))], verbose_name='Repository of its code or files')),
+                ('editions', models.JSONField(blank=True, default=list, verbose_name='Versions')),
+                ('pilot', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='lab.pilot', verbose_name='Pilot project')),
             ],
             options={
                 'abstract': False,
@@ -203,6 +279,11 @@ class Migration(migrations.Migration):
                 'abstract': False,
             },
             bases=('lab.work',),
+        ),
+        migrations.AddField(
+            model_name='pilot',
+            name='team',
+            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='lab.team', verbose_name='Team in charge'),
         ),
         migrations.CreateModel(
             name='Mentor',

@@ -9,6 +9,7 @@ from tequio.lab.tests import (
     standing_charts,
     standing_initiatives,
     standing_maps,
+    standing_pilots,
     standing_programme,
     standing_questions,
     standing_stories,
@@ -25,3 +26,4 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     standing_maps.build(world, at)
     standing_initiatives.build(world, at)
     standing_programme.build(world, at)
+    standing_pilots.build(world, at)

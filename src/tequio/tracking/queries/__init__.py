@@ -16,8 +16,10 @@ from tequio.tracking.queries.answering import (
 )
 from tequio.tracking.queries.aspects import (
     aspects_of_commitment,
+    aspects_of_milestone,
     aspects_of_plan,
     commitment_aspects,
+    milestone_aspects,
     plan_aspects,
 )
 from tequio.tracking.queries.cards import Card, cards, count_unproven, counts_of_plan

@@ -8,16 +8,22 @@ from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
 from tequio.kit.part import keep_used
 from tequio.kit.slot import Slot
-from tequio.plans.models import ActionPlan, Commitment
+from tequio.plans.models import ActionPlan, Commitment, Milestone
 
 # Filled by the roof: each answers one card, or None where it has nothing to tell this reader.
 commitment_aspects: Slot[[Commitment, Actor, datetime], Aspect | None] = Slot("tracking.commitment_aspects")
+milestone_aspects: Slot[[Milestone, Actor, datetime], Aspect | None] = Slot("tracking.milestone_aspects")
 plan_aspects: Slot[[ActionPlan, Actor, datetime], Aspect | None] = Slot("tracking.plan_aspects")
 
 
 def aspects_of_commitment(commitment: Commitment, actor: Actor, at: datetime) -> list[Aspect]:
     """Return the cards of a commitment's page, in the order in which the rooms name them."""
     return keep_used(one for one in commitment_aspects.ask(commitment, actor, at) if one)
+
+
+def aspects_of_milestone(milestone: Milestone, actor: Actor, at: datetime) -> list[Aspect]:
+    """Return what other rooms say on a milestone's page."""
+    return keep_used(one for one in milestone_aspects.ask(milestone, actor, at) if one)
 
 
 def aspects_of_plan(plan: ActionPlan, actor: Actor, at: datetime) -> list[Aspect]:

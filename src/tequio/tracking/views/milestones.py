@@ -118,6 +118,7 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
         "pieces": _pieces_with_forms(request, milestone, at, bound),
         "history": queries.history_of(milestone),
         "means": milestone.means.all(),
+        "aspects": queries.aspects_of_milestone(milestone, request.actor, at),
         "missing": _name_missing_kinds(row),
         "talk": contributions.talk_of(milestone.urn) if queries.is_public(milestone.commitment) else None,
         "mark": record.about(milestone.commitment.urn),

@@ -1,0 +1,87 @@
+"""What the desk and the pages of plans say of pilots, and what a pilot may become."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from typing import Any
+
+from django.conf import settings
+from django.db.models import Q, QuerySet
+from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+
+from tequio.evidence.vocab import EvidenceKind
+from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH
+from tequio.kit.actor import Actor
+from tequio.kit.aspect import Aspect
+from tequio.kit.duty import Duty
+from tequio.kit.prepared import prepared
+from tequio.kit.route import address_of
+from tequio.lab.pilots.models import Handover, PilotWork, Prototype
+from tequio.lab.pilots.vocab import RECEIVERS, Answer
+from tequio.lab.queries import published_works
+from tequio.lab.vocab import State
+from tequio.people.models import Tenure
+from tequio.people.queries import Officer
+from tequio.plans.models import Commitment, Milestone
+from tequio.tracking import queries as tracking
+from tequio.tracking.vocab import Status
+
+
+def list_handover_duties(officer: Officer, _at: datetime) -> list[Duty]:
+    """Return the offers that an institution has not answered, and what it adopted and is in no public plan yet."""
+    if officer.role not in RECEIVERS:
+        return []
+    own = published_works(Handover).filter(institution=officer.institution_id).exclude(answer=Answer.DECLINED)
+    return [_describe_duty(one) for one in own if one.pilot.is_running and not one.is_promised]
+
+
+def _describe_duty(one: Handover) -> Duty:
+    url, about, kind = one.get_absolute_url(), one.pilot.title, str(one.PLURAL)
+    if one.answer:
+        return Duty(f"{one.urn}:plan", kind, _("Take the pilot that you adopted into a plan"), url, about=about)
+    what = _("Answer whether your institution adopts a pilot")
+    return Duty(f"{one.urn}:answer", kind, what, url, one.answer_by, about, is_awaited=True)
+
+
+def receivers_of(handover: Handover, on: date) -> QuerySet[Tenure]:
+    """Return who answers for the institution of a hand-over on a day."""
+    return Tenure.objects.in_force(on=on).filter(
+        office__institution=handover.institution_id, office__role__in=RECEIVERS
+    )
+
+
+@prepared
+def _select_adopted(commitment: int) -> QuerySet[Any, tuple[str, int | None, str, str]]:
+    found = Handover.objects.filter(commitment=commitment, pilot__state=State.PUBLISHED).order_by("pk")
+    return found.values_list("became", "milestone", "pilot__title", "pilot__public_id")
+
+
+def lead_to_pilot(promise: Commitment | Milestone, _actor: Actor, _at: datetime) -> Aspect | None:
+    """Say on the page of a commitment or a milestone which pilot it takes up; one query."""
+    whole = promise if isinstance(promise, Commitment) else promise.commitment
+    for became, milestone, title, public_id in _select_adopted(whole.pk):
+        if became == promise.urn or (milestone and promise is whole):
+            url = address_of("lab:work", whole.plan.jurisdiction.slug, public_id)
+            return Aspect(_("It takes up a pilot of the lab"), title, url)
+    return None
+
+
+def milestones_to_join(handover: Handover) -> QuerySet[Milestone]:
+    """Return the unfinished public milestones of the commitments that name the institution of a hand-over."""
+    body = handover.institution_id
+    named = Commitment.objects.filter(Q(parties__institution=body) | Q(parties__institution__merged_into=body))
+    found = tracking.public_milestones().filter(
+        commitment__in=named, commitment__plan__jurisdiction=handover.jurisdiction_id
+    )
+    return found.exclude(standing__status=Status.FINISHED).order_by("commitment_id", "order", "pk")
+
+
+def describe_proof(work: PilotWork) -> dict[str, Any]:
+    """Return how `tracking` takes a prototype or a report as evidence: by its page."""
+    return {
+        "kind": (EvidenceKind.PROTOTYPE if isinstance(work, Prototype) else EvidenceKind.RESULTS_REPORT).value,
+        "title": Truncator(work.title).chars(TITLE_LENGTH),
+        "credit": Truncator(work.pilot.team.title).chars(CREDIT_LENGTH),
+        "url": settings.BASE_URL + work.get_absolute_url(),
+    }

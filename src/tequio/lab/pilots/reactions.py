@@ -1,0 +1,42 @@
+"""The mails of a hand-over."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from tequio.jobs.actions import queue_letter
+from tequio.kit.heard import Heard, Reactions
+from tequio.kit.urn import parse
+from tequio.lab.events import WorkPublished
+from tequio.lab.pilots.events import HandoverAnswered
+from tequio.lab.pilots.models import Handover
+from tequio.lab.pilots.queries.telling import receivers_of
+from tequio.lab.programme.queries import member_accounts
+from tequio.lab.queries import published_works
+from tequio.people.models import User
+from tequio.people.queries import coordination_of
+from tequio.web.letters import write_letter
+
+
+def tell_receivers(heard: Heard) -> None:
+    """Tell an institution that it is offered a pilot."""
+    for offer in published_works(Handover).filter(public_id=parse(heard.subject).id):
+        holders = receivers_of(offer, offer.jurisdiction.day_of(heard.at))
+        _write_about(offer, "lab/pilots/mail/offered", holders.values_list("user", flat=True))
+
+
+def tell_makers(heard: Heard) -> None:
+    """Tell the team and the coordination what the institution answered."""
+    for offer in published_works(Handover).filter(public_id=parse(heard.subject).id):
+        staff = coordination_of(offer.jurisdiction, on=offer.jurisdiction.day_of(heard.at)).values_list(
+            "user", flat=True
+        )
+        _write_about(offer, "lab/pilots/mail/answered", [*staff, *member_accounts(offer.pilot.team)])
+
+
+def _write_about(offer: Handover, template: str, accounts: Iterable[int | None]) -> None:
+    for one in User.objects.filter(pk__in=list(accounts)):
+        queue_letter(write_letter(to=one.email, template=template, context={"offer": offer}, place=offer.jurisdiction))
+
+
+REACTIONS: Reactions = {WorkPublished: [tell_receivers], HandoverAnswered: [tell_makers]}

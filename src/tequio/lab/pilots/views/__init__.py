@@ -1,0 +1,1 @@
+"""The pages of pilots: what they show, and their forms."""

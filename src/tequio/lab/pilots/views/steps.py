@@ -1,0 +1,164 @@
+"""The forms that move a pilot on."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from functools import partial
+from typing import Any
+
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.text import Truncator
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.clock import now
+from tequio.kit.policy import require
+from tequio.lab.lists import find_shelf
+from tequio.lab.models import Work
+from tequio.lab.pilots import actions, forms, policies
+from tequio.lab.pilots.models import Handover, Pilot, PilotReport, PilotWork, Prototype
+from tequio.lab.pilots.queries.telling import describe_proof
+from tequio.lab.pilots.views.reading import link_work
+from tequio.lab.pilots.vocab import DAYS_TO_ANSWER
+from tequio.lab.queries import find_work
+from tequio.lab.views import answer_work_form
+from tequio.lab.vocab import LONGEST_LINE
+from tequio.people.queries import Request
+from tequio.tracking.actions import submit_evidence
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
+
+_TITLES = {PilotReport: _("Results of “%(name)s”"), Handover: _("Hand-over of “%(name)s”")}
+_PLANNINGS: dict[str, tuple[Any, Any, Any]] = {
+    "compromiso": (_("Make it a new commitment"), forms.NewCommitmentForm, actions.adopt_as_commitment),
+    "hito": (_("Make it a new milestone"), forms.NewMilestoneForm, actions.adopt_as_milestone),
+    "existente": (_("Tie it to a milestone that exists"), forms.JoiningForm, actions.adopt_in_milestone),
+}
+
+
+def draft_pilot_work(kind: type[PilotWork], request: Request) -> HttpResponse:
+    """Begin a work of the pilot that the address names; without one, lead to the pilots."""
+    place = request.jurisdiction
+    if not request.GET.get("piloto", "").isalnum():
+        return redirect(f"{reverse('lab:works', args=[place.slug])}?kind={Pilot.NOUN}")
+    pilot = find_work(request, Pilot, request.GET["piloto"])
+    require(policies.can_add_work(request.actor, pilot, kind))
+    title = Truncator(_TITLES.get(kind, "") % {"name": pilot}).chars(LONGEST_LINE)
+    form = find_shelf(kind.NOUN).form(posted(request), item=kind(jurisdiction=place, kind=kind.NOUN, pilot=pilot))
+    form.initial |= {"title": title, "answer_by": place.day_of(now()) + timedelta(days=DAYS_TO_ANSWER)}
+    return answer_work_form(request, form, back=link_work(pilot))
+
+
+def change_prototype(request: Request, prototype: Prototype) -> HttpResponse:
+    """Change what a prototype says, or write the version that the address names."""
+    if "version" not in request.GET:
+        return answer_work_form(request, forms.PilotWorkForm(posted(request), item=prototype))
+    numbers = {str(one): one for one in range(1, len(prototype.editions) + 1)} | {"nueva": len(prototype.editions) + 1}
+    if not (number := numbers.get(request.GET["version"])):
+        raise Http404
+    form = forms.EditionForm(posted(request), item=prototype, number=number)
+    return answer_work_form(request, form, title=_("Version %(n)s") % {"n": number})
+
+
+@login_required
+def stop_pilot(request: Request, public_id: str) -> HttpResponse:
+    """Stop a pilot, with its reason."""
+    pilot = find_work(request, Pilot, public_id)
+    require(policies.can_stop_pilot(request.actor, pilot))
+    return answer_form(
+        request,
+        WithdrawalForm(posted(request)),
+        partial(actions.stop_pilot, pilot=pilot),
+        title=_("Stop the pilot"),
+        lede=_("Its page stays, with your reason. The team can still write what it learned, and you can resume it."),
+        button=_("Stop the pilot"),
+        is_danger=True,
+        back=link_work(pilot),
+    )
+
+
+@login_required
+def resume_pilot(request: Request, public_id: str) -> HttpResponse:
+    """Let a pilot go on, after asking."""
+    pilot, words = find_work(request, Pilot, public_id), _("Resume the pilot")
+    require(policies.can_resume_pilot(request.actor, pilot))
+    form, resume = RefusableForm(posted(request)), partial(actions.resume_pilot, pilot=pilot)
+    lede = _("It goes on with the days that it had: correct them afterwards if they no longer hold.")
+    return answer_form(request, form, resume, title=words, lede=lede, button=words, back=link_work(pilot))
+
+
+@login_required
+def evaluate_pilot(request: Request, public_id: str) -> HttpResponse:
+    """Open the evaluation of a pilot, and go to it."""
+    pilot = find_work(request, Pilot, public_id)
+    require(policies.can_evaluate_pilot(request.actor, pilot))
+    return answer_form(
+        request,
+        forms.EvaluatingForm(posted(request), pilot=pilot),
+        partial(actions.evaluate_pilot, pilot=pilot),
+        title=_("Open its evaluation"),
+        lede=_("Three sectors or more must score it before it is handed over. Once open, its criteria do not change."),
+        button=_("Open it to its evaluators"),
+        back=link_work(pilot),
+        then=lambda made: redirect(made.evaluation),
+    )
+
+
+@login_required
+def answer_handover(request: Request, public_id: str) -> HttpResponse:
+    """Adopt a pilot, or decline it."""
+    offer = find_work(request, Handover, public_id)
+    require(policies.can_answer_handover(request.actor, offer))
+    said = {"answer": offer.answer, "reason": offer.reply, "revision": offer.revision}
+    return answer_form(
+        request,
+        forms.ReplyForm(posted(request), initial=said),
+        partial(actions.answer_handover, handover=offer),
+        title=_("Answer the offer"),
+        lede=offer.summary,
+        button=_("Publish the answer"),
+        back=link_work(offer),
+    )
+
+
+@login_required
+def plan_handover(request: Request, public_id: str) -> HttpResponse:
+    """Take an adopted pilot into a plan, in one of three ways."""
+    offer, way = find_work(request, Handover, public_id), request.GET.get("como", "compromiso")
+    require(policies.can_plan_handover(request.actor, offer))
+    if way not in _PLANNINGS:
+        raise Http404
+    title, form, action = _PLANNINGS[way]
+    return answer_form(
+        request,
+        form(posted(request), handover=offer, actor=request.actor),
+        partial(action, handover=offer),
+        title=title,
+        lede=_("Once it is public in a plan, the page of the pilot shows whether it is being kept. Other ways:"),
+        links=[Link(one[0], f"{request.path}?como={name}") for name, one in _PLANNINGS.items() if name != way],
+        back=link_work(offer),
+    )
+
+
+@login_required
+def offer_proof(request: Request, public_id: str) -> HttpResponse:
+    """Hand in a prototype or a report as evidence of a milestone."""
+    work = find_work(request, Work, public_id)
+    if not isinstance(work, Prototype | PilotReport):
+        raise Http404
+    require(policies.can_offer_proof(request.actor, work))
+    piece = describe_proof(work)
+    return answer_form(
+        request,
+        forms.ProofForm(posted(request), actor=request.actor, kind=piece["kind"]),
+        partial(submit_evidence, **piece),
+        title=_("Hand it in as evidence"),
+        lede=work,
+        button=_("Hand it in as evidence"),
+        back=link_work(work),
+        done=_("The evidence was handed in. Somebody of another institution will review it."),
+        then=lambda made: redirect(made.milestone),
+    )
