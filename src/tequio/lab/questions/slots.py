@@ -32,7 +32,7 @@ def save_question(request: Request) -> HttpResponse:
         return redirect("catalogue:datasets", place.slug)
     version = get_object_or_404(public_versions(), dataset__jurisdiction=place, public_id=request.GET[VERSION])
     asking = queries.read_asking(require_rows(version), request.GET, without=[VERSION])
-    work = SavedQuestion(jurisdiction=place, kind=SavedQuestion.NOUN, author=request.user, **vars(asking))
+    work = SavedQuestion(jurisdiction=place, kind=SavedQuestion.NOUN, author_id=request.user.pk, **vars(asking))
     back = Link(version.dataset, asking.get_absolute_url())
     return change_question(request, work, title=_("Save this question"), back=back)
 

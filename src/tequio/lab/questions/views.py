@@ -69,7 +69,7 @@ def _show_asking(request: Request, asking: Asking, **told: Any) -> HttpResponse:
         "examples": starting.list_examples(version, columns),
         "explorer_url": Asking(version).get_absolute_url(),
         "ask_url": Asking(version).address("lab:ask"),
-        "description": f"{_('Ask with SQL')}: {version.dataset}",
+        "description": _("Ask with SQL") + f": {version.dataset}",
     }
     return _add_headers(page(request, "lab/questions/ask.html", version=version, dataset=version.dataset, **told))
 
