@@ -1,164 +1,21 @@
-"""S11, steps 1 and 2 · From the neighbourhood leaders to the topic of the pilot.
-
-Step 1 holds with the directory that `people` has: a leader is noted only with a consent, and nobody outside opens it.
-Step 2: the coordination calls the consultation of 08–09/2023. A neighbour answers on a telephone without JavaScript;
-others answer on paper, and one sheet is typed in twice. Once it has closed it stands as unanswered, until the
-coordination sorts the open answers, quotes one and publishes what was decided. Its needs are then scored, and the
-ranking says which topic opens the pilot. Three people asked for culture, and no page says how many.
-"""
+"""S11 without its pilot."""
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
-from types import SimpleNamespace
-from typing import Any
-
 import pytest
-from django.core.cache import cache
-from django.test import Client
-from django.urls import reverse
+from django.db import transaction
 
-from tequio.consultations.models import Consultation
-from tequio.consultations.priorities.queries import find_winners
-from tequio.consultations.tests import worlds
-from tequio.kit import clock
-from tequio.people.models import Leader
-from tequio.people.tests import worlds as people
-from tequio.questionnaires.keeping.actions import merge_responses
-from tequio.questionnaires.tests import worlds as surveys
-from tequio.record.models import Trail
-from tests.browser import LOOKS, Visit, axe, overflow
+from tequio.plans.tests import worlds
+from tests.browser import Visit
+from tests.scenarios import s11_programme
 
 pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
-AUGUST, SEPTEMBER = datetime(2023, 8, 7, 17, tzinfo=UTC), datetime(2023, 9, 25, 17, tzinfo=UTC)
-SAVE = "main form[method=post] .buttons button[type=submit]"
-SAID = "Soy Juana Pérez y no avisan de los cortes"
 
-
-def test_a_consultation_is_systematised_and_its_ranking_chooses_the_pilot(live_server: Any, visit: Visit) -> None:
-    cache.clear()
-    world, client = people.nuevo_leon(AUGUST), Client()
-    client.force_login(world.coordination.user)
-    with clock.frozen(AUGUST):
-        staff = visit(
-            reverse("people:add_leader", args=["nl"]), cookies={"sessionid": client.cookies["sessionid"].value}
-        )
-        staff.set_default_timeout(30_000)
-        note_a_leader(world, staff)
-        call = call_everybody(world, staff, live_server.url)
-        answer(world, call, visit)
-    with clock.frozen(SEPTEMBER):
-        assert call.title in Client().get("/nl/sin-respuesta/").text
-        staff.goto(live_server.url + call.address("workbench"))
-        systematise(staff)
-        assert call.title not in Client().get("/nl/sin-respuesta/").text
-        staff.goto(f"{live_server.url}/nl/prioridades/nueva/")
-        rank(staff)
-        read_what_came_of_it(call, visit)
-    assert [one.topic.title for one in find_winners(world.jurisdiction)] == ["Agua"]
-    assert "no avisan" not in str(list(Trail.objects.values()))
-
-
-def fill(page: Any, **typed: str) -> None:
-    """Fill in some fields, and send the form."""
-    for name, value in typed.items():
-        field = page.locator(f"main [name={name}]")
-        (field.select_option if field.evaluate("one => one.tagName") == "SELECT" else field.fill)(value)
-    page.click(SAVE)
-
-
-def note_a_leader(world: SimpleNamespace, page: Any) -> None:
-    """Step 1: not without a consent that holds, and for nobody else's eyes."""
-    who = {"municipality": "Monterrey", "neighbourhood": "Independencia", "name": "Vecina de Prueba"}
-    consent = {
-        "purpose": "Invitarla a la consulta",
-        "consent_text": "Acepto que me inviten.",
-        "consent_on": "2023-08-01",
-    }
-    fill(page, **who, **consent, value="81 0000 0000", expires_on="2023-08-02")
-    assert not Leader.objects.exists()
-    fill(page, expires_on="2024-08-01")
-    own = reverse("people:leader", args=["nl", Leader.objects.get().public_id])
-    for outsider in (None, world.citizen, world.liaison):
-        client = Client()
-        if outsider:
-            client.force_login(outsider.user)
-        for url in (reverse("people:leaders", args=["nl"]), own):
-            assert client.get(url).status_code in (302, 403, 404)
-
-
-def call_everybody(world: SimpleNamespace, page: Any, site: str) -> Consultation:
-    """The call, and with it its questionnaire."""
-    survey = surveys.questionnaire(world, AUGUST, sections=worlds.SECTIONS, audience="anybody", asks_profile=True)
-    page.goto(f"{site}/nl/consultas/nueva/")
-    page.check("[name=channels][value=paper]")
-    words = {"title": "¿Qué necesita tu colonia?", "purpose": "Elegir el tema del piloto.", "audience": "El vecindario"}
-    fill(page, **words, opens_on="2023-08-07", closes_on="2023-09-17", questionnaire=str(survey.pk), invited="100")
-    page.get_by_role("button", name="Publicar la consulta").click()
-    return Consultation.objects.get(state="public")
-
-
-def answer(world: SimpleNamespace, call: Consultation, visit: Visit) -> None:
-    """One neighbour in the browser; twenty-four more, ten of them on paper."""
-    page = visit(call.get_absolute_url(), look=LOOKS[0], javascript=False)
-    page.set_default_timeout(30_000)
-    assert "Abierta hasta el 17/09/2023" in page.locator("p.answer").inner_text()
-    page.get_by_role("button", name="Responder el cuestionario").click()
-    page.check("[name=tema][value=agua]")
-    page.fill("[name=falta]", SAID)
-    page.click("button[name=send]")
-    for number, topic in enumerate(["agua"] * 14 + ["transporte"] * 7 + ["cultura"] * 3):
-        more = {"channel": "paper"} if number < 10 else {}
-        kept = worlds.answer(world, call, AUGUST, topic, profile={"sex": "women"}, **more)
-    twice = worlds.answer(world, call, AUGUST, "cultura", channel="paper")
-    merge_responses(kept=kept, others=[twice], actor=world.coordination, at=AUGUST)
-
-
-def systematise(page: Any) -> None:
-    """Count the options, quote and sort the open answer, and publish."""
-    page.click("text=Contar una pregunta de opciones")
-    page.check("[name=question]")
-    fill(page)
-    page.click("text=Clasificar las respuestas abiertas")
-    page.click("text=Citarla")
-    assert page.input_value("[name=text]") == "Soy […] y no avisan de los cortes"
-    fill(page, text="no avisan de los cortes")
-    page.get_by_label("Nueva necesidad").fill("Avisos")
-    assert axe(page) == []
-    fill(page)
-    page.click(".empty a")
-    page.get_by_role("link", name="Publicar los resultados").click()
-    fill(page, conclusions="El agua es lo más urgente.", decision="Lo más pedido pasa a la priorización.")
-
-
-def rank(page: Any) -> None:
-    """Bring the two needs that many mentioned, score them, and publish."""
-    fill(page, title="Tema del piloto", purpose="El primero abre el piloto.", demand="2")
-    page.click("text=Traer necesidades de una consulta")
-    for few in ("Avisos", "Cultura"):
-        page.get_by_label(few).uncheck()
-    fill(page)
-    for topic, data in (("Agua", "4"), ("Transporte", "2")):
-        page.locator("article", has=page.locator("h3", has_text=topic)).locator("a.btn").click()
-        page.select_option("[name=priority]", "3")
-        page.fill("[name=priority_reason]", "No puede esperar mucho.")
-        fill(page, feasibility="4", feasibility_reason="Hay equipo.", data=data, data_reason="Hay registros.")
-    page.click("text=Publicar la priorización")
-    fill(page)
-    assert "4 × 5 × 5 × 4 × 3 = 1,200 puntos" in " ".join(page.locator("main").inner_text().split())
-
-
-def read_what_came_of_it(call: Consultation, visit: Visit) -> None:
-    """Anybody, on a telephone."""
-    page = visit(call.get_absolute_url(), look=LOOKS[0])
-    shown = " ".join(page.locator("main").inner_text().split())
-    for one in ("Lo más pedido pasa a la priorización.", "Va primero: Agua", "25 % Tasa de respuesta", "Mujeres"):
-        assert one in shown
-    assert "En papel: ≈10" in shown
-    assert page.locator("tr.withheld", has_text="Cultura").count() == 1
-    assert (axe(page), overflow(page)) == ([], 0)
-    page.click("text=Leer el informe completo")
-    assert page.locator("blockquote").inner_text() == "no avisan de los cortes"
-    assert "Juana" not in page.content()
+def test_a_consultation_is_systematised_and_its_ranking_chooses_the_pilot(visit: Visit) -> None:
+    with transaction.atomic():
+        world = worlds.nuevo_leon(s11_programme.AUGUST)
+    s11_programme.choose_topic(world, visit)
+    s11_programme.form_team(world, visit)
+    s11_programme.launch_programme(world, visit, "Hay que avisar un día antes.")

@@ -8,6 +8,7 @@ from tequio.lab.charts import demo as charts
 from tequio.lab.initiatives import demo as initiatives
 from tequio.lab.maps import demo as maps
 from tequio.lab.pilots import demo as pilots
+from tequio.lab.programme import demo as programme
 from tequio.lab.questions import demo as questions
 from tequio.lab.stories import demo as stories
 
@@ -18,4 +19,5 @@ TELLERS: dict[str, Callable[..., None]] = {
     **maps.TELLERS,
     **initiatives.TELLERS,
     **pilots.TELLERS,
+    **programme.TELLERS,
 }

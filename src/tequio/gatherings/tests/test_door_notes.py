@@ -20,8 +20,8 @@ from tequio.gatherings.registration import actions, exports, queries, tasks
 from tequio.gatherings.tests import worlds
 from tequio.gatherings.tests.worlds_forum import browser, forum, offer, register, walk_in
 from tequio.jobs.worker import drain
-from tequio.kit.hours import read_hours
 from tequio.kit import clock
+from tequio.kit.hours import read_hours
 from tequio.kit.policy import Refused
 from tests.dumping import dump_database
 

@@ -86,10 +86,8 @@ class Space(WorkKind):
     """A room, in a building or virtual, that one party at a time can book (R130)."""
 
     NOUN, LABEL, PLURAL = "espacio", _("Space"), _("Spaces")
-    TOLD = (
-        *("title", "summary", "programme", "presence", "venue", "capacity", "equipment", "accessibility"),
-        *(*WEEK, "opens_on_holidays", "longest_hours"),
-    )
+    ROOM = ("presence", "venue", "capacity", "equipment", "accessibility")
+    TOLD = ("title", "summary", "programme", *ROOM, *WEEK, "opens_on_holidays", "longest_hours")
     RELATED = ("programme__jurisdiction",)
     WRITER = Writer.COORDINATION
 

@@ -73,7 +73,6 @@ def _read_roster(request: Request, team: Team) -> dict[str, Any]:
     if not (keeps or any(policies.is_account(actor, one.author_id) for one in mentors)):
         return {"own": own}
     everybody = list(team.members.select_related("account"))
-    secret = queries.sign_invitation(team, now()) if keeps else ""
     return {
         "own": own,
         "keeps": keeps,
@@ -84,6 +83,13 @@ def _read_roster(request: Request, team: Team) -> dict[str, Any]:
         "members": [one for one in everybody if one.is_admitted],
         "requests": [one for one in everybody if keeps and not one.is_admitted],
         "mentors": [(one, policies.can_end_mentoring(actor, team, one)) for one in mentors],
+        **(_read_invitation(team) if keeps else {}),
+    }
+
+
+def _read_invitation(team: Team) -> dict[str, Any]:
+    secret = queries.sign_invitation(team, now())
+    return {
         "invitation": secret and f"{settings.BASE_URL}{team.address('join_team')}?invitacion={secret}",
         "invites_until": team.invited_at and team.invited_at + INVITATION_LASTS,
     }
