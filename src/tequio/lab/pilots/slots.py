@@ -10,14 +10,13 @@ from tequio.consultations.priorities import queries as priorities
 from tequio.consultations.priorities.models import Ranking
 from tequio.kit.actor import Actor
 from tequio.lab.lists import Shelf, shelves
-from tequio.lab.pilots import forms
+from tequio.lab.pilots import answering, forms
 from tequio.lab.pilots.models import Handover, Pilot, PilotReport, Prototype
 from tequio.lab.pilots.queries import telling
-from tequio.lab.pilots.views import reading, steps
 from tequio.lab.policies import can_run_lab
 from tequio.lab.programme.queries import programme_panels, team_panels
+from tequio.lab.programme.vocab import NEWEST
 from tequio.lab.queries import Panel, published_works
-from tequio.lab.views import NEWEST
 from tequio.lab.vocab import State
 from tequio.people import queries as people
 from tequio.tracking import queries as tracking
@@ -27,7 +26,7 @@ _PILOTS = Shelf(
     Pilot,
     forms.PilotForm,
     template="lab/pilots/pilot.html",
-    reads=reading.read_pilot,
+    reads=answering.read_pilot,
     lede=_("From what people asked for to a solution that an institution adopts."),
     new=_("Open a pilot"),
 )
@@ -35,23 +34,23 @@ _PROTOTYPES = Shelf(
     Prototype,
     forms.PilotWorkForm,
     "lab/pilots/_prototype.html",
-    reads=reading.read_proof,
-    drafts=partial(steps.draft_pilot_work, Prototype),
-    changes=steps.change_prototype,
+    reads=answering.read_proof,
+    drafts=partial(answering.draft_pilot_work, Prototype),
+    changes=answering.change_prototype,
 )
 _REPORTS = Shelf(
     PilotReport,
     forms.PilotWorkForm,
     "lab/pilots/_report.html",
-    reads=reading.read_proof,
-    drafts=partial(steps.draft_pilot_work, PilotReport),
+    reads=answering.read_proof,
+    drafts=partial(answering.draft_pilot_work, PilotReport),
 )
 _HANDOVERS = Shelf(
     Handover,
     forms.HandoverForm,
     "lab/pilots/_handover.html",
-    reads=reading.read_handover,
-    drafts=partial(steps.draft_pilot_work, Handover),
+    reads=answering.read_handover,
+    drafts=partial(answering.draft_pilot_work, Handover),
 )
 
 

@@ -1,28 +1,35 @@
-"""What the page of each kind shows beyond what every work has."""
+"""What the page of each kind shows beyond what every work has, and how it is written."""
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
 from django.urls import reverse
-from django.utils.translation import gettext as _
-from django.views.decorators.http import require_safe
+from django.utils.text import Truncator
+from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.priorities.queries import find_standing
 from tequio.kit.clock import now
+from tequio.kit.policy import require
 from tequio.lab.maps.models import Map
 from tequio.lab.maps.queries import draw_maps
-from tequio.lab.pilots import exports, policies
+from tequio.lab.pilots import forms, policies
 from tequio.lab.pilots.models import Handover, Pilot, PilotReport, PilotWork, Prototype
 from tequio.lab.pilots.queries.course import Course, follow_promise
+from tequio.lab.pilots.vocab import DAYS_TO_ANSWER
 from tequio.lab.queries import find_work, published_works, works_for
-from tequio.lab.vocab import State
+from tequio.lab.views import answer_work_form
+from tequio.lab.vocab import LONGEST_LINE, State
 from tequio.people.queries import Request
 from tequio.tracking.evaluations.queries import report_of
 from tequio.tracking.queries import is_public
-from tequio.web.downloads import answer_file
+from tequio.web.forms import posted
 from tequio.web.ways import Link
+
+_TITLES = {PilotReport: _("Results of “%(name)s”"), Handover: _("Hand-over of “%(name)s”")}
 
 
 def read_pilot(request: Request, pilot: Pilot) -> dict[str, Any]:
@@ -86,13 +93,29 @@ def read_handover(request: Request, handover: Handover) -> dict[str, Any]:
     }
 
 
-@require_safe
-def download_results(request: Request, public_id: str) -> HttpResponse:
-    """Hand over a report as PDF."""
-    report = find_work(request, PilotReport, public_id)
-    if report.state == State.WITHDRAWN:
+def draft_pilot_work(kind: type[PilotWork], request: Request) -> HttpResponse:
+    """Begin a work of the pilot that the address names; without one, lead to the pilots."""
+    place = request.jurisdiction
+    if not request.GET.get("piloto", "").isalnum():
+        return redirect(f"{reverse('lab:works', args=[place.slug])}?kind={Pilot.NOUN}")
+    pilot = find_work(request, Pilot, request.GET["piloto"])
+    require(policies.can_add_work(request.actor, pilot, kind))
+    title = Truncator(_TITLES.get(kind, "") % {"name": pilot}).chars(LONGEST_LINE)
+    asking = forms.HandoverForm if kind is Handover else forms.PilotWorkForm
+    form = asking(posted(request), item=kind(jurisdiction=place, kind=kind.NOUN, pilot=pilot))
+    form.initial |= {"title": title, "answer_by": place.day_of(now()) + timedelta(days=DAYS_TO_ANSWER)}
+    return answer_work_form(request, form, back=link_work(pilot))
+
+
+def change_prototype(request: Request, prototype: Prototype) -> HttpResponse:
+    """Change what a prototype says, or write the version that the address names."""
+    if "version" not in request.GET:
+        return answer_work_form(request, forms.PilotWorkForm(posted(request), item=prototype))
+    numbers = {str(one): one for one in range(1, len(prototype.editions) + 1)} | {"nueva": len(prototype.editions) + 1}
+    if not (number := numbers.get(request.GET["version"])):
         raise Http404
-    return answer_file("pdf", f"informe-{public_id}", exports.write_results_pdf(report, now()), is_open=report.stands)
+    form = forms.EditionForm(posted(request), item=prototype, number=number)
+    return answer_work_form(request, form, title=_("Version %(n)s") % {"n": number})
 
 
 def link_work(work: Pilot | PilotWork) -> Link:

@@ -1,37 +1,32 @@
-"""The forms that move a pilot on."""
+"""The forms that move a pilot on, and its report as a file."""
 
 from __future__ import annotations
 
-from datetime import timedelta
 from functools import partial
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
-from django.urls import reverse
-from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
+from django.views.decorators.http import require_safe
 
 from tequio.kit.clock import now
 from tequio.kit.policy import require
-from tequio.lab.lists import find_shelf
 from tequio.lab.models import Work
-from tequio.lab.pilots import actions, forms, policies
-from tequio.lab.pilots.models import Handover, Pilot, PilotReport, PilotWork, Prototype
+from tequio.lab.pilots import actions, exports, forms, policies
+from tequio.lab.pilots.answering import link_work
+from tequio.lab.pilots.models import Handover, Pilot, PilotReport, Prototype
 from tequio.lab.pilots.queries.telling import describe_proof
-from tequio.lab.pilots.views.reading import link_work
-from tequio.lab.pilots.vocab import DAYS_TO_ANSWER
 from tequio.lab.queries import find_work
-from tequio.lab.views import answer_work_form
-from tequio.lab.vocab import LONGEST_LINE
+from tequio.lab.vocab import State
 from tequio.people.queries import Request
 from tequio.tracking.actions import submit_evidence
+from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, WithdrawalForm, posted
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
-_TITLES = {PilotReport: _("Results of “%(name)s”"), Handover: _("Hand-over of “%(name)s”")}
 _PLANNINGS: dict[str, tuple[Any, Any, Any]] = {
     "compromiso": (_("Make it a new commitment"), forms.NewCommitmentForm, actions.adopt_as_commitment),
     "hito": (_("Make it a new milestone"), forms.NewMilestoneForm, actions.adopt_as_milestone),
@@ -39,28 +34,13 @@ _PLANNINGS: dict[str, tuple[Any, Any, Any]] = {
 }
 
 
-def draft_pilot_work(kind: type[PilotWork], request: Request) -> HttpResponse:
-    """Begin a work of the pilot that the address names; without one, lead to the pilots."""
-    place = request.jurisdiction
-    if not request.GET.get("piloto", "").isalnum():
-        return redirect(f"{reverse('lab:works', args=[place.slug])}?kind={Pilot.NOUN}")
-    pilot = find_work(request, Pilot, request.GET["piloto"])
-    require(policies.can_add_work(request.actor, pilot, kind))
-    title = Truncator(_TITLES.get(kind, "") % {"name": pilot}).chars(LONGEST_LINE)
-    form = find_shelf(kind.NOUN).form(posted(request), item=kind(jurisdiction=place, kind=kind.NOUN, pilot=pilot))
-    form.initial |= {"title": title, "answer_by": place.day_of(now()) + timedelta(days=DAYS_TO_ANSWER)}
-    return answer_work_form(request, form, back=link_work(pilot))
-
-
-def change_prototype(request: Request, prototype: Prototype) -> HttpResponse:
-    """Change what a prototype says, or write the version that the address names."""
-    if "version" not in request.GET:
-        return answer_work_form(request, forms.PilotWorkForm(posted(request), item=prototype))
-    numbers = {str(one): one for one in range(1, len(prototype.editions) + 1)} | {"nueva": len(prototype.editions) + 1}
-    if not (number := numbers.get(request.GET["version"])):
+@require_safe
+def download_results(request: Request, public_id: str) -> HttpResponse:
+    """Hand over a report as PDF."""
+    report = find_work(request, PilotReport, public_id)
+    if report.state == State.WITHDRAWN:
         raise Http404
-    form = forms.EditionForm(posted(request), item=prototype, number=number)
-    return answer_work_form(request, form, title=_("Version %(n)s") % {"n": number})
+    return answer_file("pdf", f"informe-{public_id}", exports.write_results_pdf(report, now()), is_open=report.stands)
 
 
 @login_required

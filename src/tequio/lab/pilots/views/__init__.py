@@ -1,1 +1,0 @@
-"""The pages of pilots: what they show, and their forms."""
