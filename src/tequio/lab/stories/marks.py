@@ -27,7 +27,7 @@ from markdown_it.token import Token
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.kit.text import fold
-from tequio.lab.stories.vocab import DEEPEST, MOST_FIGURES, WIDEST, Sort
+from tequio.lab.stories.vocab import DEEPEST, MOST_FIGURES, MOST_LINES, WIDEST, Sort
 
 _NAME = r"\[(cifra|tabla|gr[aáÁ]fica|mapa) ?([0-9]{1,4})\]"
 _MARK = re.compile(_NAME, re.IGNORECASE | re.ASCII)
@@ -44,6 +44,7 @@ _NOT_ALONE = _("[%(name)s] needs a line of its own, outside lists and quotations
 _PICTURE = _("A story takes no pictures. Delete the “!” to leave a link.")
 _TOO_DEEP = _("Too many lists or quotations stand inside each other. Take some out.")
 _TOO_WIDE = _("A table has at most %(name)s columns.")
+_TOO_LONG = _("A story has no room for more lines. Tell the rest in another.")
 _TOO_MANY = _("A story has at most %(name)s figures. Tell the rest in another.")
 
 
@@ -152,7 +153,13 @@ def read_script(text: str) -> Script:
             lines[number - 1] = ""
             if script.pins.setdefault(pin.name, pin).address != pin.address:
                 script.mistakes.append(Mistake(number, _TWICE, pin.name))
-    _gather_blocks(_make_parser().parse("\n".join(lines)), script)
+        # Markdown fills in the cells that a row lacks: a few lines below a wide header would make millions.
+        elif not line.strip("-:|> \t") and line.strip("|> \t").count("|") >= WIDEST:
+            lines[number - 1] = ""
+            script.mistakes.append(Mistake(number, _TOO_WIDE, str(WIDEST)))
+    if len(lines) > MOST_LINES:
+        script.mistakes.append(Mistake(MOST_LINES + 1, _TOO_LONG))
+    _gather_blocks(_make_parser().parse("\n".join(lines[:MOST_LINES])), script)
     _level_headings(script.blocks)
     return script
 
@@ -260,9 +267,7 @@ def _gather_blocks(tokens: list[Token], script: Script) -> None:
             opened.append(Block(token.tag, start=int(token.attrs.get("start", 1))))
             opened[-2].blocks.append(opened[-1])
         elif token.nesting < 0:
-            closed = opened.pop()
-            if closed.tag == "thead" and len(closed.blocks[0].blocks) > WIDEST:
-                script.mistakes.append(Mistake(line, _TOO_WIDE, str(WIDEST)))
+            opened.pop()
         elif token.type == "inline":
             opened[-1].runs = list(_read_runs(token.children or [], line, script))
         elif token.type == "figure":

@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.db import models
 from django.utils.translation import pgettext_lazy
 
-LONGEST_TEXT = 60_000
+LONGEST_TEXT, MOST_LINES = 40_000, 1000
 MOST_FIGURES = 60  # each mention counts
 DEEPEST = 10  # a quotation counts one, a list two
 WIDEST = 12  # columns of a table

@@ -20,7 +20,7 @@ from tequio.lab.stories.models import Story
 from tequio.lab.stories.queries.claims import list_claims
 from tequio.lab.stories.queries.figures import Live
 from tequio.lab.stories.queries.showing import show_story
-from tequio.lab.stories.vocab import MOST_FIGURES
+from tequio.lab.stories.vocab import MOST_FIGURES, MOST_LINES
 from tests.chance import tries
 
 ADDRESS = "/nl/datos/0123456789/v1/tabla/?tema.es=/v1/"
@@ -67,7 +67,7 @@ def test_stays_text_and_each_figure_is_one_claim_with_one_anchor(text: str) -> N
     st.lists(st.sampled_from(WORDS), max_size=20).map("".join),
     st.sampled_from(["cifra", "gráfica"]),
     st.none() | st.integers(0, 60),
-    st.text(max_size=12),
+    st.text('añ "\\[]:\n\u2028', max_size=12),
 )
 def test_loses_nothing_when_a_figure_is_inserted(words: str, sort: str, position: int | None, title: str) -> None:
     pin = Pin(name_figure(words + FOOT, sort), ADDRESS, title)
@@ -97,7 +97,8 @@ def test_changes_in_one_line_when_a_figure_takes_another_version(text: str) -> N
         ("Uno\n![foto](https://example.org/a.png)", 2),
         ("[cifra 1]: /otra", 3),
         ("\n" + ">" * 500 + " hondo", 2),
-        ("a|" * 13 + "\n" + "-|" * 13, 1),
+        ("a|" * 13 + "\n" + "-|" * 13, 2),
+        ("a\n" * MOST_LINES, MOST_LINES + 1),
         ("[cifra 1]\n" * (MOST_FIGURES + 1), MOST_FIGURES + 1),
     ],
     ids=lambda one: str(one)[:12],
