@@ -141,7 +141,7 @@ class ServerForm(RefusableForm):
 
     url = forms.CharField(
         label=_("Address of the service or of the layer"),
-        help_text=_("GeoJSON, OGC API Features, WFS, ArcGIS REST or WMS. It is published as the source of the layer."),
+        help_text=_("GeoJSON, OGC API Features, WFS, ArcGIS or WMS. It is published as the source of the layer."),
         max_length=LONGEST_ADDRESS,
         widget=forms.URLInput,
     )

@@ -73,17 +73,14 @@ def test_layers_are_tried_ordered_renewed_and_removed_before_anything_is_saved(w
 
 def test_each_style_has_its_legend_and_its_words(world, django_assert_num_queries) -> None:
     pinned = queries.pin_version(world.version)
-    maps = [
-        Map(layers=[pinned | style]) for style in ({}, {"style": "category", "column": "sector"}, {"style": "size"})
-    ]
+    maps = [Map(layers=[pinned | style]) for style in ({}, {"style": "category", "column": "sector"})]
 
-    ranges, kinds, sizes = queries.draw_maps(maps)
+    ranges, kinds = queries.draw_maps(maps)
 
     tones = {one["name"]: one["tone"] for one in ranges.layers[0].drawing["paths"] if "d" in one}
     assert (tones["El Nogal, 24"], tones["Ébano Alto, 6"], len(set(tones.values()))) == ("tone-5", "tone-3", 4)
     assert ranges.alt.endswith("Lo más alto: El Nogal, 24. Lo más bajo: Ébano Alto, 6.")
     assert "4 lugares. sector: Norte (2), Centro (1), " in kinds.alt
-    assert [one["width"] for one in sizes.layers[0].legend] == [16, 22, 30, 7]
     with django_assert_num_queries(3):
         queries.draw_maps(maps * 10)
 
@@ -98,6 +95,8 @@ def test_the_sheet_has_the_colours_of_the_files() -> None:
 def test_tables_are_searched_and_paged_and_what_a_server_wrote_stays_text(world, at, client) -> None:
     many = [WELLS[0] | {"properties": {"pozo": f"=<b>Peñón {n}", "litros": n}} for n in range(20)]
     work = publish_both(world, at, many, style="size", column="litros")
+
+    assert [one["width"] for one in queries.draw_maps([work])[0].layers[1].legend] == [7, 11, 16, 22, 30]
 
     def names(**asked):
         return [row[0][1] for row in client.get(work.get_absolute_url(), asked).context["rows"]]

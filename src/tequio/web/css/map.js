@@ -80,7 +80,7 @@
     const line = { "line-color": tones, "line-width": widths(3) };
     return [
       layer("fill", "Polygon", { "fill-color": tones, "fill-outline-color": colour("ink-2"), "fill-opacity": one.isHollow ? 0 : 1 }),
-      ...(one.isHollow ? [layer("line", "Polygon", line)] : []),
+      ...(one.isHollow ? [layer("line", "Polygon", { ...line, "line-width": 1.5 })] : []),
       layer("line", "LineString", line),
       layer("circle", "Point", {
         "circle-color": tones,

@@ -20,8 +20,23 @@ from tequio.lab.maps.vocab import PICTURE_SIDE, Brought, Trouble, Unread
 _URN = "urn:ogc:def:crs:EPSG::4326"  # latitude first, by every server
 _JSON = ("application/geo+json", "application/vnd.geo+json", "application/json", "geojson")
 _OF_A_REQUEST = (
-    *("version", "acceptversions", "typename", "typenames", "outputformat", "srsname", "count", "maxfeatures"),
-    *("startindex", "resulttype", "bbox", "layers", "crs", "srs", "format", "width", "height"),
+    "version",
+    "acceptversions",
+    "typename",
+    "typenames",
+    "outputformat",
+    "srsname",
+    "count",
+    "maxfeatures",
+    "startindex",
+    "resulttype",
+    "bbox",
+    "layers",
+    "crs",
+    "srs",
+    "format",
+    "width",
+    "height",
 )
 _SIDES = ("westBoundLongitude", "southBoundLatitude", "eastBoundLongitude", "northBoundLatitude")
 _WORLD = (-180.0, -85.0, 180.0, 85.0)

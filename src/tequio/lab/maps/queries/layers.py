@@ -51,6 +51,11 @@ class Opened:
     def rows(self) -> int:
         return self.own.version.rows if self.own else self.reading.places if self.reading else 0
 
+    @property
+    def sha256(self) -> str:
+        """The hash of its data, by their own row: no file is opened by what a map says."""
+        return self.own.version.sha256 if self.own else str(self.reading and self.reading.blob_id)
+
     @cached_property
     def fields(self) -> dict[str, Field]:
         """Its columns by their names, without those that say where."""
@@ -67,8 +72,8 @@ class Opened:
     def source(self) -> str:
         """The sentence that credits it."""
         if self.own:
-            dataset = self.own.version.dataset
-            return f"{name_version(self.own.version)}. {dataset.institution.name}. {dataset.get_licence_display()}."
+            dataset, named = self.own.version.dataset, name_version(self.own.version)
+            return f"{named}. {dataset.institution.current.name}. {dataset.get_licence_display()}."
         if not self.reading:
             return ""
         day = self.reading.jurisdiction.day_of(self.reading.at)
@@ -119,7 +124,7 @@ def list_drawable(layer: Opened, names: list[str]) -> Iterable[Drawable]:
     """Return the places of a layer, with some cells; of a very large one, an even part."""
     if layer.own:
         return read_drawable(layer.own, names)
-    features = json.loads(read_copy(layer.told["sha256"]))["features"]
+    features = json.loads(read_copy(layer.sha256))["features"]
     return (
         (place.strokes, one["properties"]) for one in features if (place := read_shape(json.dumps(one["geometry"])))
     )
@@ -128,7 +133,7 @@ def list_drawable(layer: Opened, names: list[str]) -> Iterable[Drawable]:
 def recall_made(layer: Opened, key: Any, make: Callable[[], Any]) -> Any:
     """Return some JSON that is made of a layer once. That of a version stays and goes with its answers."""
     name = json.dumps(["map", key, layer.own and layer.own.where])
-    own, kept_as = layer.own, (layer.told["sha256"], name)
+    own, kept_as = layer.own, (layer.sha256, name)
     with _TURNS[hash(kept_as) % len(_TURNS)]:
         found = copies.find_written(own.version, name) if own else _OF_COPIES.get(kept_as)
         if found is None:
@@ -159,7 +164,7 @@ def search_rows(layer: Opened, words: str, start: int, size: int) -> tuple[int, 
         )
         found = ask_layer(layer.own, asked)
         return found.total or 0, list(found.rows)
-    rows = read_copied_cells(layer.told["sha256"])
+    rows = read_copied_cells(layer.sha256)
     if words:
         rows = [row for row in rows if matches_search(words, *(one for one in row.values() if one is not None))]
     if amount:

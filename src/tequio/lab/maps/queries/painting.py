@@ -20,11 +20,12 @@ from tequio.catalogue.models import Version
 from tequio.kit.tones import TONE_COLOURS
 from tequio.lab.maps.models import Map
 from tequio.lab.maps.queries.layers import Opened, list_drawable, open_layers, read_copy, recall_made
-from tequio.lab.maps.queries.styles import mark_cells
+from tequio.lab.maps.queries.styles import Mark, mark_cells
 from tequio.lab.maps.vocab import HUES, LONGEST_NAME, Style
 from tequio.web.problems import Unavailable
 
 _COLOURS = {f"hue-{name}": one for name, one in HUES.items()} | {f"tone-{n}": one for n, one in enumerate(TONE_COLOURS)}
+_SAMPLES = {"area": "M-12 -9h24v18h-24z", "line": "M-11 0h22", "point": "M0 0h0"}
 _HALF_LETTER = 3.4
 _WIDTHS = {"area": 1, "line": 3, "point": 10}
 
@@ -50,7 +51,7 @@ class Painted:
 
     @property
     def legend(self) -> list[dict[str, Any]]:
-        return [one for one in self.drawing.get("marks", ()) if one["count"]]
+        return [one for one in self.drawing.get("legend", ()) if one["count"]]
 
     @property
     def note(self) -> str:
@@ -101,7 +102,14 @@ class Drawn:
         for one in reversed(self.layers):
             lines.add(" · ".join(filter(None, (one.title, one.heading, one.note))), TEXT)
             lines.add_row(
-                [(f"{mark['text']} ({mark['count']:,})", _COLOURS[mark["tone"]], mark["width"]) for mark in one.legend]
+                [
+                    (
+                        f"{mark['text']} ({mark['count']:,})",
+                        _COLOURS[mark["tone"]],
+                        mark["width"] * (mark["kind"] == "point"),
+                    )
+                    for mark in one.legend
+                ]
             )
         for note in notes:
             lines.add(note, NOTE)
@@ -166,7 +174,7 @@ def _recall_drawing(layer: Opened, frame: Frame) -> Any:
     if layer.reading and layer.reading.extent:
         west, south, east, north = layer.reading.extent
         (x, y), (right, bottom) = frame.project((west, north)), frame.project((east, south))
-        href = f"data:image/png;base64,{b64encode(read_copy(layer.told['sha256'])).decode()}"
+        href = f"data:image/png;base64,{b64encode(read_copy(layer.sha256)).decode()}"
         return {
             "paths": [{"href": href, "x": x, "y": y, "width": right - x, "height": bottom - y}],
             "said": _("a picture."),
@@ -187,16 +195,22 @@ def _paint_places(layer: Opened, frame: Frame) -> dict[str, Any]:
     paths = trace_places(
         ((one[0], n, "" if is_crowded else _name_place(layer, one)) for one, n in marked), frame, len(places)
     )
+    shape, is_hollow = paths[-1]["kind"], told["style"] == Style.OUTLINE
+    legend = [asdict(one) | _choose_stroke(one, shape, is_hollow, is_crowded) | {"d": _SAMPLES[shape]} for one in marks]
     for path in paths:
-        mark, kind = marks[path["tone"]], path["kind"]
-        kind = "line" if kind == "area" and told["style"] == Style.OUTLINE else kind
-        sized = {"point": mark.width, "line": round(mark.width / 3)}.get(kind)
-        path.update(kind=kind, tone=mark.tone, width=sized or _WIDTHS[kind] / (2 if is_crowded else 1))
-        path["halo"] = 0 if kind == "area" or is_crowded else path["width"] + 2
+        path.update(_choose_stroke(marks[path["tone"]], path["kind"], is_hollow, is_crowded))
     paths.sort(key=lambda one: (one["kind"], -one["width"]))  # a small point lies upon a large one
     names = list(_letter_areas(layer.fields[label], places, frame)) if label in layer.fields and not is_crowded else []
     drawing = {"paths": paths + names, "marks": list(map(asdict, marks)), "placed": len(places)}
-    return drawing | {"shape": paths[-1]["kind"], "said": _say_layer(layer, places, drawing["marks"], numbers)}
+    return drawing | {"legend": legend, "said": _say_layer(layer, places, drawing["marks"], numbers)}
+
+
+def _choose_stroke(mark: Mark, kind: str, is_hollow: bool, is_crowded: bool) -> dict[str, Any]:
+    """Points and lines get a halo, to be seen upon any tone."""
+    if kind == "area" and is_hollow:
+        return {"kind": "line", "tone": mark.tone, "width": 1.5, "halo": 0}
+    width = {"point": mark.width, "line": round(mark.width / 3)}.get(kind) or _WIDTHS[kind] / (2 if is_crowded else 1)
+    return {"kind": kind, "tone": mark.tone, "width": width, "halo": 0 if kind == "area" or is_crowded else width + 2}
 
 
 def _letter_areas(label: Field, places: list[Drawable], frame: Frame) -> Iterator[dict[str, Any]]:
