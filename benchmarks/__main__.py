@@ -16,6 +16,7 @@
 6. From the click to an act of 40 and of 400 pages, ready to sign (acts.py).
 7. A session that 200 people follow, and its secretary meanwhile (following.py).
 8. 20,000 and 200,000 requests for information, imported and ranked (demand.py).
+9. A chart over 100 MB, a story of ten beside datasette-dashboards, and 200 people on it (lab.py).
 
 Ends with 1 if a bound is broken.
 """
@@ -46,6 +47,7 @@ from benchmarks import (
     following,
     harvesting,
     importing,
+    lab,
     layers,
     load,
     matrix,
@@ -80,6 +82,7 @@ OTHERS = {
     "answers": answers,
     "acts": acts,
     "demand": demand,
+    "lab": lab,
 }
 SLOWER = 1.5
 LEAST = {"anew": 0.016, "remembered": 0.02, "held": 0.10}

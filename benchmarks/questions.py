@@ -20,7 +20,7 @@ import statistics
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import AbstractContextManager, closing
 from dataclasses import dataclass
 from http.client import HTTPConnection
 from itertools import count, cycle, islice, permutations, repeat
@@ -90,16 +90,21 @@ def measure(site: Site) -> list[str]:
     python = install_peer(site.folder / "datasette", DATASETTE)
     if python is None:
         return [f"{DATASETTE} could not be installed: NOT MEASURED"]
-    command = [python, "-m", "datasette", "--immutable", str(_load_peer(site))]
-    command += ["--setting", "suggest_facets", "off", "--setting", "sql_time_limit_ms", "60000"]
     print(f"questions, {CLIENTS} clients: answers each second, and the server's processor time for each")
-    with run_server(command, "/", is_quiet=True) as peer:
+    with serve_peer(site, python) as peer:
         broken = [one for name, case in CASES.items() for one in _compare_sides(site, peer, name, case)]
         for name, case in CASES.items():
             ours, theirs = _press(site, case.ask_anew(site, "tabla/")), _press(peer, repeat(case.ask_peer("")))
             again = _press(site, repeat(case.ask_us(site, "tabla/")))
             print(f"  {name + ', HTML':<17} datasette {theirs}, tequio {ours}, repeated {again}", flush=True)
     return broken + _weigh_memory(site)
+
+
+def serve_peer(site: Site, python: str, *options: str) -> AbstractContextManager[Server]:
+    """Run datasette with the rows of our version."""
+    command = [python, "-m", "datasette", "--immutable", str(_load_peer(site))]
+    command += ["--setting", "suggest_facets", "off", "--setting", "sql_time_limit_ms", "60000"]
+    return run_server([*command, *options], "/", is_quiet=True)
 
 
 def _load_peer(site: Site) -> Path:

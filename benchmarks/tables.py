@@ -103,12 +103,12 @@ print(json.dumps({"seconds": seconds, "errors": report.stats["errors"]}))
 """
 
 
-def install_peer(place: Path, what: str) -> str | None:
+def install_peer(place: Path, *what: str) -> str | None:
     """Install a peer in an environment of its own, compiled as pip leaves it; return its Python, or None."""
     python = place / "bin" / "python"
     for command in (
         [sys.executable, "-m", "venv", str(place)],
-        [sys.executable, "-m", "uv", "pip", "install", "-q", "--compile-bytecode", "--python", str(python), what],
+        [sys.executable, "-m", "uv", "pip", "install", "-q", "--compile-bytecode", "--python", str(python), *what],
     ):
         if subprocess.run(command, capture_output=True).returncode:
             return None
