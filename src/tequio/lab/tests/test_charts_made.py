@@ -15,13 +15,13 @@ import pytest
 from django.db import connection
 from django.db.models import prefetch_related_objects
 from django.test.utils import CaptureQueriesContext
-from django.urls import reverse
+from django.urls import URLPattern, resolve, reverse
 from lxml import html
 from PIL import Image
 
 from tequio.catalogue import actions as catalogue
 from tequio.catalogue.erasure.actions import erase_version
-from tequio.lab import actions
+from tequio.lab import actions, urls
 from tequio.lab.charts.demo import tell_chart
 from tequio.lab.charts.models import Chart
 from tequio.lab.charts.queries import draw_charts, draw_figure, figures
@@ -198,6 +198,14 @@ def test_a_figure_is_drawn_once_however_many_ask(world: Any, monkeypatch: pytest
 
     assert len(drawn) == len(seen) == 1
     assert "350" in seen.pop()
+
+
+def test_its_address_is_not_looked_for_twice_in_other_rooms(monkeypatch: pytest.MonkeyPatch) -> None:
+    first, tried, match = resolve(GALLERY), [], URLPattern.resolve
+    monkeypatch.setattr(URLPattern, "resolve", lambda one, path: tried.append(one) or match(one, path))
+
+    assert resolve(GALLERY).view_name == first.view_name == "lab:gallery"
+    assert set(tried) <= set(urls.urlpatterns)
 
 
 def test_it_is_drawn_anew_when_a_column_is_called_otherwise(world: Any) -> None:

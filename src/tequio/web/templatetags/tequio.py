@@ -220,7 +220,12 @@ def instant(value: datetime | None) -> str:
 @register.filter
 def month(value: date | None) -> str:
     """Write a month as its name and year."""
-    return spell_day(value, "F Y") if value else ""
+    return f"{_name_month(value.month, get_language())} {value.year:04d}" if value else ""
+
+
+@lru_cache(maxsize=48)  # a chart of some years asks hundreds of times
+def _name_month(number: int, _language: str) -> str:
+    return spell_day(date(2000, number, 1), "F")
 
 
 def spell_day(value: date, shape: str = "DATE_FORMAT") -> str:
