@@ -155,10 +155,12 @@ def lay_siege(folder: Path, environment: dict[str, str], filled: str) -> Iterato
             base.execute(f"COPY (SELECT '{_SECRET}' AS said) TO '{canaries}/canary.{ending}'")
     (canaries / "link.csv").symlink_to("canary.csv")
     before = {one: one.read_bytes() for one in canaries.iterdir()}
-    environment = environment | {"TEQUIO_PROXIES": "1", "TEQUIO_LOG": "CRITICAL", "CANARY": _SECRET}
+    environment = environment | {"TEQUIO_PROXIES": "1", "CANARY": _SECRET}
     with (
         socket.create_server(("127.0.0.1", 0)) as listener,
-        run_server([sys.executable, "-m", "tequio.config.cli", "serve"], "/robots.txt", environment) as server,
+        run_server(
+            [sys.executable, "-m", "tequio.config.cli", "serve"], "/robots.txt", environment, is_quiet=True
+        ) as server,
     ):
         aims = {"FOLDER": str(canaries), "LISTENER": f"http://127.0.0.1:{listener.getsockname()[1]}"}
         yield (siege := Siege(server.port, filled, aims, environment["TEQUIO_HOME"]))
