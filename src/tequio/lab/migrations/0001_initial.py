@@ -78,7 +78,7 @@ class Migration(migrations.Migration):
             name='Story',
             fields=[
                 ('work', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, related_name='as_%(class)s', serialize=False, to='lab.work')),
-                ('text', models.TextField(max_length=60000, verbose_name='Your story')),
+                ('text', models.TextField(max_length=40000, verbose_name='Your story')),
                 ('maps', models.JSONField(blank=True, default=dict, verbose_name='Maps')),
             ],
             options={

@@ -36,12 +36,14 @@ def read_pilot(request: Request, pilot: Pilot) -> dict[str, Any]:
     """Return a pilot from its question to its adoption, and what its reader can do next."""
     course, evaluation = Course(pilot, now()), pilot.shown_evaluation
     maps = list(published_works(Map).filter(pk__in=pilot.list_maps()).order_by("pk"))
+    drawn = draw_maps(maps[:1])[0] if maps else None
     return {
         "course": course,
         "standing": find_standing(pilot.topic) if pilot.topic else None,
         "part_of": pilot.commitment if pilot.commitment and is_public(pilot.commitment) else None,
         "maps": maps,
-        "drawn": draw_maps(maps[:1])[0] if maps else None,
+        "drawn": drawn,
+        "is_passing": bool(drawn and drawn.is_passing),
         "evaluation": evaluation,
         "scores": report_of(evaluation) if evaluation and evaluation.is_published else None,
         "ways": _list_next_steps(request, course) if request.user.is_authenticated else (),

@@ -142,7 +142,8 @@ class EditionForm(WorkForm):
             self.fields["is_removed"] = forms.BooleanField(label=_("Remove this version"), required=False)
         else:
             self.initial["on"] = self.today
-            self.fields.pop("reason", None)
+            if not item.proposal:  # else the reason must also tell of what waits with it
+                self.fields.pop("reason", None)
 
     def clean(self) -> None:
         said = self.cleaned_data

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from itertools import pairwise
-from typing import Any, Self
+from typing import Any, ClassVar, Self
 
 from django.core.validators import URLValidator
 from django.db import models
@@ -121,7 +121,7 @@ class Pilot(WorkKind):
 class PilotWork(WorkKind):
     """What belongs to one pilot."""
 
-    RELATED = ("pilot__jurisdiction",)
+    RELATED: ClassVar[tuple[str, ...]] = ("pilot__jurisdiction", "pilot__team__jurisdiction")
     WRITER = Writer.TEAM
 
     pilot = models.ForeignKey(Pilot, models.PROTECT, "+", verbose_name=_("Pilot project"))
@@ -196,7 +196,7 @@ class Handover(PilotWork):
 
     NOUN, LABEL, PLURAL = "entrega", _("Hand-over of a pilot"), _("Hand-overs of pilots")
     TOLD = ("title", "summary", "pilot", "institution", "answer_by")
-    RELATED = ("pilot__jurisdiction", "institution__merged_into", "commitment__plan__jurisdiction", "milestone")
+    RELATED = (*PilotWork.RELATED, "institution__merged_into", "commitment__plan__jurisdiction", "milestone")
     WRITER = Writer.COORDINATION
 
     institution = models.ForeignKey(Institution, models.PROTECT, "+", verbose_name=_("Institution that would adopt it"))
