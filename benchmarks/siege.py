@@ -38,6 +38,9 @@ from tequio.lab.tests.hostile import ANSWERABLE, COSTLY, KINDS, MARKUP
 QUESTIONS, ATTACKERS, PUBLISHED, ROWS = 1_000, 8, 100, 3_000
 SLOWER = 3.0
 TOWNS = ("Apodaca", "Linares", "Monterrey")
+# All of `tequio serve`; or only its web server, which starts sooner.
+SITE = ("tequio.config.cli", "serve")
+WEB = ("granian", "--interface", "wsgi", "--blocking-threads", "4", "tequio.config.wsgi:application")
 _SECRET = "lo-que-sabe-el-canario"
 _LONGEST_ADDRESS = 65_000  # beyond it the web server may hang up
 _INSIST = 300  # seconds
@@ -147,7 +150,7 @@ class Siege:
 
 
 @contextmanager
-def lay_siege(folder: Path, environment: dict[str, str], filled: str) -> Iterator[Siege]:
+def lay_siege(folder: Path, environment: dict[str, str], filled: str, server: Sequence[str] = SITE) -> Iterator[Siege]:
     """Serve a site that was filled, beside canaries and a listener; at the end, look whether these were touched."""
     (canaries := folder / "canaries").mkdir()
     with duckdb.connect() as base:
@@ -158,12 +161,10 @@ def lay_siege(folder: Path, environment: dict[str, str], filled: str) -> Iterato
     environment = environment | {"TEQUIO_PROXIES": "1", "CANARY": _SECRET}
     with (
         socket.create_server(("127.0.0.1", 0)) as listener,
-        run_server(
-            [sys.executable, "-m", "tequio.config.cli", "serve"], "/robots.txt", environment, is_quiet=True
-        ) as server,
+        run_server([sys.executable, "-m", *server], "/robots.txt", environment, is_quiet=True) as served,
     ):
         aims = {"FOLDER": str(canaries), "LISTENER": f"http://127.0.0.1:{listener.getsockname()[1]}"}
-        yield (siege := Siege(server.port, filled, aims, environment["TEQUIO_HOME"]))
+        yield (siege := Siege(served.port, filled, aims, environment["TEQUIO_HOME"]))
         if select.select([listener], [], [], 0)[0]:
             siege.faults.append("the listener was called")
     if {one: one.is_file() and one.read_bytes() for one in canaries.iterdir()} != before:

@@ -29,7 +29,7 @@ def test_get_nothing_while_the_charts_of_another_are_drawn_right(tmp_path: Path,
     names, published = (siege.list_questions(), siege.PUBLISHED) if IS_SOAK else (SAMPLE, 4)
     with installation(tmp_path, "besieged", like=blank) as site:
         filled = site.tell(f"from benchmarks import siege; siege.fill_site({published})")
-        with siege.lay_siege(tmp_path, site.environment, filled) as laid:
+        with siege.lay_siege(tmp_path, site.environment, filled, siege.SITE if IS_SOAK else siege.WEB) as laid:
             laid.run(names, pause=1.0)
 
     assert laid.faults == []
