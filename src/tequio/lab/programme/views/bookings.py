@@ -22,7 +22,7 @@ from tequio.lab.programme.models import Booking, Space
 from tequio.lab.programme.queries.agenda import coming_bookings, read_week
 from tequio.lab.programme.vocab import BOOK_AHEAD, PER_PAGE
 from tequio.lab.queries import find_work, published_works
-from tequio.people.queries import Request
+from tequio.people.queries import Request, account_of
 from tequio.web.forms import RefusableForm, posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
@@ -115,4 +115,6 @@ def set_link(request: Request, public_id: str) -> HttpResponse:
 
 def _read_bookings(request: Request) -> QuerySet[Booking]:
     found = coming_bookings(now()).filter(space__jurisdiction=request.jurisdiction).select_related("account")
-    return found if can_run_lab(request.actor, request.jurisdiction) else found.filter(account__pk=request.user.pk)
+    return (
+        found if can_run_lab(request.actor, request.jurisdiction) else found.filter(account=account_of(request.actor))
+    )

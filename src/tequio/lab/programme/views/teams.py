@@ -53,7 +53,8 @@ def show_roster(request: Request, public_id: str) -> HttpResponse:
 def _press_button(request: Request, team: Team) -> None:
     by: dict[str, Any] = {"actor": request.actor, "at": now()}
     step, _colon, key = request.POST.get("step", "").partition(":")
-    members, mentors = ({one.public_id: one for one in rows.all()} for rows in (team.members, team.mentors))
+    members = {one.public_id: one for one in team.members.all()}
+    mentors = {one.public_id: one for one in team.mentors.all()}
     if step in ("invite", "uninvite"):
         actions.renew_invitation(team=team, is_open=step == "invite", **by)
     elif step == "admit" and key in members:
