@@ -51,12 +51,14 @@ class Heading:
 
 def head_wish(wish: Wish, found: Result, columns: Sequence[Column]) -> list[Heading]:
     """Return the columns of some rows; or those of the groups, and then of their one figure."""
-    known = {one.name: _head_column(one) for one in columns}
+    known = {one.name: one for one in columns}
     if not wish.is_grouped:
-        return [known[name] for name, _type in found.columns]
+        return [_head_column(known[name]) for name, _type in found.columns]
     headings = []
     for one, (name, kind) in zip(wish.groups, found.columns, strict=False):
-        heading = replace(known[one.field.name], name=name, type=kind, label=_write_label(one), is_amount=False)
+        heading = replace(
+            _head_column(known[one.field.name]), name=name, type=kind, label=_write_label(one), is_amount=False
+        )
         if one.part:
             heading = replace(heading, period=PARTS[one.part][0], field=replace(one.field, is_code=True))
         headings.append(heading)
