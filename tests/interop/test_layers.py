@@ -49,8 +49,9 @@ def no_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture(scope="module")
 def layers(demo: Demo) -> dict[str, Published]:
-    """A layer of each kind."""
-    return {read_truth(one)[1][0].geom_type: one for one in demo.tables if one.has_map}
+    """A layer of each kind, of the town in which BOX lies."""
+    placed = ((read_truth(one)[1][0], one) for one in demo.tables if one.has_map)
+    return {first.geom_type: one for first, one in placed if first.distance(shapely.box(*BOX)) < 1}
 
 
 def read_truth(layer: Published) -> Rows:

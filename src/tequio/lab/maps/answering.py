@@ -22,7 +22,7 @@ from tequio.lab.maps.queries.layers import Opened, search_rows
 from tequio.lab.maps.queries.painting import Painted
 from tequio.lab.maps.queries.readings import readings_of
 from tequio.lab.maps.vocab import Style
-from tequio.people.queries import Request
+from tequio.people.queries import Request, account_of
 from tequio.web.forms import posted
 from tequio.web.page import page
 
@@ -74,7 +74,9 @@ def draft_map(request: Request) -> HttpResponse:
     """Begin a map; `datos` may name the dataset of its first layer."""
     first = queries.offer_layers(request.jurisdiction).filter(dataset__public_id=request.GET.get("datos", ""))
     layers = [queries.pin_version(one) for one in first]
-    return edit_map(request, Map(jurisdiction=request.jurisdiction, kind=Map.NOUN, author=request.user, layers=layers))
+    return edit_map(
+        request, Map(jurisdiction=request.jurisdiction, kind=Map.NOUN, author=account_of(request.actor), layers=layers)
+    )
 
 
 def edit_map(request: Request, work: Map) -> HttpResponse:
