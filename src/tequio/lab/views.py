@@ -18,8 +18,9 @@ from django.views.decorators.http import require_POST, require_safe
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.lab import actions, policies, queries
-from tequio.lab.forms import ObjectionForm, StepForm, WorkForm
-from tequio.lab.lists import FRONT, Shelf, find_shelf, shelves
+from tequio.lab.answering import answer_work_form, link_work
+from tequio.lab.forms import ObjectionForm, StepForm
+from tequio.lab.lists import Shelf, find_shelf, shelves
 from tequio.lab.models import Work
 from tequio.lab.vocab import CARDS, PURPOSE, SECTIONS, State, Writer
 from tequio.people.queries import Request, account_of
@@ -130,7 +131,7 @@ def draft_work(request: Request, noun: str) -> HttpResponse:
         return redirect(shelf.lead_to_new(place))
     form = shelf.form(posted(request), item=shelf.kind(jurisdiction=place, kind=noun, author=account_of(request.actor)))
     form.initial.update(request.GET.dict())
-    return answer_work_form(request, form)
+    return answer_work_form(request, form, title=shelf.new or shelf.kind.LABEL)
 
 
 @login_required
@@ -142,24 +143,6 @@ def change_work(request: Request, public_id: str) -> HttpResponse:
     if shelf.changes:
         return shelf.changes(request, work)
     return answer_work_form(request, shelf.form(posted(request), item=work))
-
-
-def answer_work_form(request: Request, form: WorkForm, **more: Any) -> HttpResponse:
-    """Show the form of a new work, or of one that is there, and save it. `more` is as in `answer_form`."""
-    work, place = form.item, request.jurisdiction
-    told: dict[str, Any]
-    if not work.pk:
-        save = partial(actions.draft_work, kind=type(work), jurisdiction=place, origin=work.origin)
-        told = {"title": find_shelf(work.NOUN).new or work.LABEL, "back": FRONT.link(place)}
-        told |= {"lede": _("It is saved as a private draft."), "done": _("The draft was saved.")}
-    else:
-        save = partial(actions.change_work, work=work)
-        told = {"title": _("Correct"), "lede": work, "back": _link_work(work), "done": _("The change was saved.")}
-        if work.is_public and not _reviews(request):
-            told |= {"button": _("Send for review"), "done": ""}
-        if not policies.is_author(request.actor, work):
-            form.fields.pop("credit", None)
-    return answer_form(request, form, save, **told | {"links": form.list_missing(), "then": redirect} | more)
 
 
 @login_required
@@ -174,7 +157,7 @@ def fork_work(request: Request, public_id: str) -> HttpResponse:
         title=_("Make my own version"),
         lede=_("You get a private copy to change as you like. It will always say where it comes from."),
         button=_("Make my own version"),
-        back=_link_work(work),
+        back=link_work(work),
         then=lambda made: redirect(made.address("change_work")),
     )
 
@@ -205,7 +188,7 @@ def return_work(request: Request, public_id: str) -> HttpResponse:
         title=_("Return it with a reason"),
         lede=work,
         button=_("Return it with a reason"),
-        back=_link_work(work),
+        back=link_work(work),
         done=_("It was returned, and whoever sent it gets your reason."),
         then=lambda _made: redirect("lab:own_works", request.jurisdiction.slug),
     )
@@ -219,7 +202,7 @@ def withdraw_work(request: Request, public_id: str) -> HttpResponse:
         require(policies.can_delete_work(request.actor, work))
         own = reverse("lab:own_works", args=[request.jurisdiction.slug])
         return ask_to_delete(
-            request, partial(actions.delete_work, work=work), name=work, back=_link_work(work), then=own
+            request, partial(actions.delete_work, work=work), name=work, back=link_work(work), then=own
         )
     require(policies.can_withdraw_work(request.actor, work))
     return answer_form(
@@ -230,13 +213,9 @@ def withdraw_work(request: Request, public_id: str) -> HttpResponse:
         lede=_("Only its title stays on its page. This cannot be undone."),
         button=_("Withdraw"),
         is_danger=True,
-        back=_link_work(work),
+        back=link_work(work),
     )
 
 
 def _reviews(request: Request) -> bool:
     return bool(policies.can_run_lab(request.actor, request.jurisdiction))
-
-
-def _link_work(work: Work) -> Link:
-    return Link(work, work.get_absolute_url())

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
+from tequio.lab.answering import answer_work_form
 from tequio.lab.charts.answering import read_chart, read_chosen
 from tequio.lab.charts.forms import ChartForm
 from tequio.lab.charts.models import Chart
@@ -15,7 +16,6 @@ from tequio.lab.charts.queries.addresses import lead_to_maker
 from tequio.lab.lists import Shelf, shelves
 from tequio.lab.queries import Panel, panels
 from tequio.lab.questions.models import Asking
-from tequio.lab.views import answer_work_form
 from tequio.lab.vocab import LONGEST_LINE
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Request, place_pages

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.consultations.priorities.queries import find_standing
 from tequio.kit.clock import now
 from tequio.kit.policy import require
+from tequio.lab.answering import answer_work_form
 from tequio.lab.maps.models import Map
 from tequio.lab.maps.queries import draw_maps
 from tequio.lab.pilots import forms, policies
@@ -21,7 +22,6 @@ from tequio.lab.pilots.models import Handover, Pilot, PilotReport, PilotWork, Pr
 from tequio.lab.pilots.queries.course import Course, follow_promise
 from tequio.lab.pilots.vocab import DAYS_TO_ANSWER
 from tequio.lab.queries import find_work, published_works, works_for
-from tequio.lab.views import answer_work_form
 from tequio.lab.vocab import LONGEST_LINE, State
 from tequio.people.queries import Request
 from tequio.tracking.evaluations.queries import report_of

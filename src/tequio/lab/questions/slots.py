@@ -10,13 +10,13 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.explorer.queries import next_steps
 from tequio.catalogue.queries.datasets import public_versions, require_rows
+from tequio.lab.answering import answer_work_form
 from tequio.lab.lists import Shelf, shelves
 from tequio.lab.questions import answering, queries
 from tequio.lab.questions.forms import QuestionForm
 from tequio.lab.questions.models import Asking, SavedQuestion
 from tequio.lab.questions.queries.starting import list_steps
 from tequio.lab.questions.vocab import VERSION
-from tequio.lab.views import answer_work_form
 from tequio.lab.vocab import ROUTE
 from tequio.people.queries import Request
 from tequio.web.forms import posted

@@ -9,6 +9,7 @@ from django.http import HttpResponse
 from django.utils.translation import gettext as _
 
 from tequio.kit.text import tidy
+from tequio.lab.answering import answer_work_form
 from tequio.lab.stories.forms import FigureForm, StoryForm
 from tequio.lab.stories.models import Story
 from tequio.lab.stories.queries import pin_addresses
@@ -16,7 +17,6 @@ from tequio.lab.stories.queries.figures import answer_stories, list_mistakes
 from tequio.lab.stories.queries.rerunning import renew_story
 from tequio.lab.stories.queries.showing import show_story
 from tequio.lab.stories.vocab import LONGEST_TEXT, MOST_MISTAKES, RENEW
-from tequio.lab.views import answer_work_form
 from tequio.people.queries import Request
 from tequio.web.rate import visitor_key
 
