@@ -53,7 +53,7 @@ def read_pilot(request: Request, pilot: Pilot) -> dict[str, Any]:
 
 def _list_next_steps(request: Request, course: Course) -> list[Link]:
     actor, pilot, place = request.actor, course.pilot, request.jurisdiction
-    new = {
+    new: dict[Any, Any] = {
         Prototype: _("Add a prototype"),
         PilotReport: _("Write the results"),
         Handover: _("Offer it to an institution"),
@@ -103,7 +103,7 @@ def draft_pilot_work(kind: type[PilotWork], request: Request) -> HttpResponse:
     pilot = find_work(request, Pilot, request.GET["piloto"])
     require(policies.can_add_work(request.actor, pilot, kind))
     title = Truncator(_TITLES.get(kind, "") % {"name": pilot}).chars(LONGEST_LINE)
-    asking = forms.HandoverForm if kind is Handover else forms.PilotWorkForm
+    asking: Any = forms.HandoverForm if kind is Handover else forms.PilotWorkForm
     form = asking(posted(request), item=kind(jurisdiction=place, kind=kind.NOUN, pilot=pilot))
     form.initial |= {"title": title, "answer_by": place.day_of(now()) + timedelta(days=DAYS_TO_ANSWER)}
     return answer_work_form(request, form, back=link_work(pilot))

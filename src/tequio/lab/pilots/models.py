@@ -24,7 +24,6 @@ from tequio.lab.models import WorkKind
 from tequio.lab.pilots import vocab
 from tequio.lab.pilots.vocab import Answer
 from tequio.lab.programme.models import Team
-from tequio.lab.programme.queries import teams_of_account
 from tequio.lab.vocab import LONGEST_SUMMARY, LONGEST_TEXT, State, Writer
 from tequio.people.models import Institution, User
 from tequio.plans.models import Commitment, Milestone
@@ -131,7 +130,7 @@ class PilotWork(WorkKind):
 
     @classmethod
     def shared_with(cls, account: User) -> Q:
-        return Q(pilot__team__in=teams_of_account(account)) if cls.WRITER is Writer.TEAM else Q()
+        return Q(pilot__team__in=Team.objects.filter(Team.keep_own(account))) if cls.WRITER is Writer.TEAM else Q()
 
     def lock_row(self) -> Self:
         self.pilot.lock_row()  # so that two of a kind are not published at once

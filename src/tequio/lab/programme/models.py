@@ -222,6 +222,11 @@ class Team(WorkKind):
         """Let its members write it too."""
         return Q(pk__in=Member.objects.filter(account=account, is_admitted=True).values("team"))
 
+    @classmethod
+    def keep_own(cls, account: User) -> Q:
+        """Keep the teams that an account founded or was admitted to, but none that was withdrawn."""
+        return (Q(author=account) | cls.shared_with(account)) & ~Q(state=State.WITHDRAWN)
+
     def narrow_offer(self, table: Any) -> Q:
         """Offer the calls that are open today."""
         return super().narrow_offer(table) & open_on(today(self.jurisdiction.time_zone))

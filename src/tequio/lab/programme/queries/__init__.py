@@ -36,7 +36,7 @@ def teams_of_account(account: User | None) -> QuerySet[Team]:
     """Return the teams that an account founded or was admitted to, but none that was withdrawn."""
     if account is None:
         return Team.objects.none()
-    return works_of(Team).filter(Q(author=account) | Team.shared_with(account)).exclude(state=State.WITHDRAWN)
+    return works_of(Team).filter(Team.keep_own(account))
 
 
 def teams_of(actor: Actor, place: Jurisdiction) -> QuerySet[Team]:
