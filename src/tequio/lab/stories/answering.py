@@ -17,7 +17,7 @@ from tequio.lab.stories.queries.figures import answer_stories, list_mistakes
 from tequio.lab.stories.queries.rerunning import renew_story
 from tequio.lab.stories.queries.showing import show_story
 from tequio.lab.stories.vocab import LONGEST_TEXT, MOST_MISTAKES, RENEW
-from tequio.people.queries import Request
+from tequio.people.queries import Request, account_of
 from tequio.web.rate import visitor_key
 
 
@@ -29,7 +29,8 @@ def read_story(request: Request, story: Story) -> dict[str, Any]:
 
 def draft_story(request: Request) -> HttpResponse:
     """Begin a story."""
-    return write_story(request, Story(jurisdiction=request.jurisdiction, kind=Story.NOUN, author=request.user))
+    author = account_of(request.actor)
+    return write_story(request, Story(jurisdiction=request.jurisdiction, kind=Story.NOUN, author=author))
 
 
 def write_story(request: Request, story: Story) -> HttpResponse:

@@ -40,7 +40,7 @@ class StoryForm(WorkForm):
 class FigureForm(RefusableForm):
     """Which figure to insert, as what and where; of an answer with many cells, also which of them."""
 
-    error_title = _("The figure is not in your story yet:")
+    error_title: Any = _("The figure is not in your story yet:")
 
     saved = forms.CharField(label=_("Choose a saved one"), required=False, widget=forms.Select)
     address = forms.CharField(

@@ -46,7 +46,7 @@ def download_story(request: Request, public_id: str, ending: str) -> HttpRespons
     if ending == "pdf" and is_spent(request, "story", most=FILES_AN_HOUR):
         return answer_too_many(request)
     visitor = name_asker(request, story)
-    (figures,) = answer_stories([story], visitor)
+    (figures,) = answer_stories([story], visitor, with_cells=ending == "pdf")
     if busy := [one.problem for one in figures.values() if one.is_passing]:
         raise Unavailable(_("These data cannot be read now"), busy[0])
     try:

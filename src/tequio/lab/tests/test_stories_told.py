@@ -152,7 +152,7 @@ def test_is_run_again_by_anybody_and_corrected_by_its_author(world: Any) -> None
         "García no estaba 90",
         "Linares 20 ya no está",
     ]
-    assert find(again, "//a[contains(@href, '#cifra-3')] | //main//form") == ["El costo"]
+    assert find(again, "//a[contains(@href, '#cifra-3')] | //main//form") == ["El costo total"]
     offered = find(read(story, "recalcular/", world.citizen), "//*[@name='actualizar']/@value")
     assert offered == ["cifra-1", "cifra-2", "grafica-1", "tabla-1"]
     editor = story.address("change_work") + "?actualizar=cifra-1&actualizar=cifra-2"
@@ -188,7 +188,11 @@ def test_is_found_from_its_dataset_down_to_the_sentence(world: Any) -> None:
 
     assert world.claims in browse().get(world.version.dataset.get_absolute_url()).text
     quoted = find(claims, "//a[@class='quoted']")
-    assert quoted[:3] == ["Lo contó la Dra. Ejemplo: hubo 575 reportes.", "Apodaca tuvo 75.", "Dónde se reporta"]
+    assert quoted[:3] == [
+        "Lo contó la Dra. Ejemplo: hubo 575 reportes.",
+        "Solo en Apodaca hubo 75.",
+        "Dónde se reporta",
+    ]
     assert find(read(story), "//a[@class='quoted']") == quoted
     assert f"{story.get_absolute_url()}#cifra-2" in find(claims, "//@href")
     actions.withdraw_work(work=story, actor=world.citizen, at=world.at)

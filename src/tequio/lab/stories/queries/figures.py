@@ -79,8 +79,11 @@ def write_question(asking: Asking, sort: str, shape: str) -> str:
     return asking.address("lab:make_chart") + f"{'&' if asking.query else '?'}{SHAPE}={shape}" * bool(shape)
 
 
-def answer_stories(stories: Sequence[Story], visitor: str = "") -> list[Figures]:
-    """Return the figures of some stories of one place, by their names. `visitor` is as `answer_asking` takes it."""
+def answer_stories(stories: Sequence[Story], visitor: str = "", *, with_cells: bool = False) -> list[Figures]:
+    """Return the figures of some stories of one place, by their names. `visitor` is as `answer_asking` takes it.
+
+    A page needs only the drawing of a chart; a comparison or a PDF asks for it `with_cells`.
+    """
     found = find_versions(stories).select_related("dataset__current").prefetch_related("columns")
     versions: dict[Any, Version] = {}
     for one in found.defer("dataset__current__quality", "dataset__current__changes"):
@@ -94,11 +97,11 @@ def answer_stories(stories: Sequence[Story], visitor: str = "") -> list[Figures]
                 live.versions = [versions[one["version"]] for one in layers if one.get("version") in versions]
                 maps.append((live, Map(jurisdiction=story.jurisdiction, public_id=pin.work, layers=layers)))
             elif pin.sort != Sort.MAP and pin.source in versions:
-                answer_figure(live, versions[pin.source], visitor)
+                answer_figure(live, versions[pin.source], visitor, with_cells=with_cells)
             else:
                 live.problem = UNPINNED % {"name": pin.name}
             live.title = live.title or pin.name.capitalize()
-    for (live, copy), drawn in zip(maps, draw_maps([copy for _live, copy in maps]), strict=True):
+    for (live, copy), drawn in zip(maps, draw_maps([copy for _live, copy in maps]) if maps else (), strict=True):
         live.drawn, live.url, live.problem = drawn, copy.get_absolute_url(), _find_map_problem(drawn)
         live.is_passing = drawn.is_passing
     return list(answers)
@@ -111,18 +114,19 @@ def _find_map_problem(drawn: Drawn) -> str:
     return "" if drawn.frame else drawn.alt
 
 
-def answer_figure(live: Live, version: Version, visitor: str) -> None:
+def answer_figure(live: Live, version: Version, visitor: str, *, with_cells: bool) -> None:
     """Give a number, a table or a chart its answer, or its problem."""
     live.versions, live.url, sort = [version], version.get_absolute_url(), live.pin.sort
     try:
         live.asking, shape = read_question(live.pin, version)
-        live.cells = read_cells(live.asking, visitor)
-        live.title = live.title or live.cells.title
+        if with_cells or sort != Sort.CHART:
+            live.cells = read_cells(live.asking, visitor)
         if sort == Sort.CHART:
             live.drawn = draw_figure(live.asking, shape, visitor=visitor)
             live.problem, live.is_passing, shape = live.drawn.problem, live.drawn.is_passing, live.drawn.shape
+        live.title = live.title or (live.cells or live.drawn).title
         live.url = write_question(live.asking, sort, shape)
-        if sort == Sort.NUMBER:
+        if sort == Sort.NUMBER and live.cells:
             live.value, which = live.cells.pick_cell(live.pin.details)
             live.title += f" ({which})" * bool(which)
     except Unanswered as no:

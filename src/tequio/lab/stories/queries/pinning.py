@@ -54,7 +54,7 @@ def pin_address(
         )
     sort = sort or (Sort.CHART if "/graficar/" in pin.address else "")
     live = Live(replace(pin, name=f"{sort} 1") if sort == Sort.CHART else pin, pin.title)
-    answer_figure(live, version, visitor)
+    answer_figure(live, version, visitor, with_cells=True)
     if live.problem or not live.cells:
         raise Refused(None, live.problem)
     sort = sort or (Sort.NUMBER if len(live.cells.rows) == len(live.cells.names) == 1 else Sort.TABLE)

@@ -51,8 +51,8 @@ def renew_story(story: Story, figures: Iterable[Live]) -> Story:
 
 def rerun_story(story: Story, visitor: str) -> dict[str, Any]:
     """Tell what the newest data change in a story, what they leave alike, and which questions they cannot answer."""
-    (old,) = answer_stories([story], visitor)
-    (new,) = answer_stories([renew_story(story, old.values())], visitor)
+    (old,) = answer_stories([story], visitor, with_cells=True)
+    (new,) = answer_stories([renew_story(story, old.values())], visitor, with_cells=True)
     asked = [name for name, live in old.items() if live.is_outdated]
     working = [name for name in asked if not new[name].problem]
     changed = [name for name in working if _read_result(old[name]) != _read_result(new[name])]
