@@ -32,57 +32,36 @@ import subprocess
 import sys
 import tempfile
 from contextlib import ExitStack
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from benchmarks import (
-    SETTINGS,
-    acts,
-    answers,
-    catalogue,
-    datasets,
-    demand,
-    desk,
-    flood,
-    following,
-    harvesting,
-    importing,
-    lab,
-    layers,
-    load,
-    matrix,
-    recording,
-    searching,
-    siege,
-    tables,
-    tiles,
-    typed,
-)
+from benchmarks import SETTINGS, load
 from benchmarks.asked import PAGES
 
 ROOT = Path(__file__).resolve().parent.parent
 # What grows, and the module that fills an installation with so many.
 SEEDS = {"plans": "benchmarks.seed", "places": "benchmarks.seed_places"}
 OTHERS = {
-    "search": searching,
-    "desk": desk,
-    "import": importing,
-    "record": recording,
-    "tables": tables,
-    "typed": typed,
-    "catalogue": catalogue,
-    "datasets": datasets,
-    "harvest": harvesting,
-    "layers": layers,
-    "tiles": tiles,
-    "matrix": matrix,
-    "siege": siege,
-    "flood": flood,
-    "following": following,
-    "answers": answers,
-    "acts": acts,
-    "demand": demand,
-    "lab": lab,
+    "search": "searching",
+    "desk": "desk",
+    "import": "importing",
+    "record": "recording",
+    "tables": "tables",
+    "typed": "typed",
+    "catalogue": "catalogue",
+    "datasets": "datasets",
+    "harvest": "harvesting",
+    "layers": "layers",
+    "tiles": "tiles",
+    "matrix": "matrix",
+    "siege": "siege",
+    "flood": "flood",
+    "following": "following",
+    "answers": "answers",
+    "acts": "acts",
+    "demand": "demand",
+    "lab": "lab",
 }
 SLOWER = 1.5
 LEAST = {"anew": 0.016, "remembered": 0.02, "held": 0.10}
@@ -103,7 +82,7 @@ def main() -> int:
             homes = {size: _seeded(size, grown, Path(folder)) for size in sizes}
             broken += _growth(homes, grown, asked.rounds)
             broken += _speed(homes[sizes[-1]], grown, sizes[-1], asked.seconds)
-    for part in (part for name, part in OTHERS.items() if asked.only in (None, name)):
+    for part in (import_module(f"benchmarks.{one}") for name, one in OTHERS.items() if asked.only in (None, name)):
         print(f"\n{(part.__doc__ or '').split(chr(10))[0]}", flush=True)
         if part.main():
             broken.append(f"{part.__name__}: see above")
