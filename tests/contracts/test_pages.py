@@ -26,12 +26,13 @@ from django.conf import settings
 from django.db import connection, transaction
 from django.http import HttpResponseBase
 from django.test import Client
-from django.urls import URLPattern, URLResolver, get_resolver, reverse
+from django.urls import URLPattern, URLResolver, get_resolver, resolve, reverse
 
 from tequio.catalogue.ckan.queries.roster import forget_roster
 from tequio.catalogue.finding.queries.searching import forget_index
 from tequio.catalogue.usage.vocab import COUNTED
 from tequio.config.api import root
+from tequio.config.routing import Room
 from tequio.portal.dataset import discard_download
 from tequio.record import queries as record
 from tests.contracts import leftovers, rooms
@@ -189,6 +190,19 @@ def test_each_line_stands_in_the_table_of_its_room() -> None:
     told = {room: [row["name"] for row in rows] for room, rows in TABLES.items()}
 
     nobody(rooms.find_misplaced(TABLE, told, find_owners().get))
+
+
+@pytest.mark.django_db
+@pytest.mark.one_database
+def test_each_address_finds_the_view_that_trying_every_route_finds(
+    world: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    paths = {asked(row, world)[0] for row in ROWS}
+    found = {one: repr(resolve(one)) for one in paths}
+
+    monkeypatch.delattr(Room, "resolve")
+
+    nobody(one for one in paths if repr(resolve(one)) != found[one])
 
 
 @pytest.mark.django_db

@@ -2,39 +2,12 @@
 
 from __future__ import annotations
 
-from types import ModuleType
-
-from django.urls import Resolver404, ResolverMatch, URLPattern, URLResolver, include, path
-from django.urls.resolvers import RoutePattern
+from django.urls import URLPattern, URLResolver, include, path
 
 from tequio.config import api, rooms
+from tequio.config.routing import Room
 from tequio.kit import renames
 from tequio.people import urls as people
-
-_MOST_MISSED, _LONGEST_MISSED = 200, 200
-
-
-class _RoomResolver(URLResolver):
-    """Remembers paths that are not its room's: to try the routes of all rooms costs more than a remembered page."""
-
-    def __init__(self, room: ModuleType) -> None:
-        super().__init__(RoutePattern(""), room.__name__, None, *include(room)[1:])
-        self._missed: set[tuple[str, int]] = set()
-
-    def resolve(self, path: str) -> ResolverMatch:
-        """Find the route of a path. Raises Resolver404."""
-        key = (path, len(self.url_patterns))  # old addresses join them later
-        if key in self._missed:
-            raise Resolver404({"path": path})
-        try:
-            return super().resolve(path)
-        except Resolver404:
-            if len(self._missed) >= _MOST_MISSED:
-                self._missed.clear()
-            if len(path) <= _LONGEST_MISSED:
-                self._missed.add(key)
-            raise
-
 
 urlpatterns: list[URLPattern | URLResolver] = [
     path("cuenta/", include("allauth.account.urls")),
@@ -42,7 +15,7 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("cuenta/identidad/", include(people.IDENTITY)),
     path("api/v1/", api.root.urls),
     # From the ground up. The portal is last: its second address is any single word, the name of a place.
-    *map(_RoomResolver, rooms.steps("urls")),
+    *map(Room, rooms.steps("urls")),
 ]
 
 

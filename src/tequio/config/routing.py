@@ -1,0 +1,44 @@
+"""Finding the view of an address. Django tries every route in turn; most are told apart by the word after the place."""
+
+from __future__ import annotations
+
+import re
+from functools import cached_property
+from types import ModuleType
+
+from django.urls import ResolverMatch, URLResolver
+from django.urls.resolvers import RoutePattern
+
+_ASKED = re.compile(r"[^/]*/([a-z]+)")
+# As `path` and `re_path` write it: the place, a whole word, and a sign that must follow.
+_ROUTED = re.compile(r"<slug:\w+>/([a-z]+)[-/.]|\^\(\?P<\w+>\[-\\w\]\+\)/([a-z]+)(?:[-/]|\\\.)(?![?*{])")
+
+
+class Room(URLResolver):
+    """The addresses of a room, as `include` gives them."""
+
+    def __init__(self, urls: ModuleType) -> None:
+        super().__init__(RoutePattern(""), urls.__name__, app_name=urls.app_name, namespace=urls.app_name)
+
+    def resolve(self, path: str) -> ResolverMatch:
+        """Try, in their order, the routes that have the word of this address or that have none."""
+        asked = _ASKED.match(path)
+        return self._by_word.get(asked[1] if asked else "", self._by_word[""]).resolve(path)
+
+    @cached_property
+    def _by_word(self) -> dict[str, URLResolver]:
+        routes = [(_read_word(str(one.pattern)), one) for one in self.url_patterns]
+        return {
+            word: URLResolver(
+                self.pattern,
+                [one for own, one in routes if own in (word, "")],
+                app_name=self.app_name,
+                namespace=self.namespace,
+            )
+            for word in {"", *dict(routes)}
+        }
+
+
+def _read_word(route: str) -> str:
+    found = _ROUTED.match(route)
+    return (found[1] or found[2]) if found else ""
