@@ -60,6 +60,17 @@ window.paints = () => {
 ASK = """([rules, paints]) => axe
   .run(paints ? {include: paints.map(paint => painted.get(paint))} : document, {...rules, resultTypes: ['violations']})
   .then(said => said.violations)"""
+# Pages live for a moment here: a frame of their own (RenderDocument) and optimised scripts cost a fifth of the work.
+# The list replaces Playwright's, so it repeats those of its features that bear on pages and on the network.
+_UNUSED = """
+    RenderDocument AvoidUnnecessaryBeforeUnloadCheckSync AvoidCorsURLLoaderRestartOnRedirect PaintHolding
+    ThirdPartyStoragePartitioning NetworkTimeServiceQuerying OptimizationHints HttpsUpgrades
+"""
+SWITCHES = [
+    "--no-sandbox",
+    f"--disable-features={','.join(_UNUSED.split())}",
+    "--js-flags=--no-turbofan --no-maglev --single-threaded-gc --min-semi-space-size=32",
+]
 _legible: set[str] = set()
 Visit = Callable[..., Page]
 
@@ -104,7 +115,7 @@ def chromium() -> Iterator[Browser]:
     # Playwright runs a loop in this thread, and Django then refuses the database here: tests are not requests.
     os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "1"
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=debian.browser(), args=["--no-sandbox"])
+        browser = playwright.chromium.launch(executable_path=debian.browser(), args=SWITCHES)
         yield browser
         browser.close()
 

@@ -4,21 +4,18 @@ from __future__ import annotations
 
 import base64
 import json
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from tests import golang
-from tests.cli.installation import Installation, installation
+from tests.cli.installation import Installation
 from tests.cli.test_backup import contents
-from tests.ports import free_port
+from tests.demo import Told, copy_demo
 from tests.released.conftest import ask
 
 pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
-# Its witness answers while it is set up: not at the port of a demo that somebody has open here.
-DEMO = ("demo", "--no-serve", "--datasets", "12", "--port", str(free_port()), "--home")
 ENTER = """
 from tequio.people.models import User
 import json, sys
@@ -117,13 +114,14 @@ print(json.dumps({
 
 
 @pytest.fixture(scope="module")
-def told(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Installation, str]]:
-    """The demo, set up from a shell that is set to a real installation; with what it said."""
-    folder = tmp_path_factory.mktemp("told")
-    with installation(folder, "real") as real:
-        said = real.run(*DEMO, str(folder / "demo"), DATABASE_URL="postgres://nobody/real")
-        assert not real.home.exists()
-        yield Installation(folder / "demo"), said
+def copy(tmp_path_factory: pytest.TempPathFactory) -> Told:
+    return copy_demo(tmp_path_factory)
+
+
+@pytest.fixture
+def told(copy: Told) -> tuple[Installation, str]:
+    """The demo, with what it said."""
+    return Installation(copy.home), copy.said
 
 
 def test_every_login_that_it_prints_works(told: tuple[Installation, str]) -> None:
@@ -180,12 +178,12 @@ def test_its_datasets_hold_the_figures_of_the_documents(told: tuple[Installation
 
 
 def test_a_second_run_changes_nothing_and_prints_the_same_logins(
-    told: tuple[Installation, str], tmp_path: Path
+    told: tuple[Installation, str], copy: Told, tmp_path: Path
 ) -> None:
     demo, said = told
     demo.run("backup", str(tmp_path / "before.tar"))
 
-    again = demo.run(*DEMO, str(demo.home))
+    again = demo.run(*copy.command())
 
     demo.run("backup", str(tmp_path / "after.tar"))
     assert [line for line in again.splitlines() if "@" in line] == [line for line in said.splitlines() if "@" in line]

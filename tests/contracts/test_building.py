@@ -1,18 +1,21 @@
-"""The tables that are made at once are those that the migrations make, one after the other, with the same rows."""
+"""The tables that are made at once are those that the migrations make, one after the other, with the same rows.
+
+The migrations run as `tequio migrate` runs them; in a soak also by Django alone, which takes minutes.
+"""
 
 from __future__ import annotations
 
 import pytest
 
+from tests.chance import IS_SOAK
 from tests.installation import empty_database
 
 TOLD = """
 import json
 from django.core.management import call_command
 from django.db import connection
-from tequio.config.ops import building
-if AT_ONCE:
-    assert building.build()
+from tequio.config.ops import advancing, building
+WAY
 call_command("migrate", run_syncdb=True, verbosity=0)
 assert not building.build()
 told = {}
@@ -40,11 +43,12 @@ print(json.dumps(told))
 
 @pytest.mark.usefixtures("the_database")
 @pytest.mark.one_database
-def test_tables_made_at_once_are_those_of_the_migrations(tmp_path_factory: pytest.TempPathFactory) -> None:
+@pytest.mark.parametrize("replay", ["advancing.apply_pending()", *["pass"] * IS_SOAK])
+def test_tables_made_at_once_are_those_of_the_migrations(replay: str, tmp_path_factory: pytest.TempPathFactory) -> None:
     told = []
-    for at_once in (True, False):
+    for way in ("assert building.build()", replay):
         with empty_database(tmp_path_factory.mktemp("built") / "home") as installation:
-            told.append(installation.ask(TOLD.replace("AT_ONCE", str(at_once))))
+            told.append(installation.ask(TOLD.replace("WAY", way)))
 
     made, replayed = told
 

@@ -6,7 +6,6 @@ It is set up once, and each process of tests serves a copy. TEQUIO_DEMO_URL name
 from __future__ import annotations
 
 import os
-import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -15,9 +14,9 @@ from pathlib import Path
 import pytest
 
 from tests.chance import IS_SOAK
+from tests.demo import copy_demo
 from tests.interop.served import Demo, fetch
 from tests.ports import free_port
-from tests.programs import alone
 from tests.waiting import until
 
 DATASETS = 1000 if IS_SOAK else 120  # more than a page of any harvest
@@ -29,15 +28,7 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Demo]:
     if served := os.environ.get("TEQUIO_DEMO_URL"):
         yield Demo(served.rstrip("/"))
         return
-    own, port = tmp_path_factory.getbasetemp(), free_port()
-    made = (own.parent if "PYTEST_XDIST_WORKER" in os.environ else own) / "demo-to-copy"
-    with alone("demo"):
-        if not made.exists():
-            making = made.with_suffix(".new")
-            setting_up = _command(making, port, "--no-serve", "--datasets", str(DATASETS))
-            subprocess.run(setting_up, check=True, stdout=subprocess.DEVNULL)
-            making.rename(made)
-    home = shutil.copytree(made, tmp_path_factory.mktemp("demo") / "home", symlinks=True)
+    home, port = copy_demo(tmp_path_factory, DATASETS).home, free_port()
     with subprocess.Popen(_command(home, port), stdout=subprocess.DEVNULL) as server:
         try:
             until(lambda: server.poll() is not None or _answers(port))
@@ -47,8 +38,8 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Demo]:
             server.terminate()
 
 
-def _command(home: Path, port: int, *more: str) -> list[str]:
-    return [sys.executable, "-m", "tequio.config.cli", "demo", "--home", str(home), "--port", str(port), *more]
+def _command(home: Path, port: int) -> list[str]:
+    return [sys.executable, "-m", "tequio.config.cli", "demo", "--home", str(home), "--port", str(port)]
 
 
 def _answers(port: int) -> bool:

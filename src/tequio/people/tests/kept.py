@@ -97,9 +97,15 @@ def _write_files(files: dict[Path, bytes]) -> None:
 
 
 def _is_fresh() -> bool:
+    asked = " OR ".join(f'EXISTS (SELECT 1 FROM "{name}")' for name in _tables() if name not in _BORN)
     with connection.cursor() as cursor:
-        asked = " OR ".join(f'EXISTS (SELECT 1 FROM "{name}")' for name in _tables() if name not in _BORN)
-        cursor.execute(f"SELECT {asked}")
+        if connection.vendor == "sqlite":
+            cursor.execute(f"SELECT {asked}")
+        else:  # planning it takes longer than most tests; what is prepared outlives a rollback
+            cursor.execute("SELECT 1 FROM pg_prepared_statements WHERE name = 'has_rows'")
+            if not cursor.fetchone():
+                cursor.execute(f"PREPARE has_rows AS SELECT {asked}")
+            cursor.execute("EXECUTE has_rows")
         return not cursor.fetchone()[0]
 
 

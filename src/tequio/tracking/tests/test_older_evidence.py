@@ -6,14 +6,14 @@ from datetime import date, datetime
 
 import pytest
 from django.db import connection
-from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.loader import MigrationLoader
 
 from tequio.tracking.formats import policies
 from tequio.tracking.formats.models import FormatEvidence
 from tequio.tracking.tests import worlds
 
 pytest_plugins = ("tests.flush",)
-BEFORE = [("tracking", "0005_links_that_are_followed")]
+GIVES_DAYS = ("tracking", "0006_one_evidence")  # the last that changes their table
 
 
 @pytest.mark.django_db(transaction=True)
@@ -22,13 +22,16 @@ def test_gets_the_day_of_its_place_and_can_be_reviewed(at: datetime) -> None:
     late = datetime.fromisoformat("2023-06-13T04:30:00+00:00")  # still the twelfth in Monterrey
     piece = worlds.prove(worlds.filled_format(world, at), world.liaison, late)
 
-    MigrationExecutor(connection).migrate(BEFORE)
+    loader = MigrationLoader(connection)
+    migration, before = loader.get_migration(*GIVES_DAYS), loader.project_state(GIVES_DAYS, at_end=False)
+    with connection.schema_editor(atomic=migration.atomic) as editor:
+        migration.unapply(before, editor)
     try:
         with connection.cursor() as cursor:
             table = connection.introspection.get_table_description(cursor, "tracking_formatevidence")
     finally:
-        executor = MigrationExecutor(connection)
-        executor.migrate(executor.loader.graph.leaf_nodes())
+        with connection.schema_editor(atomic=migration.atomic) as editor:
+            migration.apply(before, editor)
 
     assert "submitted_on" not in {column.name for column in table}
     found = FormatEvidence.objects.get()
