@@ -170,11 +170,11 @@ def fill_lab() -> dict[str, Any]:
 
     from django.conf import settings
     from django.urls import reverse
-    from tequio.lab.stories.models import Story
-    from tequio.lab.stories.queries import pin_addresses
 
     from tequio.catalogue.models import Version
     from tequio.kit.clock import now
+    from tequio.lab.stories.models import Story
+    from tequio.lab.stories.queries import pin_addresses
     from tequio.lab.tests import worlds
     from tequio.people.models import Tenure
     from tequio.people.queries import Officer
