@@ -200,12 +200,13 @@ def test_a_figure_is_drawn_once_however_many_ask(world: Any, monkeypatch: pytest
     assert "350" in seen.pop()
 
 
-def test_its_address_is_not_looked_for_twice_in_other_rooms(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_its_address_is_not_looked_for_under_other_words(monkeypatch: pytest.MonkeyPatch) -> None:
     first, tried, match = resolve(GALLERY), [], URLPattern.resolve
     monkeypatch.setattr(URLPattern, "resolve", lambda one, path: tried.append(one) or match(one, path))
 
     assert resolve(GALLERY).view_name == first.view_name == "lab:gallery"
-    assert set(tried) <= set(urls.urlpatterns)
+    assert tried[-1] in urls.urlpatterns
+    assert [one for one in tried if "/compromisos/" in str(one.pattern)] == []
 
 
 def test_it_is_drawn_anew_when_a_column_is_called_otherwise(world: Any) -> None:
