@@ -76,7 +76,9 @@ def _show_asking(request: Request, asking: Asking, **told: Any) -> HttpResponse:
 
 def _add_headers(response: HttpResponse) -> HttpResponse:
     """Let nobody keep an answer: its version may be taken back."""
-    response["Cache-Control"], response["X-Robots-Tag"] = "private, no-store", "noindex, nofollow"
+    response["Cache-Control"] = "private, no-store"
+    if not response.get("Content-Type", "").startswith("text/html"):  # the page says so in its head
+        response["X-Robots-Tag"] = "noindex, nofollow"
     if seconds := AGAIN.get(response.status_code):
         response["Retry-After"] = str(seconds)
     return response

@@ -82,6 +82,4 @@ def _show_maker(request: Request, asking: Asking, figure: Figure, work: str, **t
         if not asking.sql:  # SQL can say anything, and a preview has no room for the warning
             told |= {"share_picture": told["sharing"]["card"], "description": figure.alt}
     told |= {"figure": figure, "asking": asking, "version": version, "changed": work, "unreviewed": UNREVIEWED}
-    answer = page(request, "lab/charts/make.html", status=figure.status, **told)
-    answer["X-Robots-Tag"] = "noindex, nofollow"
-    return answer
+    return page(request, "lab/charts/make.html", status=figure.status, **told)
