@@ -1,7 +1,8 @@
 """Running the migrations that a database lacks, with the new tables of each made at once.
 
 Django draws every model anew at each step, which takes minutes over a few rooms. A table that a migration makes has no
-rows yet, so only its last shape matters. All other steps run as they were written, in their order.
+rows yet, so only its last shape matters. A step that changes one table is shown that table and those that it points to.
+All other steps see every model. They run in the order in which they were written.
 """
 
 from __future__ import annotations
@@ -10,10 +11,11 @@ from collections.abc import Iterable
 
 from django.db import connection
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
-from django.db.migrations import AddConstraint, AddField, AddIndex, CreateModel
+from django.db.migrations import AddConstraint, AddField, AddIndex, AlterField, CreateModel
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.operations.base import Operation
 from django.db.migrations.state import ProjectState
+from django.db.migrations.utils import resolve_relation
 
 
 class NewTables(Operation):
@@ -42,15 +44,64 @@ class NewTables(Operation):
                 one.database_forwards(app_label, schema_editor, from_state, to_state)
 
 
+class _Narrow(Operation):
+    """A step that concerns no table that points to its own."""
+
+    def __init__(self, step: Operation, names: list[str]) -> None:
+        self.step, self.names = step, names
+
+    def state_forwards(self, app_label: str, state: ProjectState) -> None:
+        vars(state).pop("apps", None)
+        self.step.state_forwards(app_label, state)
+
+    def database_forwards(
+        self, app_label: str, schema_editor: BaseDatabaseSchemaEditor, from_state: ProjectState, to_state: ProjectState
+    ) -> None:
+        before, after = (_cut_state(one, [(app_label, name) for name in self.names]) for one in (from_state, to_state))
+        self.step.database_forwards(app_label, schema_editor, before, after)
+
+
 def apply_pending() -> None:
     """Run each migration that the database lacks, in a transaction of its own."""
     executor = MigrationExecutor(connection)
     executor.loader.check_consistent_history(connection)
     ends = executor.loader.graph.leaf_nodes()
-    if plan := executor.migration_plan(ends):
-        for migration, _backwards in plan:
-            vars(migration)["operations"] = join_steps(migration.operations)  # of this run, not of its class
-        executor.migrate(ends, plan)
+    if not (lacking := {one for one, _backwards in executor.migration_plan(ends)}):
+        return
+    executor.recorder.ensure_schema()
+    state = ProjectState(real_apps=executor.loader.unmigrated_apps)
+    every = [one for one, _backwards in executor.migration_plan(ends, clean_start=True)]
+    for migration in (one for one in every if one not in lacking):
+        migration.mutate_state(state, preserve=False)
+    for migration in (one for one in every if one in lacking):
+        steps = list(map(_narrow_step, join_steps(migration.operations)))
+        vars(migration)["operations"] = steps  # of this run, not of its class
+        state = executor.apply_migration(state, migration)
+
+
+def _narrow_step(step: Operation) -> Operation:
+    if isinstance(step, NewTables):
+        return _Narrow(step, step.names)
+    # Only to a unique column can another table point.
+    if isinstance(step, AddField | AddConstraint | AddIndex) or (
+        isinstance(step, AlterField) and not step.field.unique
+    ):
+        return _Narrow(step, [step.model_name.lower()])
+    return step
+
+
+def _cut_state(state: ProjectState, wanted: list[tuple[str, str]]) -> ProjectState:
+    """Return a state of some models, and of all that these need."""
+    needed = set()
+    while wanted:
+        if (key := wanted.pop()) in state.models and key not in needed:
+            needed.add(key)
+            model = state.models[key]
+            ends = [
+                getattr(one.remote_field, end, None) for one in model.fields.values() for end in ("model", "through")
+            ]
+            wanted += [resolve_relation(one, *key) for one in (*ends, *model.bases) if isinstance(one, str)]
+    return ProjectState({key: one for key, one in state.models.items() if key in needed}, state.real_apps)
 
 
 def join_steps(steps: Iterable[Operation]) -> list[Operation]:
