@@ -116,7 +116,11 @@ def load_rows(table: Table, lines: Iterable[bytes]) -> int:
             table(**{field.attname: _decode_value(field, value) for field, value in zip(fields, row, strict=True)})
             for row in batch
         ]
-        table._base_manager.bulk_create(made, batch_size=CHUNK)
+        if table._meta.parents:  # the rest of each row stands in another table, which a raw save leaves alone
+            for one in made:
+                one.save_base(raw=True, force_insert=True)
+        else:
+            table._base_manager.bulk_create(made, batch_size=CHUNK)
         count += len(made)
     return count
 
@@ -136,7 +140,7 @@ def reset_sequences(found: Iterable[Table]) -> None:
 
 
 def _stored_fields(table: Table) -> list[Field[Any, Any]]:
-    return [field for field in table._meta.concrete_fields if not getattr(field, "generated", False)]
+    return [field for field in table._meta.local_concrete_fields if not getattr(field, "generated", False)]
 
 
 def _encode_line(values: list[Any]) -> bytes:
