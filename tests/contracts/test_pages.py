@@ -48,6 +48,7 @@ READS_ENGLISH = ("liaison", "civil_society", "foreign")
 # Deleting a file asks the table of evidence/tests/exhibits.py too, but only in a run that has collected those tests.
 UNCOUNTED = ("SAVEPOINT", '"evidence_exhibit"')
 _TOKEN = {"csrfmiddlewaretoken": "unchecked"}
+_HANDLER = Client().handler  # it sets up its middleware once, as a server does
 HEAD = ["name", "method", "arguments", *worlds.ROLES, "queries"]
 
 Row = dict[str, str]
@@ -115,6 +116,7 @@ def language_of(role: str) -> str:
 def answer(row: Row, role: str, world: SimpleNamespace, language: str) -> tuple[str, int, str]:
     """Ask as a role, undo whatever it did, and return the answer, how many queries it took, and its page if any."""
     client = Client(raise_request_exception=False, headers={"Accept-Language": language})
+    client.handler = _HANDLER
     if world.sessions[role]:
         client.cookies[settings.SESSION_COOKIE_NAME] = world.sessions[role]
     url, sent = asked(row, world)

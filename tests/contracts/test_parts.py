@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import replace
-from html.parser import HTMLParser
 from types import SimpleNamespace
 from urllib.parse import urlencode, urljoin, urlsplit
 
@@ -14,6 +13,7 @@ from django.conf import settings
 from django.db import transaction
 from django.test import Client
 from django.urls import resolve, reverse
+from lxml import etree
 
 from tequio.kit import part
 from tequio.kit.heard import Heard
@@ -36,22 +36,13 @@ Page = tuple[str, str]  # who asks, and for which address
 # What tells of the datasets of all places; the page of addresses for programs, `connect_all`, tells of none.
 OF_SITE = {f"catalogue:{name}" for name in ("all_datasets", "catalog", "atom", "oai", "ckan", "layers_list")}
 DCAT = "catalogue:dcat"  # a file, though it may end in .xml
-LEADING = {"href", "action", "src", "hx-get", "hx-post"}
+LEADING = "//@href | //@action[. != ''] | //@src | //@hx-get | //@hx-post | //text()[starts-with(., 'http')]"
 
 
-class _Links(HTMLParser):
-    """Collects where a page leads."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.found: set[str] = set()
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        self.found |= {value or "" for name, value in attrs if name in LEADING and not (name == "action" and not value)}
-
-    def handle_data(self, data: str) -> None:
-        if data.startswith("http"):  # a map of the site
-            self.found.add(data)
+def _list_links(body: bytes) -> set[str]:
+    """Return where a page leads, or a map of the site."""
+    tree = etree.HTML(body or b"<p>", etree.HTMLParser(encoding="utf-8"))
+    return set(tree.xpath(LEADING, smart_strings=False))
 
 
 def read_page(world: SimpleNamespace, page: Page) -> tuple[int, set[str]]:
@@ -65,10 +56,10 @@ def read_page(world: SimpleNamespace, page: Page) -> tuple[int, set[str]]:
         response = client.get(url)
         body = b"" if response.streaming else response.content
         transaction.set_rollback(True)
-    links = _Links()
+    links = set()
     if response.headers.get("Content-Type", "").startswith(("text/html", "application/xml", "application/atom+xml")):
-        links.feed(body.decode())
-    return response.status_code, {urljoin(url, one) if one else "" for one in links.found if not one.startswith("#")}
+        links = _list_links(body)
+    return response.status_code, {urljoin(url, one) if one else "" for one in links if not one.startswith("#")}
 
 
 @pytest.fixture(scope="module")
