@@ -7,10 +7,13 @@ from copy import copy
 from datetime import datetime
 from typing import Any, TypeVar
 
+from django.conf import settings
 from django.db import transaction
 from django.db.models import ProtectedError
+from django.utils import translation
 from django.utils.translation import gettext as _
 
+from tequio.catalogue.models import Version
 from tequio.kit.actor import Actor, System
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
@@ -182,6 +185,34 @@ def erase_credit(*, work: T, actor: Actor, at: datetime) -> T:
     else:
         audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
     return work
+
+
+@transaction.atomic
+def clear_work(*, work: Work, version: Version, is_repeated: bool, actor: Actor, at: datetime) -> None:
+    """Take from a work what it asks of an erased version. A public one is corrected or, left empty, withdrawn.
+
+    After a restore `is_repeated`: the record has the fact already, and the same words come out.
+    """
+    work = queries.lock_work(work)
+    require(policies.can_clear_works(actor, version))
+    with translation.override(settings.LANGUAGE_CODE):
+        cleared, is_left = queries.preview_erasure(work, version)
+        reason = _("A version of the data that it used was erased, and with it what this work asked of them.")
+    is_news = work.stands and queries.read_columns(cleared) != queries.read_columns(work)
+    if is_news:
+        cleared.reason = reason
+    if is_news and not is_left:
+        cleared.state, cleared.credit = State.WITHDRAWN, ""
+    if not is_left or (work.proposal and not cleared.proposal):
+        _end_review(cleared)
+    cleared.objection, cleared.revision = "", work.revision + 1
+    cleared.save()
+    if is_repeated or not is_news:
+        audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
+    elif is_left:
+        _state_correction(cleared, actor, at)
+    else:
+        record(events.WorkWithdrawn(**work.envelope, why=hash_text(reason)), actor=actor, at=at)
 
 
 def _fill_work(work: Work, values: Mapping[str, Any]) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from datetime import date
 from typing import Any, ClassVar
@@ -87,6 +88,17 @@ class Work(Publishable):
     def list_versions(self) -> Iterable[Any]:
         """Return the versions of the catalogue that it uses, or their keys."""
         return filter(None, [getattr(self, "version_id", None)])
+
+    def forget_version(self, version: Version) -> bool:
+        """Drop what it asks of an erased version, since a filter or a column may name a person; save nothing.
+
+        Return whether anything is left to show. Any of its texts may hold an address with a question.
+        """
+        asking = re.compile(rf"({version.dataset.public_id}/v{version.number}/[\w./-]*)[?#]\S*[^\s).,;>]")
+        for name in self.TOLD:
+            if isinstance(text := self.serializable_value(name), str):
+                setattr(self, name, asking.sub(r"\1", text))
+        return True
 
     def span_days(self) -> tuple[date | None, date | None]:
         """Return the first and the last day on which it happens, for the electoral guard."""

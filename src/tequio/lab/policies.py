@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.catalogue.models import Version
+from tequio.catalogue.policies.datasets import can_open_data
+from tequio.catalogue.vocab import Standing
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.lab import queries
@@ -13,6 +16,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import account_of
 
+_NOT_THEIRS = no(_("Only those who made this work can do that."))
 _NOT_WAITING = no(_("Nothing of this work waits for review."))
 
 
@@ -45,7 +49,7 @@ def is_writer(actor: Actor, work: Work) -> Decision:
     """Its author or its team; and the coordination, which answers for what is public."""
     if (work.is_public and coordinates(actor, work.jurisdiction_id)) or queries.writes_work(actor, work):
         return YES
-    return no(_("Only those who made this work can do that."))
+    return _NOT_THEIRS
 
 
 def can_change_work(actor: Actor, work: Work) -> Decision:
@@ -57,7 +61,7 @@ def can_recall_work(actor: Actor, work: Work) -> Decision:
     """Take it back from review, or drop its correction. The coordination returns what others sent, with a reason."""
     if not (work.sent_at or work.proposal):
         return _NOT_WAITING
-    return YES if queries.writes_work(actor, work) else no(_("Only those who made this work can do that."))
+    return YES if queries.writes_work(actor, work) else _NOT_THEIRS
 
 
 def can_review_work(actor: Actor, work: Work) -> Decision:
@@ -83,3 +87,8 @@ def can_withdraw_work(actor: Actor, work: Work) -> Decision:
 def can_erase_credit(actor: Actor, work: Work) -> Decision:
     """Whoever is named, at any time; whoever writes it; and the installation, after a restore."""
     return YES if isinstance(actor, System) or is_author(actor, work) else is_writer(actor, work)
+
+
+def can_clear_works(actor: Actor, version: Version) -> Decision:
+    """Take a version out of everybody's works: whoever erased it."""
+    return can_open_data(actor, version.dataset.institution) if version.standing == Standing.ERASED else _NOT_THEIRS

@@ -17,12 +17,14 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.citing import Citation
 from tequio.catalogue.queries.datasets import pick_ids, public_versions
+from tequio.catalogue.vocab import Standing
 from tequio.gatherings.queries import Panel as Panel
 from tequio.kit.actor import Actor
 from tequio.kit.event import json_value
 from tequio.kit.finding import Document
 from tequio.kit.policy import Refused
 from tequio.kit.slot import Slot
+from tequio.kit.urn import parse
 from tequio.lab.models import Work, list_kinds
 from tequio.lab.vocab import MOST_CITING, NAME, State, Writer
 from tequio.people.electoral.queries import Outgoing
@@ -123,6 +125,29 @@ def preview_proposal(work: T) -> T:
     return shown
 
 
+def preview_erasure(work: T, version: Version) -> tuple[T, bool]:
+    """Return a work and its proposal as the erasure of a version leaves them, and whether anything is left to show."""
+    cleared, proposed = copy(work), copy(work)
+    for name, value in read_proposal(work).items():
+        setattr(proposed, name, value)
+    before, is_proposed = read_columns(proposed), proposed.forget_version(version)
+    news = {name: value for name, value in read_columns(proposed).items() if value != before[name]}
+    cleared.proposal = {name: news.get(name, value) for name, value in work.proposal.items() if is_proposed}
+    return cleared, cleared.forget_version(version)
+
+
+def find_quoting_works(version: Version) -> Iterator[Work]:
+    """Yield the works of a place that an erasure changes. All are read: `versions` knows no proposal and no link.
+
+    What promotes is left to the coordination, which wrote it: no electoral period may hold back an erasure.
+    """
+    for kind in (one for one in list_kinds().values() if not one.PROMOTES):
+        for work in kind.objects.filter(jurisdiction=version.dataset.jurisdiction_id).order_by("pk").iterator():
+            cleared = preview_erasure(work, version)[0]
+            if (read_columns(cleared), cleared.proposal) != (read_columns(work), work.proposal):
+                yield work
+
+
 def list_differences(work: Work) -> list[tuple[Any, Any, Any]]:
     """Return what a correction changes: what each field is called, what it says, and what it would say."""
     after = read_proposal(work)
@@ -176,6 +201,15 @@ def resolve_works(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what works some urns name, but no draft."""
     found = works_of().filter(public_id__in=pick_ids("work", urns)).exclude(state=State.DRAFT)
     return {one.urn: Resolved(one.title, one.get_absolute_url(), one.jurisdiction.urn, one.urn) for one in found}
+
+
+def list_findable_under(urn: str) -> list[str]:
+    """Name the works that the search reads again with a thing: itself, or those that an erasure in it changed."""
+    named = parse(urn)
+    if named.kind == "dataset":
+        cleared = Work.objects.filter(versions__dataset__public_id=named.id, versions__standing=Standing.ERASED)
+        return [one.urn for one in cleared]
+    return [urn] if named.kind == "work" else []
 
 
 def read_findable(urns: Iterable[str]) -> Iterator[Document]:

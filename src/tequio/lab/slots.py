@@ -10,6 +10,8 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from tequio.catalogue.erasure.queries import forgetters, quoting_tables
+from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import citers
 from tequio.catalogue.queries.places import PART_CODE
 from tequio.kit import finding
@@ -61,7 +63,7 @@ _OUTLET = Outlet(
 _FINDABLE = finding.Source(
     kinds={"work": (WORKS.title, 7)},
     read=queries.read_findable,
-    under=lambda urn: [urn] if parse(urn).kind == "work" else [],
+    under=queries.list_findable_under,
     every=lambda: (one.urn for one in queries.published_works().iterator()),
 )
 
@@ -78,6 +80,8 @@ def fill() -> None:
     parts.add(lambda: [PART])
     outlets.add(lambda: _OUTLET)
     citers.add(queries.cite_dataset)
+    forgetters.add(forget_version)
+    quoting_tables.add(lambda: [one._meta.db_table for one in (Work, *list_kinds().values())])
     finding.sources.add(lambda: _FINDABLE)
     record.resolvers.add(queries.resolve_works)
     beside.returned.add(erase_credit_again)
@@ -121,8 +125,14 @@ def forget_author(user: User, actor: Actor, at: datetime) -> None:
                 actions.delete_work(work=left, actor=actor, at=at)
 
 
+def forget_version(version: Version, is_repeated: bool, actor: Actor, at: datetime) -> None:
+    """Clear every work of a version that is being erased."""
+    for work in list(queries.find_quoting_works(version)):
+        actions.clear_work(work=work, version=version, is_repeated=is_repeated, actor=actor, at=at)
+
+
 def erase_credit_again(type: str, body: dict[str, Any]) -> None:
     """Repeat an erasure that came back after a restore: an older backup held the name still."""
-    if type == events.CreditErased.name:
+    if type in (events.CreditErased.name, events.WorkWithdrawn.name):
         for work in Work.objects.filter(public_id=parse(body["subject"]).id):
             actions.erase_credit(work=work, actor=SYSTEM, at=datetime.fromisoformat(body["at"]))

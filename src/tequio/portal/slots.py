@@ -7,6 +7,7 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as _
 
+from tequio.catalogue.erasure.queries import quoting_tables
 from tequio.kit import finding
 from tequio.kit.aspect import Aspect
 from tequio.kit.dataset import open_tables
@@ -28,6 +29,7 @@ def fill() -> None:
     dictionaries.add(lambda: in_files("compromisos-por-grupo.csv", GROUP_FIELDS))
     page.place_aspects.add(groups_aspect)
     open_tables.add(lambda: [PLACES])
+    quoting_tables.add(lambda: ["portal_findable", "portal_spelling", "portal_words"])
     page.menu.add(menu)
     page.footer.add(footer)
     dictionaries.add(lambda: [*delays.FIELDS, *delays.STEP_FIELDS])

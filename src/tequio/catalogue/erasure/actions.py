@@ -16,7 +16,7 @@ from tequio.catalogue.actions import discard_version
 from tequio.catalogue.actions.shelving import lock_dataset, lock_version, settle_current
 from tequio.catalogue.erasure.events import ErasureRepeated
 from tequio.catalogue.erasure.policies import can_repeat_erasure
-from tequio.catalogue.erasure.queries import list_hashes
+from tequio.catalogue.erasure.queries import forgetters, list_hashes
 from tequio.catalogue.events.versions import VersionErased
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.policies.datasets import can_erase_version, can_open_data
@@ -52,6 +52,7 @@ def erase_version(*, version: Version, reason: str, actor: Actor, at: datetime) 
         return version
     require(can_erase_version(actor, version))
     _empty_version(version, _take_clean_reason(reason), actor, at)
+    forgetters.ask(version, False, actor, at)
     fact = VersionErased(
         tenant=dataset.jurisdiction.urn,
         subject=dataset.urn,
@@ -87,6 +88,7 @@ def repeat_erasure(*, dataset: str, version: str, source: str, actor: Actor, at:
                 "The words of the reason were lost when a backup was restored. The record has their fingerprint."
             )
         _empty_version(found, reason, actor, at)
+        forgetters.ask(found, True, actor, at)
     else:
         _give_up_waiting(source, [found] if found else [], actor, at)
         transaction.on_commit(empty_journal, robust=True)

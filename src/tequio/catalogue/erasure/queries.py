@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from datetime import datetime
+
 from django.db.models import Q
 
 from tequio.catalogue.models import Version
@@ -9,6 +12,13 @@ from tequio.catalogue.queries.datasets import public_versions, with_same_rows
 from tequio.catalogue.vocab import Shape, Standing
 from tequio.files import queries as files
 from tequio.files.models import Blob
+from tequio.kit.actor import Actor
+from tequio.kit.slot import Slot
+
+# Filled by the rooms above that keep words of a version's rows. They forget them in the transaction of its erasure,
+# told whether a restore repeats it; and name their tables, for PostgreSQL to write anew.
+forgetters: Slot[[Version, bool, Actor, datetime], None] = Slot("catalogue.forgetters")
+quoting_tables: Slot[[], Iterable[str]] = Slot("catalogue.quoting_tables")
 
 
 def find_twins(version: Version) -> list[Version]:

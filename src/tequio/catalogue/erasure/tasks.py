@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from time import monotonic
 
+from tequio.catalogue.erasure.queries import quoting_tables
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.leftovers import drop_erased_copies, drop_old_copies
 from tequio.catalogue.uploads.models import Upload
@@ -24,7 +25,8 @@ YOUNG = timedelta(hours=1)
 @job(attempts=60, longest=timedelta(minutes=30))
 def drop_dead_rows(horizon: str) -> None:
     """Write the tables that held cells anew; tried for a day, which outlasts a backup."""
-    rewrite_tables([one._meta.db_table for one in (Column, Upload, Version)], horizon)
+    own = [one._meta.db_table for one in (Column, Upload, Version)]
+    rewrite_tables(own + [one for tables in quoting_tables.ask() for one in tables], horizon)
 
 
 @dataclass

@@ -27,6 +27,7 @@ from tequio.catalogue.models import Version
 from tequio.catalogue.queries import copies
 from tequio.catalogue.tests import worlds
 from tequio.catalogue.tests.worlds_checking import check_here, make_curp, send_file
+from tequio.catalogue.tests.worlds_leaks import PLANTED, find_planted
 from tequio.catalogue.tests.worlds_shelf import keep_apart, rows
 from tequio.catalogue.uploads.actions import publish_upload
 from tequio.files import bucket, storage
@@ -39,7 +40,6 @@ from tequio.tables.query.question import Question
 from tests.ports import free_port
 from tests.s3 import BUCKET, serve_bucket
 
-PLANTED = "xilotepetl"
 # It stands in a cell, and in the name of a column, as in a file without a header.
 LEAK = f"taller,asistentes,{PLANTED}\nCine,10,a\nDanza con {PLANTED},11,b\n"
 SAID = {"reason": "Tenía un domicilio.", "is_understood": "on"}
@@ -60,17 +60,6 @@ def erase(world: SimpleNamespace, django_capture_on_commit_callbacks: Any) -> Ca
         return world.browser.get(answer.url).content.decode()
 
     return send
-
-
-def find_planted(folder: Path) -> set[str]:
-    """Name the files and the tables that hold the planted value."""
-    found = {one.name for one in folder.rglob("*") if one.is_file() and PLANTED.encode() in one.read_bytes().lower()}
-    with connection.cursor() as cursor:
-        for table in connection.introspection.table_names():
-            cursor.execute(f'SELECT * FROM "{table}"')
-            cells = (bytes(one) if isinstance(one, memoryview) else one for row in cursor.fetchall() for one in row)
-            found |= {table} if any(PLANTED in str(one).lower() for one in cells) else set()
-    return found
 
 
 def test_nothing_of_a_leak_is_left_in_any_file_table_or_answer(

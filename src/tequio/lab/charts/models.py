@@ -5,13 +5,12 @@ from __future__ import annotations
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from tequio.lab.models import WorkKind
 from tequio.lab.plots.vocab import Kind
 from tequio.lab.questions.models import Asked
 from tequio.lab.vocab import LONGEST_SUMMARY
 
 
-class Chart(WorkKind, Asked):
+class Chart(Asked):
     """A chart under a title, with what its makers see in it (R137)."""
 
     NOUN = "grafica"

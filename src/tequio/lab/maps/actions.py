@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from urllib.parse import urlsplit
 
+from django.conf import settings
 from django.db import transaction
 from django.utils.translation import gettext as _
 
@@ -33,6 +34,8 @@ def ask_reading(
     """Have a worker read an address. It takes the place of the one that still waits for the same author."""
     work = lock_work(work)
     require(can_change_work(actor, work))
+    if urlsplit(url).netloc.lower() == urlsplit(settings.BASE_URL).netloc:  # a copy would outlive an erasure
+        raise Refused(None, _("That address is of this site: add its data as a layer of the catalogue."))
     own = Reading.objects.filter(map__isnull=False, map__author=work.author_id)
     if own.usable().filter(was_public=False).count() >= MOST_PRIVATE_COPIES:
         said = _("You have %(n)s unpublished copies. Delete a draft, or wait: those that no map uses go after a week.")

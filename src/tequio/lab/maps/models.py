@@ -13,7 +13,7 @@ from tequio.catalogue.models import Version
 from tequio.files.models import Blob
 from tequio.kit import ids
 from tequio.kit.policy import Refused
-from tequio.lab.maps.vocab import LONGEST_ADDRESS, LONGEST_NAME, MOST_LAYERS, Trouble
+from tequio.lab.maps.vocab import LONGEST_ADDRESS, LONGEST_NAME, MOST_LAYERS, Style, Trouble
 from tequio.lab.models import WorkKind
 from tequio.lab.vocab import State
 from tequio.people.models import Jurisdiction
@@ -45,6 +45,16 @@ class Map(WorkKind):
 
     def list_versions(self) -> Iterable[Any]:
         return Version.objects.filter(public_id__in=self.list_keys("version")).values_list("pk", flat=True)
+
+    def forget_version(self, version: Version) -> bool:
+        self.layers = forget_columns(self.layers, version)
+        return super().forget_version(version)
+
+
+def forget_columns(layers: list[dict[str, Any]], version: Version) -> list[dict[str, Any]]:
+    """Return some layers, those of an erased version without the names of its columns."""
+    plain = {"style": Style.ONE.value, "column": "", "label": ""}
+    return [one | plain if one.get("version") == version.public_id else one for one in layers]
 
 
 class ReadingQuerySet(models.QuerySet["Reading"]):

@@ -36,7 +36,7 @@ class Asking:
         return self.address("lab:ask" if self.sql else "catalogue:explore")
 
 
-class Asked(models.Model):
+class Asked(WorkKind):
     """The columns of whatever keeps a question."""
 
     version = models.ForeignKey(Version, on_delete=models.PROTECT, related_name="+", verbose_name=_("Version"))
@@ -50,8 +50,17 @@ class Asked(models.Model):
     def asking(self) -> Asking:
         return Asking(self.version, self.wish, self.sql)
 
+    def forget_version(self, version: Version) -> bool:
+        """All its words are about that one answer, and its title is mostly written from the filters."""
+        if self.version_id != version.pk:
+            return super().forget_version(version)
+        for name in set(self.TOLD) - {"version"}:
+            setattr(self, name, "")
+        self.title = str(_("A work whose data were erased"))
+        return False
 
-class SavedQuestion(WorkKind, Asked):
+
+class SavedQuestion(Asked):
     """A question under a title, for others to read, cite and go on from."""
 
     NOUN = "pregunta"

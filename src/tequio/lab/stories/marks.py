@@ -207,6 +207,14 @@ def add_pin(text: str, pin: Pin) -> str:
     return text + ("\n" if _read_pin(split_lines(text)[-1]) else "\n\n") + str(pin)
 
 
+def forget_questions(text: str, source: tuple[str, int]) -> str:
+    """Leave of the figures of a version, used or not, only which version they asked: no question, row or title."""
+    for line in sorted(split_lines(text), key=len, reverse=True):  # one may be the beginning of another
+        if (pin := _read_pin(line, 0)) and pin.source == source:
+            text = text.replace(line, str(Pin(pin.name, re.split("[?#]", pin.address)[0])))
+    return text
+
+
 def replace_pins(text: str, pins: Iterable[Pin]) -> str:
     """Let the same names stand for something else; no other line changes."""
     named = {pin.name: str(pin) for pin in pins}

@@ -15,9 +15,9 @@ from tequio.catalogue.models import Version
 from tequio.catalogue.queries.datasets import public_versions
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
-from tequio.lab.maps.models import Map
+from tequio.lab.maps.models import Map, forget_columns
 from tequio.lab.models import WorkKind
-from tequio.lab.stories.marks import Mistake, Pin, Script, read_script
+from tequio.lab.stories.marks import Mistake, Pin, Script, forget_questions, read_script
 from tequio.lab.stories.vocab import COPY, LONGEST_TEXT, Sort
 from tequio.lab.vocab import State
 
@@ -65,6 +65,11 @@ class Story(WorkKind):
 
     def list_versions(self) -> Iterable[Any]:
         return find_versions([self])
+
+    def forget_version(self, version: Version) -> bool:
+        self.text = forget_questions(self.text, (version.dataset.public_id, version.number or 0))
+        self.maps = {key: forget_columns(layers, version) for key, layers in self.maps.items()}
+        return super().forget_version(version)
 
 
 def name_copy(layers: list[dict[str, Any]]) -> str:

@@ -137,8 +137,9 @@ def test_the_credit_is_only_on_pages_and_goes_at_once(world: Any, work: Any, at:
     assert Initiative.objects.get().write_text() == work.write_text()
 
 
-def test_an_erasure_is_repeated_after_a_restore(work: Any, at: datetime) -> None:
-    slots.erase_credit_again("lab.credit-erased", {"subject": work.urn, "at": at.isoformat()})
+@pytest.mark.parametrize("fact", ["lab.credit-erased", "lab.work-withdrawn"])
+def test_an_erasure_is_repeated_after_a_restore(work: Any, at: datetime, fact: str) -> None:
+    slots.erase_credit_again(fact, {"subject": work.urn, "at": at.isoformat()})
 
     assert Work.objects.get().credit == ""
     assert record.feed().filter(subject=work.urn).count() == 1

@@ -10,6 +10,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from tequio.catalogue.vocab import Standing
 from tequio.lab.stories.marks import replace_pins
 from tequio.lab.stories.models import Story, name_copy
 from tequio.lab.stories.queries.cells import Cells
@@ -37,7 +38,8 @@ def renew_story(story: Story, figures: Iterable[Live]) -> Story:
     for live in figures:
         pin, newer = live.pin, {one.public_id: new for one in live.versions if (new := find_newer(one))}
         if pin.sort != Sort.MAP:
-            pins += [pin.move_to(one.number or 0) for one in newer.values()]
+            if all(one.standing != Standing.ERASED for one in live.versions):  # else its question went with it
+                pins += [pin.move_to(one.number or 0) for one in newer.values()]
         elif newer:
             layers = [
                 one | {"version": newer[one["version"]].public_id} if one.get("version") in newer else one
