@@ -31,6 +31,10 @@ class Part:
     holds: Callable[[Any], bool]
     needs: str = ""
 
+    def is_off(self, unused: Collection[str]) -> bool:
+        """Tell whether a place does without it or without what it needs: it may have chosen before this part came."""
+        return self.code in unused or self.needs in unused
+
 
 # Filled by every room that a place may do without.
 parts: Slot[[], Sequence[Part]] = Slot("kit.parts")
@@ -42,6 +46,11 @@ _UNUSED: dict[str, frozenset[str]] = {}
 def every_part() -> list[Part]:
     """Return all that a place may do without, from the ground up."""
     return [part for answer in parts.ask() for part in answer]
+
+
+def list_off(unused: Collection[str]) -> set[str]:
+    """Return the codes of the parts that are off in a place which does without some."""
+    return {one.code for one in every_part() if one.is_off(unused)}
 
 
 def name_parts(codes: Collection[str]) -> list[str]:
@@ -68,7 +77,7 @@ def leads_on(url: str) -> bool:
     if not unused:
         return True
     found = find_part(url)
-    return found is None or found.code not in unused
+    return found is None or not found.is_off(unused)
 
 
 class _Leading(Protocol):

@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret
 from tequio.kit.actor import Actor, System
+from tequio.kit.part import list_off
 from tequio.kit.policy import YES, Decision, no
 from tequio.people import queries
 from tequio.people.models import Institution, Invitation, Jurisdiction, Office, Organisation, Relay, Tenure, User
@@ -311,7 +312,8 @@ def access_matrix(jurisdiction: Jurisdiction) -> tuple[list[str], list[tuple[Any
     abilities = [*_abilities_of_people(), *(one for answer in queries.abilities.ask() for one in answer)]
     called = [str(_("Anybody")), *(role.name for role in roles)]
     rows = []
-    for one in (one for one in abilities if one.part not in jurisdiction.unused_parts):
+    off = list_off(jurisdiction.unused_parts)
+    for one in (one for one in abilities if one.part not in off):
         said = [bool(one.asks(actor, jurisdiction)) for actor in actors]
         rows.append((one.sentence, list(zip(called, said, strict=True))))
     return called, rows

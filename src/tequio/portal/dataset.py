@@ -39,6 +39,7 @@ from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
 from tequio.kit.dataset import PAGE, OpenTable, every_table
 from tequio.kit.dictionary import DICTIONARY_FIELDS, Field, column, explain
+from tequio.kit.part import list_off
 from tequio.lab.events import WorkWithdrawn
 from tequio.outreach.events import ItemWithdrawn
 from tequio.people.events import (
@@ -200,7 +201,7 @@ def _read_places(
     one: OpenTable, places: Sequence[Jurisdiction], site: str, at: datetime
 ) -> Iterator[Mapping[str, Any]]:
     for place in places:
-        for row in () if one.part in place.unused_parts else one.read(place, at):
+        for row in () if one.part in list_off(place.unused_parts) else one.read(place, at):
             yield {**row, "place": place.public_id, "place_name": place.name, PAGE: site + row[PAGE]}
 
 

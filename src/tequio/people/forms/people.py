@@ -129,7 +129,7 @@ class PartsForm(RefusableForm):
     def __init__(self, data: Any, *, place: Jurisdiction) -> None:
         known = every_part()
         names = {one.code: one.name for one in known}
-        super().__init__(data, initial={"used": [one.code for one in known if one.code not in place.unused_parts]})
+        super().__init__(data, initial={"used": [one.code for one in known if not one.is_off(place.unused_parts)]})
         self.fields["used"].is_needed = True  # type: ignore[attr-defined]  # none is an answer too
         self.fields["used"].choices = [(one.code, _describe_part(one, place, names)) for one in known]  # type: ignore[attr-defined]
 

@@ -120,3 +120,13 @@ def test_the_page_says_which_part_needs_which_and_the_record_which_are_not_used(
     use(world, at, ALL)
     said = [line.sentence for line in record.lines(record.feed(type="people.parts-chosen").order_by("pk"))]
     assert [one.partition("No usa: ")[2] for one in said] == [f"{names['allies']}, {names['leaders']}.", "nada."]
+
+
+def test_a_part_that_an_upgrade_brings_is_off_with_the_one_that_it_needs(world: SimpleNamespace) -> None:
+    Jurisdiction.objects.update(unused_parts=["catalogue"])
+
+    assert Client().get("/nl/laboratorio/").status_code == 404
+    assert "/nl/laboratorio/" not in Client().get("/nl/").text
+    assert part.list_off(["catalogue"]) == {"catalogue", "lab"}
+    needs = {one.code: one.needs for one in part.every_part()}
+    assert not any(map(needs.get, needs.values())), "`is_off` looks only one step down"

@@ -33,7 +33,7 @@ def rules(request: Request) -> HttpResponse:
         holidays=queries.holidays_of(place),
         reviewers=queries.role_names(place.reviewers),
         reviewers_of_coordination=queries.role_names(place.reviewers_of_coordination),
-        unused=[one.name for one in every_part() if one.code in place.unused_parts],
+        unused=[one.name for one in every_part() if one.is_off(place.unused_parts)],
         may_change=policies.can_change_jurisdiction(request.actor, place),
     )
 
