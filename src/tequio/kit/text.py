@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from collections.abc import Sequence
 from typing import Literal
 
 _BULLET = re.compile(r"^(?:[-–•·*]|\d{1,2}(?:\.-|[.)]))(?:\s+|$)")
@@ -77,3 +78,8 @@ def matches_search(text: str, *parts: object) -> bool:
     """Tell whether every word of a search stands somewhere in some texts, accents or not."""
     whole = fold(" ".join(str(part) for part in parts))
     return all(word in whole for word in fold(text).split())
+
+
+def list_words(parts: Sequence[str], last: str) -> str:
+    """Write “a, b y c”; Django's own leaves out the space after a comma in Mexico."""
+    return f"{', '.join(parts[:-1])} {last} {parts[-1]}" if len(parts) > 1 else parts[0]

@@ -7,6 +7,7 @@ import unicodedata
 import pytest
 
 from tequio.kit import text
+from tequio.kit.text import list_words
 
 
 @pytest.mark.parametrize(
@@ -56,3 +57,7 @@ def test_what_only_looks_like_a_heap_stays_whole() -> None:
     for whole in ("—" * 99, "❤️" * 99, "─\u0301" * 99, "Vie\u0302\u0323t " * 99):
         assert text.normalize("NFC", whole) == unicodedata.normalize("NFC", whole)
     assert len(text.normalize("NFKD", "a" + "\uff9e\u0334" * 99)) == 1 + text.MOST_ACCENTS
+
+
+def test_a_list_has_a_space_after_each_comma() -> None:
+    assert [list_words("abc"[:n], "y") for n in (1, 2, 3)] == ["a", "a y b", "a, b y c"]

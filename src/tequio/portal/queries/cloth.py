@@ -12,12 +12,11 @@ from datetime import date, datetime, timedelta
 from functools import cached_property
 
 from django.db.models import Count, Q, QuerySet
-from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.kit.prepared import prepared
-from tequio.kit.text import fold
+from tequio.kit.text import fold, list_words
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.portal import states
@@ -85,7 +84,7 @@ class Strip:
         years, months = divmod(months, 12)
         parts = [ngettext("%(n)s year", "%(n)s years", years) % {"n": years}] if years else []
         parts += [ngettext("%(n)s month", "%(n)s months", months) % {"n": months}] if months else []
-        return _("%(time)s late") % {"time": get_text_list(parts, _("and"))}
+        return _("%(time)s late") % {"time": list_words(parts, _("and"))}
 
 
 @dataclass(frozen=True)

@@ -18,6 +18,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.kit.prepared import prepared
+from tequio.kit.text import list_words
 from tequio.people.models import Institution
 from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.tracking.models import Evidence
@@ -155,8 +156,7 @@ class Word(Tally):
         parts = [
             (words % {"n": f"{count:,}"}).replace(" ", "\N{NO-BREAK SPACE}", 1) for count, words in counted if count
         ]
-        *first, last = parts if late else [_("Nothing is late"), *parts]
-        return " ".join([", ".join(first), _("and"), f"{last}."]) if first else f"{last}."
+        return list_words(parts if late else [_("Nothing is late"), *parts], _("and")) + "."
 
     def _say_its_part(self) -> str:
         if led := sum(one.is_lead for one in self.stakes):

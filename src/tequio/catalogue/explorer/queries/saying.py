@@ -13,7 +13,7 @@ from django.utils.translation import ngettext
 from tequio.catalogue.explorer.fields import Field
 from tequio.catalogue.explorer.vocab import BY_COUNT, BY_MEASURE, DISTINCT, YES, Holds, Test
 from tequio.catalogue.explorer.wish import Condition, Wish
-from tequio.kit.text import visible
+from tequio.kit.text import list_words, visible
 
 _NAMED = 3  # values, and leading groups, that a sentence names
 _LONGEST = 60
@@ -38,7 +38,7 @@ def say_condition(condition: Condition) -> str:
         Test.FROM: _("%(column)s is %(value)s or later") if is_date else _("%(column)s is %(value)s or more"),
         Test.TO: _("%(column)s is %(value)s or earlier") if is_date else _("%(column)s is %(value)s or less"),
     }
-    return says[test] % {"column": field, "value": _join_words(values, _("or"))}
+    return says[test] % {"column": field, "value": list_words(values, _("or"))}
 
 
 def say_search(wish: Wish) -> str:
@@ -54,7 +54,7 @@ def say_answer(wish: Wish, found: int, total: int) -> str:
         says = ngettext(
             "%(found)s of %(total)s row, where %(clauses)s", "%(found)s of %(total)s rows, where %(clauses)s", total
         )
-        rows = says % (counts | {"clauses": _join_words(clauses, _("and"))})
+        rows = says % (counts | {"clauses": list_words(clauses, _("and"))})
     else:
         rows = ngettext("the table's %(total)s row", "the table's %(total)s rows", total) % counts
     if not wish.is_grouped:
@@ -62,7 +62,7 @@ def say_answer(wish: Wish, found: int, total: int) -> str:
     told = {"what": wish.measure or _("Number of rows"), "rows": rows}
     if not wish.groups:
         return _("%(what)s, in %(rows)s.") % told
-    groups = _join_words([str(one) for one in wish.groups], _("and"))
+    groups = list_words([str(one) for one in wish.groups], _("and"))
     return _("%(what)s by %(groups)s, in %(rows)s.") % (told | {"groups": groups})
 
 
@@ -84,7 +84,7 @@ def say_leaders(wish: Wish, rows: Sequence[Sequence[Any]]) -> str:
     parts = [
         f"{Truncator(' · '.join(name_group(wish, row))).chars(_LONGEST)} ({show_figure(wish, row)})" for row in named
     ]
-    return _("At the top: %(groups)s.") % {"groups": _join_words(parts, _("and"))}
+    return _("At the top: %(groups)s.") % {"groups": list_words(parts, _("and"))}
 
 
 def name_group(wish: Wish, row: Sequence[Any]) -> list[str]:
@@ -112,8 +112,3 @@ def fold_cell(field: Field, text: str) -> tuple[str, str, str]:
     if field.holds != Holds.TEXT or len(text) <= _SHORT:
         return "r" if field.is_amount else "", text, ""
     return "long", text, Truncator(text).chars(LONG // 2) if len(text) > LONG else ""
-
-
-def _join_words(parts: Sequence[str], last: str) -> str:
-    """Write “a, b y c”; Django's own leaves out the space after a comma in Mexico."""
-    return f"{', '.join(parts[:-1])} {last} {parts[-1]}" if len(parts) > 1 else parts[0]
