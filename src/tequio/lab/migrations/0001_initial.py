@@ -99,7 +99,7 @@ class Migration(migrations.Migration):
             options={
                 'abstract': False,
             },
-            bases=('lab.work', models.Model),
+            bases=('lab.work',),
         ),
         migrations.CreateModel(
             name='Reading',
@@ -239,7 +239,7 @@ class Migration(migrations.Migration):
             options={
                 'abstract': False,
             },
-            bases=('lab.work', models.Model),
+            bases=('lab.work',),
         ),
         migrations.CreateModel(
             name='Space',

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 
 from django.conf import settings
+from django.db.models import Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils.text import slugify
@@ -12,6 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.catalogue.queries.datasets import public_versions
+from tequio.catalogue.vocab import Standing
 from tequio.kit.table import cell_value, rows_as_csv
 from tequio.lab.charts.exports import write_picture
 from tequio.lab.charts.models import Chart
@@ -20,9 +22,10 @@ from tequio.lab.charts.queries.addresses import lead_to_maker
 from tequio.lab.charts.queries.figures import explain_absence
 from tequio.lab.charts.vocab import CSV, FRAME, OWN_WORDS, SHAPE, SVG, UNREVIEWED
 from tequio.lab.plots.vocab import Credit
-from tequio.lab.queries import published_works
+from tequio.lab.queries import works_of
 from tequio.lab.questions.models import Asking
 from tequio.lab.questions.queries import Unanswered, read_asking
+from tequio.lab.vocab import State
 from tequio.people.queries import Request
 from tequio.web.conditions import tag_answer
 from tequio.web.downloads import answer_file
@@ -44,8 +47,9 @@ def share_unsaved(request: Request, public_id: str, number: str, name: str) -> H
 
 @require_safe
 def share_saved(request: Request, public_id: str, name: str) -> HttpResponse:
-    """Hand over a published chart."""
-    chart = get_object_or_404(published_works(Chart), jurisdiction=request.jurisdiction, public_id=public_id)
+    """Hand over a published chart. Sites that embed one whose version was erased are told so."""
+    is_told = Q(state=State.PUBLISHED) | Q(state=State.WITHDRAWN, version__standing=Standing.ERASED)
+    chart = get_object_or_404(works_of(Chart), is_told, jurisdiction=request.jurisdiction, public_id=public_id)
     return _hand_chart(request, name, chart.asking, chart.shape, chart)
 
 
