@@ -21,7 +21,7 @@ from tequio.lab.maps.queries.layers import read_copied_cells, read_copy
 from tequio.lab.maps.queries.readings import readings_of
 from tequio.lab.maps.vocab import MOST_BYTES, MOST_PLACES, READINGS_AN_HOUR
 from tequio.lab.queries import find_work, preview_proposal
-from tequio.lab.vocab import State
+from tequio.lab.vocab import LICENCE_NOTE, State
 from tequio.people.queries import Request
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted
@@ -74,6 +74,7 @@ def download_drawing(request: Request, public_id: str) -> HttpResponse:
     work = _find_standing(request, public_id)
     (drawn,) = queries.draw_maps([work])
     notes = [*drawn.sources, request.build_absolute_uri(work.get_absolute_url()), demo_notice()]
+    notes += [str(LICENCE_NOTE)] * work.stands
     if not (svg := drawn.write_svg(work.title, notes)):
         raise Http404
     return answer_file("svg", slugify(work.title) or public_id, svg, is_open=work.stands)

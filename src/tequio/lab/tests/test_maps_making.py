@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from datetime import timedelta
 from hashlib import sha256
+from io import BytesIO
 from pathlib import Path
 
+import pikepdf
 import pytest
+import typst
 from lxml import etree
 
 from tequio import web
@@ -83,6 +86,32 @@ def test_each_style_has_its_legend_and_its_words(world, django_assert_num_querie
     assert "4 lugares. sector: Norte (2), Centro (1), " in kinds.alt
     with django_assert_num_queries(3):
         queries.draw_maps(maps * 10)
+
+
+def test_areas_as_the_census_writes_them_are_named_and_toned_by_their_amounts(world, at) -> None:
+    areas = [
+        {"geometry": worlds_maps.make_square(n), "properties": {"CVEGEO": f"1900{n}", "NOMGEO": f"Z{n}", "POB": one}}
+        for n, one in enumerate(["1200", "*", "N/D", "3", "3", 100 / 3])
+    ]
+    world.version.dataset.source = "Censo inventado."
+    world.version.dataset.save()
+
+    (drawn,) = queries.draw_maps([publish_both(world, at, areas, style="size", column="POB")])
+
+    by_tone = {one["tone"]: (one["text"], one["count"]) for one in drawn.layers[1].legend}
+    assert list(by_tone.values()) == [("3", 2), ("33.33", 1), ("1,200", 1), ("(sin dato)", 2)]
+    assert drawn.alt.endswith("Lo más alto: Z0, 1,200. Lo más bajo: 3, en 2 lugares.")
+    assert drawn.sources[0].endswith("Censo inventado.")
+
+
+def test_points_and_their_legend_reach_a_pdf(world, at) -> None:
+    (drawn,) = queries.draw_maps([publish_both(world, at, hue="green")])
+
+    pdf = typst.compile(b"#image(bytes(sys.inputs.svg))", sys_inputs={"svg": drawn.svg}, ignore_system_fonts=True)
+
+    with pikepdf.open(BytesIO(pdf)) as opened:
+        widths = [one.operands[0] for one in pikepdf.parse_content_stream(opened.pages[0], "w")]
+    assert widths.count(10) == len(WELLS) + 1
 
 
 def test_the_sheet_has_the_colours_of_the_files() -> None:

@@ -18,6 +18,7 @@ from tequio.files.vocab import Cause
 from tequio.kit.text import visible
 from tequio.lab.maps import vocab
 from tequio.lab.maps.vocab import LONGEST_NAME, Brought, Trouble, Unread
+from tequio.tables.kinds.words import is_missing
 from tequio.tables.reading.geojson import doubt_of
 
 _NUMBER = re.compile(r"-?(0|[1-9][0-9]{0,14})(\.[0-9]{1,20})?")  # a zero in front makes a code
@@ -115,11 +116,12 @@ def _flatten_cell(cell: Any) -> Any:
 def _type_cells(name: str, cells: list[Any]) -> tuple[str, list[Any]]:
     """Return the type of a column, as the catalogue calls it, and its cells. In GML numbers too are text."""
     is_key = name.lower().startswith("cve")  # INEGI's: CVEGEO, CVE_MUN
-    filled = [] if is_key else [one for one in cells if one is not None]
+    known = [None if isinstance(one, str) and is_missing(one) else one for one in cells]  # the census has * and N/D
+    filled = [] if is_key else [one for one in known if one is not None]
     if filled and all(isinstance(one, bool) for one in filled):
-        return "BOOLEAN", cells
+        return "BOOLEAN", known
     if filled and all(isinstance(one, float) or _NUMBER.fullmatch(str(one)) for one in filled):
-        numbers = [json.loads(one) if isinstance(one, str) else one for one in cells]
+        numbers = [json.loads(one) if isinstance(one, str) else one for one in known]
         return "DOUBLE" if any(isinstance(one, float) for one in numbers) else "BIGINT", numbers
     return "VARCHAR", [None if one is None else str(one) for one in cells]
 

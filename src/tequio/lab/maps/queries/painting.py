@@ -118,6 +118,8 @@ class Drawn:
             for one in self.layers
             for path in one.drawing.get("paths", ())
         ]
+        for path in (one for one in paths if one.get("kind") == "point"):
+            path["d"] = path["d"].replace("h0", "h.1")  # Typst draws no stroke without a length
         return lines.write_svg(self.title or self.alt, {"ruler": self.ruler}, paths)
 
 
@@ -188,7 +190,7 @@ def _paint_places(layer: Opened, frame: Frame) -> dict[str, Any]:
     label, column = told["label"], told["column"]
     places = list(list_drawable(layer, [one for one in dict.fromkeys((label, column)) if one in layer.fields]))
     marks, numbers = mark_cells(
-        told["style"], told["hue"], layer.fields.get(column), [one[1].get(column) for one in places]
+        _fit_style(told["style"], places), told["hue"], layer.fields.get(column), [one[1].get(column) for one in places]
     )
     is_crowded = len(places) > APART
     marked = zip(places, numbers, strict=True)
@@ -203,6 +205,12 @@ def _paint_places(layer: Opened, frame: Frame) -> dict[str, Any]:
     names = list(_letter_areas(layer.fields[label], places, frame)) if label in layer.fields and not is_crowded else []
     drawing = {"paths": paths + names, "marks": list(map(asdict, marks)), "placed": len(places)}
     return drawing | {"legend": legend, "said": _say_layer(layer, places, drawing["marks"], numbers)}
+
+
+def _fit_style(style: str, places: list[Drawable]) -> str:
+    """An area has its own size: only a tone can say its amount."""
+    has_areas = any(stroke.kind == "area" for strokes, _cells in places for stroke in strokes)
+    return Style.RANGES if style == Style.SIZE and has_areas else style
 
 
 def _choose_stroke(mark: Mark, kind: str, is_hollow: bool, is_crowded: bool) -> dict[str, Any]:
@@ -241,6 +249,14 @@ def _say_layer(layer: Opened, places: list[Drawable], marks: Any, numbers: list[
     if marks[0]["most"] is None:
         return f"{said} {by}: " + ", ".join(f"{one['text']} ({one['count']:,})" for one in marks if one["count"]) + "."
     filled = [one for one, number in zip(places, numbers, strict=True) if number < len(marks) - 1]
-    least, most = (_name_place(layer, end(filled, key=lambda one: one[1][by.name])) for end in (min, max))
+    least, most = (_name_end(layer, by, filled, end) for end in (min, max))
     ends = _("%(column)s. The highest: %(most)s. The lowest: %(least)s.") % {"column": by, "most": most, "least": least}
     return f"{said} {ends}"
+
+
+def _name_end(layer: Opened, by: Field, places: list[Drawable], end: Any) -> str:
+    amount = end(one[1][by.name] for one in places)
+    tied = [one for one in places if one[1][by.name] == amount]
+    if len(tied) == 1:
+        return _name_place(layer, tied[0])
+    return _("%(amount)s, in %(n)s places") % {"amount": by.show(amount), "n": f"{len(tied):,}"}

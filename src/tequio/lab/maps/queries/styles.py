@@ -12,6 +12,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.explorer.queries import Field
+from tequio.catalogue.explorer.queries.saying import round_figure
 from tequio.catalogue.maps.queries.drawing import is_amount, say_range, write_legend
 from tequio.kit.tones import choose_tone, choose_tops
 from tequio.lab.maps.vocab import CATEGORIES, LONGEST_NAME, WIDTHS, Hue, Style
@@ -65,6 +66,7 @@ def _mark_ranges(field: Field, cells: Sequence[Any], hue: str) -> tuple[list[Mar
     for one in write_legend(amounts, tops):
         tone, width = (f"hue-{hue}", WIDTHS[one["tone"] - 1]) if hue else (f"tone-{one['tone']}", 0)
         numbers[one["tone"]] = len(marks)
-        marks.append(Mark(tone, say_range(one, field), one["count"], width, most=one["most"]))
+        ends = {end: float(round_figure(one[end])) for end in ("least", "most")}
+        marks.append(Mark(tone, say_range(ends, field), one["count"], width, most=one["most"]))
     marks.append(Mark(_GREY, _("(no value)"), len(cells) - len(amounts), WIDTHS[0] if hue else 0))
     return marks, [numbers[choose_tone(float(one), tops)] if is_amount(one) else len(numbers) for one in cells]
