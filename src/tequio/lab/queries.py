@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from copy import copy
 from datetime import datetime
+from difflib import SequenceMatcher
 from typing import Any, TypeVar
 
 from django.conf import settings
@@ -155,9 +156,19 @@ def list_differences(work: Work) -> list[tuple[Any, Any, Any]]:
         one: getattr(work, one.name) for one in work._meta.fields if one.name in work.proposal.keys() - {"reason"}
     }
     return [
-        (field.verbose_name, _spell_value(field, value), _spell_value(field, after.get(field.name, value)))
-        for field, value in before.items()
+        (field.verbose_name, *_keep_changed(*(_spell_value(field, one) for one in (old, after.get(field.name, old)))))
+        for field, old in before.items()
     ]
+
+
+def _keep_changed(before: Any, after: Any) -> tuple[Any, Any]:
+    """Leave of two texts the lines that differ: nobody finds one new word in a whole story."""
+    if before == after or not (isinstance(before, str) and isinstance(after, str)):
+        return before, after
+    old, new = before.split("\n"), after.split("\n")
+    for same in reversed(SequenceMatcher(None, old, new).get_matching_blocks()):
+        del old[same.a : same.a + same.size], new[same.b : same.b + same.size]
+    return "\n".join(old), "\n".join(new)
 
 
 def _spell_value(field: Any, value: Any) -> Any:

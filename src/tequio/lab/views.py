@@ -15,6 +15,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_POST, require_safe
 
+from tequio.files.vocab import LICENCE_URL, Licence
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.lab import actions, policies, queries
@@ -22,7 +23,7 @@ from tequio.lab.answering import answer_work_form, link_work
 from tequio.lab.forms import ObjectionForm, StepForm
 from tequio.lab.lists import Shelf, find_shelf, shelves
 from tequio.lab.models import Work
-from tequio.lab.vocab import CARDS, PURPOSE, SECTIONS, State, Writer
+from tequio.lab.vocab import CARDS, LICENCE_NOTE, PURPOSE, SECTIONS, State, Writer
 from tequio.people.queries import Request, account_of
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
@@ -89,6 +90,8 @@ def show_work(request: Request, public_id: str) -> HttpResponse:
         work = queries.preview_proposal(work)
     told |= {
         "citation": queries.cite_work(work),
+        "licence_note": LICENCE_NOTE,
+        "licence_url": LICENCE_URL[Licence.CC_BY],
         "used_versions": queries.versions_used_by(work),
         "forks": queries.published_works().filter(origin=work).order_by("-pk")[:NEWEST] if work.FORKS else (),
         "description": f"{work.kind_label}: {work.title}. {work.summary or PURPOSE}",

@@ -17,6 +17,8 @@ class InitiativeForm(WorkForm):
         """Offer the versions that it uses already, and the newest of each dataset."""
         field = super().build_field(name)
         field.required |= name == "summary"
+        if name == "link":  # a browser's own check would refuse "www.…"
+            field.widget = forms.TextInput(attrs=field.widget.attrs | {"inputmode": "url"})
         if name != "sources":
             return field
         offered = {

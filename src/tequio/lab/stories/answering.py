@@ -44,6 +44,7 @@ def write_story(request: Request, story: Story) -> HttpResponse:
     form.initial.update(initial | typed)
     for mistake in told.get("mistakes", ()) if is_saved else ():
         form.add_error("text", str(mistake))
+    told |= {} if story.pk else {"title": _("Write a story")}
     return answer_work_form(request, form, template="lab/stories/write.html", is_renewed=bool(initial), **told)
 
 

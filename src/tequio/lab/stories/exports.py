@@ -15,6 +15,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from tequio import web
+from tequio.files.vocab import LICENCE_URL, Licence
 from tequio.kit.clock import now
 from tequio.lab.charts.queries import credit_version, read_sheet
 from tequio.lab.plots.queries import draw_file
@@ -24,7 +25,7 @@ from tequio.lab.stories.models import Story
 from tequio.lab.stories.queries.figures import Figures, Live
 from tequio.lab.stories.queries.showing import cut_table, say_run, show_story
 from tequio.lab.stories.vocab import Sort
-from tequio.lab.vocab import NAME
+from tequio.lab.vocab import LICENCE_NOTE, NAME
 from tequio.paper.typeset import draw_qr, fill_template
 from tequio.web.page import demo_notice
 from tequio.web.templatetags.tequio import day
@@ -56,8 +57,9 @@ def _list_notes(story: Story, figures: Figures) -> list[str]:
     notes = (
         _("A work speaks for those who made it, not for the government."),
         "" if story.stands else _("This is a draft") + ".",
-        story.reason and _("This was corrected") + f": {story.reason}",
+        story.reason and _("This was corrected") + f": {story.reason.rstrip('.')}.",
         _("There are newer data than those of this story.") * any(one.is_outdated for one in figures.values()),
+        f"{LICENCE_NOTE} {LICENCE_URL[Licence.CC_BY]}" * story.stands,
     )
     return [one for one in notes if one]
 
@@ -87,10 +89,11 @@ def write_pdf(story: Story, figures: Figures, visitor: str) -> bytes:
         inside = {"runs": list(map(describe_run, block.runs)), "blocks": list(map(describe_block, block.blocks))}
         return {"tag": block.tag, "start": block.start, **inside}
 
+    origin = _("Derived from") + f": {cite_work(story.origin)}" if story.origin else ""
     paper = {
         "title": story.title,
         "summary": story.summary,
-        "byline": " · ".join(filter(None, (story.credit, day(dated)))),
+        "byline": " · ".join(filter(None, (story.credit, day(dated), origin))),
         "header": f"{NAME} · {story.jurisdiction.name}",
         "language": get_language().split("-")[0],
         "dated": dated.isoformat(),
@@ -106,6 +109,7 @@ def write_pdf(story: Story, figures: Figures, visitor: str) -> bytes:
 
 def _describe_figure(live: Live, visitor: str) -> dict[str, Any]:
     told = {"tag": "figure", "title": live.title, "source": live.source, "link": _complete_link(live.url)}
+    told["asked"] = live.asked
     if live.problem:
         return told | {"note": live.problem}
     if live.cells and not (live.drawn and live.drawn.shape):

@@ -35,6 +35,7 @@ _PIN = re.compile(rf' {{0,3}}{_NAME}: *((?:https?:/)?/\S+)(?: +"(.*)")?\s*', re.
 _LEADS_ON = re.compile(r"(https?://[^/]|mailto:|/(?!/)).{0,2000}", re.IGNORECASE)
 _VERSION = re.compile(rf"[^?#]*/({PUBLIC_ID})/v([0-9]{{1,6}})/")
 _WORK = re.compile(rf"[^?#]*/trabajos/({PUBLIC_ID})")
+_BULLET = re.compile(r"^( *)[•●▪·\uf0b7][ \t]+")  # of a list that is pasted from a word processor
 _SORTS = {fold(one): one for one in Sort}
 _STYLES = ("strong", "em")
 
@@ -157,6 +158,8 @@ def read_script(text: str) -> Script:
         elif not line.strip("-:|> \t") and line.strip("|> \t").count("|") >= WIDEST:
             lines[number - 1] = ""
             script.mistakes.append(Mistake(number, _TOO_WIDE, str(WIDEST)))
+        else:
+            lines[number - 1] = _BULLET.sub(r"\1- ", line)
     if len(lines) > MOST_LINES:
         script.mistakes.append(Mistake(MOST_LINES + 1, _TOO_LONG))
     _gather_blocks(_make_parser().parse("\n".join(lines[:MOST_LINES])), script)

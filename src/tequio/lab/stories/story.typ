@@ -47,7 +47,7 @@
 })
 
 #let answer(one) = block(breakable: "svg" not in one, width: 100%, spacing: 1.8em, {
-  block(sticky: true, par(strong(lead(one.link, one.title))))
+  block(sticky: true, par(strong(lead(one.link, one.title)) + if one.asked != "" { linebreak() + small(one.asked) }))
   if "svg" in one { picture(one) }
   if one.at("rows", default: ()) != () {
     let sides = one.labels.map(((_, is-amount)) => if is-amount { right } else { left })

@@ -112,3 +112,10 @@ def test_has_headings_that_skip_no_level_and_no_figure_in_code() -> None:
 
     assert [one.tag for one in walk_blocks(script.blocks)] == ["h2", "h2", "h3", "p", "h3", "p"]
     assert script.mistakes == []
+
+
+def test_a_claim_is_a_whole_sentence_and_pasted_bullets_are_a_list() -> None:
+    blocks = read_script("Mira. Había diez pozos; hoy, [cifra 1].\n•\tUno\n• Dos" + FOOT).blocks
+
+    assert [one.runs[0].text for one in list_claims(blocks)] == ["Había diez pozos; hoy, "]
+    assert (blocks[1].tag, len(blocks[1].blocks)) == ("ul", 2)

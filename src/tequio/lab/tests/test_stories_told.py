@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from datetime import datetime
 from io import BytesIO
 from pathlib import Path
@@ -157,6 +158,7 @@ def test_is_run_again_by_anybody_and_corrected_by_its_author(world: Any) -> None
     assert offered == ["cifra-1", "cifra-2", "grafica-1", "tabla-1"]
     editor = story.address("change_work") + "?actualizar=cifra-1&actualizar=cifra-2"
     press(author, editor, author.get(editor))
+    assert find(read(story, who=world.coordination), "//del/text()") == story.text.splitlines()[-5:-3]
     assert find(read(story), NUMBERS) == ["575", "75", "73,151.50"]
     actions.publish_work(work=story, **world.by)
     assert find(read(story), NUMBERS) == ["695", "75", "73,151.50"]
@@ -210,6 +212,29 @@ def test_leaves_as_one_file_and_as_an_accessible_pdf(world: Any) -> None:
     assert file.text.count("url(") == file.text.count('url("data:') > 0
     assert find_faults(pdf, page.ValidationProfile.PDF_UA_1) == find_faults(pdf, page.ValidationProfile.PDF_A_2A) == []
     assert "Monterrey" in list_alts(pdf)
+
+
+def test_says_its_licence_its_origin_and_what_was_counted_wherever_it_goes(world: Any, monkeypatch: Any) -> None:
+    first = publish(world)
+    story = actions.draft_work(kind=Story, jurisdiction=world.jurisdiction, values={}, origin=first, **world.by)
+    assert "Se publicará con licencia CC BY 4.0" in read(story, who=world.coordination).text
+    actions.publish_work(work=story, **world.by)
+    monkeypatch.setattr("tequio.lab.stories.exports.fill_template", lambda _template, paper: json.dumps(paper).encode())
+
+    for said in (read(story, tail).text for tail in ("", "historia.html", "historia.pdf")):
+        assert "https://creativecommons.org/licenses/by/4.0/" in said
+        assert first.get_absolute_url() in said
+        assert len(re.findall('(muted">|"asked": ")Suma de reportes por municipio', said)) == 2
+
+
+def test_each_round_of_its_review_is_a_new_sending(world: Any) -> None:
+    story, staff = publish(world, "Uno."), browse(world.coordination)
+    for text in ("Dos.", "Tres."):
+        actions.change_work(work=story, values={"text": text}, reason="Un error", actor=world.citizen, at=world.at)
+        (form,) = html.fromstring(staff.get(story.get_absolute_url()).text).xpath("//form[@class='buttons']")
+        staff.post(form.action, dict(form.form_values(), step="publish"), headers={"Sec-Fetch-Mode": "navigate"})
+
+        assert Story.objects.get().text == text
 
 
 @pytest.mark.parametrize("take_back", [withdraw_version, erase_version])

@@ -51,7 +51,8 @@ def list_claims(blocks: list[Block]) -> Iterator[Claim]:
 def _cut_sentences(runs: list[Run]) -> Iterator[Claim]:
     figures = (run for run in runs if run.figure)
     text = "".join(_HOLE * 4 if run.figure else run.text for run in runs)
-    starts = [0, *[one.start for one in split_sentences(text.replace(_HOLE * 4, "Diez"))][1:]]
+    read = text.replace(_HOLE * 4, "Diez").replace(";", ",")  # what follows a semicolon cannot be quoted alone
+    starts = [0, *[one.start for one in split_sentences(read)][1:]]
     for start, end in zip(starts, [*starts[1:], len(text)], strict=True):
         parts = re.split(f"({_HOLE * 4})", text[start:end].strip())
         yield Claim([next(figures) if _HOLE in part else Run(part) for part in parts if part], is_sentence=True)

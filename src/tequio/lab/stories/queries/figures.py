@@ -47,6 +47,12 @@ class Live:
         return " ".join(map(credit_version, self.versions))
 
     @property
+    def asked(self) -> str:
+        """What was counted and of which rows, where the title of its author says something else."""
+        said = self.cells.title if self.cells and self.asking and not self.asking.sql else ""
+        return said * (said != self.title)
+
+    @property
     def is_outdated(self) -> bool:
         return any(map(find_newer, self.versions))
 
