@@ -229,10 +229,11 @@ def test_says_its_licence_its_origin_and_what_was_counted_wherever_it_goes(world
 
 def test_each_round_of_its_review_is_a_new_sending(world: Any) -> None:
     story, staff = publish(world, "Uno."), browse(world.coordination)
+    staff.defaults["HTTP_SEC_FETCH_MODE"] = "navigate"
     for text in ("Dos.", "Tres."):
         actions.change_work(work=story, values={"text": text}, reason="Un error", actor=world.citizen, at=world.at)
         (form,) = html.fromstring(staff.get(story.get_absolute_url()).text).xpath("//form[@class='buttons']")
-        staff.post(form.action, dict(form.form_values(), step="publish"), headers={"Sec-Fetch-Mode": "navigate"})
+        staff.post(form.action, dict(form.form_values(), step="publish"), follow=True)
 
         assert Story.objects.get().text == text
 
