@@ -81,7 +81,7 @@ def fill() -> None:
     outlets.add(lambda: _OUTLET)
     citers.add(queries.cite_dataset)
     forgetters.add(forget_version)
-    quoting_tables.add(lambda: [one._meta.db_table for one in (Work, *list_kinds().values())])
+    quoting_tables.add(lambda: [Work._meta.db_table, *(one._meta.db_table for one in list_kinds().values())])
     finding.sources.add(lambda: _FINDABLE)
     record.resolvers.add(queries.resolve_works)
     beside.returned.add(erase_credit_again)

@@ -11,6 +11,7 @@ from statistics import correlation
 
 from django.utils.translation import gettext as _
 
+from tequio.kit.text import list_words
 from tequio.lab.plots.queries.amounts import write_amount
 from tequio.lab.plots.queries.columns import Series
 from tequio.lab.plots.queries.figures import Figures, sum_series
@@ -27,8 +28,7 @@ def name_some(names: Sequence[str], most: int = 3, count: int = 0) -> str:
     count = count or len(names)
     if count > most:
         names = [*names[: most - 1], _("%(count)s more") % {"count": write_amount(count - most + 1)}]
-    # Django's own way to list loses the space after each comma in Mexico's catalogue.
-    return " ".join([", ".join(names[:-1]), _("and"), names[-1]]) if len(names) > 1 else names[0]
+    return list_words(names, _("and"))
 
 
 def _find_all(one: Series, choose: Callable[[Iterable[float]], float]) -> list[int]:
