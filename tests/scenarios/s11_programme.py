@@ -185,7 +185,7 @@ def form_team(world: SimpleNamespace, visit: Visit) -> Any:
         offer = press(world.open(site, world.monitoring), "Ofrecer mentoría")
         send(offer, title="Datos del agua", summary="Diez años de medir fugas.")
         have_reviewed(world, offer)
-        send(world.open(page.url, world.coordination), mentor=Mentor.objects.get().pk)
+        send(press(world.open(page.url, world.coordination), "Publicar este nombre"), mentor=Mentor.objects.get().pk)
         public = read(world.open(team))
         assert [one in public for one in ("Cartógrafa", "Datos del agua", "Fundadora")] == [True, True, False]
         agenda = press(world.open(site, world.remote), "Ver horarios libres").url

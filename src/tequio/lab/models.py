@@ -28,6 +28,7 @@ class Work(Publishable):
     PLURAL: ClassVar[Any]
     WRITER: ClassVar[Writer] = Writer.ANYBODY
     FORKS: ClassVar[bool] = False  # whether others may begin from a copy
+    TAKES_COMMENTS: ClassVar[bool] = False
 
     kind = models.CharField(max_length=30)  # the NOUN of its kind
     title = models.CharField(_("Title"), max_length=LONGEST_LINE)
@@ -80,6 +81,16 @@ class Work(Publishable):
     def shared_with(cls, account: User) -> Q:
         """Keep those of this kind that an account writes without being their author; an empty Q keeps none."""
         return Q()
+
+    @classmethod
+    def keep_unreviewed(cls) -> Q:
+        """Keep the works of this kind of which a part waits for review, though they were not sent."""
+        return Q()
+
+    @property
+    def is_left_to_author(self) -> Decision:
+        """Whether its author may still withdraw it without the coordination."""
+        return YES
 
     def can_write(self, actor: Actor) -> Decision:
         """Ask one more condition of whoever writes it, once it is filled in."""

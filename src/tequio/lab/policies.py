@@ -80,8 +80,18 @@ def can_delete_work(actor: Actor, work: Work) -> Decision:
 
 
 def can_withdraw_work(actor: Actor, work: Work) -> Decision:
-    """Take it from the public."""
-    return work.is_withdrawable and work.is_changeable and is_writer(actor, work)
+    """Take it from the public, which is for good: whoever began it, but not each of a team; and the coordination."""
+    allowed = work.is_withdrawable and work.is_changeable and is_writer(actor, work)
+    return allowed and has_last_word(actor, work)
+
+
+def has_last_word(actor: Actor, work: Work) -> Decision:
+    """Tell which of its writers may withdraw a work; no query."""
+    if coordinates(actor, work.jurisdiction_id):
+        return YES
+    if is_author(actor, work):
+        return work.is_left_to_author
+    return no(_("Only whoever began it, or the coordination, withdraws it."))
 
 
 def can_erase_credit(actor: Actor, work: Work) -> Decision:

@@ -10,7 +10,7 @@ from difflib import SequenceMatcher
 from typing import Any, TypeVar
 
 from django.conf import settings
-from django.db.models import Max, Q, QuerySet
+from django.db.models import F, Max, Q, QuerySet
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -52,7 +52,10 @@ def published_works(kind: type[Work] = Work) -> QuerySet[Any]:
 
 def waiting_works(place: Jurisdiction | int) -> QuerySet[Any]:
     """Return those that wait for review, the oldest first."""
-    return works_of().filter(jurisdiction=place, sent_at__isnull=False).order_by("sent_at", "pk")
+    waits = Q(sent_at__isnull=False)
+    for one in list_kinds().values():
+        waits |= one.keep_unreviewed()
+    return works_of().filter(waits, jurisdiction=place).order_by(F("sent_at").asc(nulls_last=True), "pk")
 
 
 def written_by(actor: Actor, place: Jurisdiction | int) -> Q:
@@ -211,7 +214,16 @@ def cite_work(work: Work) -> str:
 def resolve_works(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what works some urns name, but no draft."""
     found = works_of().filter(public_id__in=pick_ids("work", urns)).exclude(state=State.DRAFT)
-    return {one.urn: Resolved(one.title, one.get_absolute_url(), one.jurisdiction.urn, one.urn) for one in found}
+    return {
+        one.urn: Resolved(
+            one.title,
+            one.get_absolute_url(),
+            one.jurisdiction.urn,
+            one.urn,
+            one.stands and one.own_table.TAKES_COMMENTS,
+        )
+        for one in found
+    }
 
 
 def list_findable_under(urn: str) -> list[str]:

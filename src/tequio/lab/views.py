@@ -110,6 +110,7 @@ def _read_keeping(request: Request, work: Work) -> dict[str, Any]:
         "runs_lab": _reviews(request),
         "may_change": is_writer and policies.can_change_work(request.actor, work),
         "may_review": may_review,
+        "may_withdraw": is_writer and work.is_changeable and policies.has_last_word(request.actor, work),
         "differences": queries.list_differences(work) if may_review or (is_own and not _reviews(request)) else (),
     }
 

@@ -330,6 +330,7 @@ class Migration(migrations.Migration):
                 ('presence', models.CharField(choices=[('in-person', 'In person'), ('remote', 'From afar'), ('both', 'In person and from afar')], default='both', max_length=10)),
                 ('note', models.TextField(blank=True)),
                 ('is_credited', models.BooleanField(default=False)),
+                ('is_reviewed', models.BooleanField(default=False)),
                 ('is_admitted', models.BooleanField(default=False)),
                 ('saved_at', models.DateTimeField()),
                 ('account', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to=settings.AUTH_USER_MODEL)),

@@ -229,7 +229,7 @@ class NewMilestoneForm(_PromiseForm):
     def __init__(self, data: Any, *, handover: Handover, actor: Actor) -> None:
         super().__init__(data, initial={"title": handover.pilot.title})
         found = plans.commitments_visible_to(actor).filter(plan__jurisdiction=handover.jurisdiction)
-        why = _("A published one takes no new milestone until the coordination withdraws it, with its reason.")
+        why = _("A published one takes no new milestone: tie the pilot to one that it has, or make a new commitment.")
         self.fields["commitment"] = _ask_row(_("Commitment"), found.exclude(state=State.PUBLISHED), help_text=why)
 
 

@@ -132,6 +132,11 @@ class PilotWork(WorkKind):
     def shared_with(cls, account: User) -> Q:
         return Q(pilot__team__in=Team.objects.filter(Team.keep_own(account))) if cls.WRITER is Writer.TEAM else Q()
 
+    @property
+    def is_left_to_author(self) -> Decision:
+        said = _("The evaluation of the pilot rests on this: only the coordination withdraws it, with its reason.")
+        return no(said) if self.pilot.evaluation_id else YES
+
     def lock_row(self) -> Self:
         self.pilot.lock_row()  # so that two of a kind are not published at once
         return super().lock_row()
@@ -146,6 +151,7 @@ class Prototype(PilotWork):
 
     NOUN, LABEL, PLURAL = "prototipo", _("Prototype"), _("Prototypes")
     TOLD = ("title", "summary", "pilot", "problem", "hypothesis", "sort", "licence", "repository", "editions")
+    TAKES_COMMENTS = True
 
     problem = models.TextField(_("The problem that it takes on"), max_length=LONGEST_SUMMARY)
     hypothesis = models.TextField(

@@ -1,15 +1,16 @@
-"""The mails of a hand-over."""
+"""The mails of a hand-over, and of what testers say."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 
+from tequio.contributions.events import ContributionSubmitted
 from tequio.jobs.actions import queue_letter
 from tequio.kit.heard import Heard, Reactions
 from tequio.kit.urn import parse
 from tequio.lab.events import WorkPublished
 from tequio.lab.pilots.events import HandoverAnswered
-from tequio.lab.pilots.models import Handover
+from tequio.lab.pilots.models import Handover, Prototype
 from tequio.lab.pilots.queries.telling import receivers_of
 from tequio.lab.programme.queries import member_accounts
 from tequio.lab.queries import published_works
@@ -34,9 +35,23 @@ def tell_makers(heard: Heard) -> None:
         _write_about(offer, "lab/pilots/mail/answered", [*staff, *member_accounts(offer.pilot.team)])
 
 
+def tell_team(heard: Heard) -> None:
+    """Lead a team to what somebody said of its prototype; without the words, which may yet be erased."""
+    if (about := parse(heard.subject)).kind != "work":
+        return
+    for work in published_works(Prototype).filter(public_id=about.id):
+        told, place = {"work": work}, work.jurisdiction
+        for one in User.objects.filter(pk__in=member_accounts(work.pilot.team)):
+            queue_letter(write_letter(to=one.email, template="lab/pilots/mail/commented", context=told, place=place))
+
+
 def _write_about(offer: Handover, template: str, accounts: Iterable[int | None]) -> None:
     for one in User.objects.filter(pk__in=list(accounts)):
         queue_letter(write_letter(to=one.email, template=template, context={"offer": offer}, place=offer.jurisdiction))
 
 
-REACTIONS: Reactions = {WorkPublished: [tell_receivers], HandoverAnswered: [tell_makers]}
+REACTIONS: Reactions = {
+    WorkPublished: [tell_receivers],
+    HandoverAnswered: [tell_makers],
+    ContributionSubmitted: [tell_team],
+}

@@ -42,7 +42,10 @@ def tell_team(plan: ActionPlan, told: Told, who: Told) -> None:
     with clock.frozen(who["at"]):  # the call was open then
         team = _publish_told(plan, Team, {**told, "challenge": call}, who)
     for email, said in told["members"].items():
-        actions.admit_member(member=actions.join_team(team=team, **said, **_act_as(email, who)), **who)
+        member = actions.join_team(team=team, **said, **_act_as(email, who))
+        actions.admit_member(member=member, **who)
+        if member.is_credited:
+            actions.review_credit(member=member, name=member.name, **who)
     actions.assign_mentor(team=team, mentor=mentor, **who)
 
 

@@ -104,7 +104,7 @@ class MemberForm(RefusableForm):
     is_credited = forms.BooleanField(
         label=_("Publish my name in the team's credits"),
         required=False,
-        help_text=_("You can take it back at any time."),
+        help_text=_("The coordination reviews it first. You can take it back at any time."),
     )
 
 

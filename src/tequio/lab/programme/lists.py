@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.clock import now
 from tequio.lab.lists import Shelf
+from tequio.lab.policies import can_run_lab
 from tequio.lab.programme import queries
 from tequio.lab.programme.forms import MentorForm, PartForm, TeamForm
 from tequio.lab.programme.models import Challenge, Mentor, Programme, Space, Team
@@ -53,6 +54,8 @@ def read_space(_request: Request, space: Space) -> dict[str, Any]:
 def read_team(request: Request, team: Team) -> dict[str, Any]:
     """Return whom a team credits, and what it does."""
     return {
+        "has_unreviewed": can_run_lab(request.actor, team.jurisdiction_id)
+        and Team.objects.filter(Team.keep_unreviewed(), pk=team.pk).exists(),
         "credits": queries.list_credits(team),
         "mentors": queries.active_mentors().filter(teams=team).order_by("pk"),
         "panels": _sort_panels(queries.team_panels.ask(team, request.actor, now())),

@@ -223,6 +223,12 @@ class Team(WorkKind):
         return Q(pk__in=Member.objects.filter(account=account, is_admitted=True).values("team"))
 
     @classmethod
+    def keep_unreviewed(cls) -> Q:
+        """Keep the published teams in which somebody waits to be named."""
+        waiting = Member.objects.filter(is_admitted=True, is_credited=True, is_reviewed=False)
+        return Q(pk__in=waiting.values("team"), state=State.PUBLISHED)
+
+    @classmethod
     def keep_own(cls, account: User) -> Q:
         """Keep the teams that an account founded or was admitted to, but none that was withdrawn."""
         return (Q(author=account) | cls.shared_with(account)) & ~Q(state=State.WITHDRAWN)
@@ -242,6 +248,7 @@ class Member(models.Model):
     presence = models.CharField(**_PRESENCE)
     note = models.TextField(blank=True)
     is_credited = models.BooleanField(default=False)
+    is_reviewed = models.BooleanField(default=False)  # the coordination let this very name be public
     is_admitted = models.BooleanField(default=False)
     saved_at = models.DateTimeField()
 

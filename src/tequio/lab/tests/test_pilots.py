@@ -7,12 +7,14 @@ from hashlib import sha256
 from io import BytesIO
 
 import pytest
+from django.core import mail
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from lxml import html
 
 from tequio.consultations.priorities.actions import publish_ranking
 from tequio.consultations.tests import worlds as consultations
+from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.lab import actions as works
@@ -110,10 +112,34 @@ def test_only_its_team_writes_a_prototype_and_each_version_is_reviewed():
     works.publish_work(work=made, **by(world.coordination))
 
     assert all(one in read(made) for one in ("Vecinas (12)", "Llega tarde.", "Sale la víspera.", "MIT"))
+    assert "Último cambio Se agregó la versión 1." in read(made)
     assert "ya probó un prototipo" in read(world.pilot)
     assert "on" in send("nueva", on="2023-10-01").context["form"].errors
     send("1", is_removed="on", reason="Era de otro.")
     assert works.publish_work(work=made, **by(world.coordination)).editions == []
+
+
+def test_a_tester_speaks_without_an_account_and_what_was_evaluated_stays():
+    world, tester = pilots.with_offer(AT), worlds.browse()
+    made = worlds.publish(world, AT, Prototype, world.citizen, pilot=world.pilot, **pilots.PROTOTYPE)
+    talk = f"/nl/preguntas/sobre/work/{made.public_id}/"
+    assert talk in tester.get(made.get_absolute_url()).text
+    tester.post(talk, {"kind": "comment", "text": "El aviso me llegó de madrugada."})
+    assert "1 aporte" in tester.get(talk).text
+    drain()
+    assert [one.to for one in mail.outbox if "tu prototipo" in one.subject] == [[world.citizen.user.email]]
+    with pytest.raises(Denied, match="evaluación"):
+        works.withdraw_work(work=made, **by(world.citizen))
+    works.withdraw_work(work=made, reason="Error.", **by(world.coordination))
+    assert tester.get(talk).status_code == 404
+
+
+def test_the_commitment_leads_to_its_programme_while_that_is_published():
+    world = pilots.with_pilot(AT)
+    programme = world.lab_team.challenge.programme
+    assert programme.get_absolute_url() in worlds.browse().get(world.lab.get_absolute_url()).text
+    works.withdraw_work(work=programme, reason="Error.", **by(world.coordination))
+    assert "Su programa" not in read(world.lab)
 
 
 def test_its_one_report_is_a_pdf_and_proves_a_milestone():

@@ -15,6 +15,7 @@ from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied, Held, Refused
 from tequio.lab.programme import actions, queries, slots
 from tequio.lab.programme.models import Mentor, Team
+from tequio.lab.queries import waiting_works
 from tequio.lab.tests import worlds
 from tequio.lab.tests.worlds import browse
 from tequio.lab.tests.worlds_programme import join, make_call, make_team
@@ -33,7 +34,10 @@ def world(db: None) -> Any:
 
 
 def admit(world: SimpleNamespace, who: Any, **more: Any) -> None:
-    actions.admit_member(member=join(world.team, who, AT, **more), actor=world.citizen, at=AT)
+    member = join(world.team, who, AT, **more)
+    actions.admit_member(member=member, actor=world.citizen, at=AT)
+    if member.is_credited:
+        actions.review_credit(member=member, name=member.name, actor=world.coordination, at=AT)
 
 
 def remove(world: SimpleNamespace, whom: Any, by: Any) -> None:
@@ -72,10 +76,34 @@ def test_shows_its_people_only_to_those_whom_it_admitted(world: SimpleNamespace)
     assert (queries.is_of_team(world.liaison, team), queries.list_credits(team)) == (False, [])
     browse(world.citizen).post(roster, {"step": f"admit:{member.public_id}"})
     assert "Fundadora" in asker.get(roster).text
-    assert (queries.is_of_team(world.liaison, team), queries.list_credits(team)) == (True, ["Cartógrafa"])
+    assert (queries.is_of_team(world.liaison, team), queries.list_credits(team)) == (True, [])
     drain()
     for words, who in (("pide unirse", world.citizen), ("Ya formas parte", world.liaison)):
         assert [one.to for one in mail.outbox if words in one.subject] == [[who.user.email]]
+
+
+def test_names_only_what_the_coordination_read(world: SimpleNamespace) -> None:
+    team, roster, staff = world.team, world.team.address("roster"), browse(world.coordination)
+    admit(world, world.liaison, is_credited=True)
+    key = join(team, world.liaison, AT, name="Yo: Ana", is_credited=True).public_id
+    assert browse(world.citizen).post(roster, {"step": f"name:{key}:Yo: Ana"}).status_code == 403
+    for step, named, waiting in (
+        (f"name:{key}:Cartógrafa", [], 1),
+        (f"name:{key}:Yo: Ana", ["Yo: Ana"], 0),
+        (f"unname:{key}:Yo: Ana", [], 0),
+    ):
+        staff.post(roster, {"step": step})
+        assert (queries.list_credits(team), waiting_works(world.jurisdiction).count()) == (named, waiting)
+    drain()
+    assert [one.to for one in mail.outbox if "créditos" in one.subject] == [[world.liaison.user.email]]
+
+
+def test_is_withdrawn_by_its_founder_and_not_by_each_member(world: SimpleNamespace) -> None:
+    admit(world, world.liaison)
+    url = world.team.address("withdraw_work")
+    for who, answer in ((world.liaison, (False, 403)), (world.citizen, (True, 302))):
+        theirs = browse(who)
+        assert (url in theirs.get(world.team.get_absolute_url()).text, theirs.post(url).status_code) == answer
 
 
 def test_stops_naming_somebody_at_once_however_they_take_it_back(world: SimpleNamespace) -> None:

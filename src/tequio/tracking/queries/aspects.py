@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import datetime
 
 from tequio.kit.actor import Actor
@@ -10,22 +11,27 @@ from tequio.kit.part import keep_used
 from tequio.kit.slot import Slot
 from tequio.plans.models import ActionPlan, Commitment, Milestone
 
-# Filled by the roof: each answers one card, or None where it has nothing to tell this reader.
-commitment_aspects: Slot[[Commitment, Actor, datetime], Aspect | None] = Slot("tracking.commitment_aspects")
-milestone_aspects: Slot[[Milestone, Actor, datetime], Aspect | None] = Slot("tracking.milestone_aspects")
-plan_aspects: Slot[[ActionPlan, Actor, datetime], Aspect | None] = Slot("tracking.plan_aspects")
+# Filled by the roof: each answers one card or several, or None where it has nothing to tell this reader.
+_Cards = Aspect | list[Aspect] | None
+commitment_aspects: Slot[[Commitment, Actor, datetime], _Cards] = Slot("tracking.commitment_aspects")
+milestone_aspects: Slot[[Milestone, Actor, datetime], _Cards] = Slot("tracking.milestone_aspects")
+plan_aspects: Slot[[ActionPlan, Actor, datetime], _Cards] = Slot("tracking.plan_aspects")
 
 
 def aspects_of_commitment(commitment: Commitment, actor: Actor, at: datetime) -> list[Aspect]:
     """Return the cards of a commitment's page, in the order in which the rooms name them."""
-    return keep_used(one for one in commitment_aspects.ask(commitment, actor, at) if one)
+    return _join_cards(commitment_aspects.ask(commitment, actor, at))
 
 
 def aspects_of_milestone(milestone: Milestone, actor: Actor, at: datetime) -> list[Aspect]:
     """Return what other rooms say on a milestone's page."""
-    return keep_used(one for one in milestone_aspects.ask(milestone, actor, at) if one)
+    return _join_cards(milestone_aspects.ask(milestone, actor, at))
 
 
 def aspects_of_plan(plan: ActionPlan, actor: Actor, at: datetime) -> list[Aspect]:
     """Return the cards of a plan's page, in the order in which the rooms name them."""
-    return keep_used(one for one in plan_aspects.ask(plan, actor, at) if one)
+    return _join_cards(plan_aspects.ask(plan, actor, at))
+
+
+def _join_cards(answers: Iterable[_Cards]) -> list[Aspect]:
+    return keep_used(card for one in answers if one for card in (one if isinstance(one, list) else [one]))

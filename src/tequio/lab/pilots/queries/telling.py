@@ -7,6 +7,7 @@ from typing import Any
 
 from django.conf import settings
 from django.db.models import Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
@@ -17,8 +18,10 @@ from tequio.kit.aspect import Aspect
 from tequio.kit.duty import Duty
 from tequio.kit.prepared import prepared
 from tequio.kit.route import address_of
+from tequio.lab.models import Work
 from tequio.lab.pilots.models import Handover, PilotWork, Prototype
 from tequio.lab.pilots.vocab import RECEIVERS, Answer
+from tequio.lab.programme.models import Programme
 from tequio.lab.queries import published_works
 from tequio.lab.vocab import State
 from tequio.people.models import Tenure
@@ -52,19 +55,24 @@ def receivers_of(handover: Handover, on: date) -> QuerySet[Tenure]:
 
 
 @prepared
-def _select_adopted(commitment: int) -> QuerySet[Any, tuple[str, int | None, str, str]]:
-    found = Handover.objects.filter(commitment=commitment, pilot__state=State.PUBLISHED).order_by("pk")
-    return found.values_list("became", "milestone", "pilot__title", "pilot__public_id")
+def _select_ties(commitment: int) -> QuerySet[Any, Any]:
+    adopted = Handover.objects.filter(commitment=commitment, pilot__state=State.PUBLISHED)
+    programmes = Programme.objects.filter(commitment=commitment, state=State.PUBLISHED)
+    found = Work.objects.filter(Q(pk__in=adopted.values("pk")) | Q(pk__in=programmes.values("pk")))
+    page = (Coalesce(f"as_handover__pilot__{name}", name) for name in ("title", "public_id"))
+    return found.order_by("pk").values_list("kind", "as_handover__became", "as_handover__milestone", *page)
 
 
-def lead_to_pilot(promise: Commitment | Milestone, _actor: Actor, _at: datetime) -> Aspect | None:
-    """Say on the page of a commitment or a milestone which pilot it takes up; one query."""
-    whole = promise if isinstance(promise, Commitment) else promise.commitment
-    for became, milestone, title, public_id in _select_adopted(whole.pk):
-        if became == promise.urn or (milestone and promise is whole):
-            url = address_of("lab:work", whole.plan.jurisdiction.slug, public_id)
-            return Aspect(_("It takes up a pilot of the lab"), title, url)
-    return None
+def lead_to_lab(promise: Commitment | Milestone, _actor: Actor, _at: datetime) -> list[Aspect]:
+    """Lead from a commitment to its programme, and from it or a milestone to the pilots that it takes up; one query."""
+    whole, cards = promise if isinstance(promise, Commitment) else promise.commitment, []
+    for kind, became, milestone, title, public_id in _select_ties(whole.pk):
+        url = address_of("lab:work", whole.plan.jurisdiction.slug, public_id)
+        if kind == Programme.NOUN and promise is whole:
+            cards.append(Aspect(_("Its programme in the lab"), title, url))
+        elif became == promise.urn or (milestone and promise is whole):
+            cards.append(Aspect(_("It takes up a pilot of the lab"), title, url))
+    return cards
 
 
 def milestones_to_join(handover: Handover) -> QuerySet[Milestone]:

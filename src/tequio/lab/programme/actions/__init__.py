@@ -9,5 +9,6 @@ from tequio.lab.programme.actions.teams import (
     join_team,
     remove_member,
     renew_invitation,
+    review_credit,
     sweep_programme,
 )

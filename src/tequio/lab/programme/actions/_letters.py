@@ -48,7 +48,7 @@ def send_booking(booking_id: int) -> None:
 
 @mail_job
 def send_team_news(team_id: int, account_id: int, news: str) -> None:
-    """Tell somebody news of a team: asked, admitted, declined, removed, mentored."""
+    """Tell somebody news of a team: asked, admitted, declined, removed, mentored, unnamed."""
     team, account = Team.objects.filter(pk=team_id).first(), User.objects.filter(pk=account_id).first()
     if team and account:
         told = {"team": team, "news": news}

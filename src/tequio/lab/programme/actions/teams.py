@@ -40,7 +40,9 @@ def join_team(
     require(policies.can_join_team(actor, team, invitation, at))
     before, whose = _read_credits(team), {"team": team, "account": account_of(actor)}
     member = queries.find_member(actor, team) or Member(**whose)
-    member.name, member.presence, member.note = " ".join(name.split()), presence, tidy(note)
+    name = " ".join(name.split())
+    member.is_reviewed &= name == member.name
+    member.name, member.presence, member.note = name, presence, tidy(note)
     member.is_credited, member.saved_at = is_credited, at
     member.is_admitted |= bool(invitation) or member.account_id == team.author_id
     _check_room(member)
@@ -61,6 +63,19 @@ def admit_member(*, member: Member, actor: Actor, at: datetime) -> None:
     if not team.members.filter(pk=member.pk, is_admitted=False).update(is_admitted=True):
         return
     send_team_news.enqueue(team.pk, member.account_id, "admitted")
+    _state_roster(team, before, actor, at)
+
+
+@transaction.atomic
+def review_credit(*, member: Member, name: str, is_shown: bool = True, actor: Actor, at: datetime) -> None:
+    """Publish a member's name, or keep it from the public and tell them. Raises Refused unless it is the one read."""
+    team = lock_work(member.team)
+    require(can_run_lab(actor, team.jurisdiction))
+    before, asked = _read_credits(team), team.members.filter(pk=member.pk, name=name, is_credited=True)
+    if not asked.update(is_reviewed=is_shown, is_credited=is_shown):
+        raise Refused(None, _("That credit changed meanwhile: read it again."))
+    if not is_shown:
+        send_team_news.enqueue(team.pk, member.account_id, "unnamed")
     _state_roster(team, before, actor, at)
 
 
@@ -123,7 +138,7 @@ def sweep_programme(*, actor: Actor, at: datetime) -> None:
     """Erase the bookings, requests and members whose time is over. None of them stands in a public page."""
     require(can_sweep_directories(actor))
     unanswered = Q(is_admitted=False, saved_at__lt=at - vocab.KEEP_REQUEST)
-    silent = Q(is_credited=False, saved_at__lt=at - vocab.KEEP_MEMBER)
+    silent = ~Q(is_credited=True, is_reviewed=True) & Q(saved_at__lt=at - vocab.KEEP_MEMBER)
     counts = {
         "members": Member.objects.filter(unanswered | silent | Q(team__state=State.WITHDRAWN)).delete()[0],
         "bookings": Booking.objects.filter(ends_at__lt=at - vocab.KEEP_BOOKING).delete()[0],

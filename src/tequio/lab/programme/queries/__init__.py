@@ -62,8 +62,8 @@ def find_member(actor: Actor, team: Team) -> Member | None:
 
 
 def list_credits(team: Team) -> list[str]:
-    """Return the names of the members who chose to be credited, while the team is published."""
-    named = team.members.filter(is_admitted=True, is_credited=True, team__state=State.PUBLISHED)
+    """Return the reviewed names of the members who chose to be credited, while the team is published."""
+    named = team.members.filter(is_admitted=True, is_credited=True, is_reviewed=True, team__state=State.PUBLISHED)
     return list(named.values_list("name", flat=True))
 
 

@@ -53,12 +53,15 @@ def show_roster(request: Request, public_id: str) -> HttpResponse:
 def _press_button(request: Request, team: Team) -> None:
     by: dict[str, Any] = {"actor": request.actor, "at": now()}
     step, _colon, key = request.POST.get("step", "").partition(":")
+    key, _colon, name = key.partition(":")
     members = {one.public_id: one for one in team.members.all()}
     mentors = {one.public_id: one for one in team.mentors.all()}
     if step in ("invite", "uninvite"):
         actions.renew_invitation(team=team, is_open=step == "invite", **by)
     elif step == "admit" and key in members:
         actions.admit_member(member=members[key], **by)
+    elif step in ("name", "unname") and key in members:
+        actions.review_credit(member=members[key], name=name, is_shown=step == "name", **by)
     elif step == "remove" and key in members:
         actions.remove_member(team=team, account=members[key].account_id, **by)
     elif step == "release" and key in mentors:
@@ -78,6 +81,7 @@ def _read_roster(request: Request, team: Team) -> dict[str, Any]:
         "own": own,
         "keeps": keeps,
         "is_inside": True,
+        "reviews": can_run_lab(actor, team.jurisdiction),
         "leads": policies.can_lead_team(actor, team),
         "is_founder": policies.is_account(actor, team.author_id),
         "assigns": team.stands and can_run_lab(actor, team.jurisdiction) and queries.offer_mentors(team).exists(),
