@@ -23,7 +23,8 @@ from tequio.consultations.tests import worlds
 from tequio.drafting.tests import worlds as drafting
 from tequio.gatherings.models import Gathering
 from tequio.kit import clock
-from tequio.lab.programme.models import Mentor, Programme, Team
+from tequio.lab.programme.actions import review_credit
+from tequio.lab.programme.models import Member, Mentor, Programme, Team
 from tequio.lab.tests.worlds_programme import LINK
 from tequio.people.models import Leader
 from tequio.people.queries import Visitor
@@ -185,7 +186,9 @@ def form_team(world: SimpleNamespace, visit: Visit) -> Any:
         offer = press(world.open(site, world.monitoring), "Ofrecer mentoría")
         send(offer, title="Datos del agua", summary="Diez años de medir fugas.")
         have_reviewed(world, offer)
-        send(press(world.open(page.url, world.coordination), "Publicar este nombre"), mentor=Mentor.objects.get().pk)
+        named = Member.objects.get(is_credited=True)
+        review_credit(member=named, name=named.name, actor=world.coordination, at=SEPTEMBER)
+        send(world.open(page.url, world.coordination), mentor=Mentor.objects.get().pk)
         public = read(world.open(team))
         assert [one in public for one in ("Cartógrafa", "Datos del agua", "Fundadora")] == [True, True, False]
         agenda = press(world.open(site, world.remote), "Ver horarios libres").url

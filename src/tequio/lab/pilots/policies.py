@@ -64,6 +64,8 @@ def can_plan_handover(actor: Actor, handover: Handover) -> Decision:
     """Take what was adopted into a plan; `plans` says what each may write there."""
     if not handover.is_accepted:
         return no(_("The institution has not adopted this pilot."))
+    if handover.is_promised:  # else whoever is late could move it into a draft, and then say no
+        return can_run_lab(actor, handover.jurisdiction_id)
     return can_run_lab(actor, handover.jurisdiction_id) or _is_receiver(actor, handover)
 
 

@@ -262,6 +262,8 @@ def test_it_joins_only_a_milestone_of_its_institution_and_no_page_stays_stale():
     for url, tag in tags.items():
         assert world.pilot.get_absolute_url() in anybody.get(url, headers={"if-none-match": tag}).text
     with pytest.raises(Denied):
+        actions.adopt_as_milestone(handover=offer, commitment=world.lab, **PROMISE, **by(world.liaison))
+    with pytest.raises(Denied):
         actions.stop_pilot(pilot=world.pilot, reason="No.", **by(world.coordination))
 
 
