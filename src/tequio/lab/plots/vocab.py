@@ -66,3 +66,4 @@ class Plot:
     html: SafeString
     alt: str
     notes: tuple[str, ...] = ()
+    finding: str = ""  # what `alt` tells of the figures, for whoever sees the title and the notes

@@ -23,12 +23,15 @@ def cite_answer(asking: Asking) -> str:
 def write_answer_file(asking: Asking, answer: Answer, ending: str) -> bytes:
     """Write an answer; a workbook and JSON also say what was asked, and of which version."""
     file, version = BytesIO(), asking.version
+    licence, terms = version.dataset.get_licence_display(), version.dataset.licence_url
     if ending == "xlsx":
-        source = [*write_source(version), asking.sql, cite_answer(asking)]
+        reuse = " ".join([_("Data under the licence"), f"{licence}.", terms]).strip()
+        source = [*write_source(version), reuse, asking.sql, cite_answer(asking)]
         writing.write_xlsx(file, [one.label for one in answer.columns], answer.rows, source)
     elif ending == "json":
         about = {
             "version": {"number": version.number, "sha256": version.sha256, "url": write_address(version)},
+            "licence": {"name": licence, "url": terms},
             "sql": asking.sql,
             "columns": [{"name": one.name, "type": one.type} for one in answer.columns],
         }

@@ -25,7 +25,7 @@ def hear(columns: Any, rows: Any, kind: Kind | None = None, **more: Any) -> str:
 def test_who_leads_who_follows_and_what_they_add_up_to() -> None:
     assert hear(["tema", COUNT], THREE) == (
         "Gráfica de barras: Solicitudes, por tema. Agua tiene la cifra más alta: 1,500. Después, Obras, con 400. "
-        "La más baja es la de Salud: 100. Suman 2,000; Agua aporta el 75 %."
+        "La más baja es la de Salud: 100. Estas 3 cifras suman 2,000; Agua aporta el 75 % de esa suma."
     )
 
 
@@ -33,7 +33,7 @@ def test_means_guesses_losses_and_cut_answers_are_not_added_up() -> None:
     cut = hear(["Tema", COUNT], THREE, is_cut=True)
     others = hear(["Tema", MEAN], THREE) + hear(["Tema", "n"], THREE) + hear(["Tema", COUNT], [*THREE, ("Luz", -1)])
 
-    assert "Suman" not in cut + others
+    assert "suman" not in cut + others
     assert cut.index("solo cuentan las primeras") < cut.index("más alta")
 
 
@@ -88,7 +88,29 @@ def test_a_series_leads_everywhere_only_if_it_does(last: int | None, leads: bool
 def test_two_years_of_many_towns_are_two_series_in_their_order() -> None:
     rows = [(year, name, year) for year in (2020, 2010) for name in "abcdefgh"]
 
-    assert "barras: Solicitudes, por Lugar y Año (2010 y 2020)." in hear(["Año", "Lugar", COUNT], rows)
+    assert "barras: Solicitudes, por lugar y año (2010 y 2020)." in hear(["Año", "Lugar", COUNT], rows)
+
+
+def test_a_sum_that_falls_for_lack_of_a_series_says_so_first() -> None:
+    rows = [(2020, "Agua", 9), (2020, "Luz", 1), (2021, "Luz", 2)]
+
+    assert "Para 2021 no hay datos de Agua. La suma: baja de 10" in hear(["Año", "Tema", COUNT], rows, Kind.AREAS)
+
+
+def test_no_tone_of_a_map_holds_both_losses_and_gains() -> None:
+    rows = [(one.name, n - 14) for n, one in enumerate(read_territory("19").areas)]
+    drawn = draw(make_sheet(["Municipio", MEAN], rows), Kind.MAP).html
+
+    assert all(f">{one}<" in drawn for one in ("−14 a −1", "0 a 6", "27 a 36"))
+
+
+def test_a_legend_keeps_the_middle_of_long_names() -> None:
+    rows = [
+        (on, f"Dirección General de {topic} del Gobierno del Estado de Nuevo León", n)
+        for on, topic, n in list_months(2)
+    ]
+
+    assert "…" not in draw(make_sheet(["Mes", "Área", COUNT], rows), Kind.BARS).html
 
 
 def test_one_giant_makes_no_tendency() -> None:
@@ -144,7 +166,7 @@ def test_a_map_tells_what_it_cannot_place_and_joins_spellings_only_of_what_adds_
 
     assert "Sin ubicar en el mapa: Foráneo (9)." in counts
     assert "Monterrey tiene la cifra más alta: 4." in counts
-    assert "Suman" not in counts
+    assert "suman" not in counts
     assert "no se pueden sumar: Monterrey. En el mapa, Apodaca tiene" in means
 
 

@@ -42,6 +42,13 @@ MISTAKES = {
     "FROM data WHERE costo > '1,000'": ("un texto como si fuera un número", "'1,000'"),
     "FROM data WHERE fecha > '31/01/2023'": ("'2023-05-31'", "'31/01/2023'"),
     "SELECT TOP 3 * FROM data": ("LIMIT 10", "TOP"),
+    "FROM data WHERE costo > 100,000": ("sin comas", ","),
+    "FROM data WHERE costo > 1 y reportes > 2": ("con AND", "y"),
+    "FROM data WHERE municipio = San Pedro": ("'San Pedro'", "Pedro"),
+    "FROM data WHERE tema = 'Fugas' OR 'Baches'": ("columna IN", "'Baches'"),
+    "FROM data ORDER costo": ("Falta BY", "costo"),
+    "SELECT tema FROM data ORDER BY 3": ("no hay tantas", "3"),
+    "cuántas fugas hay": ("empieza con SELECT", "cuántas"),
     "SELECT tema": ("FROM data", "tema"),
     "SELECT * FROM datos": ("“data”", "datos"),
     "SELECT now()": ("debe poder repetirse", "now"),
@@ -125,6 +132,8 @@ def test_is_cited_and_downloaded_whole_or_not_at_all(world: SimpleNamespace) -> 
     book = openpyxl.load_workbook(io.BytesIO(xlsx.content))
     assert [one.data_type for one in book.active[2]] == ["s", "n", "s"]
     assert (sql,) in book["Fuente"].values
+    for said in (page.text, json.json()["licence"]["url"], str(list(book["Fuente"].values))):
+        assert "creativecommons.org/licenses/by/4.0" in said
     long = Asking(world.version, sql="FROM range(10001)")
     assert "9,999" in browser.get(f"{long.get_absolute_url()}&page=200").text
     assert "después de la fila 10,000" in browser.get(long.address("lab:take_answer", "csv")).json()["detail"]

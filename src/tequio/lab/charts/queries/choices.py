@@ -20,6 +20,7 @@ from tequio.lab.questions.models import Asking
 from tequio.lab.questions.queries import Answer, answer_asking
 
 _RATES = {"%", "porcentaje", "tasa", "indice", "promedio", "edad", "precio", "calificacion", "dias"}
+_RATES |= {"diametro", "altura", "profundidad", "temperatura", "velocidad", "densidad"}  # nor do these add up
 _YEARS_OF_MONTHS = 4
 
 

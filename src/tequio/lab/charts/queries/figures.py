@@ -34,6 +34,7 @@ class Figure:
     alt: str = ""
     plot: str = ""
     table: str = ""
+    finding: str = ""
     problem: str = ""
     status: int = 200
     is_passing: bool = False
@@ -87,8 +88,9 @@ def credit_version(version: Version) -> str:
 def _make_sheet(asking: Asking, answer: Answer) -> Sheet:
     place = asking.version.dataset.jurisdiction
     columns = tuple(Column(one.label, one.is_amount, one.adds_up, one.unit, one.period) for one in answer.columns)
-    if answer.wish and answer.wish.measure:
-        columns = (*columns[:-1], replace(columns[-1], label=str(lower_label(answer.wish.measure))))
+    if (wish := answer.wish) and wish.is_grouped:
+        labels = [*map(lower_label, wish.groups), lower_label(wish.measure) if wish.measure else _("Number of rows")]
+        columns = tuple(replace(one, label=str(label)) for one, label in zip(columns, labels, strict=True))
     return Sheet(columns, answer.rows, answer.is_cut, find_state_key(place.name, place.slug))
 
 
@@ -96,7 +98,7 @@ def _write_figure(asking: Asking, kind: Kind | None, visitor: str) -> bytes:
     answer = answer_asking(asking, visitor=visitor)
     sheet = _make_sheet(asking, answer)
     plot, title = draw(sheet, kind), write_title(asking, answer)
-    figure = Figure(title, plot.kind or "", suit_kinds(sheet), plot.alt, plot.html, _write_table(answer))
+    figure = Figure(title, plot.kind or "", suit_kinds(sheet), plot.alt, plot.html, _write_table(answer), plot.finding)
     return json.dumps(vars(figure), ensure_ascii=False).encode()
 
 

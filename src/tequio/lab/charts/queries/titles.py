@@ -13,6 +13,7 @@ from tequio.catalogue.explorer.queries.saying import say_condition
 from tequio.catalogue.explorer.vocab import Holds, Test
 from tequio.catalogue.models import Version
 from tequio.lab.charts.vocab import SUM
+from tequio.lab.plots.queries.sentences import lower_initial
 from tequio.lab.questions.models import Asking
 from tequio.lab.questions.queries import Answer, answer_asking
 
@@ -20,9 +21,8 @@ Choice = TypeVar("Choice", Condition, Grouping, Measuring)
 
 
 def lower_label(choice: Choice) -> Choice:
-    """Return a choice whose column is called as within a sentence; initials keep their capitals."""
-    label = choice.field.label.replace("_", " ")
-    label = label[:1].lower() + label[1:] if label[1:2].islower() else label
+    """Return a choice whose column is called as within a sentence."""
+    label = lower_initial(choice.field.label.replace("_", " "))
     return replace(choice, field=replace(choice.field, label=label))
 
 

@@ -80,11 +80,19 @@ def _write_credit(asking: Asking, figure: Figure, chart: Chart | None) -> Credit
     """A title of one's own hides nothing: what was counted stands beneath."""
     notes = [f"{figure.title}." if chart else str(UNREVIEWED) * bool(asking.sql), demo_notice()]
     address = settings.BASE_URL + (chart or asking.version).get_absolute_url()
-    return Credit((chart or figure).title, credit_version(asking.version), " ".join(notes).strip(), address)
+    source = f"{credit_version(asking.version)} {asking.version.dataset.licence_url}"
+    return Credit(_name_chart(asking, figure, chart), source, " ".join(notes).strip(), address)
+
+
+def _name_chart(asking: Asking, figure: Figure, chart: Chart | None) -> str:
+    """Away from its page, “Number of rows” must say of what."""
+    if chart or figure.problem:
+        return (chart or figure).title
+    return f"{figure.title} · {asking.version.dataset.title}"
 
 
 def _show_frame(request: Request, asking: Asking, figure: Figure, chart: Chart | None) -> HttpResponse:
-    title = (chart or figure).title
+    title = _name_chart(asking, figure, chart)
     answer = page(
         request,
         "lab/charts/frame.html",
@@ -92,6 +100,7 @@ def _show_frame(request: Request, asking: Asking, figure: Figure, chart: Chart |
         figure=figure,
         version=asking.version,
         title=title,
+        own_title=chart.title if chart else "",
         url=chart.get_absolute_url() if chart else lead_to_maker(asking, figure.shape),
         warning=UNREVIEWED if asking.sql and not chart else "",
         notice=demo_notice(),

@@ -150,13 +150,14 @@ class Canvas:
             return
         x = 0.0
         for number, one in enumerate(series):
-            name = "".join(wrap_text(one.name, self.width - 18, 1))
-            if x and x + 18 + measure_text(name) > self.width:
+            if x and x + 18 + measure_text(one.name) > self.width:
                 x, self.y = 0, self.y + 24
             with self.group_series(number, is_key=True):
                 self.add_mark(x + 6, self.y + 14, number)
-                self.add_text(x + 17, self.y + 14, name)
-            x += measure_text(name) + 30
+                for n, line in enumerate(wrap_text(one.name, self.width - 18, 3)):
+                    self.y += LINE if n else 0
+                    self.add_text(x + 17, self.y + 14, line)
+            x += measure_text(one.name) + 30
         self.y += 28
 
     def add_canvas(self, other: Canvas, x: float, y: float) -> None:

@@ -6,7 +6,7 @@ Letters in an SVG shrink with it. So a page gets a narrow and a wide drawing, an
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from html import escape
 
@@ -19,7 +19,7 @@ from tequio.lab.plots.queries.canvas import NARROW, SIZE, WIDE, Canvas
 from tequio.lab.plots.queries.columns import clean_text
 from tequio.lab.plots.queries.figures import Figures, read_figures
 from tequio.lab.plots.queries.kinds import choose_drawer, is_scatter, keep_comparable, rank_kinds
-from tequio.lab.plots.queries.sentences import name_some, tell_figures, tell_map, tell_scatter
+from tequio.lab.plots.queries.sentences import lower_initial, name_some, tell_figures, tell_map, tell_scatter
 from tequio.lab.plots.queries.territories import draw_map, gather_areas, locate_rows
 from tequio.lab.plots.vocab import Credit, Kind, Plot, Sheet
 
@@ -34,6 +34,7 @@ class _Chart:
     alt: str
     canvases: Sequence[Canvas] = ()
     notes: tuple[str, ...] = ()
+    finding: str = ""
 
 
 def _make_chart(sheet: Sheet, wish: str | None, *, is_file: bool) -> _Chart:
@@ -53,8 +54,10 @@ def _make_chart(sheet: Sheet, wish: str | None, *, is_file: bool) -> _Chart:
         for canvas in canvases:
             canvas.add_lines(_write_heading(figures, kind))
             drawer(canvas, shown)
-    alt = " ".join(_write_alt(figures, kind))
-    return _Chart(kind, alt, canvases, tuple(dict.fromkeys(shown.notes + canvases[0].notes)))
+    finding = " ".join(_tell_finding(figures, kind))
+    # What limits the figures is heard before what is said of them.
+    alt = " ".join([*_introduce_chart(figures, kind), *figures.notes, finding]).strip()
+    return _Chart(kind, alt, canvases, tuple(dict.fromkeys(shown.notes + canvases[0].notes)), finding)
 
 
 def _write_heading(figures: Figures, kind: Kind) -> str:
@@ -67,7 +70,7 @@ def _write_heading(figures: Figures, kind: Kind) -> str:
     return figures.unit.strip("$%") if has_one_scale else ""
 
 
-def _write_alt(figures: Figures, kind: Kind) -> list[str]:
+def _introduce_chart(figures: Figures, kind: Kind) -> list[str]:
     names = {
         Kind.BARS: _("Bar chart"),
         Kind.LINES: _("Line chart"),
@@ -77,20 +80,23 @@ def _write_alt(figures: Figures, kind: Kind) -> list[str]:
     if len(figures.labels) == 1:
         label, *parts = figures.tips[0]
         told = [f"{name}: {amount}." for name, amount in zip(parts[::2], parts[1::2], strict=True)]
-        return [*([f"{label}."] if label else []), *told, *figures.notes]
-    what = figures.measure
-    if groups := [one for one in (figures.axis, figures.split) if one]:
+        return [*([f"{label}."] if label else []), *told]
+    what = figures.measure if figures.split else name_some([one.name for one in figures.series], 4)
+    if groups := [lower_initial(one) for one in (figures.axis, figures.split) if one]:
         what = _("%(measure)s, by %(groups)s") % {"measure": what, "groups": name_some(groups)}
     if figures.split:
         what += f" ({name_some([one.name for one in figures.series], 4)})"
+    return [f"{names.get(kind, kind.label)}: {what}."]
+
+
+def _tell_finding(figures: Figures, kind: Kind) -> Iterable[str]:
+    if len(figures.labels) == 1:
+        return ()
     if kind == Kind.MAP:
-        sentences = tell_map(figures)
-    elif kind == Kind.DOTS and is_scatter(figures):
-        sentences = tell_scatter(figures)
-    else:
-        sentences = tell_figures(figures, is_piled=kind == Kind.AREAS)
-    # What limits the figures is heard before what is said of them.
-    return [f"{names.get(kind, kind.label)}: {what}.", *figures.notes, *sentences]
+        return tell_map(figures)
+    if kind == Kind.DOTS and is_scatter(figures):
+        return tell_scatter(figures)
+    return tell_figures(figures, is_piled=kind == Kind.AREAS)
 
 
 def _quote_json(value: object) -> str:
@@ -114,14 +120,15 @@ def draw(sheet: Sheet, kind: str | None = None) -> Plot:
         box = f'viewBox="0 0 {canvas.width} {canvas.y + 2:.0f}"'
         parts += [f'<svg class="plot-{name}" {box} {_ROOT} {label}{stops}><g>', *canvas.parts, "</g></svg>"]
     notes = f'<p class="plot-notes">{escape(" ".join(chart.notes))}</p>' if chart.notes else ""
-    return Plot(chart.kind, mark_safe("".join([*parts, "</div>", notes, "</div>"])), chart.alt, chart.notes)
+    html = mark_safe("".join([*parts, "</div>", notes, "</div>"]))
+    return Plot(chart.kind, html, chart.alt, chart.notes, chart.finding)
 
 
 def draw_file(sheet: Sheet, kind: str | None = None, credit: Credit | None = None) -> str:
     """Draw an answer as an SVG that needs no style sheet, on white; with a credit, under its title and source."""
     chart, page = _make_chart(sheet, kind, is_file=True), Canvas(WIDE, is_file=True)
     title = clean_text(credit.title, _LONGEST) if credit else ""
-    page.add_lines(title, "ink", 4, size=21, bold=True)
+    page.add_lines(title, "ink", 6, size=21, bold=True)
     top = page.y + (8 if title else 0)
     for n, canvas in enumerate(chart.canvases):
         page.add_canvas(canvas, n * (WIDE - canvas.width), top)

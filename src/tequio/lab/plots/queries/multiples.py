@@ -24,7 +24,7 @@ def draw_multiples(canvas: Canvas, figures: Figures, *, is_alike: bool) -> None:
         top = canvas.y + 10
         panels = [(one, Canvas(width, canvas.is_file)) for one in figures.series[start : start + abreast]]
         for one, panel in panels:
-            panel.add_lines(one.name if figures.split else name_measure(one.name, one.unit), "ink", bold=True)
+            panel.add_lines(one.name if figures.split else name_measure(one.name, one.unit), "ink", 4, bold=True)
         below = max(panel.y for _one, panel in panels)
         for n, (one, panel) in enumerate(panels):
             panel.y = below

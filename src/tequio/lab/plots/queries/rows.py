@@ -51,6 +51,8 @@ def draw_bars(canvas: Canvas, figures: Figures, shared: Sequence[float] = ()) ->
         for number, one in enumerate(figures.series):
             value, y = one.values.get(n), top + number * pitch
             end = frame.x(value or 0)
+            if scale.low:  # losses push zero away from the names
+                canvas.add_rule((frame.left, y + pitch / 2), (zero, y + pitch / 2))
             with canvas.group_series(number):
                 if count > 1:
                     canvas.add_mark(names + 6, y + pitch / 2, number)

@@ -31,6 +31,11 @@ def name_some(names: Sequence[str], most: int = 3, count: int = 0) -> str:
     return list_words(names, _("and"))
 
 
+def lower_initial(label: str) -> str:
+    """Call a column as within a sentence; initials keep their capitals."""
+    return label[:1].lower() + label[1:] if label[1:2].islower() else label
+
+
 def _find_all(one: Series, choose: Callable[[Iterable[float]], float]) -> list[int]:
     value = choose(one.values.values())
     return [n for n in one.values if one.values[n] == value]
@@ -63,10 +68,11 @@ def _tell_sum(figures: Figures) -> Iterator[str]:
     whole, first = math.fsum(figures.values), _find_all(one, max)
     share = Fraction(max(figures.values) / whole)
     words = {"sum": write_amount(whole, one.unit), "name": figures.labels[first[0]], "share": percent(share)}
+    words["count"] = write_amount(len(one.values))  # SQL may have chosen a few of many
     if len(first) == 1 and 0.01 <= share <= 0.99:
-        yield _("They add up to %(sum)s, of which %(name)s has %(share)s.") % words
+        yield _("These %(count)s amounts add up to %(sum)s, of which %(name)s has %(share)s.") % words
     else:
-        yield _("They add up to %(sum)s.") % words
+        yield _("These %(count)s amounts add up to %(sum)s.") % words
 
 
 def _tell_change(labels: Sequence[str], one: Series) -> str:
@@ -113,6 +119,15 @@ def _tell_gaps(figures: Figures) -> Iterator[str]:
         yield _("There is no data for %(names)s.") % {"names": name_some(names, count=count)}
 
 
+def _tell_absent(figures: Figures) -> Iterator[str]:
+    """Name the series that lack at either end: without them a sum seems to move, and another seems to lead."""
+    there = {n for one in figures.series for n in one.values}
+    for n in sorted({min(there), max(there)}):
+        if names := [one.name for one in figures.series if n not in one.values]:
+            words = {"period": figures.labels[n], "names": name_some(names)}
+            yield _("In %(period)s there is no data for %(names)s.") % words
+
+
 def _tell_leader(figures: Figures) -> Iterator[str]:
     """Say which series is highest in the last period, or in every category."""
     names, last = [one.name for one in figures.series], max(max(one.values) for one in figures.series)
@@ -141,6 +156,7 @@ def tell_figures(figures: Figures, *, is_piled: bool = False) -> Iterator[str]:
         yield from _tell_ranking(figures.labels, series[0])
         yield from _tell_sum(figures)
     else:
+        yield from _tell_absent(figures) if figures.is_time and not figures.is_cut else ()
         if is_piled and figures.is_time:
             yield _lead_in(_("Their sum"), _tell_change(labels, sum_series(series)))
         for one in series[:_TOLD]:

@@ -107,12 +107,21 @@ def gather_areas(figures: Figures, located: Located) -> Figures:
     )
 
 
+def _part_tones(amounts: list[float]) -> list[float]:
+    """Return the top of each tone. The nearest moves to the last loss: who shrank never looks like who grew."""
+    tops, losses = choose_tops(amounts), [one for one in amounts if one < 0]
+    if losses and losses[-1] not in tops:
+        kept = sorted(tops[:-1], key=lambda one: abs(amounts.index(one) - len(losses) + 1))[1:]
+        return sorted([*kept, losses[-1], tops[-1]])
+    return tops
+
+
 def draw_map(figures: Figures, territory: Territory, *, is_file: bool) -> tuple[Canvas, Canvas]:
     """Return the map and its key. The highest amounts are named and pinned, as their areas are often the smallest."""
     canvas, values = Canvas(NARROW + 20, is_file), figures.series[0].values
     zoom = min((canvas.width - 20) / territory.width, _HEIGHT / territory.height)
     corner = complex((canvas.width - territory.width * zoom) / 2, 10)
-    canvas.y, tops = territory.height * zoom + 20, choose_tops(sorted(values.values()))
+    canvas.y, tops = territory.height * zoom + 20, _part_tones(sorted(values.values()))
     order = sorted(range(len(territory.areas)), key=lambda n: (n not in values, -values.get(n, 0)))
     centres = {n: corner + complex(one.x, one.y) * zoom for n in order if (one := territory.areas[n]).outline}
     moved = f'transform="translate({corner.real:.1f} 10) scale({zoom:.4f})"'

@@ -17,6 +17,7 @@ from tequio.tables.query.refused import Refused
 from tequio.tables.query.spelling import spell_name
 
 _AROUND, _LONGEST = 40, 40  # characters beside a mistake, and of a word that a sentence repeats
+_NEAR = 200  # characters around a mistake in which its cause is looked for
 _WORD = re.compile(r""""[^"]*"|'[^']*'|\w+|\S""")
 _KEYWORDS = ("SELECT", "FROM", "WHERE", "GROUP", "ORDER", "HAVING", "LIMIT", "DISTINCT", "BETWEEN", "DESC")
 # What a spreadsheet in Spanish calls them.
@@ -37,6 +38,10 @@ _LESSONS = {
     r"(date|timestamp) field|INTEGER -> (DATE|TIMESTAMP)|compare values of type (DATE|TIMESTAMP)": gettext_noop(
         "Write a date between single quotes, the year first: '2023-05-31'. For a whole year: year(column) = 2023."
     ),
+    r"Could not convert string .* to BOOL": gettext_noop(
+        "Each side of AND or OR is a whole condition. For one of several values: column IN ('Monterrey', 'Apodaca')."
+    ),
+    r"term out of range": gettext_noop("This number counts the columns after SELECT, and there are not so many."),
     r"Could not convert string|Cannot compare values.*VARCHAR|'(sum|avg|round|\W)\([^)]*VARCHAR": gettext_noop(
         "A text is used as a number. Compare a column of text with a value between single quotes, '019', and one of "
         "numbers with plain figures, 1250.5. To compute with a text: TRY_CAST(column AS DOUBLE)."
@@ -44,6 +49,14 @@ _LESSONS = {
     r"No function matches": gettext_noop(
         "This operation does not take that kind of value. See in the list of columns which hold text, numbers or dates."
     ),
+}
+# Slips in SQL that cannot be read: its words in capitals, with § where the reading stopped.
+_SLIPS = {
+    r"\b(GROUP|ORDER) §": gettext_noop("BY is missing: write GROUP BY or ORDER BY."),
+    r"([<>=]|BETWEEN|AND|LIMIT) [0-9]+ § , [0-9]": gettext_noop("Write a number without commas: 100000, or 1250.5."),
+    r"\bWHERE (?!.* BY .*§).*§ [YO,] ": gettext_noop("Join conditions with AND (both) or with OR (either)."),
+    r"= [^\W\d]+ § \w": gettext_noop("Write a text between single quotes: 'San Pedro'."),
+    r"^§": gettext_noop("A question in SQL begins with SELECT. Try one of the examples, or ask by clicking."),
 }
 
 
@@ -121,6 +134,9 @@ def _explain_syntax(sql: str, at: int, columns: Sequence[str]) -> tuple[str, int
     for one in [one for one in found if one.start() <= at][-3:]:  # a misspelt word is taken for a name
         if one[0].upper() not in known and (nearest := _find_nearest(one[0], _KEYWORDS)):
             return says + _suggest_word(nearest), one.start()
+    stopped = " ".join("§ " * (one.start() == at) + one[0].upper() for one in found if abs(one.start() - at) < _NEAR)
+    if slip := next((means for shape, means in _SLIPS.items() if re.search(shape, stopped)), ""):
+        return says + " " + _(slip), at
     advice = _(
         "Look for a missing comma or value, and keep this order: SELECT, FROM, WHERE, GROUP BY, ORDER BY, LIMIT."
     )
