@@ -21,7 +21,8 @@ class Part:
 
     `routes` says which pages are its own: `encuentros` is all that stands below `/<place>/encuentros/`, and
     `planes/formatos` what stands below `/<place>/planes/<one>/formatos/`. `holds` tells whether a place has something
-    there. It works only together with the part that it `needs`.
+    there. It works only together with the part that it `needs`; if it `follows` that, also in a place that chose
+    its parts before this one came.
     """
 
     code: str
@@ -30,10 +31,11 @@ class Part:
     routes: Collection[str]
     holds: Callable[[Any], bool]
     needs: str = ""
+    follows: bool = False
 
     def is_off(self, unused: Collection[str]) -> bool:
-        """Tell whether a place does without it or without what it needs: it may have chosen before this part came."""
-        return self.code in unused or self.needs in unused
+        """Tell whether a place does without it, or without what it follows."""
+        return self.code in unused or (self.follows and self.needs in unused)
 
 
 # Filled by every room that a place may do without.

@@ -51,6 +51,7 @@ PART = Part(
     (vocab.ROUTE, *(one.route for one in _LISTS)),
     lambda place: Work.objects.filter(jurisdiction=place).exists(),
     needs=PART_CODE,
+    follows=True,
 )
 _PROMOTING = Q(kind__in=[noun for noun, one in list_kinds().items() if one.PROMOTES])
 _OUTLET = Outlet(
