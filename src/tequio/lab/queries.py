@@ -185,7 +185,7 @@ def _spell_value(field: Any, value: Any) -> Any:
 def versions_used_by(work: Work) -> QuerySet[Version]:
     """Return the versions that a work rests on, also those that were withdrawn since."""
     keys = [getattr(one, "pk", one) for one in work.list_versions()]
-    return public_versions().filter(pk__in=keys).order_by("dataset__title", "number")
+    return public_versions().defer("quality", "changes").filter(pk__in=keys).order_by("dataset__title", "number")
 
 
 def cite_dataset(dataset: Dataset) -> list[Citation]:

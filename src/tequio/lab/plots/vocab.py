@@ -67,3 +67,4 @@ class Plot:
     alt: str
     notes: tuple[str, ...] = ()
     finding: str = ""  # what `alt` tells of the figures, for whoever sees the title and the notes
+    kinds: Sequence[Kind] = ()  # those that suit it, the best first

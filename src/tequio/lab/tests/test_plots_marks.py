@@ -15,7 +15,7 @@ import pytest
 from django.conf import settings
 from lxml import etree
 
-from tequio.lab.plots.queries import draw, draw_file, suit_kinds
+from tequio.lab.plots.queries import draw, draw_file
 from tequio.lab.plots.queries.amounts import choose_scale
 from tequio.lab.plots.queries.canvas import COLOURS
 from tequio.lab.plots.vocab import Column, Credit, Kind, Sheet
@@ -97,7 +97,7 @@ def test_any_answer_is_drawn_inside_its_frame_and_its_words_stay_text() -> None:
     chance, met = dice(24), set()
     for _ in range(3000 if IS_SOAK else 150):
         sheet = throw_sheet(chance)
-        plot = draw(sheet, chance.choice(suit_kinds(sheet) or [Kind.BARS]))
+        plot = draw(sheet, chance.choice(draw(sheet).kinds or [Kind.BARS]))
         page, file = map(etree.fromstring, (plot.html, draw_file(sheet, plot.kind, Credit(*chance.sample(HOSTILE, 4)))))
         met.add(plot.kind)
 

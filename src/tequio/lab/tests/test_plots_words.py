@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from django.utils import translation
 
-from tequio.lab.plots.queries import draw, suit_kinds
+from tequio.lab.plots.queries import draw
 from tequio.lab.plots.queries.amounts import write_amount
 from tequio.lab.plots.vocab import Column, Kind
 from tequio.lab.tests.sheets import COUNT, MEAN, list_examples, list_months, make_sheet
@@ -138,7 +138,7 @@ def test_the_best_kind_comes_first_and_stands_in_for_one_that_does_not_suit(
 ) -> None:
     sheet = make_sheet(columns, rows)
 
-    assert suit_kinds(sheet) == kinds.split()
+    assert list(draw(sheet).kinds) == kinds.split()
     assert draw(sheet, Kind.MAP).kind == next(iter(kinds.split()), None)
 
 

@@ -16,7 +16,7 @@ from tequio.lab.charts.models import Chart
 from tequio.lab.charts.queries.keeping import make_once
 from tequio.lab.charts.queries.titles import lower_label, write_title
 from tequio.lab.charts.vocab import LONGEST_CELL, MOST_CELLS, MOST_TABLE_ROWS
-from tequio.lab.plots.queries import draw, suit_kinds
+from tequio.lab.plots.queries import draw
 from tequio.lab.plots.vocab import Column, Kind, Sheet
 from tequio.lab.questions.models import Asking
 from tequio.lab.questions.queries import Answer, Heading, Unanswered, answer_asking
@@ -98,7 +98,7 @@ def _write_figure(asking: Asking, kind: Kind | None, visitor: str) -> bytes:
     answer = answer_asking(asking, visitor=visitor)
     sheet = _make_sheet(asking, answer)
     plot, title = draw(sheet, kind), write_title(asking, answer)
-    figure = Figure(title, plot.kind or "", suit_kinds(sheet), plot.alt, plot.html, _write_table(answer), plot.finding)
+    figure = Figure(title, plot.kind or "", plot.kinds, plot.alt, plot.html, _write_table(answer), plot.finding)
     return json.dumps(vars(figure), ensure_ascii=False).encode()
 
 

@@ -1,4 +1,3 @@
 """Rows in, a chart out. Nothing here asks the database."""
 
 from tequio.lab.plots.queries.dresses import draw, draw_file
-from tequio.lab.plots.queries.kinds import suit_kinds

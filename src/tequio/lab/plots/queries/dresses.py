@@ -35,6 +35,7 @@ class _Chart:
     canvases: Sequence[Canvas] = ()
     notes: tuple[str, ...] = ()
     finding: str = ""
+    kinds: Sequence[Kind] = ()
 
 
 def _make_chart(sheet: Sheet, wish: str | None, *, is_file: bool) -> _Chart:
@@ -57,7 +58,7 @@ def _make_chart(sheet: Sheet, wish: str | None, *, is_file: bool) -> _Chart:
     finding = " ".join(_tell_finding(figures, kind))
     # What limits the figures is heard before what is said of them.
     alt = " ".join([*_introduce_chart(figures, kind), *figures.notes, finding]).strip()
-    return _Chart(kind, alt, canvases, tuple(dict.fromkeys(shown.notes + canvases[0].notes)), finding)
+    return _Chart(kind, alt, canvases, tuple(dict.fromkeys(shown.notes + canvases[0].notes)), finding, kinds)
 
 
 def _write_heading(figures: Figures, kind: Kind) -> str:
@@ -121,7 +122,7 @@ def draw(sheet: Sheet, kind: str | None = None) -> Plot:
         parts += [f'<svg class="plot-{name}" {box} {_ROOT} {label}{stops}><g>', *canvas.parts, "</g></svg>"]
     notes = f'<p class="plot-notes">{escape(" ".join(chart.notes))}</p>' if chart.notes else ""
     html = mark_safe("".join([*parts, "</div>", notes, "</div>"]))
-    return Plot(chart.kind, html, chart.alt, chart.notes, chart.finding)
+    return Plot(chart.kind, html, chart.alt, chart.notes, chart.finding, chart.kinds)
 
 
 def draw_file(sheet: Sheet, kind: str | None = None, credit: Credit | None = None) -> str:

@@ -9,25 +9,19 @@ from functools import partial
 from tequio.lab.plots import vocab
 from tequio.lab.plots.queries import courses
 from tequio.lab.plots.queries.canvas import Canvas
-from tequio.lab.plots.queries.figures import Figures, keep_series, rank_categories, read_figures, say_only
+from tequio.lab.plots.queries.figures import Figures, keep_series, rank_categories, say_only
 from tequio.lab.plots.queries.multiples import draw_amounts, draw_multiples
 from tequio.lab.plots.queries.rows import draw_bars, draw_dots
 from tequio.lab.plots.queries.scatter import draw_scatter, pair_amounts
-from tequio.lab.plots.queries.territories import Located, gather_areas, locate_rows
-from tequio.lab.plots.vocab import MOST_BARS, MOST_CATEGORIES, MOST_SERIES, Kind, Sheet
+from tequio.lab.plots.queries.territories import Located, gather_areas
+from tequio.lab.plots.vocab import MOST_BARS, MOST_CATEGORIES, MOST_SERIES, Kind
 
 Drawer = Callable[[Canvas, Figures], None]
 _FEW = 4  # periods make no line, and series no panels
 
 
-def suit_kinds(sheet: Sheet) -> list[Kind]:
-    """Return the kinds that show an answer truly, the best first; none, where only a table can."""
-    figures = read_figures(sheet)
-    return rank_kinds(figures, locate_rows(figures, sheet.territory))
-
-
 def rank_kinds(figures: Figures, located: Located | None) -> list[Kind]:
-    """Return the kinds that suit some figures, the best first."""
+    """Return the kinds that show some figures truly, the best first; none, where only a table can."""
     count = len(figures.series)
     if not count or len(figures.labels) == 1:
         return [Kind.BARS] if count else []
