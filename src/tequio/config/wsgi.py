@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import atexit
+import gc
 import os
 import time
 from typing import TYPE_CHECKING, Any
@@ -84,3 +86,6 @@ _site = get_wsgi_application()
 from tequio.config.probes.answering import answer_probes  # noqa: E402 — it reads tables, which Django has only now
 
 application = answer_probes(finish_bodies(_site))
+# What was loaded stays: a search for rubbish through all of it would hold up whichever request is being answered.
+gc.freeze()
+atexit.register(gc.unfreeze)

@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from hashlib import sha256
 
+from django.core.cache import caches
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
-from django.middleware.gzip import GZipMiddleware
+from django.middleware.gzip import GZipMiddleware, re_accepts_gzip
+from django.utils.cache import patch_vary_headers
+from django.utils.text import compress_string
 from django.utils.translation import gettext as _
 
 from tequio.kit.policy import Denied, Held
@@ -104,4 +108,15 @@ class GZipPagesMiddleware(GZipMiddleware):
         kind = response.headers.get("Content-Type", "")
         if response.streaming or not kind.startswith(_OF_TEXT):
             return response
+        if isinstance(response, HttpResponse) and hasattr(request, "is_remembered"):
+            return self._compress_once(request, response)
         return super().process_response(request, response)
+
+    def _compress_once(self, request: HttpRequest, response: HttpResponse) -> HttpResponse:
+        """A page that is remembered for everybody has a weak tag, and no secret that its length could tell."""
+        patch_vary_headers(response, ("Accept-Encoding",))
+        if re_accepts_gzip.search(request.META.get("HTTP_ACCEPT_ENCODING", "")) and "Content-Encoding" not in response:
+            whole = response.content
+            response.content = caches["pages"].get_or_set(sha256(whole).hexdigest(), lambda: compress_string(whole), 60)
+            response["Content-Encoding"], response["Content-Length"] = "gzip", len(response.content)
+        return response

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from types import SimpleNamespace
@@ -95,3 +96,14 @@ def test_a_page_that_is_not_there_is_not_remembered(world: SimpleNamespace, memo
 
     assert Client().get(address).status_code == 404
     assert Client().get(address).status_code == 404
+
+
+def test_a_remembered_page_is_compressed_once_and_only_for_who_asks(memory: Any, world: SimpleNamespace) -> None:
+    first, second, third = (Client().get("/nl/", headers={"accept-encoding": "br, gzip"}) for _time in range(3))
+    plain = Client().get("/nl/")
+
+    assert second.content == third.content
+    assert gzip.decompress(third.content) == gzip.decompress(first.content) == plain.content
+    assert (third["Content-Encoding"], third["Content-Length"]) == ("gzip", str(len(third.content)))
+    assert "Content-Encoding" not in plain
+    assert all("Accept-Encoding" in one["Vary"] for one in (third, plain))
