@@ -61,3 +61,4 @@ def test_what_only_looks_like_a_heap_stays_whole() -> None:
 
 def test_a_list_has_a_space_after_each_comma() -> None:
     assert [list_words("abc"[:n], "y") for n in (1, 2, 3)] == ["a", "a y b", "a, b y c"]
+    assert [list_words(["a", one], "y")[2] for one in ("Iturbide", "Hidalgo", "índice", "hielo")] == list("eeey")

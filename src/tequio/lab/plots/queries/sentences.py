@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
@@ -21,6 +22,8 @@ from tequio.web.templatetags.tequio import percent
 
 _TOLD = 3  # so many series are each told
 _ENOUGH, _CLEAR = 8, 0.6  # dots, and their correlation, to speak of a tendency
+# A name that begins so would be read as a part of the sentence: "No tiene la cifra más alta".
+_BLENDS = re.compile(r"(s[ií]|no|nunca|siempre|antes|despu[eé]s|ningun[oa]|nadie|nada|en|con|sin|por|para|de)\b", re.I)
 
 
 def name_some(names: Sequence[str], most: int = 3, count: int = 0) -> str:
@@ -28,7 +31,11 @@ def name_some(names: Sequence[str], most: int = 3, count: int = 0) -> str:
     count = count or len(names)
     if count > most:
         names = [*names[: most - 1], _("%(count)s more") % {"count": write_amount(count - most + 1)}]
-    return list_words(names, _("and"))
+    return list_words(list(map(_set_apart, names)), _("and"))
+
+
+def _set_apart(name: str) -> str:
+    return f"«{name}»" if _BLENDS.match(name) else name
 
 
 def lower_initial(label: str) -> str:
@@ -67,7 +74,11 @@ def _tell_sum(figures: Figures) -> Iterator[str]:
         return
     whole, first = math.fsum(figures.values), _find_all(one, max)
     share = Fraction(max(figures.values) / whole)
-    words = {"sum": write_amount(whole, one.unit), "name": figures.labels[first[0]], "share": percent(share)}
+    words = {
+        "sum": write_amount(whole, one.unit),
+        "name": _set_apart(figures.labels[first[0]]),
+        "share": percent(share),
+    }
     words["count"] = write_amount(len(one.values))  # SQL may have chosen a few of many
     if len(first) == 1 and 0.01 <= share <= 0.99:
         yield _("These %(count)s amounts add up to %(sum)s, of which %(name)s has %(share)s.") % words
@@ -143,7 +154,7 @@ def _tell_leader(figures: Figures) -> Iterator[str]:
     if len(cells) == len(names) * len(figures.labels):
         best, *others = sorted(figures.series, key=lambda one: -one.values[0])
         if all(value < best.values[n] for one in others for n, value in one.values.items()):
-            yield _("In every category the highest is %(name)s.") % {"name": best.name}
+            yield _("In every category the highest is %(name)s.") % {"name": _set_apart(best.name)}
 
 
 def tell_figures(figures: Figures, *, is_piled: bool = False) -> Iterator[str]:
