@@ -16,6 +16,7 @@ from __future__ import annotations
 import hashlib
 import json
 from datetime import datetime
+from statistics import median_low
 from types import SimpleNamespace
 from typing import Any
 
@@ -102,7 +103,8 @@ def sign_in(page: Any, email: str) -> None:
     page.fill("input[name=password]", PASSWORD)
     page.click("main form button[type=submit]")
     if "2fa" in page.url:
-        code = format_hotp_value(hotp_value(people.SECRET, next(yield_hotp_counters_from_time())))
+        step = median_low(yield_hotp_counters_from_time())  # the present one; the first is about to expire
+        code = format_hotp_value(hotp_value(people.SECRET, step))
         page.fill("input[name=code]", code)
         page.click("main form button[type=submit]")
     page.wait_for_url("**/escritorio/")

@@ -80,7 +80,7 @@ def test_a_citizen_learns_what_it_is_who_answers_how_good_it_is_and_how_to_cite_
     page = Client().get(dataset.get_absolute_url()).text
     assert 'aria-label="De 4 a 20.' in page
     for link in re.findall(r'href="(/[^"#]*)', page.partition("<main")[2].partition("</main>")[0]):
-        answer = Client().get(html.unescape(link))
+        answer = Client().get(html.unescape(link), follow="/graficar/" in link)  # the maker leads to a first chart
         assert (answer.status_code, link) == (200, link)
         assert b"".join(answer)
 
