@@ -24,10 +24,11 @@ from tequio.kit.actor import Actor
 from tequio.kit.event import json_value
 from tequio.kit.finding import Document
 from tequio.kit.policy import Refused
+from tequio.kit.prepared import prepared
 from tequio.kit.slot import Slot
 from tequio.kit.urn import parse
 from tequio.lab.models import Work, list_kinds
-from tequio.lab.vocab import MOST_CITING, NAME, State, Writer
+from tequio.lab.vocab import MOST_CITING, MOST_FORKS, NAME, State, Writer
 from tequio.people.electoral.queries import Outgoing
 from tequio.people.models import Jurisdiction, User
 from tequio.people.policies import coordinates
@@ -86,7 +87,8 @@ def works_for(actor: Actor, place: Jurisdiction, kind: type[Work] = Work) -> Que
 
 def find_work(request: Request, kind: type[Work], public_id: str) -> Any:
     """Return the work of an address with all that its kind adds, if its reader may see it; else raise Http404."""
-    return read_whole(get_object_or_404(works_for(request.actor, request.jurisdiction, kind), public_id=public_id))
+    seen = works_for(request.actor, request.jurisdiction, kind)
+    return read_whole(get_object_or_404(seen.select_related(None) if kind is Work else seen, public_id=public_id))
 
 
 def read_whole(work: Work) -> Any:
@@ -182,10 +184,23 @@ def _spell_value(field: Any, value: Any) -> Any:
     return dict(field.flatchoices).get(value, value)
 
 
-def versions_used_by(work: Work) -> QuerySet[Version]:
+def versions_used_by(work: Work) -> list[Version]:
     """Return the versions that a work rests on, also those that were withdrawn since."""
-    keys = [getattr(one, "pk", one) for one in work.list_versions()]
+    used = work.list_versions()
+    if isinstance(used, QuerySet):
+        used = used.values_list("pk", flat=True)
+    return _read_versions([getattr(one, "pk", one) for one in used])
+
+
+@prepared
+def _read_versions(keys: list[int]) -> QuerySet[Version]:
     return public_versions().defer("quality", "changes").filter(pk__in=keys).order_by("dataset__title", "number")
+
+
+@prepared
+def list_forks(work: int) -> QuerySet[Work]:
+    """Return the newest published works that began as a copy of one."""
+    return published_works().filter(origin=work).order_by("-pk")[:MOST_FORKS]
 
 
 def cite_dataset(dataset: Dataset) -> list[Citation]:

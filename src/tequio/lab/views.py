@@ -93,7 +93,7 @@ def show_work(request: Request, public_id: str) -> HttpResponse:
         "licence_note": LICENCE_NOTE,
         "licence_url": LICENCE_URL[Licence.CC_BY],
         "used_versions": queries.versions_used_by(work),
-        "forks": queries.published_works().filter(origin=work).order_by("-pk")[:NEWEST] if work.FORKS else (),
+        "forks": queries.list_forks(work.pk) if work.FORKS else (),
         "description": f"{work.kind_label}: {work.title}. {work.summary or PURPOSE}",
         **(shelf.reads(request, work) if shelf.reads else {}),
     }

@@ -25,6 +25,7 @@ LONGEST_SUMMARY = 2000
 LONGEST_TEXT = 6000
 MOST_DRAFTS = 100  # of an account that does not coordinate
 MOST_CITING = 12  # the newest, on the page of a dataset
+MOST_FORKS = 6  # on the page of their origin
 # A panel of the front page is a button; from the first order on a section, from the second a card.
 SECTIONS, CARDS = 10, 50
 
