@@ -3,15 +3,29 @@
 from __future__ import annotations
 
 import re
-from functools import cached_property
+from functools import cached_property, lru_cache
 from types import ModuleType
 
-from django.urls import ResolverMatch, URLResolver
+from django.urls import ResolverMatch, URLPattern, URLResolver
 from django.urls.resolvers import RoutePattern
 
 _ASKED = re.compile(r"[^/]*/([a-z]+)")
 # As `path` and `re_path` write it: the place, a whole word, and a sign that must follow.
 _ROUTED = re.compile(r"<slug:\w+>/([a-z]+)[-/.]|\^\(\?P<\w+>\[-\\w\]\+\)/([a-z]+)(?:[-/]|\\\.)(?![?*{])")
+
+
+class Remembered(URLResolver):
+    """Stands before all routes, has none of its own, and knows where the latest addresses led."""
+
+    def __init__(self, routes: list[URLPattern | URLResolver]) -> None:
+        super().__init__(RoutePattern(""), [])
+        self._find = lru_cache(maxsize=512)(URLResolver(self.pattern, [*routes]).resolve)
+
+    def resolve(self, path: str) -> ResolverMatch:
+        """Return what was found before. Django hands each request a copy of it and of its arguments."""
+        found = self._find(path)
+        found.tried = []  # or it would copy these too
+        return found
 
 
 class Room(URLResolver):

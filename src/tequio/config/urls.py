@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.urls import URLPattern, URLResolver, include, path
 
 from tequio.config import api, rooms
-from tequio.config.routing import Room
+from tequio.config.routing import Remembered, Room
 from tequio.kit import renames
 from tequio.people import urls as people
 
@@ -33,6 +33,7 @@ def _answer_old_addresses(addresses: list[URLPattern | URLResolver]) -> None:
 
 
 _answer_old_addresses(urlpatterns)
+urlpatterns.insert(0, Remembered(urlpatterns))
 
 handler400 = "tequio.web.views.bad_request"
 handler403 = "tequio.web.views.forbidden"

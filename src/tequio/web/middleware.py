@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from hashlib import sha256
 
 from django.core.cache import caches
 from django.http import HttpRequest, HttpResponse
@@ -117,6 +116,7 @@ class GZipPagesMiddleware(GZipMiddleware):
         patch_vary_headers(response, ("Accept-Encoding",))
         if re_accepts_gzip.search(request.META.get("HTTP_ACCEPT_ENCODING", "")) and "Content-Encoding" not in response:
             whole = response.content
-            response.content = caches["pages"].get_or_set(sha256(whole).hexdigest(), lambda: compress_string(whole), 60)
+            key = f"{response.get('ETag')}{hash(whole)}"
+            response.content = caches["pages"].get_or_set(key, lambda: compress_string(whole), 60)
             response["Content-Encoding"], response["Content-Length"] = "gzip", len(response.content)
         return response
