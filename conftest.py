@@ -14,6 +14,7 @@ from django.utils import translation
 
 pytest_plugins = [
     "tests.chance",
+    "tests.statements",
     "tests.second",
     "tests.flush",
     "tests.browser",

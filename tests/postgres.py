@@ -18,6 +18,7 @@ _SETTINGS = (
     "fsync=off",
     "synchronous_commit=off",
     "full_page_writes=off",
+    "jit=off",
     "listen_addresses=",
     "max_connections=100",
     "log_min_messages=fatal",

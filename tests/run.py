@@ -1,5 +1,5 @@
 # ruff: noqa: T201 — a command prints
-"""What `make test` runs: the whole suite on SQLite, then on PostgreSQL what uses the database (`tests/second.py`).
+"""What `make test` runs: the whole suite on SQLite, then its statements on PostgreSQL (`tests/second.py`).
 
 `make soak` runs everything on both, and the long tests whole. `--changed` runs what a change can reach.
 Installs Chromium, PostgreSQL, Go and vnu's Java if they are missing and it may. What cannot run is said aloud;
@@ -64,6 +64,9 @@ def main(argv: list[str]) -> int:
     tally = Tally()
     started = time.monotonic()
     with ExitStack() as at_the_end:
+        is_brief = len(asked.databases) > 1 and not asked.soak
+        heard = at_the_end.enter_context(tempfile.TemporaryDirectory(prefix="tequio-heard-")) if is_brief else ""
+        os.environ["TEQUIO_TEST_STATEMENTS"] = heard
         if "sqlite" in asked.databases:
             _sqlite(asked, passed_on, tally)
         if "postgres" in asked.databases:

@@ -10,8 +10,11 @@ from pathlib import Path
 
 import psycopg
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
 from tests import postgres, run
+from tests.statements import Heard, find_repeats
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -67,3 +70,57 @@ def test_the_last_line_says_how_many_passed_and_failed(tmp_path: Path) -> None:
 
     assert done.returncode == 1
     assert done.stdout.splitlines()[-1].startswith("1 passed, 1 failed in ")
+
+
+@given(
+    st.dictionaries(st.text(), st.builds(Heard, st.sets(st.sampled_from("abcdef")), st.integers(0, 9), st.booleans()))
+)
+def test_the_second_database_hears_every_trait_and_every_singular_test(heard: dict[str, Heard]) -> None:
+    repeats = find_repeats(heard)
+    told = {trait for test in heard.keys() - repeats for trait in heard[test].traits}
+
+    assert all(heard[test].traits <= told and not heard[test].is_singular for test in repeats)
+
+
+SMALL_SITE = """
+from tequio.config.settings import DATABASES
+INSTALLED_APPS = ["django.contrib.auth", "django.contrib.contenttypes"]
+"""
+MISTAKES = """
+import pytest
+from django.db import DatabaseError, connection
+from django.contrib.auth.models import Group
+
+pytestmark = pytest.mark.django_db
+groups = Group.objects.filter(user=None)
+
+@pytest.mark.parametrize("name", ["a", "b", "c", "d", "nul\\0"])
+def test_reading(name):
+    assert not groups.filter(name=name)
+
+def test_a_lock_over_an_outer_join():
+    assert not groups.filter(name="a").select_for_update()
+
+@pytest.mark.parametrize("length", [1, 2, 900])
+def test_writing(length):
+    assert not groups.update(name="n" * length)
+
+def test_going_on_after_an_error():
+    with pytest.raises(DatabaseError):
+        connection.cursor().execute("SELECT nothing")
+    assert not groups.filter(name="a")
+"""
+
+
+@pytest.mark.skipif(postgres.binaries() is None, reason="no PostgreSQL here")
+def test_the_second_pass_leaves_out_repeats_and_catches_what_only_postgresql_refuses(tmp_path: Path) -> None:
+    (one := tmp_path / "test_one.py").write_text(MISTAKES)
+    (tmp_path / "small.py").write_text(SMALL_SITE)
+    (tmp_path / "pytest.ini").write_text("[pytest]\npythonpath = .\naddopts = -p tests.statements -p tests.second")
+    command = [sys.executable, "tests/run.py", "-n", "0", "--ds=small", str(one)]
+    environment = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "PYTEST_"))}
+
+    said = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True).stdout
+
+    assert "\n10 passed in " in said, said
+    assert "\n4 failed, 1 passed, 5 deselected" in said, said

@@ -16,6 +16,7 @@ from __future__ import annotations
 import csv
 import os
 from collections.abc import Iterator
+from contextlib import nullcontext
 from fcntl import LOCK_EX, flock
 from functools import partial
 from types import SimpleNamespace
@@ -32,13 +33,14 @@ from tequio.catalogue.ckan.queries.roster import forget_roster
 from tequio.catalogue.finding.queries.searching import forget_index
 from tequio.catalogue.usage.vocab import COUNTED
 from tequio.config.api import root
-from tequio.config.routing import Room
+from tequio.config.routing import Remembered, Room
 from tequio.portal.dataset import discard_download
 from tequio.record import queries as record
 from tests.contracts import leftovers, rooms
 from tests.contracts import world as worlds
 from tests.house.sources import ROOT, nobody
 from tests.second import IS_BRIEF, IS_SECOND
+from tests.statements import hear_apart
 
 TABLE = "pages.csv"
 IS_ACCEPTED = os.environ.get("TEQUIO_ACCEPT") == "1" and not IS_SECOND  # which is asked less
@@ -161,10 +163,16 @@ def _heard(statements: list[str], execute: Any, sql: str, *rest: Any) -> Any:
     return execute(sql, *rest)
 
 
-def asking(row: Row) -> list[str]:
-    """Return who asks: everybody; in the short pass over the second database, one role for each page that opens."""
-    if not IS_BRIEF:
-        return list(worlds.ROLES)
+def ask_roles(row: Row, world: SimpleNamespace) -> Iterator[tuple[str, tuple[str, int, str]]]:
+    """Let everybody ask; in the short pass over the second database, a few."""
+    few = _choose_few(row)
+    for role in few if IS_BRIEF else worlds.ROLES:
+        with nullcontext() if role in few else hear_apart():
+            yield role, answer(row, role, world, language_of(role))
+
+
+def _choose_few(row: Row) -> list[str]:
+    """Return one role for each page that opens."""
     by_answer = {row[role]: role for role in worlds.ROLES[:-1]}  # the last of them sees most: coordination
     return [role for said, role in by_answer.items() if said not in REFUSALS] or [worlds.ROLES[0]]
 
@@ -188,6 +196,10 @@ def test_every_address_that_counts_as_use_of_a_dataset_exists() -> None:
     assert set(COUNTED) <= set(names())
 
 
+def test_what_a_request_takes_out_of_its_address_is_there_for_the_next() -> None:
+    assert [resolve("/nl/").kwargs.pop("jurisdiction") for _time in range(2)] == ["nl", "nl"]
+
+
 def test_each_line_stands_in_the_table_of_its_room() -> None:
     told = {room: [row["name"] for row in rows] for room, rows in TABLES.items()}
 
@@ -203,6 +215,7 @@ def test_each_address_finds_the_view_that_trying_every_route_finds(
     found = {one: repr(resolve(one)) for one in paths}
 
     monkeypatch.delattr(Room, "resolve")
+    monkeypatch.delattr(Remembered, "resolve")
 
     nobody(one for one in paths if repr(resolve(one)) != found[one])
 
@@ -214,7 +227,7 @@ def test_each_role_gets_its_answer(row: Row, world: SimpleNamespace) -> None:
     # Whoever is first on a machine pays for the copies of a version. Not so for `answer`, which would be kept whole.
     if row["name"].startswith("catalogue:") and row["method"] == "GET" and row["name"] != "catalogue:answer":
         answer(row, "coordination", world, "es")
-    asked = {role: answer(row, role, world, language_of(role)) for role in asking(row)}
+    asked = dict(ask_roles(row, world))
     answers = {role: said for role, (said, _, _) in asked.items()}
     most = max(count for _, count, _ in asked.values())
 
@@ -224,7 +237,8 @@ def test_each_role_gets_its_answer(row: Row, world: SimpleNamespace) -> None:
     assert answers == {role: row[role] for role in asked}
     assert most <= int(row["queries"]), "this page asks the database more often than it did"
     if not IS_SECOND:
-        nobody(sorted(set(judge_words(row, {role: page for role, (_, _, page) in asked.items()}, world))))
+        with hear_apart():
+            nobody(sorted(set(judge_words(row, {role: page for role, (_, _, page) in asked.items()}, world))))
 
 
 @pytest.fixture(scope="module", autouse=True)
