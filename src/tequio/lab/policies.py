@@ -86,7 +86,7 @@ def can_withdraw_work(actor: Actor, work: Work) -> Decision:
 
 
 def has_last_word(actor: Actor, work: Work) -> Decision:
-    """Tell which of its writers may withdraw a work; no query."""
+    """Tell which of its writers may withdraw a work."""
     if coordinates(actor, work.jurisdiction_id):
         return YES
     if is_author(actor, work):

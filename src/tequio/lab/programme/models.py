@@ -19,8 +19,8 @@ from tequio.gatherings.vocab import Presence
 from tequio.kit import ids
 from tequio.kit.clock import today
 from tequio.kit.hours import read_hours
-from tequio.kit.policy import Refused
-from tequio.lab.models import WorkKind
+from tequio.kit.policy import YES, Decision, Refused, no
+from tequio.lab.models import WorkKind, list_kinds
 from tequio.lab.programme.vocab import LONGEST_LINK, LONGEST_NAME, LONGEST_NOTE, WEEK
 from tequio.lab.vocab import State, Writer
 from tequio.people.models import Institution, User
@@ -232,6 +232,12 @@ class Team(WorkKind):
     def keep_own(cls, account: User) -> Q:
         """Keep the teams that an account founded or was admitted to, but none that was withdrawn."""
         return (Q(author=account) | cls.shared_with(account)) & ~Q(state=State.WITHDRAWN)
+
+    @property
+    def is_left_to_author(self) -> Decision:
+        said = _("A published pilot names this team: only the coordination withdraws it, with its reason.")
+        pilots: Any = list_kinds()["piloto"].objects
+        return no(said) if pilots.filter(team=self, state=State.PUBLISHED).exists() else YES
 
     def narrow_offer(self, table: Any) -> Q:
         """Offer the calls that are open today."""

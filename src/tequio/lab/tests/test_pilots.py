@@ -119,6 +119,16 @@ def test_only_its_team_writes_a_prototype_and_each_version_is_reviewed():
     assert works.publish_work(work=made, **by(world.coordination)).editions == []
 
 
+def test_only_the_coordination_withdraws_its_team():
+    world = pilots.with_pilot(AT)
+
+    with pytest.raises(Denied, match="piloto publicado"):
+        works.withdraw_work(work=world.pilot.team, **by(world.citizen))
+
+    gone = works.withdraw_work(work=world.pilot.team, reason="Se disolvió.", **by(world.coordination))
+    assert gone.state == "withdrawn"
+
+
 def test_a_tester_speaks_without_an_account_and_what_was_evaluated_stays():
     world, tester = pilots.with_offer(AT), worlds.browse()
     made = worlds.publish(world, AT, Prototype, world.citizen, pilot=world.pilot, **pilots.PROTOTYPE)
