@@ -231,7 +231,9 @@ def test_on_a_telephone_the_answer_comes_first_and_the_python_recipe_runs(
 
     assert copied == page.locator("details[open] pre").inner_text()
     assert copied.count("\n") == 3
-    page.get_by_role("button", name="Copiar: Python").wait_for()
+    page.evaluate("() => { navigator.clipboard.writeText = () => Promise.reject(new DOMException()) }")
+    page.get_by_role("button", name="Copiar: Python").click()
+    page.get_by_role("button", name="No se copió").wait_for()
     page.evaluate("scrollTo(0, 0)")
     buttons = page.locator(".dataset-answer .buttons").bounding_box()
     assert buttons["y"] + buttons["height"] <= 480

@@ -23,8 +23,9 @@ function offerCopies(root) {
     button.hidden = false;
     const { textContent, ariaLabel } = button;
     button.addEventListener("click", async () => {
-      await navigator.clipboard.writeText(button.dataset.copy);
-      Object.assign(button, { textContent: button.dataset.done, ariaLabel: null });
+      const { copy, done, failed } = button.dataset;
+      const said = await navigator.clipboard.writeText(copy).then(() => done, () => failed);
+      Object.assign(button, { textContent: said, ariaLabel: null });
       setTimeout(() => Object.assign(button, { textContent, ariaLabel }), 3000); // the clipboard holds only the last
     });
   }
