@@ -20,6 +20,7 @@ from urllib.parse import urljoin
 import pytest
 
 from tequio.people.tests.codes import make_code
+from tests.chance import IS_SOAK
 from tests.cli.installation import Installation, installation
 from tests.cli.test_cloned_site import Neighbour
 from tests.cli.test_deploy import PROXIES, make_certificate
@@ -235,6 +236,8 @@ def mailbox() -> Iterator[Mailbox]:
     made.stop()
 
 
+@pytest.mark.soak
+@pytest.mark.skipif(not IS_SOAK, reason="takes minutes: the check tries wheel, proxy, cron and recovery apart")
 def test_from_a_wheel_to_another_machine(wheel: Path, tmp_path: Path, mailbox: Mailbox, name_server: None) -> None:
     program, port, front = install_wheel(wheel, tmp_path / "fresh"), free_port(), tmp_path / "front"
     options = [word for name, value in FOUNDING.items() for word in (f"--{name}", value)]

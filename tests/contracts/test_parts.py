@@ -22,6 +22,7 @@ from tequio.people import actions
 from tequio.people.models import Jurisdiction
 from tequio.portal import index, reactions
 from tequio.record import queries as record
+from tests.chance import IS_SOAK
 from tests.contracts.test_pages import ROWS, asked, session
 from tests.contracts.world import user_of
 from tests.house.sources import nobody
@@ -73,8 +74,10 @@ def crawled(standing: SimpleNamespace) -> dict[Page, set[str]]:
         url = _address(row, standing)
         is_page = urlsplit(url).path.endswith(("/", ".xml", ".atom")) and row["name"] != DCAT
         if opens and is_page and (opens[-1], url) not in found:
-            told = [read_page(standing, (role, url))[1] for role in (opens if row["name"] == DESK else opens[-1:])]
-            found |= {(role, url): set().union(*told) for role in opens}
+            most = opens if row["name"] == DESK else opens[-1:]
+            told = [read_page(standing, (role, url))[1] for role in most]
+            # The check leaves out whoever stands between the one who sees least and the one who sees most.
+            found |= {(role, url): set().union(*told) for role in (opens if IS_SOAK else [opens[0], *most])}
     return found
 
 

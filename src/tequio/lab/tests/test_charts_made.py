@@ -208,6 +208,8 @@ def test_its_address_is_not_looked_for_under_other_words(monkeypatch: pytest.Mon
     monkeypatch.setattr(URLPattern, "resolve", lambda one, path: tried.append(one) or match(one, path))
 
     assert resolve(GALLERY).view_name == first.view_name == "lab:gallery"
+    assert tried == []
+    assert resolve(GALLERY.replace("/nl/", "/never-asked/")).view_name == "lab:gallery"
     assert tried[-1] in urls.urlpatterns
     assert [one for one in tried if "/compromisos/" in str(one.pattern)] == []
 
