@@ -80,7 +80,7 @@ MIDDLEWARE = [
     "tequio.catalogue.usage.middleware.UsageMiddleware",
     "tequio.catalogue.explorer.middleware.AnswersMiddleware",
     "tequio.forum.console.middleware.FollowersMiddleware",
-    "csp.middleware.CSPMiddleware",
+    "tequio.web.middleware.ContentPolicyMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.locale.LocaleMiddleware",
     "tequio.config.middleware.HostMiddleware",

@@ -3,7 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cached_property
+from urllib.parse import unquote
 
+from csp.constants import HEADER
+from csp.middleware import CSPMiddleware, PolicyParts
+from csp.utils import build_policy
 from django.core.cache import caches
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
@@ -84,7 +89,8 @@ class ExcelMiddleware:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
-        is_asked = request.GET.get(excel.WORD) == "xlsx" and not is_for_programs(request)
+        is_named = "xlsx" in unquote(request.META.get("QUERY_STRING", ""))  # a remembered page reads no query
+        is_asked = is_named and request.GET.get(excel.WORD) == "xlsx" and not is_for_programs(request)
         if is_asked:
             asked = request.GET.copy()
             asked[excel.WORD] = "csv"
@@ -97,6 +103,21 @@ class ExcelMiddleware:
         if is_asked:
             return excel.turn_into_workbook(request, response)
         return excel.put_mark(response) if request.method == "POST" else response
+
+
+class ContentPolicyMiddleware(CSPMiddleware):
+    """Write the site's usual Content-Security-Policy once for all remembered pages."""
+
+    def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
+        """Leave every other answer, and one that asks for a policy of its own, to django-csp."""
+        if not hasattr(request, "is_remembered") or self.get_policy_parts(request, response) != PolicyParts():
+            return super().process_response(request, response)
+        response.setdefault(HEADER, self._usual)
+        return response
+
+    @cached_property
+    def _usual(self) -> str:
+        return build_policy()
 
 
 class GZipPagesMiddleware(GZipMiddleware):

@@ -98,6 +98,13 @@ def test_a_page_that_is_not_there_is_not_remembered(world: SimpleNamespace, memo
     assert Client().get(address).status_code == 404
 
 
+def test_a_remembered_page_has_the_content_policy_of_the_first(memory: Any, world: SimpleNamespace) -> None:
+    first, again = (Client().get("/nl/") for _time in range(2))
+
+    assert again.wsgi_request.is_remembered
+    assert again["Content-Security-Policy"] == first["Content-Security-Policy"]
+
+
 def test_a_remembered_page_is_compressed_once_and_only_for_who_asks(memory: Any, world: SimpleNamespace) -> None:
     first, second, third = (Client().get("/nl/", headers={"accept-encoding": "br, gzip"}) for _time in range(3))
     plain = Client().get("/nl/")
