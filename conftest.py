@@ -48,6 +48,8 @@ def django_db_modify_db_settings(django_db_modify_db_settings: None) -> None:
 
     from tequio.config.ops import building
 
+    if (database := settings.DATABASES["default"])["ENGINE"].endswith("sqlite3"):
+        database["TEST"]["NAME"] = None  # in memory, which pytest-django grants only to Django's own engine
     replay = Command.handle
 
     def handle(self: Command, *args: Any, **options: Any) -> None:

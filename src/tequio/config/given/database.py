@@ -51,7 +51,7 @@ def _read_sqlite(rest: str, *, is_test: bool) -> dict[str, Any]:
 
 def _configure_sqlite(name: str, timeout: int, *, is_test: bool) -> dict[str, Any]:
     return {
-        "ENGINE": "django.db.backends.sqlite3",
+        "ENGINE": "tequio.config.sqlite3",
         "NAME": name,
         "OPTIONS": {
             # A write that starts as a read cannot wait for another writer: begin as one (never ATOMIC_REQUESTS, then).
@@ -62,8 +62,8 @@ def _configure_sqlite(name: str, timeout: int, *, is_test: bool) -> dict[str, An
             "init_command": "PRAGMA journal_mode=WAL;PRAGMA synchronous=FULL;PRAGMA temp_store=MEMORY;"
             "PRAGMA cache_size=-20000;PRAGMA journal_size_limit=67108864;PRAGMA secure_delete=ON;",
         },
-        # Opening costs more than all the questions of a 304. Briefly: a restore puts another file in its place.
-        "CONN_MAX_AGE": 0 if is_test else 5,
+        "CONN_MAX_AGE": 0 if is_test else 600,
+        "CONN_HEALTH_CHECKS": True,
     }
 
 
