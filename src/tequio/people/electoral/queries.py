@@ -222,9 +222,10 @@ def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what periods and sign-offs some urns name."""
     names = list(urns)
 
-    def keep_named(rows: QuerySet[Any], kind: str) -> QuerySet[Any]:
+    def keep_named(rows: QuerySet[Any], kind: str) -> Iterable[Any]:
         prefix = record.urn(kind, "")
-        return rows.filter(public_id__in=[one.removeprefix(prefix) for one in names if one.startswith(prefix)])
+        ids = [one.removeprefix(prefix) for one in names if one.startswith(prefix)]
+        return rows.filter(public_id__in=ids) if ids else ()
 
     found = [(one, one.name, one.get_absolute_url()) for one in keep_named(periods(), "electoral-period")]
     found += [(one, _("Legal sign-off"), locate_sign_off(one)) for one in keep_named(sign_offs(), "sign-off")]

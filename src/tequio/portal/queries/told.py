@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
+from functools import cache
 
 from django.db import connection
 from django.http import HttpRequest
@@ -285,5 +286,10 @@ def told_by(view: str, request: HttpRequest, named: Mapping[str, str]) -> Told |
     """Return what a page tells of; None for one that shows more than facts."""
     if view.startswith("api:"):
         return of_all(request, named)
-    teller = TELLERS.get(view) or (of_place if any(view in names for names in place_pages.ask()) else None)
+    teller = TELLERS.get(view) or (of_place if view in _list_place_pages() else None)
     return teller(request, named) if teller else None
+
+
+@cache
+def _list_place_pages() -> frozenset[str]:
+    return frozenset(name for names in place_pages.ask() for name in names)

@@ -25,8 +25,8 @@ _LOGGED = """
     UNION ALL SELECT coalesce(max(ends), 0) FROM record_checkpoint WHERE published_at IS NOT NULL
     UNION ALL SELECT coalesce(sum(ends + 1), 0) FROM record_witness WHERE retired_at IS NULL
 """
-_NEWEST = "SELECT id FROM (SELECT id FROM record_entry ORDER BY id DESC LIMIT %s) AS newest"
-_NEWEST_OF = "SELECT id FROM (SELECT id FROM record_entry WHERE tenant = %s ORDER BY id DESC LIMIT %s) AS newest"
+_SUM = "SELECT coalesce(sum(id), 0) FROM (SELECT id FROM record_entry {} ORDER BY id DESC LIMIT %s) AS newest"
+_NEWEST, _NEWEST_OF = _SUM.format(""), _SUM.format("WHERE tenant = %s")
 # One question for a page's foot: the heads of its chains, where the newest of them stands, the checkpoint that first
 # covered it, and how many witnesses have signed a tree that holds it.
 _STANDING = """
@@ -183,7 +183,7 @@ def _moment_in(entry: bytes | memoryview) -> datetime | None:
 def newest_entries(*, tenant: str = "") -> str:
     """Return a mark that changes with every entry of a place, or of all.
 
-    It names the newest entries, not only the last: two facts may commit in another order than their numbers.
+    It adds up the numbers of the newest: two facts may commit in another order than those, and each raises the sum.
     """
     with connection.cursor() as cursor:  # as fast as about()
         cursor.execute((_NEWEST_OF if tenant else _NEWEST) + _LOGGED, [tenant, _AT_ONCE] if tenant else [_AT_ONCE])
