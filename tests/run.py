@@ -1,7 +1,8 @@
 # ruff: noqa: T201 — a command prints
-"""What `make test` runs: the whole suite on SQLite, then its statements on PostgreSQL (`tests/second.py`).
+"""What `make test` runs: the suite on SQLite, then its statements on PostgreSQL (`tests/second.py`).
 
-`make soak` runs everything on both, and the long tests whole. `--changed` runs what a change can reach.
+Tests marked `long` run only where some are chosen: by a path, `-k`, `-m long`, or `--changed` (what a change can
+reach). `make soak` runs everything on both databases, and shortens nothing.
 Installs Chromium, PostgreSQL, Go and vnu's Java if they are missing and it may. What cannot run is said aloud;
 with CI=true it is a failure. Every argument that is not ours goes to pytest: `make test ARGS="-k evidence"`.
 """
@@ -57,6 +58,9 @@ def main(argv: list[str]) -> int:
     asked, passed_on = _parser().parse_known_args(argv)
     if asked.since is not None:
         passed_on += _reached(asked.since)
+    if not (asked.soak or asked.marks or any(map(_is_choice, passed_on))):
+        print('Without the long tests: make test ARGS="-m long" runs them, as make soak does.', flush=True)
+        asked.marks = "not long"
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's job in the background would not hear it
     if not asked.soak:
@@ -72,6 +76,10 @@ def main(argv: list[str]) -> int:
         if "postgres" in asked.databases:
             _postgres(asked, passed_on, tally, at_the_end)
     return _sum_up(tally, time.monotonic() - started)
+
+
+def _is_choice(word: str) -> bool:
+    return word.startswith("-k") or os.path.exists(ROOT / word.partition("::")[0])
 
 
 def _stay_in_memory() -> None:

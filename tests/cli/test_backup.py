@@ -321,6 +321,7 @@ while True:
 
 @pytest.mark.soak
 @pytest.mark.one_database
+@pytest.mark.long
 def test_a_restore_that_is_killed_leaves_the_old_site_or_the_new_one(kept: Path, other: Installation) -> None:
     for stage in ("Building the tables", "Restoring the database"):
         dies_at(stage, other, kept)

@@ -99,6 +99,7 @@ def read(url: str) -> str:
         return str(answer.read().decode())
 
 
+@pytest.mark.long
 def test_a_copy_that_published_something_is_named_and_the_true_site_goes_on_in_the_next_log(
     original: Installation, clone: Installation, witness: Neighbour
 ) -> None:
@@ -145,6 +146,7 @@ for row in Entry.objects.filter(subject__contains=":log:").order_by("id"):
 """
 
 
+@pytest.mark.long
 def test_a_copy_that_only_refreshed_its_checkpoint_is_in_nobodys_way(
     original: Installation, clone: Installation, witness: Neighbour
 ) -> None:

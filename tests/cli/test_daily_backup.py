@@ -39,6 +39,7 @@ def from_cron(site: Installation, **limits: int) -> subprocess.CompletedProcess[
     return subprocess.run(command, cwd="/", capture_output=True, text=True, preexec_fn=limit)
 
 
+@pytest.mark.long
 def test_cron_makes_a_dated_backup_of_the_database_that_the_home_names(site: Installation) -> None:
     made = from_cron(site)
 

@@ -45,6 +45,7 @@ def soonest(address: str) -> float:
     return min(took for _status, took in answers)
 
 
+@pytest.mark.long
 def test_a_site_says_at_once_that_its_database_is_away_and_recovers_by_itself(
     tmp_path: Path, server: postgres.Server
 ) -> None:

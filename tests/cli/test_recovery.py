@@ -75,6 +75,7 @@ def enter(site: Installation, email: str) -> list[str]:
     return site.tell(ENTER.format(email=email, password=PASSWORD)).split("\n", 2)
 
 
+@pytest.mark.one_database
 def test_a_site_goes_on_elsewhere_with_its_backup_and_its_recovery_key(
     site: Installation, empty: Installation, email: str, tmp_path: Path
 ) -> None:
@@ -102,6 +103,7 @@ def test_a_site_goes_on_elsewhere_with_its_backup_and_its_recovery_key(
     assert (empty.home / "secret").read_text() == (site.home / "secret").read_text()
 
 
+@pytest.mark.long
 def test_a_site_without_its_secrets_says_what_is_missing_and_what_to_do(
     site: Installation, empty: Installation, email: str, tmp_path: Path
 ) -> None:

@@ -61,6 +61,7 @@ def test_the_exit_code_is_zero_only_if_something_ran_and_nothing_failed_or_was_l
     assert run.Tally(codes=codes, skipped=skipped).exit_code() == expected
 
 
+@pytest.mark.long
 def test_the_last_line_says_how_many_passed_and_failed(tmp_path: Path) -> None:
     one = tmp_path / "test_one.py"
     one.write_text("def test_right():\n    pass\n\n\ndef test_wrong():\n    assert False\n")
@@ -70,6 +71,33 @@ def test_the_last_line_says_how_many_passed_and_failed(tmp_path: Path) -> None:
 
     assert done.returncode == 1
     assert done.stdout.splitlines()[-1].startswith("1 passed, 1 failed in ")
+
+
+@pytest.mark.parametrize(
+    ("words", "marks"),
+    [
+        ("", "not long"),
+        ("-x --maxfail 3", "not long"),
+        ("--soak", ""),
+        ("-m long", "long"),
+        ("-k evidence", ""),
+        ("tests/cli", ""),
+        ("tests/cli/test_serve.py::test_one", ""),
+    ],
+)
+def test_the_long_tests_run_when_they_are_chosen_and_in_a_soak(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], words: str, marks: str
+) -> None:
+    passes = []
+    monkeypatch.setattr(os, "environ", dict(os.environ))
+    monkeypatch.setattr(run.signal, "signal", lambda *_: None)
+    for database in ("_sqlite", "_postgres"):
+        monkeypatch.setattr(run, database, lambda asked, *_: passes.append(asked.marks))
+
+    run.main(words.split())
+
+    assert passes == [marks, marks]
+    assert ("Without the long tests" in capsys.readouterr().out) == (marks == "not long")
 
 
 @given(

@@ -253,6 +253,7 @@ ls >&2
 
 
 @pytest.mark.one_database
+@pytest.mark.long
 def test_a_disk_that_is_full_or_can_only_be_read(tmp_path: Path) -> None:
     command = ["unshare", "--map-root-user", "--mount", "sh", "-c", SMALL_DISK, str(tmp_path)]
     there = Installation(tmp_path / "home")

@@ -15,6 +15,7 @@ from django.utils.text import compress_string
 from playwright.sync_api import Browser, Page, Route
 
 from tests.browser import EYES, NARROW, WIDE, axe, overflow
+from tests.chance import IS_SOAK
 from tests.contracts.opened import Shown, open_pages
 from tests.house.sources import nobody
 
@@ -68,14 +69,18 @@ def find_static(url: str) -> Path | None:
     return Path(found) if found else None
 
 
+@pytest.mark.soak
 def test_axe_finds_nothing_and_each_page_fits_desk_and_telephone(pages: dict[str, Shown], window: Page) -> None:
+    """Each page is measured. Axe reads all in a soak, and in the check the longest of each room."""
     found = []
+    longest = {one.name.rpartition(":")[0]: one for one in sorted(pages.values(), key=lambda one: len(one.text))}
     for page in pages.values():
         window.goto(settings.BASE_URL + page.path)
         if not page.path.endswith("/tarjeta/") and not window.evaluate(USES_THE_DESK):  # a card's width is its frame's
             found.append(f"{page.path} leaves the right half of a desk empty")
         window.evaluate("document.querySelectorAll('details').forEach(one => { one.open = true })")
-        found += axe(window) + [f"{page.path} is wider than a telephone"] * (overflow(window) > 0)
+        found += axe(window) if IS_SOAK or page in longest.values() else []
+        found += [f"{page.path} is wider than a telephone"] * (overflow(window) > 0)
 
     assert len(pages) > 50
     nobody(found)

@@ -48,6 +48,7 @@ def find_unlinked(page: bytes, names: Iterable[str]) -> Iterator[str]:
 
 @pytest.mark.django_db
 @pytest.mark.one_database
+@pytest.mark.long
 def test_no_public_page_names_an_institution_without_leading_to_it(standing: SimpleNamespace) -> None:
     bodies = list(Institution.objects.listed().select_related("jurisdiction"))
     titles = list(Office.objects.values_list("title", flat=True))

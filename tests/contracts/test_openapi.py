@@ -350,6 +350,7 @@ def kept_connection() -> Iterator[None]:
 @pytest.mark.soak
 @pytest.mark.one_database
 @pytest.mark.usefixtures("kept_connection")
+@pytest.mark.long
 def test_no_question_breaks_it_or_gets_an_answer_that_is_not_declared(world: SimpleNamespace) -> None:
     found = schemathesis.openapi.from_wsgi("/api/v1/openapi.json", application)
     for operation in found.get_all_operations():

@@ -36,6 +36,7 @@ from tequio.config.api import root
 from tequio.config.routing import Remembered, Room
 from tequio.portal.dataset import discard_download
 from tequio.record import queries as record
+from tests.chance import IS_SOAK
 from tests.contracts import leftovers, rooms
 from tests.contracts import world as worlds
 from tests.house.sources import ROOT, nobody
@@ -47,6 +48,7 @@ IS_ACCEPTED = os.environ.get("TEQUIO_ACCEPT") == "1" and not IS_SECOND  # which 
 REFUSALS = {"login", "403", "404"}
 ASKS_FOR_THE_HEAD = "citizen"  # our own pages: allauth takes that for another try to sign in
 READS_ENGLISH = ("liaison", "civil_society", "foreign")
+READERS = ("anonymous", ASKS_FOR_THE_HEAD, "liaison", "coordination")
 # Deleting a file asks the table of evidence/tests/exhibits.py too, but only in a run that has collected those tests.
 UNCOUNTED = ("SAVEPOINT", '"evidence_exhibit"')
 _TOKEN = {"csrfmiddlewaretoken": "unchecked"}
@@ -164,11 +166,17 @@ def _heard(statements: list[str], execute: Any, sql: str, *rest: Any) -> Any:
 
 
 def ask_roles(row: Row, world: SimpleNamespace) -> Iterator[tuple[str, tuple[str, int, str]]]:
-    """Let everybody ask; in the short pass over the second database, a few."""
+    """Let the roles ask; in the short pass over the second database, a few."""
     few = _choose_few(row)
-    for role in few if IS_BRIEF else worlds.ROLES:
+    for role in few if IS_BRIEF else _choose_roles(row):
         with nullcontext() if role in few else hear_apart():
             yield role, answer(row, role, world, language_of(role))
+
+
+def _choose_roles(row: Row) -> list[str]:
+    """Return everybody. In the check, four read what is open to all: no refusal and no form goes unasked."""
+    is_open = row["method"] == "GET" and all(row[role] == "200" for role in worlds.ROLES)
+    return [role for role in worlds.ROLES if IS_SOAK or IS_ACCEPTED or not is_open or role in READERS]
 
 
 def _choose_few(row: Row) -> list[str]:

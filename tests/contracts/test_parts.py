@@ -95,13 +95,21 @@ def switch_off(world: SimpleNamespace, code: str) -> None:
 
 def find_dead_links(world: SimpleNamespace, pages: dict[Page, set[str]], code: str) -> Iterator[str]:
     """Say which pages lead to what the place does without, out of those that lead there where it is used."""
-    for page, links in pages.items():
-        if not any(_is_of(one, code) for one in (page[1], *links)):
-            continue
+    for page in _choose_leading(pages, code):
         status, left = read_page(world, page)
         if status != (404 if _is_refused(page[1]) else 200):
             yield f"{page} answers {status}"
         yield from (f"{page} leads to {one or 'nowhere'}" for one in left if not one or _is_refused(one))
+
+
+def _choose_leading(pages: dict[Page, set[str]], code: str) -> list[Page]:
+    """Return the pages of a part and those that lead there; in the check, one for each role, room and set of links."""
+    chosen = {}
+    for (role, url), links in pages.items():
+        if leading := frozenset(one for one in (url, *links) if _is_of(one, code)):
+            alike = url if IS_SOAK or url in leading else resolve(urlsplit(url).path).namespace
+            chosen.setdefault((role, alike, leading), (role, url))
+    return list(chosen.values())
 
 
 def _is_refused(url: str) -> bool:

@@ -299,6 +299,7 @@ print(json.dumps(told))
 """
 
 
+@pytest.mark.long
 def test_qgis_pages_through_each_layer_asks_for_a_box_and_draws_it(demo, layers, tmp_path: Path) -> None:
     root, names = f"{demo.url}/datos/capas/", [layers[kind].public_id for kind in KINDS]
 

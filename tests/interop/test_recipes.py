@@ -90,6 +90,7 @@ def test_python(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
         assert_same(table, read_csv(tmp_path / "got.csv"))
 
 
+@pytest.mark.long
 def test_r(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
     need("r")
     for table in choose_tables(demo, is_newest):
@@ -131,6 +132,7 @@ print(json.dumps(rows, default=lambda cell: cell.toString("yyyy-MM-dd") if isins
         assert_same(table, [cells for _is_placed, cells in got], without=where)
 
 
+@pytest.mark.long
 def test_a_spreadsheet_opens_the_file_and_the_address(demo: Demo, tmp_path: Path) -> None:
     need("calc")
     for table in choose_tables(demo, is_newest=False):

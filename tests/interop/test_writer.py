@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tequio.paper.manuscripts.reading import read_copy
 from tequio.paper.manuscripts.to_docx import write_word_copy
 from tequio.paper.manuscripts.to_odt import write_open_copy
@@ -11,6 +13,7 @@ from tequio.paper.tests.copies import GUIDE, track_changes
 from tests.programs import need, run
 
 
+@pytest.mark.long
 def test_what_writer_saves_again_has_the_same_text_anchors_comments_and_changes(tmp_path: Path) -> None:
     need("writer")
     word = write_word_copy(GUIDE)

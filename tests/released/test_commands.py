@@ -6,10 +6,13 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tests.cli.installation import Installation
 from tests.released.conftest import ask
 
 
+@pytest.mark.one_database
 def test_does_what_it_did(site: Installation, samples: Path, tmp_path: Path) -> None:
     table, bundle = str(samples / "table" / "obras.csv"), str(samples / "bundle.zip")
     again = [str(tmp_path / name) for name in ("copy.csv", "copy.tar", "export", "witness")]

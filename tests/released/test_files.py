@@ -88,6 +88,7 @@ def test_is_a_bundle_that_proves_what_it_proved(samples: Path) -> None:
     assert judged.exit_code == 0, judged.lines()
 
 
+@pytest.mark.one_database
 def test_is_a_record_that_the_site_still_keeps_to(
     site: Installation, samples: Path, frozen: dict[str, Any], tmp_path: Path
 ) -> None:

@@ -112,6 +112,7 @@ def lose_answer(page: Page, world: Any, monkeypatch: pytest.MonkeyPatch) -> None
         until(lambda: queries.count_list(world.seating)["arrived"] == 120)
 
 
+@pytest.mark.long
 def test_300_people_check_in_offline_on_two_telephones_and_each_is_counted_once(
     world: Any, visit: Visit, chromium: Browser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, at: datetime
 ) -> None:

@@ -47,6 +47,7 @@ CALENDARS, MOMENTS, STEPS = 60 if IS_SOAK else 3, 12, 8
 
 @pytest.mark.soak
 @pytest.mark.one_database
+@pytest.mark.long
 def test_nothing_public_leaves_without_its_sign_off_and_nothing_else_is_held(db: None) -> None:
 
     chance, seen = dice(170), Counter[str]()

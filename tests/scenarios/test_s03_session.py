@@ -66,6 +66,7 @@ ORDINALS = ["Primero", "Segundo", "Tercero", "Cuarto", "Quinto", "Sexto", "Sépt
 SEND = "main form .buttons button.btn:not(.plain)"
 
 
+@pytest.mark.long
 def test_the_eighteenth_session_ends_in_an_act_that_eight_have_signed(
     live_server: Any, visit: Visit, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -128,6 +128,7 @@ def cookie(actor: Any) -> dict[str, str]:
     return {"sessionid": client.cookies["sessionid"].value}
 
 
+@pytest.mark.long
 def test_five_axes_answer_the_same_indicators_each_in_its_own_name(
     world: SimpleNamespace, visit: Visit, client: Client
 ) -> None:

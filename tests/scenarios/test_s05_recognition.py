@@ -39,6 +39,7 @@ pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
+@pytest.mark.long
 def test_a_call_ends_in_three_winners_two_mentions_and_a_bank(
     visit: Visit, live_server: Any, settings: Any, tmp_path: Path
 ) -> None:

@@ -34,6 +34,7 @@ SOURCES = ("Métrica de Gobierno Abierto", "Alcalde, ¿Cómo Vamos?", "Gobierno 
 AREAS = {"Gobierno del Estado": ("culture", 58), "Monterrey": ("participation", 24), "San Pedro": ("monitoring", 15)}
 
 
+@pytest.mark.long
 def test_three_comptrollers_ask_and_96_institutions_answer(
     live_server: Any, at: datetime, visit: Visit, settings: Any
 ) -> None:

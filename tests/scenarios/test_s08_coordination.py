@@ -42,6 +42,7 @@ LESSONS = {"achievement": "Logros", "challenge": "Desafíos", "learning": "Apren
 SEND = "main form .buttons button.btn:not(.plain)"
 
 
+@pytest.mark.long
 def test_a_coalition_signs_its_rules_coordinates_in_turns_and_gives_account(live_server: Any, visit: Visit) -> None:
     with clock.frozen(AGREED):
         world = worlds.nuevo_leon(AGREED)

@@ -49,6 +49,7 @@ ALT = "Tres torres de bloques: la de salud es la más alta."
 SEND = "main form[method=post] .buttons button[type=submit]:not([name=more])"
 
 
+@pytest.mark.long
 def test_a_workshop_becomes_a_report_and_the_evidence_of_a_commitment(
     live_server: Any, visit: Visit, settings: Any, tmp_path: Path
 ) -> None:

@@ -54,6 +54,7 @@ def world(live_server: Any, at: datetime) -> SimpleNamespace:
     return made
 
 
+@pytest.mark.long
 def test_a_repository_is_reviewed_and_a_dataset_is_opened_without_its_people(
     world: SimpleNamespace, at: datetime, visit: Visit, settings: Any, live_server: Any
 ) -> None:

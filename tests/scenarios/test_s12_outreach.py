@@ -32,6 +32,7 @@ TOLD = {line[2]: line[3] for line in json.loads((ROOT / "demo/campaigns/nuevo-le
 CALENDAR = "/nl/calendario-de-difusion/"
 
 
+@pytest.mark.long
 def test_a_guide_is_made_known_within_the_electoral_law(live_server: Any, visit: Visit, settings: Any) -> None:
     cache.clear()
     settings.BASE_URL = live_server.url

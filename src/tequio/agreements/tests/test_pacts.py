@@ -213,6 +213,7 @@ def test_a_table_without_places_is_no_geojson(world: SimpleNamespace, at: dateti
         assert judge(pact, at)[0] == how
 
 
+@pytest.mark.long
 def test_each_party_is_reminded_once_with_or_without_an_account(world: SimpleNamespace, at: datetime) -> None:
     by, place = world.by, world.jurisdiction
     school = people.add_institution(jurisdiction=place, name="Universidad", sector="academia", **by)

@@ -97,6 +97,7 @@ def test_workers_side_by_side_do_each_task_once(installation: Installation, tmp_
 
 
 @pytest.mark.one_database
+@pytest.mark.long
 def test_a_worker_leaves_when_its_parent_is_gone(installation: Installation, tmp_path: Path) -> None:
     diary = tmp_path / "diary"
     enqueue(installation, f"for turn in range(2): take_turn.enqueue(diary={str(diary)!r}, turn=turn)")

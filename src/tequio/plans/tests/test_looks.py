@@ -88,6 +88,7 @@ def test_the_public_pages_are_clean_and_narrow(visit: Visit, both_widths: Look, 
             assert overflow(page) <= 0, path
 
 
+@pytest.mark.long
 def test_the_private_pages_are_clean_and_narrow(visit: Visit, client: Client, both_widths: Look, at: datetime) -> None:
     with clock.frozen(at):
         world = told(at)

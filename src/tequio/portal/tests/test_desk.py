@@ -266,6 +266,7 @@ def test_nobody_is_reminded_on_a_day_off_or_after_switching_it_off(world, smtp: 
 
 
 @pytest.mark.one_database
+@pytest.mark.long
 def test_coordination_hears_of_what_is_late_for_long_as_its_rule_says(world, smtp: Mailbox, at) -> None:
     rule = {"jurisdiction": world.jurisdiction, "is_on": True, "days_before": 0, "actor": world.coordination, "at": at}
     notices.set_reminder_rule(**rule, days_after=90)

@@ -37,6 +37,7 @@ def test_a_place_and_a_plan_answer_on_the_first_screen_of_a_telephone(world: Sim
             assert page.locator(part).first.evaluate("one => one.getBoundingClientRect().bottom") <= 640, (path, part)
 
 
+@pytest.mark.long
 def test_every_page_reads_well(
     world: SimpleNamespace, visit: Visit, both_widths: Look, client_of: Callable[[Any], Client]
 ) -> None:

@@ -145,6 +145,7 @@ def test_the_coordination_is_told_on_its_desk_as_long_as_it_holds(
 
 
 @pytest.mark.browser
+@pytest.mark.long
 def test_what_is_asked_and_warned_is_clean_and_narrow(
     visit: Visit, client: Client, both_widths: Look, at: datetime
 ) -> None:

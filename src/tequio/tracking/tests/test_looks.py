@@ -39,6 +39,7 @@ def address(name: str, thing: Any) -> str:
     return reverse(f"tracking:{name}", args=["nl", thing.public_id, thing.slug])
 
 
+@pytest.mark.long
 def test_every_page_reads_well(
     world: SimpleNamespace, visit: Visit, both_widths: Look, client_of: Callable[[Any], Client]
 ) -> None:

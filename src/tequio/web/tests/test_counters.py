@@ -89,6 +89,7 @@ def test_a_count_begins_anew_when_its_time_is_over(db: None, monkeypatch: pytest
 @pytest.mark.parametrize(
     ("attempt", "times", "most"), [(OURS, 150, 200), (ALLAUTHS, 25, 30)], ids=["ours", "allauth's"]
 )
+@pytest.mark.long
 def test_two_processes_count_as_one(
     installation: Installation, tmp_path: Path, attempt: str, times: int, most: int
 ) -> None:
