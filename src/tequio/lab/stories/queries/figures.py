@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -14,6 +15,7 @@ from tequio.catalogue.models import Version
 from tequio.catalogue.queries.datasets import has_rows
 from tequio.kit.policy import Refused
 from tequio.lab.charts.queries import credit_version, draw_figure
+from tequio.lab.charts.queries.ahead import draw_ahead
 from tequio.lab.charts.vocab import SHAPE, VERSION
 from tequio.lab.maps.models import Map
 from tequio.lab.maps.queries import Drawn, draw_maps
@@ -95,7 +97,7 @@ def answer_stories(stories: Sequence[Story], visitor: str = "", *, with_cells: b
     for one in found.defer("dataset__current__quality", "dataset__current__changes"):
         versions[one.public_id] = versions[one.dataset.public_id, one.number] = one
     answers = [{pin.name: Live(pin, pin.title) for pin in story.script.list_pins()} for story in stories]
-    maps = []
+    maps, asked = [], []
     for story, figures in zip(stories, answers, strict=True):
         for live in figures.values():
             pin = live.pin
@@ -103,14 +105,25 @@ def answer_stories(stories: Sequence[Story], visitor: str = "", *, with_cells: b
                 live.versions = [versions[one["version"]] for one in layers if one.get("version") in versions]
                 maps.append((live, Map(jurisdiction=story.jurisdiction, public_id=pin.work, layers=layers)))
             elif pin.sort != Sort.MAP and pin.source in versions:
-                answer_figure(live, versions[pin.source], visitor, with_cells=with_cells)
+                asked.append((live, versions[pin.source]))
             else:
                 live.problem = UNPINNED % {"name": pin.name}
-            live.title = live.title or pin.name.capitalize()
+    with draw_ahead(_list_charts(asked)):
+        for live, version in asked:
+            answer_figure(live, version, visitor, with_cells=with_cells)
+    for live in (one for figures in answers for one in figures.values()):
+        live.title = live.title or live.pin.name.capitalize()
     for (live, copy), drawn in zip(maps, draw_maps([copy for _live, copy in maps]) if maps else (), strict=True):
         live.drawn, live.url, live.problem = drawn, copy.get_absolute_url(), _find_map_problem(drawn)
         live.is_passing = drawn.is_passing
     return list(answers)
+
+
+def _list_charts(asked: list[tuple[Live, Version]]) -> Iterator[tuple[Asking, str]]:
+    for live, version in asked:
+        if live.pin.sort == Sort.CHART:
+            with suppress(Refused):  # its figure says so
+                yield read_question(live.pin, version)
 
 
 def _find_map_problem(drawn: Drawn) -> str:
