@@ -32,8 +32,10 @@ FLOORS = (
     "outreach",
     "practices",
     "training",
+    "succession",
     "reports",
     "portal",
+    "ark",
 )
 _HOUSE = Path(__file__).resolve().parent.parent
 
