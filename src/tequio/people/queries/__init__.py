@@ -103,3 +103,4 @@ from tequio.people.queries.people import (
     week_of,
 )
 from tequio.people.queries.resolving import resolve_urns
+from tequio.people.queries.successors import answering_today, predecessors_of
