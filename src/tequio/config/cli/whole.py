@@ -1,6 +1,7 @@
 """The command `tequio` with all its commands, in the order of its help."""
 
 from tequio.config.cli import (  # noqa: F401 - each adds its commands
+    ark,
     copies,
     custody,
     data,

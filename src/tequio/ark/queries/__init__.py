@@ -1,0 +1,5 @@
+"""What is read of arks, and for them."""
+
+from tequio.ark.queries.cargo import cargo
+
+__all__ = ["cargo"]
