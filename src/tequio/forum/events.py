@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Part, Shown, Text
 from tequio.kit.topic import Topic
 
@@ -265,4 +266,27 @@ class NominationReopened(Fact):
 
     seat: str
     holder: str
+    text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class SeatPassedOn(PassedOn):
+    """A seat ended with its institution; `seat` is the successor's."""
+
+    name = "forum.seat-passed-on"
+    sentence = _("%(actor)s recorded that the seat of %(ended)s passes to %(successor)s.")
+    shown = _SHOWN
+
+    seat: str
+    text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class SecretariatPassedOn(PassedOn):
+    """The institution of a body's secretary ended; the text says which office follows, if any."""
+
+    name = "forum.secretariat-passed-on"
+    sentence = _("%(actor)s recorded that the secretary of a body changes, since %(ended)s no longer exists.")
+    shown = _SHOWN
+
     text: str

@@ -101,6 +101,8 @@ class Seat(models.Model):
     has_vote = models.BooleanField(default=True)
     starts_on = models.DateField(_("from"), null=True, blank=True)
     ends_on = models.DateField(_("until"), null=True, blank=True)
+    # C17: its institution ended, and this is the successor's seat: a new one, or one that it had.
+    passed_to = models.ForeignKey("self", on_delete=models.SET_NULL, null=True, blank=True, related_name="passed_from")
 
     class Meta:
         ordering = ["order", "pk"]

@@ -81,12 +81,22 @@ def list_ending_terms(officer: Officer, at: datetime) -> list[Duty]:
     ]
 
 
+def list_inherited_seats(officer: Officer, at: datetime) -> list[Duty]:
+    """Say which seats wait for a successor's titular (C17)."""
+    what = _("%(seat)s: the successor names its titular, and the secretary of the body records it.")
+    return [
+        Duty(f"{one.urn}:fill", str(_("Seat")), what % {"seat": one}, one.get_absolute_url(), about=str(one.body))
+        for one in members.inherited_vacancies(officer, officer.office.institution.jurisdiction.day_of(at))
+    ]
+
+
 def _fill_for_bodies() -> None:
     parts.add(lambda: [PART, COMMISSIONS_PART])
     record.resolvers.add(findable.resolve_urns)
     finding.sources.add(findable.findable_bodies)
     page.place_aspects.add(BODIES.aspect)
     people.duties.add(list_ending_terms)
+    people.duties.add(list_inherited_seats)
     people.abilities.add(lambda: [Ability(_("Add a body"), policies.can_found_body, PART.code)])
     dictionaries.add(lambda: [*BODIES.fields, *COMMISSIONS.fields, *MEMBERS.fields])
     open_tables.add(lambda: [one.open_table(part=PART.code) for one in (BODIES, MEMBERS)])

@@ -90,6 +90,7 @@ PROCEDURE = (
     "most_renewals",
     "renewal_conditions",
 )
+POWERS = ("presides", "facilitates", "counts", "has_vote")  # the columns of a seat that say what it may do
 MOST_SEATS = 200
 MOST_DAYS, MOST_MONTHS = 90, 120  # of a notice; of a term
 TERM_WARNING_DAYS = 60  # R079: so long before a term ends, it stands on the desk

@@ -11,10 +11,13 @@ from tequio.forum.actions.bodies import (
     publish_body,
 )
 from tequio.forum.actions.holders import correct_holder, renew_term, seat_holder, vacate_seat
+from tequio.forum.actions.passing import pass_on_seat, pass_on_secretariat
 from tequio.forum.actions.seats import add_seat, change_seat, delete_seat
 from tequio.forum.actions.substitutes import confirm_holder, nominate_substitute, reopen_nomination, withdraw_nomination
 
 __all__ = [
+    "pass_on_secretariat",
+    "pass_on_seat",
     "add_seat",
     "change_body",
     "change_procedure",

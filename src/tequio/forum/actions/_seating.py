@@ -8,7 +8,7 @@ from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.forum.actions._writing import check_office, fill_columns
+from tequio.forum.actions._writing import begin_day, check_office, fill_columns
 from tequio.forum.models import Holder
 from tequio.kit.month import last_day
 from tequio.kit.policy import Refused
@@ -50,12 +50,14 @@ def take_place(holder: Holder, since: datetime) -> None:
     """Let a holder sit from an instant on: whoever sat then leaves, and whoever came later still follows."""
     seat, body = holder.seat, holder.seat.body
     day = body.jurisdiction.day_of(since)
-    if seat.ends_on and seat.ends_on < day:
+    if seat.ends_on and (seat.ends_on < day or (seat.passed_to_id and seat.ends_on == day)):
         raise Refused(None, _("This seat was no longer part of the body on that day."))
     chain = list(seat.holders.filter(capacity=holder.capacity, since__isnull=False).order_by("since", "pk"))
     earlier = next((one for one in chain if one.since and one.since <= since and not _has_left(one, since)), None)
     later = next((one.since for one in chain if one.since and one.since > since), None)
     holder.since, holder.replaces, holder.ended_at = since, earlier, earlier.ended_at if earlier else later
+    if seat.passed_to_id and seat.ends_on and not holder.ended_at:
+        holder.ended_at = begin_day(seat.ends_on + timedelta(days=1), body.jurisdiction)
     if body.term_months and not holder.term_ends_on:
         holder.term_ends_on = end_term(day, body.term_months)
     check_term(holder)

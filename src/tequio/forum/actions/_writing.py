@@ -79,7 +79,7 @@ def note_change(body: Body, reason: str, at: datetime, of: str = "") -> None:
     body.save()
 
 
-def state_change(body: Body, fact: Callable[..., Fact], actor: Actor, at: datetime, **data: str) -> None:
+def state_change(body: Body, fact: Callable[..., Fact], actor: Actor, at: datetime, **data: Any) -> None:
     """State a fact of a public body; of a draft, leave a trace."""
     about: dict[str, Any] = {"tenant": body.jurisdiction.urn, "subject": body.urn}
     if body.is_public:

@@ -16,6 +16,7 @@ from tequio.forum.vocab import MOST_SEATS
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold
+from tequio.people.models import Institution
 
 _COLUMNS = ("order", "label", "institution", "sector", "presides", "facilitates", "counts", "has_vote")
 _DAYS = ("starts_on", "ends_on")
@@ -78,8 +79,7 @@ def delete_seat(*, seat: Seat, actor: Actor, at: datetime) -> None:
 def _fill_seat(seat: Seat, values: Mapping[str, Any], others: list[Seat]) -> set[str]:
     said = dict(values)
     if institution := said.get("institution", seat.institution):
-        if institution.jurisdiction_id != seat.body.jurisdiction_id or not institution.current.is_listed:
-            raise Refused("institution", _("Choose an institution of this place."))
+        _check_institution(seat, institution, said.get("ends_on", seat.ends_on))
         said["label"] = said.get("label", seat.label) or institution.name
         said["sector"] = said.get("sector", seat.sector) or institution.sector
     elif not said.get("label", seat.label):
@@ -97,3 +97,14 @@ def _fill_seat(seat: Seat, values: Mapping[str, Any], others: list[Seat]) -> set
             if one.presides and seat.presides:
                 raise Refused("presides", _("“%(seat)s” presides already: change that seat first.") % {"seat": one})
     return changed
+
+
+def _check_institution(seat: Seat, institution: Institution, last: date | None) -> None:
+    """Refuse one of a place that has no part in the body, and a seat that would outlast its institution."""
+    body, place, end = seat.body, institution.jurisdiction_id, institution.current.ended_on
+    is_kept = institution.pk == seat.institution_id
+    takes_part = is_kept or place == body.jurisdiction_id or body.joined.filter(jurisdiction=place).exists()
+    if not (takes_part and institution.current.is_listed):
+        raise Refused("institution", _("Choose an institution of this place."))
+    if end and (last or date.max) >= end and not (is_kept and last == seat.ends_on):
+        raise Refused("ends_on", _("This institution no longer exists: its seat needs a last day before its end."))

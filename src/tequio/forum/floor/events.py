@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.floor.vocab import StepKind, VoteResult
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn, show_heir
 from tequio.kit.shown import SUBJECT, Shown, Text, just, tenant
 from tequio.kit.topic import Topic
 
@@ -177,3 +178,11 @@ class StepStruck(Fact):
     vote: str | None
     agreement: str | None
     why: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class AgreementPassedOn(PassedOn):
+    """A successor owes an agreement, whose words stay."""
+
+    name = "forum.agreement-passed-on"
+    shown = show_heir("agreements")

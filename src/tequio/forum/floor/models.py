@@ -7,13 +7,14 @@ from django.urls import reverse
 from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
+from tequio.forum.floor.events import AgreementPassedOn
 from tequio.forum.floor.vocab import LONGEST_KEY, AgreementKind, StepKind, VoteMethod, VotePurpose, VoteResult
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Item, Paper, Session
 from tequio.forum.vocab import LONGEST_TITLE, Capacity
 from tequio.kit import ids
 from tequio.kit.ordinal import write_ordinal
-from tequio.people.models import Institution
+from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
@@ -96,8 +97,11 @@ class AgreementQuerySet(models.QuerySet["Agreement"]):
         return self.filter(is_struck=False)
 
 
-class Agreement(models.Model):
+class Agreement(Inheritable):
     """What a body decided or took note of (R074), numbered as it was discussed. It may cite others (X13)."""
+
+    PASSED = AgreementPassedOn
+    HOLDER = "responsible"
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     session = models.ForeignKey(Session, on_delete=models.PROTECT, related_name="agreements")
@@ -151,6 +155,18 @@ class Agreement(models.Model):
     @property
     def urn(self) -> str:
         return record.urn("agreement", self.public_id)
+
+    @property
+    def jurisdiction(self) -> Jurisdiction:
+        return self.session.jurisdiction
+
+    @property
+    def is_public(self) -> bool:
+        return True
+
+    @property
+    def subject_urn(self) -> str:
+        return self.session.urn
 
 
 class Step(models.Model):

@@ -27,6 +27,7 @@ __all__ = [
     "Floor",
     "Quorum",
     "all_agreements",
+    "label_every_seat",
     "read_floor",
     "session_addenda",
     "standing_agreements",
@@ -63,13 +64,15 @@ class Floor:
     def seats(self) -> list[Seat]:
         """The seats of that day, with every holder that each ever had."""
         found = seats_on(self.session.body_id, self.session.jurisdiction.day_of(self.session.starts_at))
+        if "later" in self.session.procedure:
+            found |= Seat.objects.filter(public_id__in=label_every_seat(self.session))
         return list(found.select_related("institution").prefetch_related("holders"))
 
     @cached_property
     def rules(self) -> Rules:
-        """Those that were frozen at the opening; until then, those of the body."""
-        if self.session.procedure:
-            return Rules.from_json(self.session.procedure)
+        """Those that were frozen at the opening, or at the last succession since; until then, those of the body."""
+        if frozen := self.session.procedure:
+            return Rules.from_json(frozen.get("later", [frozen])[-1])
         body = self.session.body
         seats = [Chair(s.public_id, s.label, s.sector, s.counts, s.has_vote, s.presides) for s in self.seats]
         threshold = body.second_quorum if self.session.first_call_id else body.quorum
@@ -152,6 +155,12 @@ class Floor:
 def read_floor(session: Session) -> Floor:
     """Return what happened in a session; needs its body and place at hand."""
     return Floor(session)
+
+
+def label_every_seat(session: Session) -> dict[str, str]:
+    """Return what each seat was called that a session had at its opening or got later, by its id."""
+    stages = [session.procedure, *session.procedure.get("later", ())]
+    return {one["id"]: one["label"] for stage in stages for one in stage.get("seats", ())}
 
 
 def standing_agreements() -> QuerySet[Agreement]:

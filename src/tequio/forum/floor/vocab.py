@@ -23,6 +23,7 @@ class StepKind(models.TextChoices):
     RESULT = "result", _("Result of a vote")
     AGREEMENT = "agreement", pgettext_lazy("session", "Agreement")
     ACCREDITATION = "accreditation", _("Accreditation of a substitute")
+    SUCCESSION = "succession", _("A seat passes to a successor")
     CORRECTION = "correction", _("An agreement is corrected")
     STRIKE = "strike", _("A note is struck out")
     CLOSING = "closing", _("The session is closed")
@@ -68,5 +69,7 @@ class AgreementKind(models.TextChoices):
     INFORMATIVE = "informative", pgettext_lazy("agreement", "Informative")
 
 
+# The steps that nobody did in the room: none is struck out, and a session may have ended before them.
+FIRM = (StepKind.STRIKE, StepKind.CORRECTION, StepKind.SUCCESSION)
 LONGEST_KEY = 64
 MOST_STEPS = 5000

@@ -16,6 +16,7 @@ from tequio.forum.followup import queries
 from tequio.forum.followup.vocab import BADGES, OPEN, AgreementState, NoteKind
 from tequio.kit.clock import now
 from tequio.people.models import Jurisdiction
+from tequio.web.heirs import HEIR
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Link, Way
 
@@ -39,7 +40,7 @@ def _count_agreements(place: Jurisdiction) -> Sequence[tuple[int, Any]]:
 
 
 def _link_responsible(agreement: Any) -> Link | str:
-    return Link(str(agreement.responsible), agreement.responsible.name_url) if agreement.responsible else ""
+    return Link(str(agreement.answerer), agreement.answerer.name_url) if agreement.answerer else ""
 
 
 def _link_seat(note: Any) -> Link | str:
@@ -74,7 +75,7 @@ AGREEMENTS = PublicList(
         Column(
             "responsible",
             _("Who owes it"),
-            value=lambda one: one.responsible.name if one.responsible else "",
+            value=lambda one: one.answerer.name if one.answerer else "",
             cell=_link_responsible,
             where=PAGE | FILES,
         ),
@@ -85,6 +86,7 @@ AGREEMENTS = PublicList(
             lambda one: one.responsible and one.responsible.urn,
             where=API,
         ),
+        HEIR,
         Column("due_on", _("By when"), date | None),
         Column("observations_until", _("Last day for observations"), date | None, where=DATA),
         Column("state", _("How it stands"), AgreementState, cell=show_state),
@@ -96,6 +98,7 @@ AGREEMENTS = PublicList(
         "session__body__short_name",
         "responsible__name",
         "responsible__short_name",
+        "heir__name",
     ),
     filters=(Filter("state", _("How it stands"), AgreementState.choices),),
     orders=(

@@ -21,11 +21,7 @@ def can_report_agreement(actor: Actor, agreement: Agreement, state: str) -> Deci
     """Set milestones and say how it goes: whoever owes it, and whoever keeps the body."""
     if not (is_open := _is_open(agreement, state)):
         return is_open
-    if (
-        isinstance(actor, Officer)
-        and agreement.responsible
-        and actor.institution_id == agreement.responsible.current_id
-    ):
+    if isinstance(actor, Officer) and agreement.answerer and actor.institution_id == agreement.answerer.current_id:
         return YES
     if can_keep_body(actor, agreement.session.body):
         return YES
@@ -52,7 +48,7 @@ def can_settle_agreement(actor: Actor, agreement: Agreement, state: str) -> Deci
 
 def can_confirm_fulfilment(actor: Actor, agreement: Agreement) -> Decision:
     """Close it without a decision of the body: nobody of the institution that owes it."""
-    owing = [agreement.responsible.current_id] if agreement.responsible else []
+    owing = [one.current_id for one in (agreement.responsible, agreement.answerer) if one]
     session = agreement.session
     return can_judge(actor, by=None, bodies=owing, since=session.jurisdiction.day_of(session.starts_at))
 

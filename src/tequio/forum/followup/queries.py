@@ -22,7 +22,7 @@ from tequio.forum.vocab import KEEPERS
 from tequio.kit.actor import Actor
 from tequio.kit.finding import Document, Source
 from tequio.kit.urn import parse
-from tequio.people.queries import Officer
+from tequio.people.queries import Officer, institution_and_merged
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.web.ways import Link
@@ -44,7 +44,7 @@ def agreements() -> QuerySet[Any]:
 
 def brief_agreements() -> QuerySet[Any]:
     """Return them in one query: without annexes, and without what they cite."""
-    return with_state(Agreement.objects.standing().select_related(_WAY, "responsible", "vote", "item__parent"))
+    return with_state(Agreement.objects.standing().select_related(_WAY, "responsible", "heir", "vote", "item__parent"))
 
 
 def open_agreements() -> QuerySet[Any]:
@@ -110,7 +110,7 @@ def owed_by(officer: Officer, at: datetime) -> QuerySet[Any]:
     Each has `is_owed`, `may_observe`, `may_close`, and its next milestone as `next_text` and `next_on`.
     """
     today = officer.office.institution.jurisdiction.day_of(at)
-    mine = Q(responsible=officer.institution_id) | Q(responsible__merged_into=officer.institution_id)
+    mine = Agreement.answered_by(institution_and_merged(officer.institution_id))
     seats = Seat.objects.filter(_speaks_for(officer), Q(ends_on=None) | Q(ends_on__gte=today))
     said = Note.objects.filter(agreement=OuterRef("pk"), kind=NoteKind.OBSERVATION, seat__in=seats)
     asked = Q(Exists(seats.filter(body=OuterRef("session__body"))), ~Exists(said), observations_until__gte=today)

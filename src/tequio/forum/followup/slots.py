@@ -91,7 +91,7 @@ def list_open_matters(body: Body, starts_at: datetime) -> list[Matter]:
             text = _("Observations on agreement %(ordinal)s of the %(session)s: «%(words)s»") % said
         else:
             text = _("Follow-up of agreement %(ordinal)s of the %(session)s: «%(words)s»") % said
-        presenter = one.responsible.name if one.responsible else ""
+        presenter = one.answerer.name if one.answerer else ""
         matters.append(Matter(one.urn, text, one.get_absolute_url(), queries.name_agreement(one), presenter))
     return matters
 

@@ -26,7 +26,7 @@ _CANCELLED = (SessionState.CANCELLED, SessionState.NOT_HELD)
 
 def write_popolo(body: Body, address: Address) -> dict[str, list[Thing]]:
     """Return a public body with its seats, members, sessions, votes and interventions; `address` makes a path whole."""
-    seats = list(body.seats.select_related("institution").prefetch_related("holders"))
+    seats = list(body.seats.select_related("institution__merged_into").prefetch_related("holders"))
     sessions = {one.pk: one for one in body.sessions.exclude(state=SessionState.DRAFT).order_by("starts_at", "pk")}
     noted = Step.objects.filter(session__body=body, is_struck=False, kind__in=(StepKind.ARRIVAL, StepKind.INTERVENTION))
     steps = list(noted.select_related("attendee__holder").order_by("session_id", "number"))
@@ -69,7 +69,8 @@ def _write_organizations(body: Body, seats: list[Seat], address: Address) -> Ite
             "links": [{"url": address(one.get_absolute_url())}],
         }
     for institution in dict.fromkeys(seat.institution for seat in seats if seat.institution):
-        yield {"id": institution.urn, "name": institution.name, "classification": institution.sector}
+        ended = {"dissolution_date": json_value(day)} if (day := institution.current.ended_on) else {}
+        yield {"id": institution.urn, "name": institution.name, "classification": institution.sector} | ended
 
 
 def _write_post(seat: Seat) -> Thing:

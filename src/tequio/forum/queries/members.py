@@ -97,6 +97,15 @@ def ending_terms(officer: Officer, today: date) -> QuerySet[Holder]:
     return public_holders().filter(own, lasting, since__isnull=False, ended_at=None, term_ends_on__lte=soon)
 
 
+def inherited_vacancies(officer: Officer, today: date) -> QuerySet[Seat]:
+    """Return the seats that a successor got and nobody has filled yet: for itself, and for whoever seats members."""
+    own = Q(body__secretary=officer.office) | Q(institution=officer.institution_id)
+    if officer.role in KEEPERS:
+        own |= Q(body__jurisdiction=officer.jurisdiction_id)
+    found = Seat.objects.filter(own, body__is_public=True, passed_from__isnull=False, passed_to=None, holders=None)
+    return found.exclude(ends_on__lt=today).select_related("body__jurisdiction").distinct()
+
+
 @dataclass(frozen=True)
 class Term:
     """A line of the seats' calendar: the hundredths of a term that have passed, and the days that are left of it."""

@@ -32,9 +32,11 @@ def describe_procedure(body: Body) -> dict[str, Any]:
 def describe_seats(body: Body) -> list[dict[str, Any]]:
     """Return all the seats that a body has had, as programs read them."""
     plain = ("label", "sector", "presides", "facilitates", "counts", "has_vote", "starts_on", "ends_on")
+    urns = {one.pk: one.urn for one in body.seats.all()}
     return [
         {"urn": one.urn, "institution": name_urn(one.institution)}
         | {name: json_value(getattr(one, name)) for name in plain}
+        | ({"passed_to": urns[one.passed_to_id]} if one.passed_to_id else {})
         for one in body.seats.all()
     ]
 

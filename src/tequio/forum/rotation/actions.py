@@ -26,6 +26,8 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.row import has_changes
 from tequio.kit.text import split_points, tidy
+from tequio.people.policies import can_manage_institutions
+from tequio.people.queries import Bequest
 from tequio.record.actions import audit, record
 
 _DAY = timedelta(days=1)
@@ -91,6 +93,26 @@ def hand_over(
     Turn.objects.filter(pk=helm.next.pk).update(starts_on=on)
     record(events.CoordinationHandedOver(**_save_rotation(rotation, at), on=on), actor=actor, at=at)
     return rotation
+
+
+@transaction.atomic
+def pass_on_turns(*, seat: Seat, bequest: Bequest, actor: Actor, at: datetime) -> None:
+    """Give what is left of the turns of a seat that passed on to its successor's; the days gone by stay its own."""
+    body = Body.objects.select_for_update().get(pk=seat.body_id)
+    require(can_manage_institutions(actor, bequest.ended.jurisdiction))
+    heir, last = seat.passed_to, seat.ends_on
+    if not (heir and last and seat.turns.filter(ends_on__gt=last).exists()):
+        return
+    rotation = Rotation.objects.get(body=body)
+    seat.turns.filter(starts_on__gt=last).update(seat=heir)
+    if running := seat.turns.filter(ends_on__gt=last).first():
+        for later in rotation.turns.filter(number__gt=running.number).order_by("-number"):
+            Turn.objects.filter(pk=later.pk).update(number=later.number + 1)
+        rotation.turns.create(number=running.number + 1, seat=heir, starts_on=last + _DAY, ends_on=running.ends_on)
+        Turn.objects.filter(pk=running.pk).update(ends_on=last)
+    rotation.reason = bequest.reason
+    fact = events.TurnsPassedOn(**_save_rotation(rotation, at), thing=rotation.urn, **bequest.cited)
+    record(fact, actor=actor, at=at)
 
 
 @transaction.atomic

@@ -8,6 +8,7 @@ from datetime import date
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Shown, Text, tenant
 from tequio.kit.topic import Topic
 
@@ -56,3 +57,14 @@ class ContactPointErased(Trace):
 
     name = "forum.contact-point-erased"
     sentence = _("%(actor)s erased a contact point of a body.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class TurnsPassedOn(PassedOn):
+    """The turns that a seat had left are its successor's."""
+
+    name = "forum.turns-passed-on"
+    shown = _SHOWN
+
+    body: str
+    text: str

@@ -277,3 +277,19 @@ def test_a_seat_names_its_body_and_its_institution_once(world: SimpleNamespace) 
     page = read(board.seats[0].get_absolute_url()).partition("<h1>")[2].partition("<h2>")[0]
 
     assert [page.count(one.name) for one in (board.body, board.seats[0].institution)] == [1, 1]
+
+
+def test_a_national_space_seats_institutions_of_the_places_that_it_joins(world: SimpleNamespace) -> None:
+    core, country = worlds.coalition(world, AT).body, places.mexico(AT)
+    who, whose = {"actor": country.coordination, "at": AT}, {"institution": world.institutions.culture}
+    with pytest.raises(Refused):
+        actions.add_seat(body=worlds.draft_body(country, AT), values=whose, **who)
+    space = worlds.draft_body(country, AT, kind="national", name="Espacio Nacional", joined=[core])
+    assert "Secretaría de Cultura (Nuevo León)" in read(space.address("add_seat"), country.coordination)
+
+    seat = actions.add_seat(body=space, values=whose, **who)
+    actions.seat_holder(seat=seat, values={"title": "Titular", "office": world.liaison.office}, **who)
+    actions.publish_body(body=space, **who)
+
+    assert world.institutions.culture.get_absolute_url() in read(seat.get_absolute_url())
+    assert "Name a substitute" in read(seat.get_absolute_url(), world.liaison)

@@ -26,6 +26,7 @@ from tequio.people.actions.contacts import (
 )
 from tequio.people.actions.erasures import erase_entry
 from tequio.people.actions.heard import publish_population
+from tequio.people.actions.heirs import name_heir
 from tequio.people.actions.installing import install
 from tequio.people.actions.institutions import (
     add_institution,

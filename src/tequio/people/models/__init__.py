@@ -2,6 +2,7 @@
 
 from tequio.people.models.directory import AgentNetwork, Ally, Approach, Leader, Merge, Organisation, Relay
 from tequio.people.models.heard import Population, Profile
+from tequio.people.models.inheritable import Inheritable
 from tequio.people.models.invitations import Invitation, InvitationQuerySet
 from tequio.people.models.people import (
     Contact,

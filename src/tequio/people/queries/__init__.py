@@ -1,6 +1,7 @@
 """Reads of people, places and directories."""
 
 from tequio.people.names import names_person, names_post
+from tequio.people.queries.bequests import Bequest
 from tequio.people.queries.directory import (
     approaches,
     approaches_of,

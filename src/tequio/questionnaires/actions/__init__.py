@@ -18,6 +18,7 @@ from tequio.questionnaires.actions.questions import (
 )
 from tequio.questionnaires.actions.responses import (
     enter_response,
+    pass_on_response,
     save_answers,
     start_response,
     submit_response,

@@ -16,7 +16,9 @@ from tequio.kit import text as words
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.policy import Refused, require
+from tequio.people.events import DraftInherited
 from tequio.people.models import Institution
+from tequio.people.policies import can_manage_institutions
 from tequio.people.queries import Officer, Visitor, read_profile
 from tequio.questionnaires import checks, document, languages, policies, queries
 from tequio.questionnaires.actions._likeness import take_fingerprint
@@ -164,6 +166,18 @@ def take_back_sheet(*, response: Response, actor: Actor, at: datetime) -> None:
     trace = SheetTakenBack(**_event_fields(response))
     response.delete()
     audit(trace, actor=actor, at=at)
+
+
+@transaction.atomic
+def pass_on_response(*, response: Response, successor: Institution, actor: Actor, at: datetime) -> None:
+    """Let a successor finish what an institution began to answer. What was sent stays its own."""
+    require(can_manage_institutions(actor, successor.jurisdiction))
+    response = _lock_response(response)
+    if response.is_submitted or response.institution_id in (None, successor.pk):
+        return
+    Response.objects.filter(pk=response.pk).update(institution=successor)
+    asked, after = response.version.questionnaire, {"response": response.urn, "successor": successor.urn}
+    audit(DraftInherited(tenant=asked.jurisdiction.urn, subject=asked.urn, after=after), actor=actor, at=at)
 
 
 def _lock_questionnaire_of(version: Version) -> Questionnaire:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from tequio.forum.floor.queries import label_every_seat
 from tequio.forum.sessions.models import Session
 
 
@@ -21,4 +22,4 @@ def label_seats(session: Session) -> dict[str, str]:
 def name_seats(session: Session, ids: Iterable[str]) -> list[str]:
     """Name some seats, in their order."""
     wanted = set(ids)
-    return [label for seat, label in label_seats(session).items() if seat in wanted]
+    return [label for seat, label in label_every_seat(session).items() if seat in wanted]

@@ -102,12 +102,13 @@ class Course:
         return {
             StepKind.SUSPENSION: _("%(hour)s the session was suspended."),
             StepKind.RESUMPTION: _("%(hour)s the session was resumed."),
+            StepKind.SUCCESSION: _("%(hour)s a seat passed to a successor:"),
         }.get(StepKind(step.kind), "")
 
     def _tell_more(self, step: Step) -> list[Block]:
         if step.resumes_at:
             return blocks.make_note(_("To be resumed"), [say_hour(self.session, step.resumes_at)])
-        return votes.note_quorum(step.frozen) if step.kind == StepKind.RESUMPTION else []
+        return votes.note_quorum(step.frozen) if step.kind in (StepKind.RESUMPTION, StepKind.SUCCESSION) else []
 
     def _tell_accreditation(self, step: Step) -> list[Block]:
         if (holder := step.holder) is None:

@@ -12,8 +12,8 @@ from django.utils.text import capfirst
 from tequio.forum.approvals.queries import is_approvable
 from tequio.forum.console.queries.saying import name_attendee, tell_outcome, tell_quorum, tell_step
 from tequio.forum.floor.models import Agreement, Attendee, Step, Vote
-from tequio.forum.floor.queries import Floor, Quorum
-from tequio.forum.floor.vocab import Ballot, StepKind, VoteMethod
+from tequio.forum.floor.queries import Floor, Quorum, label_every_seat
+from tequio.forum.floor.vocab import FIRM, Ballot, StepKind, VoteMethod
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import ItemKind, SessionMode, SessionState
@@ -203,7 +203,7 @@ class Board:
     @cached_property
     def results(self) -> list[Result]:
         """The votes that were closed, the latest first."""
-        labels = {one.id: one.label for one in self.floor.rules.seats}
+        labels = label_every_seat(self.session)
         said = dict(Ballot.choices)
         return [
             Result(
@@ -232,8 +232,7 @@ class Board:
     @cached_property
     def strikable(self) -> list[Note]:
         """The notes that could be undone, the latest first."""
-        firm = (StepKind.STRIKE, StepKind.CORRECTION)
-        return [one for one in reversed(self.notes) if not one.is_struck and one.kind not in firm]
+        return [one for one in reversed(self.notes) if not one.is_struck and one.kind not in FIRM]
 
     @property
     def last(self) -> Note | None:

@@ -17,6 +17,7 @@ from tequio.forum.floor.actions.course import (
     suspend_session,
     take_item,
 )
+from tequio.forum.floor.actions.passing import note_succession
 from tequio.forum.floor.actions.presence import (
     accredit_substitute,
     correct_attendees,
@@ -28,6 +29,7 @@ from tequio.forum.floor.actions.striking import strike_step
 from tequio.forum.floor.actions.votes import close_vote, open_vote, vote_unanimously
 
 __all__ = [
+    "note_succession",
     "accredit_substitute",
     "close_session",
     "close_vote",

@@ -13,7 +13,7 @@ from tequio.forum.floor import events
 from tequio.forum.floor.actions._log import Pen, take_pen, take_words
 from tequio.forum.floor.models import Attendee, Step
 from tequio.forum.floor.policies import can_run_session
-from tequio.forum.floor.vocab import StepKind
+from tequio.forum.floor.vocab import FIRM, StepKind
 from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.actor import Actor
@@ -185,7 +185,7 @@ def _count_seats(step: Step) -> dict[str, Any]:
 
 def _check_ending(pen: Pen, ended_at: datetime) -> datetime:
     """Return an hour that was typed, if nothing happened after its minute. What only mends the log did not happen."""
-    last = [one for one in pen.floor.steps if one.kind not in (StepKind.STRIKE, StepKind.CORRECTION)][-1]
+    last = [one for one in pen.floor.steps if one.kind not in FIRM][-1]
     if ended_at > pen.when:
         raise Refused("ended_at", _("That hour has not come yet."))
     if ended_at < last.when.replace(second=0, microsecond=0):

@@ -14,7 +14,7 @@ from tequio.forum.floor.actions._log import Pen, take_pen, take_words
 from tequio.forum.floor.models import Agreement, Step, Vote
 from tequio.forum.floor.policies import can_run_session
 from tequio.forum.floor.queries import undoers
-from tequio.forum.floor.vocab import StepKind, VotePurpose
+from tequio.forum.floor.vocab import FIRM, StepKind, VotePurpose
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.actor import Actor
@@ -85,7 +85,7 @@ def strike_step(
 def _find_loose(pen: Pen, asked: Step) -> Step:
     """Return a step as it stands now, unless something rests on it."""
     step = next((one for one in pen.floor.steps if one.pk == asked.pk), None)
-    if step is None or step.kind in (StepKind.STRIKE, StepKind.CORRECTION):
+    if step is None or step.kind in FIRM:
         raise Refused("step", _("This note cannot be struck out: note again what is right."))
     if step.kind == StepKind.NOT_HELD and Session.objects.filter(first_call=pen.session).exists():
         raise Refused("step", _("Its second call is written already."))
