@@ -32,6 +32,8 @@ from tequio.outreach.actions import change_item
 from tequio.people import actions as people
 from tequio.people.electoral.actions import correct_period
 from tequio.people.models import Institution, Jurisdiction
+from tequio.people.oversight.actions import correct_oversight_line, set_judging_rule
+from tequio.people.terms.actions import set_term_day
 from tequio.plans import actions as plans
 from tequio.plans.models import ActionPlan, Commitment, Milestone
 from tequio.plans.tests import worlds
@@ -224,6 +226,15 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("training.certificate-corrected", "correct_certificate"): lambda world, by: certificates.correct_certificate(
         certificate=world.attestation, name=" Otro  Nombre ", **by
+    ),
+    ("people.oversight-line-corrected", "correct_oversight_line"): lambda world, by: correct_oversight_line(
+        line=world.oversight_line, values={"source": " Otra "}, reason=str(by["at"]), **by
+    ),
+    ("people.judging-rule-set", "set_judging_rule"): lambda world, by: set_judging_rule(
+        jurisdiction=world.jurisdiction, reach="same-head", reason=str(by["at"]), **by
+    ),
+    ("people.term-day-set", "set_term_day"): lambda world, by: set_term_day(
+        jurisdiction=world.jurisdiction, term="guarantor", since=None, source=" Otra ", **by
     ),
     ("people.period-corrected", "correct_period"): lambda world, by: correct_period(
         period=world.electoral_period, values={"name": " Otra "}, reason=str(by["at"]), **by

@@ -12,8 +12,9 @@ from tequio.kit import secret
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
-from tequio.people.policies import can_erase_entry, can_judge, coordinates
+from tequio.people.policies import can_erase_entry, can_judge, can_stand_apart, coordinates
 from tequio.people.queries import Officer, account_of
+from tequio.people.vocab import Reach
 from tequio.record.queries import Resolved
 
 
@@ -64,7 +65,7 @@ def can_answer(actor: Actor, contribution: Contribution, point: Point | None = N
     if contribution.office is None or contribution.is_error:
         return YES
     body = contribution.office.institution.current_id
-    return can_judge(actor, by=None, bodies=(body,), since=contribution.submitted_at.date())
+    return can_judge(actor, by=None, bodies=(body,), since=contribution.submitted_at.date(), within=Reach.INSTITUTION)
 
 
 def keep_answerable(actor: Actor, contribution: Contribution) -> list[Point]:
@@ -82,8 +83,9 @@ def can_turn_down(actor: Actor, contribution: Contribution) -> Decision:
         return allowed
     thing = contribution.thread.thing
     behind = queries.answering_institutions([thing]).get(thing, frozenset())
-    if can_judge(actor, by=None, bodies=behind, since=contribution.submitted_at.date()):
-        return YES
+    since = contribution.submitted_at.date()
+    if can_judge(actor, by=None, bodies=behind, since=since, within=Reach.INSTITUTION):
+        return can_stand_apart(actor, bodies=behind, since=since)
     return no(_("It disagrees with your institution: explain, or accept it. Only another one can turn it down."))
 
 

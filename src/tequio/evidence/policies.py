@@ -10,7 +10,7 @@ from tequio.evidence.vocab import EvidenceState
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
-from tequio.people.policies import can_judge
+from tequio.people.policies import can_stand_apart
 from tequio.people.queries import Officer
 from tequio.people.vocab import CIVIL_SOCIETY
 
@@ -24,9 +24,11 @@ def can_review(actor: Actor, piece: Piece, *, place: Jurisdiction) -> Decision:
     if piece.submitted_by_id == actor.user.pk:
         return no(_("You handed it in: a second person has to review it."))
     body = piece.office.institution.current_id
-    if not can_judge(actor, by=piece.submitted_by_id, bodies=(body,), since=piece.submitted_on):
+    if queries.shares_institution(actor, piece):
         return no(_("You belong to the institution that handed it in: another one has to review it."))
-    return can_review_work_of(actor, place, piece.office.role_id)
+    return can_review_work_of(actor, place, piece.office.role_id) and can_stand_apart(
+        actor, bodies=(body,), since=piece.submitted_on
+    )
 
 
 def can_review_work_of(actor: Actor, place: Jurisdiction, role: str = "") -> Decision:

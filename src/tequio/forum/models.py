@@ -130,6 +130,10 @@ class Seat(models.Model):
     def urn(self) -> str:
         return record.urn("seat", self.public_id)
 
+    def get_sector_display(self) -> str:
+        """Call its sector by the word of today, or of its last day."""
+        return self.body.jurisdiction.name_sector(self.sector, self.ends_on or self.body.dissolved_on)
+
 
 class Holder(models.Model):
     """Who sits in a seat, as titular or substitute (R079, R086).

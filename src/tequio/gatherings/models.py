@@ -17,6 +17,7 @@ from tequio.gatherings.vocab import (
     LONGEST_TITLE,
     MINUTE,
     REPORT_NAMES,
+    UNSORTED,
     Kind,
     LessonKind,
     Presence,
@@ -147,6 +148,12 @@ class Attendance(models.Model):
     @property
     def total(self) -> int:
         return sum(getattr(self, name) for name in COUNTS)
+
+    def get_sector_display(self) -> str:
+        """Call its sector by the word of the day of the gathering."""
+        if self.sector == UNSORTED:
+            return str(COUNTED_SECTORS[UNSORTED])
+        return self.gathering.jurisdiction.name_sector(self.sector, self.gathering.on)
 
 
 class Moment(models.Model):

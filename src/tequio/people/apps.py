@@ -11,9 +11,10 @@ class PeopleConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def import_models(self) -> None:
-        """Load the tables of its subject too, after those that they point at."""
+        """Load the tables of its subjects too, after those that they point at."""
         super().import_models()
         import_module(f"{self.name}.electoral.models")
+        import_module(f"{self.name}.terms.models")
 
     def ready(self) -> None:
         """Count allauth's tries under our lock: its own gives up after a second, and says "too many attempts"."""

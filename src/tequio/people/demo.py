@@ -8,6 +8,8 @@ from typing import Any
 
 from tequio.people import actions
 from tequio.people.electoral import demo as electoral
+from tequio.people.oversight import demo as oversight
+from tequio.people.terms import demo as terms
 
 
 def tell_population(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:
@@ -22,4 +24,10 @@ def tell_network(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> 
         actions.note_approach(network=made, **one | {"happened_on": date.fromisoformat(one["happened_on"])}, **who)
 
 
-TELLERS = {"population": tell_population, "agent_network": tell_network, **electoral.TELLERS}
+TELLERS = {
+    "population": tell_population,
+    "agent_network": tell_network,
+    **electoral.TELLERS,
+    **oversight.TELLERS,
+    **terms.TELLERS,
+}

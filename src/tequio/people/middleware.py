@@ -15,7 +15,7 @@ from tequio.kit import clock
 from tequio.kit.actor import Actor
 from tequio.kit.part import find_part, leads_on
 from tequio.people import policies, queries
-from tequio.people.models import Jurisdiction, Tenure, User, place_at_hand
+from tequio.people.models import Jurisdiction, User, place_at_hand
 from tequio.people.vocab import CHOSEN
 from tequio.record import queries as record
 from tequio.web.page import page
@@ -82,10 +82,10 @@ def actor_of(request: HttpRequest) -> Actor:
     user = request.user
     if not isinstance(user, User):
         return queries.Visitor()
-    held: list[Tenure] = queries.tenures_at(user, clock.now())
+    held, ties = queries.read_holdings(user, clock.now())
     request.tenures = held  # type: ignore[attr-defined]
     if not held:
         return queries.Visitor(user)
     chosen = request.session.get(CHOSEN)
     tenure = next((one for one in held if one.office.public_id == chosen), held[0])
-    return queries.Officer(user, tenure.office)
+    return queries.Officer(user, tenure.office, ties)

@@ -17,7 +17,7 @@ from tequio.kit.policy import YES, Decision, no
 from tequio.people import queries
 from tequio.people.models import Institution, Invitation, Jurisdiction, Office, Organisation, Relay, Tenure, User
 from tequio.people.queries import Ability, Officer
-from tequio.people.vocab import LEADER_READERS
+from tequio.people.vocab import LEADER_READERS, Reach
 from tequio.record import queries as record
 
 # What answers while a coordination has no second factor.
@@ -47,16 +47,27 @@ def needs_second_factor(actor: Actor, path: str) -> bool:
     return isinstance(actor, Officer) and holds(actor, "coordination") and not queries.has_second_factor(actor.user)
 
 
-def can_judge(actor: Actor, *, by: int | None, bodies: Collection[int], since: date) -> Decision:
+def can_judge(
+    actor: Actor, *, by: int | None, bodies: Collection[int], since: date, within: Reach = Reach.SAME_HEAD
+) -> Decision:
     """Judge what others did: a second person, of another institution. Every rule that lets somebody judge asks this.
 
     `by` is the account that did it, if known; `bodies` the institutions whose work it is, by their current keys;
-    `since` the day of the work: whoever belonged to one of them then, or has since, is no second person.
+    `since` the day of the work: whoever belonged to one of them then, or has since, is no second person. Neither is
+    whoever is tied to one, as far as the place says, and `within` what makes sense for this kind of decision.
     """
     if isinstance(actor, Officer) and by is not None and actor.user.pk == by:
         return no(_("This is your own work: a second person has to decide."))
     if isinstance(actor, Officer) and queries.belongs_to(actor, bodies, since=since):
         return no(_("This is the work of an institution to which you belong: somebody of another one has to decide."))
+    return can_stand_apart(actor, bodies=bodies, since=since, within=within)
+
+
+def can_stand_apart(actor: Actor, *, bodies: Collection[int], since: date, within: Reach = Reach.SAME_HEAD) -> Decision:
+    """The last part of can_judge: whom no line of command and no succession ties to a work."""
+    if isinstance(actor, Officer) and (tied := queries.ties_of(actor).find_barred(bodies, since=since, within=within)):
+        said = _("Your institution is, or was, tied to this work. %(lines)s Somebody from outside has to decide.")
+        return no(said % {"lines": tied[actor.user.pk].say()})
     return YES
 
 

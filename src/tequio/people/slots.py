@@ -20,7 +20,9 @@ from tequio.people import policies, queries, tasks
 from tequio.people.electoral import slots as electoral
 from tequio.people.lists import APPROACHES, LISTS
 from tequio.people.models import Ally
+from tequio.people.oversight import slots as oversight
 from tequio.people.queries.findable import findable_directory
+from tequio.people.terms import slots as terms
 from tequio.record import queries as record
 from tequio.record.queries import beside
 from tequio.web.letters import site_names
@@ -69,6 +71,8 @@ def fill() -> None:
     dictionaries.add(lambda: [field for one in (*LISTS, APPROACHES) for field in one.fields])
     open_tables.add(directory_tables)
     electoral.fill()
+    oversight.fill()
+    terms.fill()
 
 
 def directory_tables() -> list[OpenTable]:

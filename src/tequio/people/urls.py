@@ -8,6 +8,8 @@ from django.urls import URLPattern, path, re_path
 from tequio.kit.ids import PUBLIC_ID
 from tequio.people.electoral import urls as electoral
 from tequio.people.lists import LISTS
+from tequio.people.oversight import urls as oversight
+from tequio.people.terms import urls as terms
 from tequio.people.views import (
     access,
     account,
@@ -46,6 +48,8 @@ _NETWORKS = f"{_PLACE}/agentes-de-cambio"
 _LEADERS = f"{_PLACE}/lideres-vecinales"
 urlpatterns: list[URLPattern] = [
     *electoral.urlpatterns,
+    *oversight.urlpatterns,
+    *terms.urlpatterns,
     *(address for one in LISTS for address in addresses_of(one)),
     path("instalar/", install.install, name="install"),
     path("mi-cuenta/", account.account, name="account"),

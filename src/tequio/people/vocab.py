@@ -2,10 +2,49 @@
 
 from __future__ import annotations
 
+from datetime import date
 from enum import StrEnum
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from tequio.kit.term import Term
+
+# Ley General de Transparencia y Acceso a la Información Pública: in the Diario Oficial of 20 March 2025, in force the
+# day after.
+_LAW_DAY = date(2025, 3, 21)
+_LAW = _("General law of transparency, published on 20 March 2025 and in force since the next day.")
+GUARANTOR = Term(
+    code="guarantor",
+    before="organismo garante",
+    after="autoridad garante",
+    since=_LAW_DAY,
+    source=_LAW,
+    meaning=_(
+        "Where you turn when you are denied public information. Under the old name it is an autonomous institute. "
+        "Under the new one each branch of government has its own, often a part of itself."
+    ),
+    spellings=("organismo garante", "organo garante", "autoridad garante"),
+    labels=(_("Oversight body for transparency"), pgettext_lazy("since 2025", "Oversight body for transparency")),
+    is_local=True,
+)
+_NATIONAL_SYSTEM = Term(
+    code="national-system",
+    before="Sistema Nacional de Transparencia (SNT)",
+    after="Sistema Nacional de Acceso a la Información Pública (SNAIP)",
+    since=_LAW_DAY,
+    source=_LAW,
+    meaning=_("Where the overseers of transparency of the whole country agree on common rules."),
+    spellings=(
+        "sistema nacional de transparencia",
+        "snt",
+        "sistema nacional de acceso a la informacion publica",
+        "sistema nacional de acceso a la informacion",
+        "snaip",
+    ),
+)
+TERMS = {one.code: one for one in (GUARANTOR, _NATIONAL_SYSTEM)}
 
 
 class Level(models.TextChoices):
@@ -21,7 +60,7 @@ class Sector(models.TextChoices):
 
     GOVERNMENT = "government", _("Government")
     AUTONOMOUS = "autonomous", _("Autonomous body")
-    OVERSIGHT = "oversight", _("Oversight body for transparency")
+    OVERSIGHT = "oversight", GUARANTOR.label
     CIVIL_SOCIETY = "civil-society", _("Civil society")
     ACADEMIA = "academia", _("Academia")
     PRIVATE = "private", _("Private sector")
@@ -39,6 +78,37 @@ class Branch(models.TextChoices):
     JUDICIAL = "judicial", _("Judicial branch")
     AUTONOMOUS = "autonomous", _("Constitutionally autonomous body")
     MUNICIPAL = "municipal", _("Municipal government")
+
+
+class LineKind(models.TextChoices):
+    """How one institution stands to another. Only the first is a line of command."""
+
+    BELONGS_TO = "belongs-to", _("belongs to")
+    APPOINTED_BY = "appointed-by", _("has its head appointed by")
+    WATCHES = "watches", _("watches")
+
+
+class Reach(models.TextChoices):
+    """How far the rule of the second person goes; each bars all that the one before it does."""
+
+    INSTITUTION = "institution", _("Nobody reviews their own institution; any other may")
+    SUCCESSION = "succession", _("Nobody reviews their own institution, nor one that it succeeded")
+    DIRECT = "direct", _("Nobody reviews their own institution, one that it succeeded, or those above or below it")
+    SAME_HEAD = (
+        "same-head",
+        _("Nobody reviews their own institution, one that it succeeded, or those above, below or under the same head"),
+    )
+
+
+SUCCEEDS = "succeeded-by"
+LINE_SENTENCES = {
+    LineKind.BELONGS_TO.value: _("%(one)s belongs to %(other)s."),
+    LineKind.APPOINTED_BY.value: _("%(other)s appoints the head of %(one)s."),
+    LineKind.WATCHES.value: _("%(one)s watches %(other)s."),
+    SUCCEEDS: _("%(other)s succeeded %(one)s."),
+}
+CIRCLE = _("An institution would be under itself: %(lines)s First correct one of these in “Who watches whom”.")
+LONGEST_SOURCE = 500
 
 
 class ContactKind(models.TextChoices):

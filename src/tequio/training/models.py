@@ -121,3 +121,7 @@ class Segment(models.Model):
 
     def __str__(self) -> str:
         return self.title
+
+    def get_sector_display(self) -> str:
+        """Call its sector by the word of the day of the workshop."""
+        return self.workshop.jurisdiction.name_sector(self.sector, self.workshop.gathering.on)

@@ -154,6 +154,10 @@ class PactParty(models.Model):
         urn = self.institution.urn if self.institution else ""
         return {"name": self.name, "sector": self.sector, "signatory": self.signatory, "institution": urn}
 
+    def get_sector_display(self) -> str:
+        """Call its sector by the word of the day of the signature."""
+        return self.pact.jurisdiction.name_sector(self.sector, self.pact.signed_on)
+
 
 class PromisedDataset(models.Model):
     """What a party is to publish, how and how often, and the dataset of the catalogue that does it."""

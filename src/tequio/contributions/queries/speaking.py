@@ -28,7 +28,7 @@ from tequio.kit.prepared import prepared
 from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction, Office
 from tequio.people.queries import Officer, own_work
-from tequio.people.vocab import COORDINATION
+from tequio.people.vocab import COORDINATION, Reach
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
 from tequio.record.queries import Resolved
@@ -248,7 +248,7 @@ def answerable_by(actor: Actor, jurisdiction: Jurisdiction | None = None) -> Con
     theirs = Q(thread__in=[one.pk for one in threads if _may_answer(actor, one, public, behind)])
     assigned = Point.objects.filter(assignee=actor.institution_id, ruling="").values("contribution")
     asked = waiting.filter(theirs | Q(thread__in=[one.pk for one in threads if one.thing in public], pk__in=assigned))
-    own = Q(office__isnull=False) & own_work(actor, day=OuterRef("day"))
+    own = Q(office__isnull=False) & own_work(actor, day=OuterRef("day"), within=Reach.INSTITUTION)
     return asked.alias(day=TruncDate("submitted_at", tzinfo=UTC)).exclude(~Q(kind=Kind.ERROR) & own)
 
 

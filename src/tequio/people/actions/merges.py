@@ -22,6 +22,8 @@ from tequio.people.events import (
     UnlistedParted,
 )
 from tequio.people.models import Contact, Institution, Merge, Post
+from tequio.people.queries.lines import Chart
+from tequio.people.vocab import CIRCLE
 from tequio.record.actions import audit, record
 
 
@@ -92,6 +94,8 @@ def merge_institutions(*, kept: Institution, merged: Institution, actor: Actor, 
     moved = {"names": gained, "posts": _move_posts(kept, merged), "bodies": [one.pk for one in merged.merged.all()]}
     Institution.objects.with_unlisted().filter(merged_into=merged).update(merged_into=kept)
     Institution.objects.with_unlisted().filter(pk=merged.pk).update(merged_into=kept)
+    if circle := Chart(place.pk).find_circle(kept.pk):
+        raise Refused("merged", CIRCLE % {"lines": circle.say()})
     Merge.objects.create(
         jurisdiction=place, kept_institution=kept, merged_institution=merged, moved=moved, merged_at=at
     )

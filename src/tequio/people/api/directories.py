@@ -6,6 +6,8 @@ from ninja import Field, Router
 
 from tequio.people.electoral.lists import PERIODS, SIGN_OFFS
 from tequio.people.lists import ALLIES, DIRECTORY, ORGANISATIONS, POPULATIONS
+from tequio.people.oversight.lists import JUDGING_RULES, LINES
+from tequio.people.terms.lists import TERM_DAYS
 from tequio.web.api import ONE_ID, OfPlace
 from tequio.web.api.lists import add_list
 
@@ -25,3 +27,6 @@ add_list(router, DIRECTORY, asks=OfInstitutions, **_WITHIN)
 add_list(router, POPULATIONS)
 add_list(router, PERIODS)
 add_list(router, SIGN_OFFS)
+add_list(router, LINES, "kind")
+add_list(router, JUDGING_RULES)
+add_list(router, TERM_DAYS)

@@ -14,7 +14,7 @@ from tequio.people.electoral.queries import Outgoing
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import can_act_in, can_change_jurisdiction, can_judge, holds
 from tequio.people.queries import Officer
-from tequio.people.vocab import LEGAL
+from tequio.people.vocab import LEGAL, Reach
 from tequio.web.templatetags.tequio import day
 
 
@@ -60,7 +60,9 @@ def can_decide_item(actor: Actor, held: HeldItem, at: datetime) -> Decision:
         return allowed
     if held.period.is_cancelled or held.period.ends_on < held.jurisdiction.day_of(at):
         return no(_("Its period is over: it needs no sign-off any more."))
-    return can_judge(actor, by=held.account_id, bodies=queries.find_authors(held), since=held.held_on)
+    return can_judge(
+        actor, by=held.account_id, bodies=queries.find_authors(held), since=held.held_on, within=Reach.SUCCESSION
+    )
 
 
 def can_read_held(actor: Actor, held: HeldItem) -> Decision:

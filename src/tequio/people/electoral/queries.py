@@ -22,7 +22,7 @@ from tequio.people.electoral.models import ElectoralPeriod, HeldItem
 from tequio.people.electoral.vocab import CODES, OPEN_CHANNELS, PUBLIC_CLEARANCES, Audience, Channel, Clearance
 from tequio.people.models import Jurisdiction, Office
 from tequio.people.queries import bench_of
-from tequio.people.vocab import COORDINATION, FACILITATION, LEGAL
+from tequio.people.vocab import COORDINATION, FACILITATION, LEGAL, Reach
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
@@ -210,7 +210,13 @@ def find_authors(held: HeldItem) -> set[int]:
 def list_signers(held: HeldItem, at: datetime) -> list[Office]:
     """Return the legal offices that could decide on something now. It need not be saved."""
     bench = bench_of(held.jurisdiction, at)
-    return bench.offices(roles=(LEGAL,), by=held.account_id, bodies=find_authors(held), since=held.held_on or bench.on)
+    return bench.offices(
+        roles=(LEGAL,),
+        by=held.account_id,
+        bodies=find_authors(held),
+        since=held.held_on or bench.on,
+        within=Reach.SUCCESSION,
+    )
 
 
 def locate_sign_off(held: HeldItem) -> str:

@@ -97,6 +97,7 @@ INSTITUTIONS = PublicList(
     orders=(Order("", ("name",)),),
     beside=(
         Way(_("Directory of posts"), "people:directory"),
+        Way(_("Who watches whom"), "people:oversight-lines"),
         Way(_("Obliged entities"), "people:obliged"),
         Way(_("Directory of allies"), "people:allies"),
         Way(_("Mapping of organisations"), "people:organisations"),

@@ -12,7 +12,8 @@ from django.urls import reverse
 from django.utils.text import slugify
 
 from tequio.kit import ids
-from tequio.people.models.people import Institution, Jurisdiction, Post, User
+from tequio.people.models.accounts import User
+from tequio.people.models.people import Institution, Jurisdiction, Post
 from tequio.people.vocab import (
     ORGANISATION_FIELDS,
     ConsentMeans,

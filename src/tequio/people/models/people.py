@@ -1,13 +1,12 @@
-"""Accounts, jurisdictions, institutions, posts, and the offices that people hold."""
+"""Jurisdictions, institutions, posts, and the offices that people hold."""
 
 from __future__ import annotations
 
 from contextvars import ContextVar
-from datetime import date, datetime
-from typing import Any, ClassVar
+from datetime import date, datetime, timedelta
+from typing import Any
 from zoneinfo import ZoneInfo
 
-from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
 from django.db import models
 from django.db.models import Q
 from django.utils.text import slugify
@@ -18,42 +17,12 @@ from tequio.files.models import File
 from tequio.kit import clock, ids
 from tequio.kit.part import note_unused
 from tequio.kit.route import address_of
+from tequio.kit.term import Term
 from tequio.kit.text import fold
-from tequio.people.vocab import Branch, ContactKind, Level, Sector
+from tequio.people.models.accounts import User
+from tequio.people.vocab import GUARANTOR, Branch, ContactKind, Level, Sector
 from tequio.record import queries as record
 from tequio.web.ways import Link
-
-
-class UserManager(BaseUserManager["User"]):
-    """What Django's tools expect of a manager of accounts."""
-
-    def create_user(self, email: str, password: str | None = None, **extra: Any) -> User:
-        user = self.model(email=self.normalize_email(email).lower(), **extra)
-        user.set_password(password)
-        user.save(using=self._db)
-        return user
-
-    def get_by_natural_key(self, email: str | None) -> User:
-        return self.get(email__iexact=email)
-
-
-class User(AbstractBaseUser):
-    """An account: how somebody enters. What they may do comes from the offices they hold."""
-
-    email = models.EmailField(_("e-mail"), unique=True)
-    is_active = models.BooleanField(default=True)
-    date_joined = models.DateTimeField(default=clock.now)
-
-    USERNAME_FIELD = "email"
-    REQUIRED_FIELDS: ClassVar[list[str]] = []
-    objects = UserManager()
-
-    def __str__(self) -> str:
-        return f"account {self.pk}"
-
-    @property
-    def urn(self) -> str:
-        return record.urn("account", str(self.pk))
 
 
 class Jurisdiction(models.Model):
@@ -80,6 +49,8 @@ class Jurisdiction(models.Model):
     logo_alt = models.CharField(max_length=120, blank=True)
     # C21: codes of the parts of the site that it does without (kit/part.py).
     unused_parts = models.JSONField(default=list)
+    # By the code of a term (vocab.TERMS), the first day of its new word here; null while the old one goes on.
+    term_days = models.JSONField(default=dict)
 
     class Meta:
         ordering = ["name"]
@@ -107,6 +78,26 @@ class Jurisdiction(models.Model):
     def is_working_day(self, day: date) -> bool:
         """Tell whether deadlines counted in working days advance on a day."""
         return day.isoweekday() in self.working_days and day.isoformat() not in self.holidays
+
+    def find_term_setter(self, term: Term) -> Jurisdiction:
+        """Return whose day of a term holds here: a municipality that stated none reads that of its state."""
+        follows = self.level == Level.MUNICIPALITY and term.code not in self.term_days
+        return self.parent if follows and self.parent else self
+
+    def find_term_day(self, term: Term) -> date | None:
+        """Return the first day of a new word here; unless one was stated, that of the general law."""
+        said = self.find_term_setter(term).term_days.get(term.code, term.since.isoformat())
+        return date.fromisoformat(said) if said else None
+
+    def has_new_term(self, term: Term, on: date) -> bool:
+        """Tell whether a word had changed here by a day."""
+        return (since := self.find_term_day(term)) is not None and since <= on
+
+    def name_sector(self, code: str, on: date | None = None) -> str:
+        """Call a sector as it was called here on a day, or is today."""
+        if code == Sector.OVERSIGHT:
+            return str(GUARANTOR.labels[self.has_new_term(GUARANTOR, on or self.day_of(clock.now()))])
+        return str(dict(Sector.choices).get(code, code))
 
 
 # The place of the page that is being made: the addresses of its own institutions need no further read of it.
@@ -195,6 +186,17 @@ class Institution(models.Model):
     def names(self) -> list[str]:
         """Every way in which it may be written."""
         return [name for name in (self.name, self.short_name, *self.aliases) if name]
+
+    @property
+    def exists_until(self) -> date:
+        """Its last day; `date.max` while it has not ended."""
+        return self.ended_on - timedelta(days=1) if self.ended_on else date.max
+
+    def get_sector_display(self) -> str:
+        """Call its sector by the word of today, or of its last day."""
+        here = place_at_hand.get()
+        place = here if here and here.pk == self.jurisdiction_id else self.jurisdiction
+        return place.name_sector(self.sector, self.exists_until if self.ended_on else None)
 
 
 class PostQuerySet(models.QuerySet["Post"]):

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import date
 from fractions import Fraction
 from typing import Any, TypedDict
 
@@ -142,14 +143,21 @@ def balance_of(
     *,
     least: int = LEAST,
     tell: Callable[[str, int], int | None] | None = None,
+    on: date | None = None,
 ) -> Balance:
     """Hold who was heard against a population (the place's first, unless one is given), without small counts.
 
-    `tell` rounds each count, given its name, where the crowd is read again as it grows (`round_count`).
+    `tell` rounds each count, given its name, where the crowd is read again as it grows (`round_count`). Sectors are
+    called as they were `on` a day.
     """
     population = population or place.populations.first()
     traits = Trait if heard["total"] >= least else ()
     sides = [_weigh_side(trait, heard, population, least, tell) for trait in traits if heard["counts"].get(trait)]
+    for number, side in enumerate(sides):
+        if side.trait == Trait.SECTOR:
+            sides[number] = replace(
+                side, shares=[replace(one, label=place.name_sector(one.code, on)) for one in side.shares]
+            )
     return Balance(heard["total"], sides, population, least, tell is not None)
 
 

@@ -1,19 +1,22 @@
-"""Whose work is whose: nobody judges what they did themselves, nor what their institution did."""
+"""Whose work is whose: nobody judges what they did themselves, nor what their institution or one tied to it did."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from functools import cached_property
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef, Q, Value
 from django.db.models.functions import Coalesce
+from django.db.models.lookups import GreaterThanOrEqual
 
 from tequio.people import names
 from tequio.people.models import Institution, Jurisdiction, Office, Organisation, Tenure, User
-from tequio.people.queries.people import Officer
-from tequio.people.vocab import COORDINATION
+from tequio.people.queries.lines import Ties, mark_tied
+from tequio.people.queries.people import Officer, ties_of
+from tequio.people.vocab import COORDINATION, Reach
 
 
 def belongs_to(actor: Officer, bodies: Collection[int], *, since: date) -> bool:
@@ -33,8 +36,8 @@ def bodies_served_by(accounts: Collection[int], *, since: date) -> dict[int, set
     return found
 
 
-def own_work(actor: Officer, *, day: Any) -> Q:
-    """Keep, of a list, what belongs_to() tells of one: the rows of an `office` of a person's institutions.
+def own_work(actor: Officer, *, day: Any, within: Reach = Reach.SAME_HEAD) -> Q:
+    """Keep, of a list, what can_judge refuses of one: the rows of an `office` of a person's institutions, or tied ones.
 
     `day` is the expression, for a row of the list as OuterRef, of the day of that work.
     """
@@ -43,6 +46,9 @@ def own_work(actor: Officer, *, day: Any) -> Q:
     held = Tenure.objects.filter(there, _reaches(day), user=actor.user)
     acting = actor.office.institution.current_id
     own = Q(office__institution=acting) | Q(office__institution__merged_into=acting)
+    for last, bodies in ties_of(actor).list_barred_work(within=within).items():
+        tied = Q(office__institution__in=bodies) | Q(office__institution__merged_into__in=bodies)
+        own |= tied & Q(Exists(Tenure.objects.filter(GreaterThanOrEqual(Value(last), day), user=actor.user)))
     return own | Q(Exists(held))
 
 
@@ -54,11 +60,23 @@ class Bench:
     on: date
     tenures: Sequence[Tenure]
 
+    @cached_property
+    def ties(self) -> Ties:
+        """What ties them to other institutions."""
+        return Ties(self.tenures)
+
     def offices(
-        self, *, roles: Collection[str], bodies: Collection[int], since: date, by: int | None = None
+        self,
+        *,
+        roles: Collection[str],
+        bodies: Collection[int],
+        since: date,
+        by: int | None = None,
+        within: Reach = Reach.SAME_HEAD,
     ) -> list[Office]:
         """Return the offices of some roles that may judge a work, as policies.can_judge tells of one person."""
         partial = {one.user_id for one in self.tenures if _body(one) in bodies and _reached(one, since)}
+        partial |= self.ties.find_barred(bodies, since=since, within=within).keys()
         found = {
             one.office
             for one in self.tenures
@@ -74,7 +92,7 @@ def bench_of(place: Jurisdiction, at: datetime) -> Bench:
     """Return who may be asked to judge in a place; one query."""
     on = place.day_of(at)
     here = Tenure.objects.in_force(on=on).filter(office__institution__jurisdiction=place)
-    rows = Tenure.objects.filter(user__in=here.order_by().values("user"))
+    rows = mark_tied(Tenure.objects.filter(user__in=here.order_by().values("user")))
     return Bench(place, on, list(rows.select_related("office__institution", "office__role")))
 
 

@@ -38,6 +38,7 @@ from tequio.people.models import (
     TenureQuerySet,
     User,
 )
+from tequio.people.queries.lines import Ties, mark_tied
 from tequio.people.vocab import COORDINATION, Level
 from tequio.record import queries as record
 from tequio.web.ways import Link
@@ -107,6 +108,8 @@ class Officer:
 
     user: User
     office: Office
+    # What one request has read of them; without, each rule reads afresh.
+    ties: Ties | None = field(default=None, compare=False, repr=False)
 
     @property
     def handle(self) -> str:
@@ -153,13 +156,23 @@ def tenures_of(user: User, *, on: date) -> list[Tenure]:
 
 def tenures_at(user: User, at: datetime) -> list[Tenure]:
     """Return what an account holds at an instant, each by the day of its own jurisdiction; one query."""
+    return read_holdings(user, at)[0]
+
+
+def read_holdings(user: User, at: datetime) -> tuple[list[Tenure], Ties]:
+    """Return tenures_at(), and what ties the account to other institutions; one query."""
     ever = _read_tenures(user.pk)
-    return [held for held in ever if held.is_in_force(on=held.office.institution.jurisdiction.day_of(at))]
+    return [held for held in ever if held.is_in_force(on=held.office.institution.jurisdiction.day_of(at))], Ties(ever)
+
+
+def ties_of(actor: Officer) -> Ties:
+    """Return what ties a person to other institutions; outside a request, one query."""
+    return actor.ties or Ties(_read_tenures(actor.user.pk))
 
 
 @prepared  # every request of whoever has signed in asks this
 def _read_tenures(user: int) -> QuerySet[Tenure]:
-    return _all_tenures(user)
+    return mark_tied(_all_tenures(user))
 
 
 def running_tenures_of(user: User, at: datetime) -> list[Tenure]:

@@ -8,7 +8,8 @@ from types import SimpleNamespace
 from tequio.people import actions
 from tequio.people.electoral.actions import hold_item
 from tequio.people.models import Contact, Tenure
-from tequio.people.tests import worlds, worlds_electoral
+from tequio.people.terms.actions import set_term_day
+from tequio.people.tests import worlds, worlds_electoral, worlds_oversight
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -37,6 +38,23 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     _add_leader(world, at)
     _merge_posts(world, at)
     _add_electoral_period(world, at)
+    _add_oversight(world, at)
+
+
+def _add_oversight(world: SimpleNamespace, at: datetime) -> None:
+    """Add a watcher whom the watched appoints, a rule of the place, and the day of a word."""
+    watcher, culture = world.institutions.monitoring, world.institutions.culture
+    world.oversight_line = worlds_oversight.line(watcher, "watches", culture, at)
+    worlds_oversight.line(watcher, "appointed-by", culture, at, source_url="https://example.org/ley")
+    world.judging_rule = worlds_oversight.rule(world, "direct", at)
+    world.term_day = set_term_day(
+        jurisdiction=world.jurisdiction,
+        term="guarantor",
+        since=None,
+        source="Ley local",
+        actor=world.coordination,
+        at=at,
+    )
 
 
 def _add_electoral_period(world: SimpleNamespace, at: datetime) -> None:

@@ -24,7 +24,8 @@ from tequio.plans.vocab import LONGEST_UNIT, Section
 _SECTORS = (
     (Sector.CIVIL_SOCIETY, r"\b(?:a\.? ?c|i\.? ?a\.? ?p)\.?$|asociacion civil$"),
     (Sector.PRIVATE, r"\bs\.? ?a\.?(?: de c\.? ?v\.?)?$|^camara (?:nacional|de comercio|de la industria)"),
-    (Sector.OVERSIGHT, r"^(?:instituto|comision)\b.*transparencia|^(?:organismo garante|inai|info ?nl)\b"),
+    (Sector.OVERSIGHT, r"^(?:instituto|comision)\b.*transparencia|^(?:inai|info ?nl)\b"),
+    (Sector.OVERSIGHT, r"^(?:(?:organismo|organo|autoridad) garante|transparencia para el pueblo)\b"),
     (Sector.INTERNATIONAL, r"alianza para el gobierno abierto|^unidad de apoyo$|naciones unidas"),
     (
         Sector.ACADEMIA,

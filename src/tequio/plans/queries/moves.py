@@ -13,7 +13,7 @@ from tequio.kit import text
 from tequio.kit.month import Precision
 from tequio.kit.slot import Slot
 from tequio.people.queries import Officer, belongs_to, bench_of
-from tequio.people.vocab import COORDINATION
+from tequio.people.vocab import COORDINATION, Reach
 from tequio.plans.models import Milestone, Move
 from tequio.plans.queries.shares import answering_bodies
 from tequio.plans.vocab import Movers
@@ -52,7 +52,9 @@ def must_propose_dates(actor: Officer, milestone: Milestone, at: datetime) -> bo
     if plan.movers == Movers.RESPONSIBLE or not moves_own_dates(actor, milestone, at):
         return False
     body, day = actor.office.institution.current_id, plan.jurisdiction.day_of(at)
-    others = bench_of(plan.jurisdiction, at).offices(roles=(COORDINATION,), bodies=(body,), since=day, by=actor.user.pk)
+    others = bench_of(plan.jurisdiction, at).offices(
+        roles=(COORDINATION,), bodies=(body,), since=day, by=actor.user.pk, within=Reach.SUCCESSION
+    )
     return bool(others)
 
 

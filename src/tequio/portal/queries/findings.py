@@ -18,8 +18,10 @@ from tequio.kit import words
 from tequio.kit.actor import SYSTEM
 from tequio.kit.finding import Document, sources
 from tequio.kit.part import keep_used
+from tequio.kit.term import list_wordings
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
+from tequio.people.vocab import TERMS
 from tequio.plans.queries import commitments_visible_to
 from tequio.portal.models import Findable
 from tequio.tracking import queries as tracking
@@ -78,8 +80,9 @@ def find(text: str, *, kind: str = "", place: Jurisdiction | None = None, start:
     if not looked_for:
         return Findings(looked_for, [], 0, {})
     narrowed, values = _place_condition(place)
-    match, given = _match_condition(looked_for)
-    titled, titles = _match_condition(looked_for, in_title=True)
+    wordings = [looked_for, *map(words.parse_search, list_wordings(text, TERMS.values()))]
+    match, given = _match_condition(*wordings)
+    titled, titles = _match_condition(*wordings, in_title=True)
     hits = ["SELECT f.kind FROM portal_findable f WHERE", match, narrowed, f"LIMIT {MOST}"]
     counted = ["SELECT kind, count(*) FROM (", *hits, ") AS hits GROUP BY kind"]
     order = f"ORDER BY CASE WHEN {titled} THEN 0 ELSE 1 END, f.rank, f.id DESC LIMIT %s OFFSET %s"
@@ -130,14 +133,16 @@ def _place_condition(place: Jurisdiction | None) -> tuple[str, list[Any]]:
     return (" AND f.jurisdiction_id = %s", [place.pk]) if place else ("", [])
 
 
-def _match_condition(looked_for: words.Asked, *, in_title: bool = False) -> tuple[str, list[Any]]:
-    """Write what is looked for in the words of the database; they hold nothing but a-z and 0-9."""
+def _match_condition(*wordings: words.Asked, in_title: bool = False) -> tuple[str, list[Any]]:
+    """Write any wording of a search in the words of the database; they hold nothing but a-z and 0-9."""
     if connection.vendor == "sqlite":
         return "f.id IN (SELECT rowid FROM portal_words WHERE portal_words MATCH %s)", [
-            _fts5_query(looked_for, in_title)
+            " OR ".join(f"({_fts5_query(one, in_title)})" for one in wordings)
         ]
     # The planner fares best with the index of words as the inner side.
-    return "f.id IN (SELECT rowid FROM portal_words WHERE words @@ %s::tsquery)", [_tsquery(looked_for, in_title)]
+    return "f.id IN (SELECT rowid FROM portal_words WHERE words @@ %s::tsquery)", [
+        " | ".join(f"({_tsquery(one, in_title)})" for one in wordings)
+    ]
 
 
 def _fts5_query(looked_for: words.Asked, in_title: bool) -> str:

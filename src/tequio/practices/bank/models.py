@@ -148,6 +148,10 @@ class PracticeSheet(models.Model):
             return Link(cited.title, cited.get_absolute_url())
         return Link(_("A commitment that was withdrawn"), "")
 
+    def get_sector_display(self) -> str:
+        """Call its sector by the word of the day on which it last changed."""
+        return self.jurisdiction.name_sector(self.sector, self.changed_on)
+
 
 class PracticeCopy(models.Model):
     """An organisation says that it repeated a practice. Private, and not counted, until somebody accepts it."""

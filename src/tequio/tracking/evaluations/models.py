@@ -145,6 +145,10 @@ class Evaluator(models.Model):
     def urn(self) -> str:
         return record.urn("evaluator", self.public_id)
 
+    def get_sector_display(self) -> str:
+        """Call its sector by the word of the first day of the evaluation."""
+        return self.evaluation.commitment.plan.jurisdiction.name_sector(self.sector, self.evaluation.starts_on)
+
 
 class Score(models.Model):
     """What an evaluator gives to a criterion, and why."""

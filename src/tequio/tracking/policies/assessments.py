@@ -10,7 +10,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.policies import can_judge, coordinates
 from tequio.people.queries import Officer
-from tequio.people.vocab import CIVIL_SOCIETY, LIAISON, MONITORING
+from tequio.people.vocab import CIVIL_SOCIETY, LIAISON, MONITORING, Reach
 from tequio.plans.models import Commitment
 from tequio.tracking import queries
 from tequio.tracking.models import Assessment
@@ -70,4 +70,6 @@ def can_answer_assessment(actor: Actor, assessment: Assessment) -> Decision:
     if assessment.is_transcribed:  # whoever copied what the IRM says did not judge
         return YES
     body = assessment.office.institution.current_id
-    return can_judge(actor, by=assessment.person_id, bodies=(body,), since=assessment.at.date())
+    return can_judge(
+        actor, by=assessment.person_id, bodies=(body,), since=assessment.at.date(), within=Reach.INSTITUTION
+    )

@@ -11,6 +11,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.policies import can_judge
 from tequio.people.queries import Officer
+from tequio.people.vocab import Reach
 from tequio.plans.models import Milestone
 from tequio.plans.policies import can_accept_dates, can_move_milestone
 from tequio.plans.queries import must_propose_dates
@@ -41,7 +42,7 @@ def can_decide_move(actor: Actor, proposal: MoveProposal) -> Decision:
     if not may_decide:
         return may_decide
     body = proposal.office.institution.current_id
-    return can_judge(actor, by=proposal.person_id, bodies=(body,), since=proposal.at.date())
+    return can_judge(actor, by=proposal.person_id, bodies=(body,), since=proposal.at.date(), within=Reach.SUCCESSION)
 
 
 def can_withdraw_move(actor: Actor, proposal: MoveProposal) -> Decision:

@@ -13,7 +13,7 @@ from tequio.kit.actor import Actor
 from tequio.people.models import Office
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, bench_of, own_work
-from tequio.people.vocab import COORDINATION
+from tequio.people.vocab import COORDINATION, Reach
 from tequio.plans.models import Milestone, Move
 from tequio.plans.queries import moves_of
 from tequio.tracking.models import MoveProposal
@@ -65,7 +65,9 @@ def proposals_to_decide(actor: Actor) -> QuerySet[MoveProposal]:
     here = public("milestone__commitment__")
     found = MoveProposal.objects.filter(here, state=ProposalState.WAITING)
     found = found.filter(milestone__commitment__plan__jurisdiction=actor.jurisdiction_id)
-    found = found.alias(day=TruncDate("at", tzinfo=UTC)).exclude(own_work(actor, day=OuterRef("day")))
+    found = found.alias(day=TruncDate("at", tzinfo=UTC)).exclude(
+        own_work(actor, day=OuterRef("day"), within=Reach.SUCCESSION)
+    )
     found = found.exclude(person=actor.user.pk)
     return found.select_related(*_PROPOSAL).order_by("at", "pk")
 
@@ -80,4 +82,6 @@ def deciders_of(proposal: MoveProposal, at: datetime) -> list[Office]:
     """Return the offices that may answer a proposal: coordinations of its place, of another institution; one query."""
     body = proposal.office.institution.current_id
     bench = bench_of(proposal.milestone.commitment.plan.jurisdiction, at)
-    return bench.offices(roles=(COORDINATION,), bodies=(body,), since=proposal.at.date(), by=proposal.person_id)
+    return bench.offices(
+        roles=(COORDINATION,), bodies=(body,), since=proposal.at.date(), by=proposal.person_id, within=Reach.SUCCESSION
+    )

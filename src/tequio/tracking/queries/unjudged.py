@@ -14,6 +14,7 @@ from tequio.evidence.vocab import EvidenceState
 from tequio.kit.duty import Duty
 from tequio.people.models import Invitation, Jurisdiction
 from tequio.people.queries import Officer, bench_of, role_names
+from tequio.people.queries.lines import Chart
 from tequio.people.vocab import CIVIL_SOCIETY, COORDINATION
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.answering import find_sharers
@@ -33,7 +34,8 @@ def unjudged_duties(actor: Officer, at: datetime) -> list[Duty]:
         found[_choose_role(place, one)].append(one)
     offered = Invitation.objects.open(at=at).filter(office__institution__jurisdiction=place, office__role__in=found)
     invited = set(offered.order_by().values_list("office__role", flat=True)) if found else set()
-    return [_ask_for_judge(place, role, pieces, role in invited) for role, pieces in found.items()]
+    tied = Chart(place.pk).list_bodies() if found else set()
+    return [_ask_for_judge(place, role, pieces, role in invited, tied) for role, pieces in found.items()]
 
 
 def find_unjudged(place: Jurisdiction, at: datetime) -> list[Evidence]:
@@ -56,7 +58,7 @@ def _choose_role(place: Jurisdiction, piece: Evidence) -> str:
     return next((one for one in roles if one != CIVIL_SOCIETY), CIVIL_SOCIETY)
 
 
-def _ask_for_judge(place: Jurisdiction, role: str, pieces: list[Evidence], is_invited: bool) -> Duty:
+def _ask_for_judge(place: Jurisdiction, role: str, pieces: list[Evidence], is_invited: bool, tied: set[int]) -> Duty:
     first, count = pieces[0], len(pieces)
     text = ngettext(
         "Nobody here can decide on the evidence “%(title)s”.",
@@ -70,6 +72,11 @@ def _ask_for_judge(place: Jurisdiction, role: str, pieces: list[Evidence], is_in
         )
     else:
         way = _("Invite somebody of another institution as “%(role)s”.")
+        if any(one.office.institution.current_id in tied for one in pieces):
+            way = _(
+                "Invite as “%(role)s” somebody whom no line of command or succession ties to it. "
+                "Or let another role review, in the rules; or change the rule in “Who watches whom”."
+            )
         url = f"{reverse('people:invite', args=[place.slug])}?role={role}"
     said = {"title": first.title, "count": count, "role": role_names([role])[0]}
     return Duty(

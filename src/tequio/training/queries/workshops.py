@@ -72,7 +72,8 @@ def read_programme(workshop: Workshop) -> list[Line]:
 def say_speakers(lines: list[Line]) -> str:
     """Say how many parts each sector speaks in."""
     counts = Counter(one.segment.sector for one in lines)
-    said = "; ".join(f"{label}, {counts[code]}" for code, label in Sector.choices if counts[code])
+    called = {one.segment.sector: one.segment.get_sector_display() for one in lines}
+    said = "; ".join(f"{called[code]}, {counts[code]}" for code in Sector.values if counts[code])
     return _("Interventions by sector: %(counts)s.") % {"counts": said} if said else ""
 
 

@@ -103,9 +103,9 @@ def _count_crowds(gathering: Gathering) -> Crowds:
 def _hear_whole(gathering: Gathering, crowds: Crowds) -> Hearing:
     place, least = gathering.jurisdiction, find_least(gathering.jurisdiction)
     if crowds:
-        return Hearing("door", balance_of(add_heard(*crowds.values()), place, least=least))
+        return Hearing("door", balance_of(add_heard(*crowds.values()), place, least=least, on=gathering.on))
     count = headcount(gathering)
     sexes = {code: people for code, people in count.totals.items() if people and code != Sex.UNSAID}
     sectors = {row.sector: row.total for row in count.rows if row.sector != UNSORTED}
     counts = {Trait.SECTOR.value: sectors, Trait.SEX.value: sexes}
-    return Hearing("report", balance_of({"total": count.total, "counts": counts}, place, least=least))
+    return Hearing("report", balance_of({"total": count.total, "counts": counts}, place, least=least, on=gathering.on))

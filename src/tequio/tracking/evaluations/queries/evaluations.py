@@ -129,17 +129,16 @@ def report_of(evaluation: Evaluation) -> Report:
     for one in evaluators:
         for score in one.scores.all():
             given.setdefault((score.criterion_id, one.sector), []).append(score.value)
-    heard = [code for code in Sector.values if any(one.sector == code for one in evaluators)]
+    called = {one.sector: one.get_sector_display() for one in evaluators}
+    heard = [code for code in Sector.values if code in called]
     judged = []
     for criterion in criteria:
         means = [
-            Mean(Sector(code).label, given[criterion.pk, code], criterion)
-            for code in heard
-            if (criterion.pk, code) in given
+            Mean(called[code], given[criterion.pk, code], criterion) for code in heard if (criterion.pk, code) in given
         ]
         every = [value for one in means for value in one.values]
         judged.append(Judged(criterion, means, Mean(_("Everybody"), every, criterion) if every else None))
-    return Report(judged, evaluators, [Sector(code).label for code in heard])
+    return Report(judged, evaluators, [called[code] for code in heard])
 
 
 def opening_document(evaluation: Evaluation) -> dict[str, Any]:
