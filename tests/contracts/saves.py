@@ -40,6 +40,7 @@ from tequio.plans.tests import worlds
 from tequio.practices import actions as practices
 from tequio.practices.bank import actions as bank
 from tequio.practices.rulings import actions as rulings
+from tequio.succession.actions import correct_citation
 from tequio.tracking import actions as tracking
 from tequio.tracking.evaluations import actions as evaluations
 from tequio.training.actions import save_cycle
@@ -326,6 +327,9 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("practices.sheet-corrected", "change_sheet"): lambda world, by: bank.change_sheet(
         sheet=world.banked, values={"cost": " Mil pesos. "}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("succession.citation-corrected", "correct_citation"): lambda world, by: correct_citation(
+        succession=world.succession, decree={"gazette": " Otra  gaceta"}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("practices.ceremony-set", "set_ceremony"): lambda world, by: rulings.set_ceremony(
         ruling=world.ruling, ceremony=" Otro  foro", ceremony_on=world.ruling.ceremony_on, venue="Patio", **by

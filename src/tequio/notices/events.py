@@ -141,3 +141,13 @@ class ReminderRuleSet(Fact):
     is_on: bool
     days_before: int
     days_after: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowersPassed(Trace):
+    """Whoever followed an institution that ended follows its successor."""
+
+    name = "notices.followers-passed"
+    sentence = _("Whoever followed %(subject)s now follows %(thing)s.")
+
+    thing: str

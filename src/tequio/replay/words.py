@@ -88,6 +88,7 @@ _LISTS = {
     "phases": (_("phases of strategies"), _("phase “%(name)s”")),
     "plans": (_("plans"), _("plan “%(name)s”")),
     "social_reports": (_("reports of social networks"), _("report of social networks “%(name)s”")),
+    "successions": (_("successions"), _("succession of “%(name)s”")),
     "pledges": (_("pledges"), _("pledge of “%(name)s”")),
     "populations": (_("populations"), _("population “%(name)s”")),
     "electoral-periods": (_("electoral periods"), _("electoral period “%(name)s”")),

@@ -9,6 +9,7 @@ from tequio.notices.actions.following import (
     follow,
     forget_unconfirmed,
     leave,
+    pass_followers,
     unfollow,
     write_confirmation,
 )

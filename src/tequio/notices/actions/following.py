@@ -22,6 +22,7 @@ from tequio.notices.events import (
     ConfirmationWritten,
     FollowAsked,
     Followed,
+    FollowersPassed,
     ReaderLeft,
     ReadersForgotten,
     RhythmChosen,
@@ -29,7 +30,9 @@ from tequio.notices.events import (
 )
 from tequio.notices.models import Follow, Reader
 from tequio.notices.vocab import ASKED_PER_DAY, CONFIRM_WITHIN, MOST_FOLLOWED, Rhythm
-from tequio.people.queries import account_of
+from tequio.people.models import Institution
+from tequio.people.policies import can_manage_institutions
+from tequio.people.queries import account_of, institution_and_merged
 from tequio.record import queries as record
 from tequio.record.actions import audit
 
@@ -130,6 +133,21 @@ def unfollow(*, follow: Follow, actor: Actor, at: datetime, has_link: bool = Fal
     require(policies.can_manage_reader(actor, follow.reader, has_link=has_link))
     Follow.objects.filter(pk=follow.pk).delete()
     audit(Unfollowed(**_event_fields(follow.reader), thing=follow.subject), actor=actor, at=at)
+
+
+@transaction.atomic
+def pass_followers(*, ended: Institution, successor: Institution, actor: Actor, at: datetime) -> None:
+    """Let whoever follows an institution that ended follow its successor too, from now on."""
+    require(can_manage_institutions(actor, ended.jurisdiction))
+    names, since = [one.urn for one in institution_and_merged(ended.pk)], record.newest_number()
+    readers = Follow.objects.filter(subject__in=names, confirmed_at__isnull=False).values_list("reader", flat=True)
+    begun = {"confirmed_at": at, "since_entry": since}
+    Follow.objects.filter(subject=successor.urn, reader__in=readers, confirmed_at=None).update(**begun)
+    Follow.objects.bulk_create(
+        (Follow(reader_id=reader, subject=successor.urn, asked_at=at, **begun) for reader in set(readers)),
+        ignore_conflicts=True,
+    )
+    audit(FollowersPassed(tenant=ended.jurisdiction.urn, subject=ended.urn, thing=successor.urn), actor=actor, at=at)
 
 
 @transaction.atomic

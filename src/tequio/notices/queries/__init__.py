@@ -1,6 +1,6 @@
 """Reads of who follows what."""
 
-from tequio.notices.queries.news import newest_stable_entry, news_of, readers_due, within
+from tequio.notices.queries.news import Summary, newest_stable_entry, news_of, readers_due, summaries, within
 from tequio.notices.queries.readers import (
     follow_by_token,
     follows_of,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -17,6 +17,19 @@ from tequio.record import queries as record
 
 # Filled by the rooms above: which subjects of the record lie inside some followed ones (a plan's commitments).
 within: Slot[[Iterable[str]], Mapping[str, Iterable[str]]] = Slot("notices.within")
+
+
+@dataclass(frozen=True)
+class Summary:
+    """An entry that is told instead of those that it `covers`, also to whoever follows one of its `subjects`."""
+
+    entry: int
+    covers: Q
+    subjects: Set[str]
+
+
+# Filled by the rooms above: what happened in many facts at once, between two entries.
+summaries: Slot[[int, int], Iterable[Summary]] = Slot("notices.summaries")
 
 
 @dataclass(frozen=True)
@@ -79,13 +92,24 @@ def news_filter(follows: Iterable[Follow], after: int) -> Q:
     return wanted
 
 
+def _summed_filter(follows: Sequence[Follow], after: int, until: int) -> Q:
+    """Keep the news, with one entry for all that a summary covers."""
+    wanted = news_filter(follows, after)
+    for one in (one for answer in summaries.ask(after, until) for one in answer):
+        wanted &= ~one.covers
+        inside = subjects_of(follow for follow in follows if max(after, follow.since_entry) < one.entry)
+        if any(subjects & one.subjects for subjects in inside.values()):
+            wanted |= Q(id=one.entry)
+    return wanted
+
+
 def news_of(reader: Reader, *, after: int, until: int) -> tuple[list[News], int]:
     """Return what happened between two entries to what somebody follows, and how many lines were left out.
 
     Only what is public. What was withdrawn meanwhile is left out: nothing in a mail tells of it.
     """
     follows = list(reader.follows.filter(confirmed_at__isnull=False))
-    entries = record.feed().filter(news_filter(follows, after), id__lte=until).order_by("id")
+    entries = record.feed().filter(_summed_filter(follows, after, until), id__lte=until).order_by("id")
     lines = [line for line in record.lines(entries[: MOST_LINES * 5]) if line.subject]
     told: dict[str, list[record.Line]] = {}
     for line in lines[:MOST_LINES]:

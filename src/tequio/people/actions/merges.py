@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold
-from tequio.people import policies
+from tequio.people import policies, queries
 from tequio.people.events import (
     InstitutionsMerged,
     InstitutionsParted,
@@ -83,6 +83,8 @@ def merge_institutions(*, kept: Institution, merged: Institution, actor: Actor, 
     kept, merged = rows[kept.pk], rows[merged.pk]
     if kept.merged_into_id or merged.merged_into_id:
         raise Refused("merged", _("One of these institutions was already merged."))
+    if queries.is_in_succession(merged) or (kept.ended_on and merged.is_listed):
+        raise Refused("merged", _("A public succession names one of these institutions: they cannot be merged so."))
     if merged.offices.exists():
         raise Refused("merged", _("Somebody acts for that one: keep it, and merge the other into it."))
     if merged.is_listed and not kept.is_listed:
@@ -118,6 +120,8 @@ def part_institutions(*, merge: Merge, actor: Actor, at: datetime) -> Institutio
     kept, merged = merge.kept_institution, merge.merged_institution
     if merge.undone_at is not None or kept is None or merged is None or merged.merged_into_id != kept.pk:
         raise Refused(None, _("These two were parted already, or merged into a third."))
+    if kept.ended_on and merged.is_listed:
+        raise Refused(None, _("They ended as one institution, and what they held has passed on."))
     for pk, joined in merge.moved["posts"]:
         post = Post.objects.with_unlisted().get(pk=pk)
         if joined is None:

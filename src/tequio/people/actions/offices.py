@@ -14,7 +14,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
 from tequio.people import policies, queries
-from tequio.people.actions.institutions import list_institution
+from tequio.people.actions.institutions import _lock_institution, list_institution
 from tequio.people.events import InvitationMade, OfficeEnded, OfficeGranted
 from tequio.people.models import Institution, Invitation, Jurisdiction, Office, Role, Tenure, User
 from tequio.people.vocab import COORDINATION, INVITATION_DAYS
@@ -136,6 +136,8 @@ def _is_last_coordination(tenure: Tenure, day: date) -> bool:
 
 def _get_or_add_office(*, institution: Institution, role: str, title: str) -> Office:
     """Return the office of that name, made if there is none. Its title is public: no person in it."""
+    if _lock_institution(institution).ended_on:
+        raise Refused("institution", _("%(name)s no longer exists.") % {"name": institution.name})
     known = Role.objects.filter(code=role).first()
     if known is None:
         raise Refused("role", _("Choose a role from the list."))

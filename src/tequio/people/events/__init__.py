@@ -31,6 +31,7 @@ from tequio.people.events.directory import (
     RegistrationErased,
     TransparencyLiaisonNamed,
 )
+from tequio.people.events.ending import InstitutionEnded, OfficesClosed, PostContinued
 from tequio.people.events.heard import PopulationPublished
 from tequio.people.events.heirs import DraftInherited
 from tequio.people.events.listing import (

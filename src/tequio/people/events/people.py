@@ -96,7 +96,7 @@ class InstitutionAdded(Fact):
             "institutions",
             key=_BODY,
             is_listed=True,
-            says={"name": "title", "sector": "sector", "jurisdiction": SUBJECT},
+            says={"name": "title", "sector": "sector", "jurisdiction": SUBJECT, "ended_on": "", "successor": ""},
         ),
     )
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import date
 from functools import partial
 from operator import attrgetter
 from typing import Any
@@ -15,8 +16,8 @@ from tequio.people import policies, queries
 from tequio.people.lists.directories import ABOVE, LISTED, URN, fields_and_rows
 from tequio.people.models import Institution
 from tequio.people.vocab import Branch, Sector
-from tequio.web.lists import API, DATA, FILES, PAGE, Column, Filter, ForPrograms, Order, PublicList, Urn
-from tequio.web.ways import Way
+from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
+from tequio.web.ways import Link, Way
 
 
 def _other_names(one: Institution) -> str:
@@ -31,8 +32,21 @@ def _liaison_urn(one: Institution) -> str | None:
     return one.transparency_post.urn if one.transparency_post else None
 
 
+def _successor_urn(one: Institution) -> str | None:
+    return one.successor.urn if one.successor else None
+
+
+def _word_or_end(one: Any) -> Any:
+    if one.successor is None:
+        return one.word
+    follows = _("Succeeded by %(name)s") % {"name": one.successor}
+    return [Badge(_("No longer exists")), Link(follows, one.successor.get_absolute_url())]
+
+
 def _with_details(found: QuerySet[Institution]) -> QuerySet[Institution]:
-    return found.filter(merged_into=None).prefetch_related("jurisdiction", "transparency_post")
+    return (
+        found.filter(merged_into=None).prefetch_related("jurisdiction", "transparency_post").select_related("successor")
+    )
 
 
 def _add_words(rows: Sequence[Any]) -> None:
@@ -63,7 +77,7 @@ INSTITUTIONS = PublicList(
         URN,
         Column("name", _("Name"), meaning=_("Official name")),
         _SHORT_NAME,
-        Column("word", _("Its word"), where=PAGE),
+        Column("word", _("Its word"), cell=_word_or_end, where=PAGE),
         Column("sector", _("Sector"), Sector, meaning=_("Sector, one of the codes of the directory")),
         Column("branch", _("Branch of government, empty if it is not a public body"), Branch | str, where=DATA),
         Column(
@@ -88,6 +102,8 @@ INSTITUTIONS = PublicList(
             _liaison_urn,
             where=API,
         ),
+        Column("ended_on", _("First day on which it no longer exists"), date | None, where=DATA),
+        Column("successor", _("Main successor (urn)"), str | None, _successor_urn, where=DATA),
     ),
     url=Institution.get_absolute_url,
     searched=("name", "short_name", "aliases"),
@@ -99,6 +115,7 @@ INSTITUTIONS = PublicList(
         Way(_("Directory of posts"), "people:directory"),
         Way(_("Who watches whom"), "people:oversight-lines"),
         Way(_("Obliged entities"), "people:obliged"),
+        Way(_("Institutions that ended"), "succession:successions"),
         Way(_("Directory of allies"), "people:allies"),
         Way(_("Mapping of organisations"), "people:organisations"),
         Way(_("Agents of change"), "people:networks"),
@@ -120,7 +137,9 @@ OBLIGED = PublicList(
     title=_("Obliged entities"),
     lede=_("Institutions that the transparency law obliges to answer requests for information."),
     empty=_("The coordination marks an institution as obliged when it corrects its data."),
-    rows=lambda: INSTITUTIONS.rows().filter(is_obliged=True).select_related("transparency_post__merged_into"),
+    rows=lambda: (
+        INSTITUTIONS.rows().filter(is_obliged=True, ended_on=None).select_related("transparency_post__merged_into")
+    ),
     columns=(
         URN,
         Column("name", _("Institution"), meaning=_("Official name")),

@@ -106,4 +106,12 @@ from tequio.people.queries.people import (
     week_of,
 )
 from tequio.people.queries.resolving import resolve_urns
-from tequio.people.queries.successors import answering_today, predecessors_of
+from tequio.people.queries.successors import (
+    announced_successions,
+    answering_today,
+    caretakers_of,
+    fates,
+    is_in_succession,
+    predecessors_of,
+    running_tenures_in,
+)

@@ -186,7 +186,7 @@ class Suggestion:
 
 def suggestions_of(jurisdiction: Jurisdiction) -> list[Suggestion]:
     """Return the pairs of institutions and of posts whose names are alike (X05): never merged by themselves."""
-    known = Institution.objects.with_unlisted().filter(jurisdiction=jurisdiction, merged_into=None)
+    known = Institution.objects.with_unlisted().filter(jurisdiction=jurisdiction, merged_into=None, ended_on=None)
     bodies = list(known.order_by("pk"))
     pairs = [
         Suggestion(kept, merged, False) for kept, merged in _find_similar_pairs((one, one.names) for one in bodies)

@@ -42,10 +42,11 @@ def institution(request: Request, public_id: str, slug: str) -> HttpResponse:
         institution=found,
         mark=record.about(request.jurisdiction.urn),
         sides=queries.find_aspects(found),
+        fate=next(iter(queries.fates.ask(found, now())), None),
         offices=queries.offices_of(found),
         posts=queries.posts_of(found, public_only=True, on=day, is_internal=works_here),
         may_manage=policies.can_manage_institutions(request.actor, request.jurisdiction),
-        may_invite=policies.can_grant_office(request.actor, request.jurisdiction),
+        may_invite=not found.ended_on and policies.can_grant_office(request.actor, request.jurisdiction),
     )
 
 

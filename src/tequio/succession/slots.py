@@ -1,0 +1,76 @@
+"""What this room says in the pages of others."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+
+from tequio.contributions.models import thread_url
+from tequio.files import queries as files
+from tequio.jobs import queries as jobs
+from tequio.kit.actor import Actor
+from tequio.kit.dataset import open_tables
+from tequio.kit.dictionary import dictionaries
+from tequio.notices import queries as notices
+from tequio.people import queries as people
+from tequio.people.models import Institution
+from tequio.record import queries as record
+from tequio.succession import policies, queries, tasks
+from tequio.succession.holdings import held_kinds
+from tequio.succession.lists import SUCCESSIONS
+from tequio.succession.models import Succession
+from tequio.web.ways import Link
+
+
+def fill() -> None:
+    """Speak in the slots of the rooms below."""
+    record.resolvers.add(queries.resolve_urns)
+    files.visibility.add(_decrees_visible)
+    jobs.timetables.add(tasks.timetable)
+    notices.summaries.add(queries.sum_up_news)
+    dictionaries.add(lambda: SUCCESSIONS.fields)
+    open_tables.add(lambda: [SUCCESSIONS.open_table()])
+    people.fates.add(_tell_fate)
+    people.announced_successions.add(lambda body: queries.successions_naming(body).exists())
+    people.abilities.add(
+        lambda: [
+            people.Ability(_("Record the end of an institution, and who succeeds it"), policies.can_keep_successions)
+        ]
+    )
+    people.place_pages.add(lambda: {f"succession:successions_{shape}" for shape in ("csv", "json", "xlsx")})
+
+
+def _decrees_visible(pks: Collection[int], actor: Actor) -> set[int]:
+    rows = Succession.objects.filter(decree_file__in=pks).select_related("jurisdiction")
+    shown = (one for one in rows if one.is_public or policies.can_keep_successions(actor, one.jurisdiction))
+    return {one.decree_file_id for one in shown if one.decree_file_id}
+
+
+def _tell_fate(institution: Institution, at: datetime) -> dict[str, Any]:
+    """Say that an institution ended or will, and what it inherited. The page of one that ended has another `head`."""
+    place, named = institution.jurisdiction, list(queries.successions_naming(institution))
+    own = next((one for one in named if one.institution == institution), None)
+    inherited = _count_inherited(institution, [one for one in named if one != own])
+    told: dict[str, Any] = {"template": "succession/_fate.html", "own": own, "inherited": inherited}
+    if own and institution.ended_on:
+        heir = people.answering_today(own.successor)
+        told |= {
+            "head": "succession/_ended.html",
+            "heir": heir,
+            "ask_url": thread_url(place, heir.urn),
+            "is_unstaffed": bool(queries.find_unstaffed([heir], on=place.day_of(at))),
+        }
+    elif not own and institution.is_listed:
+        told["begin"] = Link(_("Record its end"), reverse("succession:draft", args=[place.slug, institution.public_id]))
+    return told
+
+
+def _count_inherited(heir: Institution, named: Sequence[Succession]) -> list[tuple[Succession, list[tuple[Any, int]]]]:
+    passed = queries.find_passed(named) if named else []
+    counts = Counter((one.succession_id, one.kind) for one in passed if one.successor == heir)
+    return [(one, [(kind, n) for kind in held_kinds() if (n := counts[one.pk, kind.code])]) for one in named]

@@ -1,0 +1,147 @@
+"""The coordination's way through a succession: the decree, who gets what, the review; and what changes later."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from django.contrib.auth.decorators import login_required
+from django.core.paginator import Paginator
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.actor import Actor
+from tequio.kit.clock import now
+from tequio.kit.policy import Decision, require
+from tequio.people import queries as people
+from tequio.people.models import Institution
+from tequio.people.queries import Request
+from tequio.succession import actions, policies, queries
+from tequio.succession.forms import AllotmentForm, ConfirmationForm, CorrectionForm, SuccessionForm
+from tequio.succession.holdings import find_lots
+from tequio.succession.models import Succession
+from tequio.succession.views.reading import find_succession
+from tequio.succession.vocab import ITEMS_PER_PAGE, SuccessionState
+from tequio.web.forms import WithdrawalForm, posted
+from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.ways import Link
+
+_STEPS = (_("Decree and successors"), _("Who gets what"), _("Review and confirm"))
+
+
+@login_required
+def write_decree(request: Request, public_id: str) -> HttpResponse:
+    """Begin the succession of an institution, or go on with its draft."""
+    place = request.jurisdiction
+    require(policies.can_keep_successions(request.actor, place))
+    body = get_object_or_404(Institution.objects.with_unlisted(), jurisdiction=place, public_id=public_id)
+    begun = queries.successions().filter(institution=body).exclude(state=SuccessionState.CALLED_OFF).first()
+    if begun and begun.is_public:
+        return redirect(begun)
+    require(policies.can_end_institution(request.actor, body))
+    return answer_form(
+        request,
+        SuccessionForm(posted(request), request.FILES, institution=body, succession=begun),
+        partial(actions.draft_succession, institution=body),
+        then=lambda made: redirect("succession:allot", place.slug, made.public_id),
+        template="succession/decree.html",
+        **_describe_step(body, 1),
+    )
+
+
+@login_required
+def allot_holdings(request: Request, public_id: str) -> HttpResponse:
+    """Show all that the institution holds, a page at a time, and choose who gets it."""
+    found = _find_allowed(request, public_id, policies.can_allot_holdings)
+    lots = find_lots(found)
+    shown = Paginator(lots, ITEMS_PER_PAGE).get_page(request.GET.get("page"))
+    here = {one.name for one in shown} | set(request.POST)  # what was sent may stand on another page by now
+    onward = redirect(found) if found.is_public else redirect("succession:review", found.jurisdiction.slug, public_id)
+    return answer_form(
+        request,
+        AllotmentForm(posted(request), succession=found, lots=[one for one in lots if one.name in here]),
+        partial(actions.allot_holdings, succession=found),
+        then=lambda _made: redirect(f"{request.path}?page={shown.number + 1}") if shown.has_next() else onward,
+        template="succession/allot.html",
+        succession=found,
+        shown=shown,
+        **_describe_step(found.institution, 2),
+    )
+
+
+@login_required
+def review_succession(request: Request, public_id: str) -> HttpResponse:
+    """Say all that will happen, and make it public."""
+    found = _find_allowed(request, public_id, policies.can_change_draft)
+    return answer_form(
+        request,
+        ConfirmationForm(posted(request)),
+        partial(actions.publish_succession, succession=found),
+        then=redirect,
+        done=_("The succession is public."),
+        template="succession/review.html",
+        **_foresee(found),
+        **_describe_step(found.institution, 3),
+    )
+
+
+@login_required
+def correct_citation(request: Request, public_id: str) -> HttpResponse:
+    """Cite the decree otherwise, with a public reason."""
+    found = _find_allowed(request, public_id, policies.can_correct_citation)
+    return answer_form(
+        request,
+        CorrectionForm(posted(request), request.FILES, succession=found),
+        partial(actions.correct_citation, succession=found),
+        title=_("Correct the citation"),
+        back=Link(found, found.get_absolute_url()),
+    )
+
+
+@login_required
+def call_off(request: Request, public_id: str) -> HttpResponse:
+    """Call off what was announced, or delete a draft."""
+    found = _find_allowed(request, public_id, policies.can_allot_holdings)
+    back = Link(found, found.get_absolute_url())
+    if not found.is_public:
+        delete = partial(actions.delete_succession, succession=found)
+        return ask_to_delete(request, delete, name=found, back=back, then=found.institution.get_absolute_url())
+    return answer_form(
+        request,
+        WithdrawalForm(posted(request)),
+        partial(actions.call_off_succession, succession=found),
+        title=_("Call off the succession"),
+        lede=_("The institution goes on as it is. To change the day or the successors, record its end anew."),
+        button=_("Call off the succession"),
+        is_danger=True,
+        back=back,
+    )
+
+
+def _find_allowed(request: Request, public_id: str, rule: Callable[[Actor, Succession], Decision]) -> Succession:
+    require(policies.can_keep_successions(request.actor, request.jurisdiction))
+    found = find_succession(request, public_id)
+    require(rule(request.actor, found))
+    return found
+
+
+def _describe_step(body: Institution, step: int) -> dict[str, Any]:
+    title = _("Succession of %(name)s") % {"name": body}
+    return {"title": title, "back": Link(body, body.get_absolute_url()), "steps": _STEPS, "step": step}
+
+
+def _foresee(draft: Succession) -> dict[str, Any]:
+    """Return what would happen to things and people if nothing changed until its day."""
+    today, lots = draft.jurisdiction.day_of(now()), find_lots(draft)
+    day = max(today, draft.ends_on)
+    return {
+        "succession": draft,
+        "seen": queries.fingerprint_draft(draft),
+        "is_due": draft.ends_on <= today,
+        "portions": [(heir, [one for one in lots if one.successor == heir]) for heir in draft.successors],
+        "unstaffed": queries.find_unstaffed(draft.successors, on=day),
+        "leaving": people.running_tenures_in(draft.institution, on=day),
+        "caretakers": people.caretakers_of(draft.institution, on=day),
+    }
