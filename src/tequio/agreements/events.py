@@ -9,6 +9,7 @@ from typing import Any, ClassVar
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn, show_heir
 from tequio.kit.proactive import Progress
 from tequio.kit.shown import Shown, Text
 from tequio.kit.topic import Topic
@@ -86,3 +87,11 @@ class PracticeReported(Fact):
     practice: int
     progress: str
     text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class PledgePassedOn(PassedOn):
+    """A successor reports on a pledge, whose letter stays as it was signed."""
+
+    name = "agreements.pledge-passed-on"
+    shown = show_heir("pledges")

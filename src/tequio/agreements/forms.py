@@ -100,7 +100,7 @@ class PracticeForm(RefusableForm):
     def __init__(self, data: Any = None, *, practice: Practice) -> None:
         super().__init__(data, initial={"progress": practice.progress, "url": practice.url})
         pledge = practice.pledge
-        if versions := offer_versions(pledge.jurisdiction_id, pledge.institution.current_id):
+        if versions := offer_versions(pledge.jurisdiction_id, pledge.answerer.current_id):
             self.fields["dataset"] = forms.ChoiceField(
                 label=_("Or a dataset that you published"),
                 help_text=_("Its address takes the place of the one above, and its page names this pledge."),

@@ -13,6 +13,7 @@ from tequio.agreements.models import Pledge
 from tequio.agreements.vocab import BADGES, State
 from tequio.kit.proactive import Progress
 from tequio.people.models import Jurisdiction
+from tequio.web.heirs import HEIR
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Way
 
@@ -85,6 +86,7 @@ PLEDGES = PublicList(
         Column("progress", _("How it stands as a whole"), Progress, cell=_progress_badge),
         Column("reason", _("Why it was last corrected"), where=DATA),
         Column("state", _("Publication"), State, is_internal=True),
+        HEIR,
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("institution__name", "institution__short_name", "topic", "practices__title"),

@@ -8,10 +8,11 @@ from django.urls import reverse
 from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
+from tequio.agreements.events import PledgePassedOn
 from tequio.agreements.vocab import BADGES, LONGEST_LINE, State
 from tequio.kit import ids
 from tequio.kit.proactive import Progress
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
 from tequio.web.ways import Link
@@ -32,8 +33,11 @@ class PledgeQuerySet(models.QuerySet["Pledge"]):
         )
 
 
-class Pledge(models.Model):
+class Pledge(Inheritable):
     """The letter of an institution (R096: carta compromiso, also carta de publicación)."""
+
+    PASSED = PledgePassedOn
+    IS_SIGNED = True
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="pledges")

@@ -52,6 +52,6 @@ def can_report_practices(actor: Actor, pledge: Pledge) -> Decision:
     """Say how its practices stand: whoever acts for the institution that pledged."""
     if pledge.state != State.PUBLISHED:
         return no(_("Only the practices of a public pledge are reported."))
-    if isinstance(actor, Officer) and actor.institution_id == pledge.institution.current_id:
+    if isinstance(actor, Officer) and actor.institution_id == pledge.answerer.current_id:
         return YES
     return no(_("Only the institution that pledged says how its practices stand."))

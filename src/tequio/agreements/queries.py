@@ -27,7 +27,7 @@ from tequio.record.queries import Resolved
 
 def pledges() -> PledgeQuerySet:
     """Return every pledge, with what its page and its lists show."""
-    found = Pledge.objects.select_related("jurisdiction", "institution", "commitment__plan__jurisdiction")
+    found = Pledge.objects.select_related("jurisdiction", "institution", "heir", "commitment__plan__jurisdiction")
     return found.prefetch_related("practices").with_progress()
 
 

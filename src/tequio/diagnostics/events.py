@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.diagnostics.vocab import BRIEFS
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Shown, Text, just, tenant
 from tequio.kit.topic import Topic
 
@@ -184,3 +185,11 @@ class BriefWithdrawn(Fact):
 
     kind: str
     why: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class DiagnosisPassedOn(PassedOn):
+    """A successor follows up on an area of a diagnosis, or has its recommendation to see to."""
+
+    name = "diagnostics.diagnosis-passed-on"
+    shown = ()

@@ -10,9 +10,10 @@ from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.inventory.models import Line
+from tequio.diagnostics.events import DiagnosisPassedOn
 from tequio.diagnostics.vocab import BADGES, LONGEST_LINE, REMINDER_DAYS, DiagnosisState, NoteKind, Order, Uptake
 from tequio.kit import ids
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.questionnaires.models import Questionnaire, Response
 from tequio.questionnaires.vocab import Channel
 from tequio.record import queries as record
@@ -78,8 +79,11 @@ class Diagnosis(models.Model):
         return self.state == DiagnosisState.PUBLISHED
 
 
-class Area(models.Model):
+class Area(Inheritable):
     """A jurisdiction of a diagnosis, and the comptroller's office that activates the form there (R099)."""
+
+    PASSED = DiagnosisPassedOn
+    HOLDER = "comptroller"
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     diagnosis = models.ForeignKey(Diagnosis, on_delete=models.CASCADE, related_name="areas")
@@ -102,6 +106,10 @@ class Area(models.Model):
     @property
     def edit_link(self) -> Link:
         return Link(f"{self.diagnosis}: {self}", self.get_absolute_url())
+
+    @property
+    def whole(self) -> Diagnosis:
+        return self.diagnosis
 
 
 class Recipient(models.Model):
@@ -152,8 +160,10 @@ class Note(models.Model):
         return self.title
 
 
-class Recommendation(models.Model):
+class Recommendation(Inheritable):
     """What a diagnosis asks of an order of government, or of one institution (R103)."""
+
+    PASSED = DiagnosisPassedOn
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     diagnosis = models.ForeignKey(Diagnosis, on_delete=models.CASCADE, related_name="recommendations")
@@ -181,6 +191,14 @@ class Recommendation(models.Model):
     def badge(self) -> str:
         """How pages mark its state."""
         return BADGES.get(Uptake(self.state), "")
+
+    @property
+    def whole(self) -> Diagnosis:
+        return self.diagnosis
+
+    @property
+    def names_in_public(self) -> bool:
+        return self.diagnosis.is_published
 
 
 class Brief(Line):

@@ -39,7 +39,7 @@ def can_change_areas(actor: Actor, diagnosis: Diagnosis) -> Decision:
 
 def is_comptroller(actor: Actor, area: Area) -> bool:
     """Tell whether the actor holds an office of the institution that activates the form in an area."""
-    return isinstance(actor, Officer) and actor.institution_id == area.comptroller.current_id
+    return isinstance(actor, Officer) and actor.institution_id == area.answerer.current_id
 
 
 def can_see_area(actor: Actor, area: Area) -> Decision:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.drafting.vocab import Phase
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Shown, Text, at, just
 from tequio.kit.topic import Topic
 
@@ -124,3 +125,11 @@ class PhaseChanged(Fact):
     phase: str
     closes_on: date | None
     number: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class DocumentPassedOn(PassedOn):
+    """A successor writes and answers in the place of an author, whose credit stays."""
+
+    name = "drafting.document-passed-on"
+    shown = ()

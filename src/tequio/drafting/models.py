@@ -7,9 +7,10 @@ from django.urls import reverse
 from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
+from tequio.drafting.events import DocumentPassedOn
 from tequio.drafting.vocab import LONGEST_TITLE, Genre, Line, Phase, Style
 from tequio.kit import ids
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
 from tequio.web.ways import Link
@@ -23,7 +24,9 @@ class Document(models.Model):
     title = models.CharField(_("title"), max_length=LONGEST_TITLE)
     summary = models.TextField(blank=True)
     kind = models.CharField(_("kind"), max_length=12, choices=Genre.choices, default=Genre.OTHER)
-    authors = models.ManyToManyField(Institution, through="Authorship", related_name="+")
+    authors = models.ManyToManyField(
+        Institution, through="Authorship", through_fields=("document", "institution"), related_name="+"
+    )
     commitment = models.ForeignKey(Commitment, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     # The other titles by which people know it (X08).
     aliases = models.JSONField(default=list, blank=True)
@@ -72,8 +75,10 @@ class Document(models.Model):
         return self.published_at is not None
 
 
-class Authorship(models.Model):
+class Authorship(Inheritable):
     """An institution writes a document. While it does, it stays in the directory."""
+
+    PASSED = DocumentPassedOn
 
     document = models.ForeignKey(Document, on_delete=models.CASCADE, related_name="+")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="+")
@@ -83,6 +88,10 @@ class Authorship(models.Model):
 
     def __str__(self) -> str:
         return f"author {self.institution_id}"
+
+    @property
+    def whole(self) -> Document:
+        return self.document
 
 
 class Paragraph(models.Model):

@@ -9,6 +9,7 @@ from django.utils.translation import ngettext
 
 from tequio.drafting import queries
 from tequio.drafting.models import Document
+from tequio.drafting.queries import find_writers
 from tequio.drafting.vocab import LISTENING, Phase
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
@@ -23,7 +24,7 @@ def is_author(actor: Actor, document: Document) -> bool:
     """Tell whether an actor is the coordination of its place, or an office of an institution that writes it."""
     if coordinates(actor, document.jurisdiction_id):
         return True
-    return isinstance(actor, Officer) and any(one.current_id == actor.institution_id for one in document.authors.all())
+    return isinstance(actor, Officer) and actor.institution_id in find_writers(document)
 
 
 def can_keep_documents(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.contributions import queries as contributed
 from tequio.contributions.models import Thread
 from tequio.contributions.vocab import Purpose
-from tequio.drafting.models import Document, Draft, Wording
+from tequio.drafting.models import Authorship, Document, Draft, Wording
 from tequio.drafting.vocab import Line, Phase
 from tequio.kit import finding
 from tequio.kit.actor import Actor
@@ -20,7 +20,7 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
-from tequio.people.queries import Officer, Request
+from tequio.people.queries import Officer, Request, institution_and_merged
 from tequio.people.vocab import COORDINATION
 from tequio.plain.measuring import AVERAGE
 from tequio.record import queries as record
@@ -50,8 +50,17 @@ def _authored_by(actor: Actor) -> Q:
         return Q(pk__in=[])
     if actor.role == COORDINATION:
         return Q(jurisdiction=actor.jurisdiction_id)
-    own = Q(authors=actor.institution_id) | Q(authors__merged_into=actor.institution_id)
-    return Q(pk__in=Document.objects.filter(own).values("pk"))
+    own = Authorship.answered_by(institution_and_merged(actor.institution_id))
+    return Q(pk__in=Authorship.objects.filter(own).values("document"))
+
+
+def find_writers(document: Document) -> frozenset[int]:
+    """Return the keys of the institutions that write a document today: its authors, or their successors."""
+    authors = document.authors.all()
+    if any(one.ended_on or one.merged_into_id for one in authors):
+        rows = Authorship.objects.filter(document=document).select_related("institution", "heir")
+        return frozenset(one.answerer.current_id for one in rows)
+    return frozenset(one.pk for one in authors)
 
 
 def find_document(request: Request, public_id: str) -> Document:
@@ -172,7 +181,7 @@ def _resolve(document: Document, title: str, url: str, phase: str = "") -> Resol
 def find_authors(urns: Iterable[str]) -> dict[str, frozenset[int]]:
     """Say which institutions answer for some documents: their authors."""
     found = _documents_by_urn(urns).prefetch_related("authors")
-    return {one.urn: frozenset(author.current_id for author in one.authors.all()) for one in found}
+    return {one.urn: find_writers(one) for one in found}
 
 
 def findable_documents() -> finding.Source:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.vocab import COUNTS
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn, show_heir
 from tequio.kit.shown import SUBJECT, UNSAID, Part, Shown, Text, just
 from tequio.kit.topic import Topic
 
@@ -196,3 +197,19 @@ class RecommendationSettled(Fact):
 
     lesson: str
     text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class GatheringPassedOn(PassedOn):
+    """A successor holds a gathering that was announced."""
+
+    name = "gatherings.gathering-passed-on"
+    shown = ()
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecommendationPassedOn(PassedOn):
+    """A successor has a recommendation to see to, by the same day."""
+
+    name = "gatherings.recommendation-passed-on"
+    shown = show_heir("lessons")

@@ -19,6 +19,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.month import Precision
 from tequio.people.vocab import Sector
 from tequio.web.downloads import records_only
+from tequio.web.heirs import HEIR
 from tequio.web.lists import (
     API,
     DATA,
@@ -48,7 +49,7 @@ def _owner_urn(lesson: Lesson) -> str | None:
 
 
 def _owner_name(lesson: Lesson) -> str:
-    return lesson.owner.name if lesson.owner else ""
+    return lesson.answerer.name if lesson.owner else ""
 
 
 def _source_name(lesson: Lesson) -> str:
@@ -75,7 +76,7 @@ def _fate_cells(lesson: Lesson) -> list[Any]:
     is_late = lesson.is_late(lesson.jurisdiction.day_of(clock.now()))
     return [
         Badge(_("Late"), "late") if is_late else "",
-        Link(_("%(who)s sees to it") % {"who": lesson.owner.name}, lesson.owner.name_url),
+        Link(_("%(who)s sees to it") % {"who": lesson.answerer.name}, lesson.answerer.name_url),
         day(lesson.due_on),
     ]
 
@@ -90,7 +91,7 @@ LESSONS = PublicList(
     title=_("What was learned"),
     lede=_("Achievements, challenges, learnings and recommendations, and what became of each."),
     empty=_("Each reported gathering leaves its lessons here."),
-    rows=lambda: Lesson.objects.public().select_related("gathering__jurisdiction", "jurisdiction", "owner"),
+    rows=lambda: Lesson.objects.public().select_related("gathering__jurisdiction", "jurisdiction", "owner", "heir"),
     columns=(
         Column("lesson", _("Permanent name"), type=Urn, value=attrgetter("urn"), where=FILES),
         Column("gathering", _("In which gathering it was said (urn)"), str | None, _gathering_urn, where=API),
@@ -107,6 +108,7 @@ LESSONS = PublicList(
         Column("outcome", _("What was done"), where=DATA),
         Column("fate", _("What became of it"), cell=_fate_cells, where=PAGE),
         Column("precision", _("How exact the day is: day, month or year"), Code, _precision, where=DATA),
+        HEIR,
     ),
     searched=("text", "addressee", "gathering__title", "source"),
     search_word="q",

@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.text import Truncator, slugify
 from django.utils.translation import gettext_lazy as _
 
+from tequio.gatherings.events import GatheringPassedOn, RecommendationPassedOn
 from tequio.gatherings.vocab import (
     COUNTED_SECTORS,
     COUNTS,
@@ -24,18 +25,21 @@ from tequio.gatherings.vocab import (
     State,
 )
 from tequio.kit import ids, month
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
 PRECISIONS = [(one.value, one.value) for one in month.Precision]
 
 
-class Gathering(models.Model):
+class Gathering(Inheritable):
     """People who met (R048, R053–R055, R058). No list of names: participants are counted by sector and sex.
 
     `on` may be as exact as a month: that is how old reports tell it.
     """
+
+    PASSED = GatheringPassedOn
+    HOLDER = "convener"
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="gatherings")
@@ -183,8 +187,11 @@ class LessonQuerySet(models.QuerySet["Lesson"]):
         return self.filter(kind=LessonKind.RECOMMENDATION, owner__isnull=False, settled_on__isnull=True)
 
 
-class Lesson(models.Model):
+class Lesson(Inheritable):
     """An achievement, a challenge, something learned or a recommendation (R049). A recommendation may be a task."""
+
+    PASSED = RecommendationPassedOn
+    HOLDER = "owner"
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="lessons")
@@ -227,3 +234,11 @@ class Lesson(models.Model):
     def is_late(self, on: date) -> bool:
         """Tell whether its day has passed and nobody has seen to it."""
         return self.settled_on is None and self.due_on is not None and self.due_on < on
+
+    @property
+    def names_in_public(self) -> bool:
+        return self.gathering is None or self.gathering.is_reported
+
+    @property
+    def subject_urn(self) -> str:
+        return self.gathering.urn if self.gathering else self.jurisdiction.urn

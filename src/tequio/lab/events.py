@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Shown, Text, at, just, tenant
 from tequio.kit.topic import Topic
 
@@ -101,4 +102,12 @@ class CreditErased(Fact):
     name = "lab.credit-erased"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s erased the credit of a work of the lab.")
+    shown = ()
+
+
+@dataclass(frozen=True, kw_only=True)
+class WorkPassedOn(PassedOn):
+    """A successor runs a programme, or answers for a pilot that was offered or adopted."""
+
+    name = "lab.work-passed-on"
     shown = ()

@@ -10,6 +10,7 @@ from typing import Any, ClassVar, NamedTuple
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Body, Shown, Text, just, tenant
 from tequio.kit.topic import Topic
 
@@ -119,3 +120,11 @@ class ItemWithdrawn(Fact):
 
     kind: str
     why: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ItemPassedOn(PassedOn):
+    """A successor answers for an official account."""
+
+    name = "outreach.item-passed-on"
+    shown = ()

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn, show_heir
 from tequio.kit.shown import Shown, Text, just
 from tequio.kit.topic import Topic
 
@@ -89,3 +90,11 @@ class CallCancelled(Fact):
     shown = (Shown("calls", says={"state": just("cancelled")}, text=_TEXT),)
 
     text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class CallPassedOn(PassedOn):
+    """A successor runs a call, under the same bases."""
+
+    name = "practices.call-passed-on"
+    shown = show_heir("calls")

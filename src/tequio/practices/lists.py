@@ -11,6 +11,7 @@ from tequio.kit.clock import now
 from tequio.practices import policies, queries
 from tequio.practices.models import Call
 from tequio.practices.vocab import CallPhase, CallState
+from tequio.web.heirs import HEIR
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Link, Way
 
@@ -60,6 +61,7 @@ CALLS = PublicList(
         Column("mentions", _("Honourable mentions"), int, where=DATA),
         Column("rules", _("What stays as it was published"), dict[str, Any], queries.write_rules, where=API),
         Column("state", _("How it stands"), CallState, cell=mark_phase),
+        HEIR,
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("title", "objective", "convener__name", "convener__short_name"),

@@ -10,8 +10,9 @@ from django.urls import reverse
 from django.utils.text import slugify
 
 from tequio.kit import ids
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.people.vocab import Sector
+from tequio.practices.events import CallPassedOn
 from tequio.practices.vocab import LIMITS, LONGEST_LINE, MENTIONS, WINNERS, CallPhase, CallState, Component, Maturity
 from tequio.record import queries as record
 from tequio.web.ways import Link
@@ -33,8 +34,11 @@ def _default_components() -> list[str]:
     return list(Component.values)
 
 
-class Call(models.Model):
+class Call(Inheritable):
     """The rules of an award (R144: convocatoria). Whoever judges by its term asks `queries.find_phase`."""
+
+    PASSED = CallPassedOn
+    HOLDER = "convener"
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="practice_calls")

@@ -24,7 +24,7 @@ def can_draft_calls(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
 
 def can_run_call(actor: Actor, call: Call) -> Decision:
     """Act as its convener: the offices of that institution, and the coordination of the place."""
-    return can_act_for(actor, call.convener) or no(_("Only whoever convenes and the coordination can do that."))
+    return can_act_for(actor, call.answerer) or no(_("Only whoever convenes and the coordination can do that."))
 
 
 def is_unsettled(call: Call) -> Decision:

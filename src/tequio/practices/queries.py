@@ -23,7 +23,7 @@ from tequio.kit.slot import Slot
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
-from tequio.people.queries import Officer, Request
+from tequio.people.queries import Officer, Request, institution_and_merged
 from tequio.practices.events import CallCancelled, CallCorrected, CallExtended, CallPublished
 from tequio.practices.models import Call
 from tequio.practices.vocab import RULES, WORDS, CallPhase, CallState
@@ -43,7 +43,7 @@ is_ruled: Slot[[Call], bool] = Slot("practices.is_ruled")
 
 def calls() -> QuerySet[Call]:
     """Return every call, with what its page and its list show."""
-    return Call.objects.select_related("jurisdiction", "convener")
+    return Call.objects.select_related("jurisdiction", "convener", "heir")
 
 
 def public_calls() -> QuerySet[Call]:
@@ -61,8 +61,7 @@ def calls_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Call]:
 
 def convened_by(actor: Actor) -> Q:
     """Keep the calls of the institution for which somebody acts."""
-    own = [actor.institution_id] if isinstance(actor, Officer) else []
-    return Q(convener__in=own) | Q(convener__merged_into__in=own)
+    return Call.answered_by(institution_and_merged(actor.institution_id) if isinstance(actor, Officer) else [])
 
 
 def find_call(request: Request, public_id: str) -> Call:

@@ -65,7 +65,7 @@ def describe_call(call: Call) -> Outgoing:
         url=call.get_absolute_url(),
         read=lambda: [*(getattr(call, name) for name in WORDS if name != "title"), call.on_its_clock(call.closes_at)],
         on=call.on_its_clock(call.opens_at).date(),
-        institution=call.convener_id,
+        institution=call.answerer.pk,
     )
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Shown, Text, tenant
 from tequio.kit.topic import Topic
 
@@ -96,3 +97,11 @@ class PactEnded(Fact):
 
     is_early: bool
     text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class PactPassedOn(PassedOn):
+    """A successor owes what a party promised; the agreement stays as it was signed."""
+
+    name = "agreements.pact-passed-on"
+    shown = ()

@@ -6,6 +6,7 @@ from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from tequio.agreements.pacts.events import PactPassedOn
 from tequio.agreements.pacts.vocab import STATE_BADGES, OpenFormat, PactState
 from tequio.agreements.vocab import LONGEST_LINE
 from tequio.catalogue.models import Dataset
@@ -14,7 +15,7 @@ from tequio.files.vocab import Licence
 from tequio.formalities.signing.models import Instrument
 from tequio.gatherings.models import Gathering
 from tequio.kit import ids
-from tequio.people.models import Institution, Jurisdiction, Office, Organisation
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Office, Organisation
 from tequio.people.vocab import Sector
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
@@ -111,8 +112,11 @@ class Pact(models.Model):
         return STATE_BADGES.get(PactState(self.state), "")
 
 
-class PactParty(models.Model):
+class PactParty(Inheritable):
     """An institution or a mapped organisation that signs. Its name and sector stay as they were signed."""
+
+    PASSED = PactPassedOn
+    IS_SIGNED = True
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     pact = models.ForeignKey(Pact, on_delete=models.CASCADE, related_name="parties")
@@ -133,8 +137,8 @@ class PactParty(models.Model):
 
     @property
     def body_id(self) -> int | None:
-        """The key of its institution, or of the one that this was merged into."""
-        return self.institution.current_id if self.institution else None
+        """The key of the institution that owes its promises today."""
+        return self.answerer.current_id if self.answerer else None
 
     @property
     def name_url(self) -> str:
@@ -157,6 +161,10 @@ class PactParty(models.Model):
     def get_sector_display(self) -> str:
         """Call its sector by the word of the day of the signature."""
         return self.pact.jurisdiction.name_sector(self.sector, self.pact.signed_on)
+
+    @property
+    def whole(self) -> Pact:
+        return self.pact
 
 
 class PromisedDataset(models.Model):

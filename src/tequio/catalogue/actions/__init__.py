@@ -4,6 +4,7 @@ from tequio.catalogue.actions.datasets import (
     change_dataset,
     delete_dataset,
     draft_dataset,
+    pass_on_dataset,
     set_catalogue_rules,
     withdraw_dataset,
 )

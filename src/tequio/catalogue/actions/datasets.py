@@ -30,6 +30,8 @@ from tequio.kit.reason import take_reason
 from tequio.kit.text import fold, tidy
 from tequio.people import actions as people
 from tequio.people.models import Institution, Jurisdiction
+from tequio.people.policies import can_manage_institutions
+from tequio.people.queries import Bequest
 from tequio.record.actions import audit, record
 
 _LINES = ("title", "territory", "unit")
@@ -93,6 +95,25 @@ def change_dataset(
     else:
         audit(events.DatasetDrafted(tenant=place, subject=urn, after={"title": dataset.title}), actor=actor, at=at)
     return dataset
+
+
+@transaction.atomic
+def pass_on_dataset(*, dataset: Dataset, bequest: Bequest, actor: Actor, at: datetime) -> None:
+    """Give a dataset to a successor, at the same address and due on the same day. Its versions keep their credit."""
+    dataset = lock_dataset(dataset.pk)
+    require(can_manage_institutions(actor, dataset.jurisdiction))
+    if dataset.state == State.WITHDRAWN or not bequest.takes_from(dataset.institution):
+        return
+    dataset.versions.exclude(number=None).filter(publisher=None).update(publisher=dataset.institution)
+    dataset.institution, dataset.reason = bequest.successor, bequest.reason if dataset.is_public else ""
+    dataset.revision += 1
+    dataset.save()
+    about: dict[str, Any] = {"tenant": dataset.jurisdiction.urn, "subject": dataset.urn}
+    if dataset.is_public:
+        about |= {"thing": dataset.urn, "text": write_description(dataset)[1], "why": hash_text(dataset.reason)}
+        record(events.DatasetPassedOn(**about, **bequest.cited), actor=actor, at=at)
+    else:
+        audit(events.DatasetDrafted(**about, after=bequest.cited), actor=actor, at=at)
 
 
 @transaction.atomic

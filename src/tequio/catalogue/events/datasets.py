@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.vocab import DESCRIBING
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Shown, Text
 from tequio.kit.topic import Topic
 
@@ -63,3 +64,14 @@ class CatalogueRulesSet(Trace):
 
     name = "catalogue.rules-set"
     sentence = _("%(actor)s changed the rules of the catalogue.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class DatasetPassedOn(PassedOn):
+    """A successor publishes a dataset from here on; its earlier versions keep their credit."""
+
+    name = "catalogue.dataset-passed-on"
+    shown = (Shown("datasets", cites={"reason": "why"}, text=DESCRIPTION),)
+
+    text: str
+    why: str

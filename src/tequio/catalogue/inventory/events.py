@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.inventory.vocab import Outcome
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Body, Shown, Text, just, tenant
 from tequio.kit.topic import Topic
 
@@ -200,3 +201,24 @@ class SupportCounted(Trace):
     sentence = _("%(actor)s supported a request for data, or took that back.")
 
     is_given: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class LinePassedOn(PassedOn):
+    """A public line names the successor of its institution."""
+
+    name = "catalogue.line-passed-on"
+    shown = _show_each(cites={"reason": "why"})
+
+    kind: str
+    text: str
+    why: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class WantPassedOn(PassedOn):
+    """A successor answers for some wanted data, and owes what was promised."""
+
+    name = "catalogue.want-passed-on"
+    sentence = _("%(actor)s passed a request for data from %(ended)s to its successor, %(successor)s.")
+    shown = (Shown("wants", says={"institution": "successor"}),)

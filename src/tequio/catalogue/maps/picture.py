@@ -34,7 +34,7 @@ def write_picture(
 def _list_notes(version: Version, drawing: dict[str, Any], address: str, *, has_legend: bool) -> list[str]:
     dataset = version.dataset
     thinned = _("Too many to draw them all: these are %(some)s places, picked evenly, and only they are counted.")
-    source = {"institution": dataset.institution.current.name, "number": version.number}
+    source = {"institution": version.author.current.name, "number": version.number}
     return [
         _("In brackets, how many places have each tone.") if has_legend else "",
         thinned % {"some": f"{drawing['placed']:,}"} if drawing.get("left_out") else "",

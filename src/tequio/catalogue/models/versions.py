@@ -9,6 +9,7 @@ from tequio.catalogue.models.datasets import Dataset
 from tequio.catalogue.vocab import LONGEST_LINE, Role, Shape, Standing
 from tequio.files.models import Blob
 from tequio.kit import ids
+from tequio.people.models import Institution
 from tequio.record import queries as record
 
 
@@ -34,6 +35,8 @@ class Version(models.Model):
     reason = models.TextField(blank=True)
     created_at = models.DateTimeField()
     published_at = models.DateTimeField(null=True, blank=True)
+    # Who published it, once its dataset has passed to a successor.
+    publisher = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
 
     class Meta:
         ordering = ["-number", "-pk"]
@@ -54,6 +57,11 @@ class Version(models.Model):
     @property
     def urn(self) -> str:
         return record.urn("dataset-version", self.public_id)
+
+    @property
+    def author(self) -> Institution:
+        """Whom a citation credits."""
+        return self.publisher or self.dataset.institution
 
     @property
     def is_public(self) -> bool:

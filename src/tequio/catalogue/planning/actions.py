@@ -102,7 +102,7 @@ def begin_dataset(*, plan: PublicationPlan, line: PlanLine, actor: Actor, at: da
     line = _find_line(plan, line)
     if line.dataset:
         return line.dataset
-    body = Institution.objects.with_unlisted().get(pk=plan.institution.current_id)
+    body = Institution.objects.with_unlisted().get(pk=plan.answerer.current_id)
     values = {"title": line.title, "frequency": line.frequency}
     dataset = line.dataset = draft_dataset(institution=body, values=values, actor=actor, at=at)
     line.revision += 1
@@ -138,7 +138,7 @@ def publish_plan(*, plan: PublicationPlan, actor: Actor, at: datetime) -> Public
 def withdraw_plan(*, plan: PublicationPlan, reason: str, actor: Actor, at: datetime) -> PublicationPlan:
     """Take a plan from the list; its page stays, with its lines and the reason. Once more changes nothing."""
     plan = _lock_plan(plan)
-    require(can_open_data(actor, plan.institution))
+    require(can_open_data(actor, plan.answerer))
     if plan.withdrawal:
         return plan
     require(policies.can_withdraw_plan(actor, plan))
@@ -218,7 +218,7 @@ def _fill_line(line: PlanLine, values: Mapping[str, Any]) -> None:
     plan, dataset = line.plan, values.get("dataset")
     others = plan.lines.exclude(pk=line.pk) if line.pk else plan.lines.all()
     if dataset != line.dataset:
-        if dataset and not queries.datasets_to_plan(plan.institution).filter(pk=dataset.pk).exists():
+        if dataset and not queries.datasets_to_plan(plan.answerer).filter(pk=dataset.pk).exists():
             raise Refused("dataset", _("Choose a dataset of this institution."))
         if dataset and others.filter(dataset=dataset).exists():
             raise Refused("dataset", _("The plan has this dataset already."))

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn, show_heir
 from tequio.kit.shown import Shown, Text
 from tequio.kit.topic import Topic
 
@@ -74,3 +75,11 @@ class PublicationPlanWithdrawn(Fact):
     shown = (Shown("publication-plans", is_listed=False),)
 
     why: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class PublicationPlanPassedOn(PassedOn):
+    """A successor owes what a publication plan promised."""
+
+    name = "catalogue.publication-plan-passed-on"
+    shown = show_heir("publication-plans")

@@ -73,7 +73,7 @@ class LineForm(RefusableForm):
     def __init__(self, data: Any = None, *, plan: PublicationPlan, line: PlanLine | None = None) -> None:
         super().__init__(data, initial={name: getattr(line, name) for name in self.base_fields} if line else None)
         own = Dataset.objects.filter(pk=line.dataset_id) if line and line.dataset_id else Dataset.objects.none()
-        self.fields["dataset"].queryset = queries.datasets_to_plan(plan.institution) | own  # type: ignore[attr-defined]
+        self.fields["dataset"].queryset = queries.datasets_to_plan(plan.answerer) | own  # type: ignore[attr-defined]
         if line:
             self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=line.revision)
         if plan.is_public:

@@ -12,6 +12,7 @@ from tequio.catalogue.planning.models import PlanLine, PublicationPlan
 from tequio.catalogue.planning.vocab import BADGES, Keeping
 from tequio.catalogue.vocab import Frequency
 from tequio.kit.clock import now
+from tequio.web.heirs import HEIR
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Way
 
@@ -64,6 +65,7 @@ PUBLICATION_PLANS = PublicList(
         _count_column("pending", Keeping.PENDING, _("Datasets whose day has not passed")),
         _count_column("overdue", Keeping.OVERDUE, _("Datasets whose day has passed")),
         Column("reason", _("Why it was last corrected"), where=DATA),
+        HEIR,
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("institution__name", "institution__short_name", "year", "lines__title"),

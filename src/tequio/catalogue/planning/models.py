@@ -10,10 +10,11 @@ from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.models import Dataset
+from tequio.catalogue.planning.events import PublicationPlanPassedOn
 from tequio.catalogue.planning.vocab import BADGES, DEFAULT_DAY, DEFAULT_MONTH, Keeping
 from tequio.catalogue.vocab import LONGEST_LINE, Frequency
 from tequio.kit import ids
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.record import queries as record
 
 
@@ -32,8 +33,10 @@ class PlanDeadline(models.Model):
         return date(year, self.month, self.day)
 
 
-class PublicationPlan(models.Model):
+class PublicationPlan(Inheritable):
     """Plan Institucional de Publicación de Datos Abiertos."""
+
+    PASSED = PublicationPlanPassedOn
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="publication_plans")

@@ -22,7 +22,7 @@ def can_draft_plans(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
 
 def can_change_plan(actor: Actor, plan: PublicationPlan) -> Decision:
     """Write, publish and correct it: whoever works on its institution's data."""
-    allowed = can_open_data(actor, plan.institution)
+    allowed = can_open_data(actor, plan.answerer)
     return no(_("This was withdrawn: write it down anew.")) if allowed and plan.withdrawal else allowed
 
 

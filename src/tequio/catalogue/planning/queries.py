@@ -13,7 +13,13 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.planning.models import PlanDeadline, PlanLine, PublicationPlan
 from tequio.catalogue.planning.vocab import Keeping
-from tequio.catalogue.queries.datasets import of_institution, of_own_institution, pick_ids, readable_versions
+from tequio.catalogue.queries.datasets import (
+    find_publisher,
+    of_institution,
+    of_own_institution,
+    pick_ids,
+    readable_versions,
+)
 from tequio.catalogue.vocab import State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
@@ -41,7 +47,7 @@ def datasets_to_plan(institution: Institution) -> QuerySet[Dataset]:
 def publication_plans() -> QuerySet[PublicationPlan]:
     """Return every plan, with its lines and the versions that may keep them."""
     versions = readable_versions().only("dataset", "published_at").order_by("number")
-    return PublicationPlan.objects.select_related("jurisdiction", "institution__jurisdiction").prefetch_related(
+    return PublicationPlan.objects.select_related("jurisdiction", "institution__jurisdiction", "heir").prefetch_related(
         Prefetch("lines", PlanLine.objects.select_related("dataset__jurisdiction")),
         Prefetch("lines__dataset__versions", versions, to_attr="standing_versions"),
     )
@@ -79,7 +85,8 @@ def public_plans() -> QuerySet[PublicationPlan]:
 def plans_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[PublicationPlan]:
     """Return the plans of a place whose page an actor may see: a draft is for its institution and the coordination."""
     found, public = publication_plans().filter(jurisdiction=jurisdiction), Q(published_on__isnull=False)
-    return found if coordinates(actor, jurisdiction) else found.filter(public | of_own_institution(actor))
+    own = of_own_institution(actor) | Q(heir=find_publisher(actor) or 0)
+    return found if coordinates(actor, jurisdiction) else found.filter(public | own)
 
 
 def write_plan_text(plan: PublicationPlan) -> tuple[str, str]:

@@ -14,13 +14,13 @@ from tequio.catalogue.models import Version
 from tequio.catalogue.planning import policies, queries
 from tequio.catalogue.planning.lists import PUBLICATION_PLANS
 from tequio.catalogue.planning.models import PublicationPlan
-from tequio.catalogue.queries.datasets import of_institution, opens_data
+from tequio.catalogue.queries.datasets import opens_data
 from tequio.kit import finding
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
 from tequio.people import queries as people
-from tequio.people.queries import Ability, Officer
+from tequio.people.queries import Ability, Officer, institution_and_merged
 from tequio.record import queries as record
 
 
@@ -41,7 +41,9 @@ def list_plan_duties(officer: Officer, at: datetime) -> list[Duty]:
     if not opens_data(officer, officer.jurisdiction_id):
         return []
     today = officer.office.institution.jurisdiction.day_of(at)
-    own = queries.publication_plans().filter(of_institution(officer.institution_id))
+    own = queries.publication_plans().filter(
+        PublicationPlan.answered_by(institution_and_merged(officer.institution_id))
+    )
     plans = list(own.filter(year__gte=today.year - 1, withdrawal=""))
     lines = [
         Duty(
@@ -56,14 +58,14 @@ def list_plan_duties(officer: Officer, at: datetime) -> list[Duty]:
         for one in queries.judge_lines(plan, today)
         if not one.kept_on
     ]
-    return [*_ask_for_plan(officer, plans, today), *lines]
+    return [*_ask_for_plan(officer, [one for one in plans if not one.is_inherited], today), *lines]
 
 
 def _plans_in_force(plans: Sequence[PublicationPlan], today: date) -> list[PublicationPlan]:
     """Return the public plans; that of last year only until this year's takes its place."""
     public = [one for one in plans if one.is_public]
-    is_replaced = any(one.year == today.year for one in public)
-    return [one for one in public if one.year >= today.year or not is_replaced]
+    renewed = {one.heir_of_id for one in public if one.year == today.year}
+    return [one for one in public if one.year >= today.year or one.heir_of_id not in renewed]
 
 
 def _ask_for_plan(officer: Officer, plans: Sequence[PublicationPlan], today: date) -> Iterator[Duty]:

@@ -69,7 +69,7 @@ def write_address(cited: Dataset | Version) -> str:
 
 def write_source(version: Version) -> list[str]:
     """Return the lines by which a workbook says where its rows come from; in a demonstration, that too."""
-    whose = f"{version.dataset.institution.name}, {version.dataset.jurisdiction.name}"
+    whose = f"{version.author.name}, {version.dataset.jurisdiction.name}"
     lines = (demo_notice(), name_version(version), whose, write_address(version), f"SHA-256 {version.sha256}")
     return [one for one in lines if one]
 

@@ -10,7 +10,7 @@ from typing import Any
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from tequio.catalogue.events.datasets import DatasetCorrected, DatasetWithdrawn
+from tequio.catalogue.events.datasets import DatasetCorrected, DatasetPassedOn, DatasetWithdrawn
 from tequio.catalogue.events.versions import ColumnsCorrected, VersionErased, VersionPublished, VersionWithdrawn
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.datasets import datasets
@@ -25,7 +25,7 @@ _STANDINGS = {
     VersionWithdrawn.name: Standing.WITHDRAWN,
     VersionErased.name: Standing.ERASED,
 }
-_LATER = (DatasetCorrected, DatasetWithdrawn, ColumnsCorrected, VersionWithdrawn, VersionErased)
+_LATER = (DatasetCorrected, DatasetPassedOn, DatasetWithdrawn, ColumnsCorrected, VersionWithdrawn, VersionErased)
 _PARTS = {
     "text": _("its description, its licence or how often it is updated"),
     "state": _("whether it is published"),

@@ -38,7 +38,9 @@ def publish_survey(
 ) -> ClaritySurvey:
     """Open the survey of a text; or correct, close or reopen it."""
     kept = _lock_survey(survey) if survey else ClaritySurvey(institution=institution)
-    require(policies.can_change_survey(actor, kept) and can_act_for(actor, institution))
+    require(policies.can_change_survey(actor, kept))
+    if institution.current_id != kept.institution.current_id:
+        require(can_act_for(actor, institution))
     kept.jurisdiction, kept.institution = institution.jurisdiction, institution
     kept.title, kept.address, kept.is_open = tidy(title), address, is_open
     if not kept.title:

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Shown, tenant
 from tequio.kit.topic import Topic
 
@@ -39,3 +40,11 @@ class ClarityRated(Trace):
 
     name = "consultations.clarity-rated"
     sentence = _("%(actor)s said how plain a text is.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SurveyPassedOn(PassedOn):
+    """A successor keeps a survey of plain language."""
+
+    name = "consultations.survey-passed-on"
+    shown = ()

@@ -25,7 +25,9 @@ class SurveyForm(RefusableForm):
         names = (*self.base_fields, "institution")
         super().__init__(data, initial={name: getattr(survey, name) for name in names} if survey else {})
         self.fields["institution"] = forms.ModelChoiceField(
-            offer_institutions(request.actor, request.jurisdiction), label=_("Institution"), empty_label=None
+            (survey or ClaritySurvey()).keep_offered(offer_institutions(request.actor, request.jurisdiction)),
+            label=_("Institution"),
+            empty_label=None,
         )
         self.order_fields(["title", "institution"])
 

@@ -5,14 +5,17 @@ from __future__ import annotations
 from django.db import models
 from django.urls import reverse
 
+from tequio.consultations.clarity.events import SurveyPassedOn
 from tequio.kit import ids, secret
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
-class ClaritySurvey(models.Model):
+class ClaritySurvey(Inheritable):
     """The three questions about one document or site."""
+
+    PASSED = SurveyPassedOn
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     salt = models.CharField(max_length=43, default=secret.make, editable=False)  # decides how its counts are rounded
@@ -51,3 +54,7 @@ class ClaritySurvey(models.Model):
     def readers(self) -> int:
         """How many ratings everybody is told of."""
         return int(self.told.get("readers", 0))
+
+    @property
+    def names_in_public(self) -> bool:
+        return True

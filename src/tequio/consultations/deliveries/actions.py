@@ -46,7 +46,9 @@ def publish_programme(
 ) -> Programme:
     """Ask the beneficiaries of a programme until a day, or correct that. Raises Refused for a day that is past."""
     kept = _lock_programme(programme.pk) if programme else Programme(institution=institution)
-    require(policies.can_keep_programme(actor, kept) and can_act_for(actor, institution))
+    require(policies.can_keep_programme(actor, kept))
+    if institution.current_id != kept.institution.current_id:
+        require(can_act_for(actor, institution))
     if closes_on != kept.closes_on and closes_on < institution.jurisdiction.day_of(at):
         raise Refused("closes_on", _("Choose today or a later day."))
     if programme and (kept.told or kept.untold) and kept_days > kept.kept_days:

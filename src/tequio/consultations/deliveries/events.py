@@ -8,6 +8,7 @@ from datetime import date
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Shown, tenant
 from tequio.kit.topic import Topic
 
@@ -60,3 +61,11 @@ class DeliveriesErased(Trace):
 
     name = "consultations.deliveries-erased"
     sentence = _("%(actor)s erased the folios and comments of a programme.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProgrammePassedOn(PassedOn):
+    """A successor keeps a programme whose deliveries are being confirmed."""
+
+    name = "consultations.programme-passed-on"
+    shown = ()

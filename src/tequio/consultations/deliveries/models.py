@@ -7,16 +7,19 @@ from datetime import date, timedelta
 from django.db import models
 from django.urls import reverse
 
+from tequio.consultations.deliveries.events import ProgrammePassedOn
 from tequio.consultations.deliveries.vocab import CODE_LENGTH, KEPT_DAYS, LONGEST_FOLIO, Outcome
 from tequio.kit import ids, secret
 from tequio.kit.suppression import LEAST
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
-class Programme(models.Model):
+class Programme(Inheritable):
     """A round of support that an institution says it delivered."""
+
+    PASSED = ProgrammePassedOn
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     salt = models.CharField(max_length=43, default=secret.make, editable=False)  # decides how its counts are rounded
@@ -64,6 +67,10 @@ class Programme(models.Model):
     def erased_on(self) -> date:
         """The day on which folios, codes and comments go."""
         return self.closes_on + timedelta(days=self.kept_days)
+
+    @property
+    def names_in_public(self) -> bool:
+        return True
 
 
 class Delivery(models.Model):

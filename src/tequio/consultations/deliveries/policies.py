@@ -14,7 +14,7 @@ from tequio.people.policies import can_act_for
 
 def can_keep_programme(actor: Actor, programme: Programme) -> Decision:
     """Change it, add deliveries, take their codes and read comments: its institution and the coordination."""
-    allowed = can_act_for(actor, programme.institution)
+    allowed = can_act_for(actor, programme.answerer)
     if allowed and programme.is_erased:
         return no(_("Its folios and comments were erased: only its sums stay."))
     return allowed

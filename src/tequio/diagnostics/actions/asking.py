@@ -122,7 +122,7 @@ def activate_area(
     _send_links(area, waiting, at)
     fact = events.AreaActivated(
         **_name_subject(area.diagnosis),
-        comptroller=area.comptroller.urn,
+        comptroller=area.answerer.urn,
         is_by_letter=bool(area.letter),
         text=queries.write_text(area.diagnosis)[1],
     )
@@ -141,7 +141,7 @@ def remind_recipients(*, area: Area, actor: Actor, at: datetime) -> int:
     diagnosis, today = area.diagnosis, area.diagnosis.jurisdiction.day_of(at)
     pause = diagnosis.reminder_days if isinstance(actor, System) and today < diagnosis.closes_on else 1
     rested = Q(written_on=None) | Q(written_on__lte=today - timedelta(days=max(pause, 1)))
-    due = list(area.recipients.filter(rested, answered_on=None).exclude(email=""))
+    due = list(area.recipients.filter(rested, answered_on=None, institution__ended_on=None).exclude(email=""))
     if not due:
         return 0
     _send_links(area, due, at, is_reminder=True)

@@ -107,7 +107,7 @@ def list_duties(officer: Officer, at: datetime) -> list[Duty]:
         waiting=Count("recipients", filter=waits),
         owed=Min("recipients__public_id", filter=waits & Q(recipients__institution__in=own)),
     )
-    mine = Q(comptroller__in=own) | Q(owed__isnull=False)
+    mine = Area.answered_by(own) | Q(owed__isnull=False)
     if officer.role == COORDINATION:
         mine |= Q(diagnosis__jurisdiction=officer.jurisdiction_id)
     found = areas.filter(mine).select_related("diagnosis__jurisdiction", "comptroller").order_by("pk")
@@ -129,7 +129,7 @@ def _list_area_duties(area: Any, officer: Officer, at: datetime) -> Iterator[Dut
     if area.activated_on and area.owed:
         url = reverse("diagnostics:answer", args=[place.slug, area.owed])
         yield owe("answer", _("Answer the form for your institution."), url, _("Send the answer"))
-    if area.comptroller.current_id != officer.institution_id:
+    if area.answerer.current_id != officer.institution_id:
         return
     told = {"area": area.name, "n": area.waiting}
     if not area.activated_on:

@@ -161,7 +161,7 @@ class Agreement(Inheritable):
         return self.session.jurisdiction
 
     @property
-    def is_public(self) -> bool:
+    def names_in_public(self) -> bool:
         return True
 
     @property

@@ -65,7 +65,7 @@ def assign_recommendation(
         return lesson
     lesson.save()
     fact = events.RecommendationAssigned(
-        tenant=lesson.jurisdiction.urn, subject=_chain_urn(lesson), lesson=lesson.urn, institution=owner.urn, due=due_on
+        tenant=lesson.jurisdiction.urn, subject=lesson.subject_urn, lesson=lesson.urn, institution=owner.urn, due=due_on
     )
     record(fact, actor=actor, at=at)
     return lesson
@@ -81,7 +81,7 @@ def settle_recommendation(*, lesson: Lesson, outcome: str, actor: Actor, at: dat
     lesson.outcome, lesson.settled_on = tidy(outcome), lesson.jurisdiction.day_of(at)
     lesson.save()
     fact = events.RecommendationSettled(
-        tenant=lesson.jurisdiction.urn, subject=_chain_urn(lesson), lesson=lesson.urn, text=hash_text(lesson.outcome)
+        tenant=lesson.jurisdiction.urn, subject=lesson.subject_urn, lesson=lesson.urn, text=hash_text(lesson.outcome)
     )
     record(fact, actor=actor, at=at)
     return lesson
@@ -90,8 +90,3 @@ def settle_recommendation(*, lesson: Lesson, outcome: str, actor: Actor, at: dat
 def _lock_lesson(lesson: Lesson) -> Lesson:
     found = Lesson.objects.select_for_update(of=("self",)).select_related("jurisdiction", "gathering")
     return found.get(pk=lesson.pk)
-
-
-def _chain_urn(lesson: Lesson) -> str:
-    """Return the urn of what tells the story of a lesson: its gathering, or its place."""
-    return lesson.gathering.urn if lesson.gathering else lesson.jurisdiction.urn

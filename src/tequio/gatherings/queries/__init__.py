@@ -148,7 +148,7 @@ def headcount(gathering: Gathering) -> Headcount:
 def lessons_of(jurisdiction: Jurisdiction) -> QuerySet[Lesson]:
     """Return what was learned in a place, the newest first."""
     found = Lesson.objects.public().filter(jurisdiction=jurisdiction)
-    return found.select_related("gathering__jurisdiction", "jurisdiction", "owner")
+    return found.select_related("gathering__jurisdiction", "jurisdiction", "owner", "heir")
 
 
 def lessons_owed(institution: int) -> QuerySet[Lesson]:
@@ -156,7 +156,7 @@ def lessons_owed(institution: int) -> QuerySet[Lesson]:
     return (
         Lesson.objects.public()
         .open()
-        .filter(owner__in=institution_and_merged(institution))
+        .filter(Lesson.answered_by(institution_and_merged(institution)))
         .select_related("gathering", "jurisdiction")
     )
 
@@ -186,7 +186,7 @@ def find_conveners(urns: Iterable[str]) -> dict[str, frozenset[int]]:
     prefix = record.urn("gathering", "")
     wanted = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
     found = Gathering.objects.filter(public_id__in=wanted).select_related("convener") if wanted else ()
-    return {one.urn: frozenset({one.convener.current_id}) for one in found if one.convener}
+    return {one.urn: frozenset({one.answerer.current_id}) for one in found if one.convener}
 
 
 def gathering_document(gathering: Gathering) -> dict[str, Any]:

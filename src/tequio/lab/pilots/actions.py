@@ -105,7 +105,7 @@ def adopt_as_commitment(
     require(policies.can_plan_handover(actor, handover))
     by: dict[str, Any] = {"actor": actor, "at": at}
     values = _describe_step(handover, title, ends_on, at)
-    draft = plans.draft_commitment(plan=plan, template=template, author=handover.institution, **values, **by)
+    draft = plans.draft_commitment(plan=plan, template=template, author=handover.answerer, **values, **by)
     lead = _name_party(handover) | {"role": PartyRole.LEAD}
     for key, words, rows in (("text", {"text": handover.reply}, []), ("government", {}, [[lead]])):
         if template.section(key):
@@ -138,7 +138,7 @@ def adopt_in_milestone(*, handover: Handover, milestone: Milestone, actor: Actor
     require(policies.can_plan_handover(actor, handover))
     if handover.milestone == milestone:
         return handover
-    if not milestones_to_join(handover).contains(milestone) or handover.institution_id not in bodies_of_milestone(
+    if not milestones_to_join(handover).contains(milestone) or handover.answerer.pk not in bodies_of_milestone(
         milestone
     ):
         raise Refused("milestone", _("Choose an unfinished milestone for which the adopting institution answers."))
@@ -153,7 +153,7 @@ def _describe_step(handover: Handover, title: str, ends_on: date, at: datetime) 
 
 
 def _name_party(handover: Handover) -> dict[str, Any]:
-    return {"name": handover.institution.name, "institution": handover.institution}
+    return {"name": handover.answerer.name, "institution": handover.answerer}
 
 
 def _add_milestone(handover: Handover, commitment: Commitment, values: dict[str, Any], by: dict[str, Any]) -> Milestone:

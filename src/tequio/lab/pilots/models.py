@@ -19,13 +19,14 @@ from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
 from tequio.kit.event import json_value
 from tequio.kit.policy import YES, Decision, Refused, no
+from tequio.lab.events import WorkPassedOn
 from tequio.lab.maps.models import Map
 from tequio.lab.models import WorkKind
 from tequio.lab.pilots import vocab
 from tequio.lab.pilots.vocab import Answer
 from tequio.lab.programme.models import Team
 from tequio.lab.vocab import LONGEST_SUMMARY, LONGEST_TEXT, State, Writer
-from tequio.people.models import Institution, User
+from tequio.people.models import Inheritable, Institution, User
 from tequio.plans.models import Commitment, Milestone
 from tequio.tracking.evaluations.models import LEAST_SECTORS, Evaluation
 from tequio.tracking.evaluations.queries import sectors_heard
@@ -196,8 +197,10 @@ class PilotReport(PilotWork):
             raise Refused(None, _("This pilot has its results already: correct those."))
 
 
-class Handover(PilotWork):
+class Handover(PilotWork, Inheritable):
     """The offer of an evaluated pilot to an institution, its own answer, and what it became in a plan (R135)."""
+
+    PASSED = WorkPassedOn
 
     NOUN, LABEL, PLURAL = "entrega", _("Hand-over of a pilot"), _("Hand-overs of pilots")
     TOLD = ("title", "summary", "pilot", "institution", "answer_by")
@@ -219,6 +222,12 @@ class Handover(PilotWork):
     def public_data(self) -> dict[str, Any]:
         more = ("answer", "reply", "answered_on", "became")
         return super().public_data | {name: json_value(getattr(self, name)) for name in more}
+
+    @property
+    def speaker(self) -> Any:
+        """The institution that gave the answer, or has yet to."""
+        end = self.institution.current.ended_on
+        return self.institution if self.answered_on and end and self.answered_on < end else self.answerer
 
     @property
     def is_accepted(self) -> bool:

@@ -50,7 +50,7 @@ def can_evaluate_pilot(actor: Actor, pilot: Pilot) -> Decision:
 
 
 def _is_receiver(actor: Actor, handover: Handover) -> Decision:
-    if isinstance(actor, Officer) and actor.role in RECEIVERS and actor.institution_id == handover.institution_id:
+    if isinstance(actor, Officer) and actor.role in RECEIVERS and actor.institution_id == handover.answerer.pk:
         return YES
     return no(_("Only the liaison of the institution that was offered this pilot speaks for it."))
 

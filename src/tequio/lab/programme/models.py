@@ -20,10 +20,11 @@ from tequio.kit import ids
 from tequio.kit.clock import today
 from tequio.kit.hours import read_hours
 from tequio.kit.policy import YES, Decision, Refused, no
+from tequio.lab.events import WorkPassedOn
 from tequio.lab.models import WorkKind, list_kinds
 from tequio.lab.programme.vocab import LONGEST_LINK, LONGEST_NAME, LONGEST_NOTE, WEEK
 from tequio.lab.vocab import State, Writer
-from tequio.people.models import Institution, User
+from tequio.people.models import Inheritable, Institution, User
 from tequio.plans.models import Commitment
 
 Span = tuple[datetime, datetime]
@@ -33,8 +34,10 @@ _PROGRAMME = pgettext_lazy("lab", "Programme")
 _CALL = _("Call for teams")
 
 
-class Programme(WorkKind):
+class Programme(WorkKind, Inheritable):
     """People use open data to try out solutions (R129). Its page is the programme's site."""
+
+    PASSED = WorkPassedOn
 
     NOUN, LABEL, PLURAL = "programa", _PROGRAMME, pgettext_lazy("lab", "Programmes")
     TOLD = ("title", "summary", "commitment", "institution", "guidelines", "gathering")

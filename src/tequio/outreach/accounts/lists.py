@@ -27,6 +27,7 @@ HANDLES = describe_items(
         "name",
         "institution__name",
         "institution__short_name",
+        "heir__name",
         "institution__merged_into__name",
         "commitment__title",
     ),

@@ -8,15 +8,17 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold
 from tequio.outreach.accounts.words import read_handle
-from tequio.outreach.events import LISTS
+from tequio.outreach.events import LISTS, ItemPassedOn
 from tequio.outreach.models import Item
 from tequio.outreach.vocab import LONGEST_LINE, Network, State
-from tequio.people.models import Institution
+from tequio.people.models import Inheritable, Institution
 from tequio.plans.models import Commitment
 
 
-class Handle(Item):
+class Handle(Item, Inheritable):
     """An institution's account, never a person's (R174); without a `profile` where only its name is known."""
+
+    PASSED = ItemPassedOn
 
     NOUN, TOLD = "cuenta", LISTS["handle"].told
     RELATED = ("institution__merged_into", "commitment__plan__jurisdiction")

@@ -9,6 +9,7 @@ from django.db.models import Q
 from tequio.gatherings.queries import Panel
 from tequio.kit.aspect import Aspect
 from tequio.outreach.accounts.lists import HANDLES
+from tequio.outreach.accounts.models import Handle
 from tequio.outreach.accounts.queries import list_handles
 from tequio.outreach.queries import panels
 from tequio.people.queries import institution_and_merged, institution_aspects
@@ -18,7 +19,7 @@ from tequio.tracking.queries import commitment_aspects
 def fill() -> None:
     """Speak in the slots below."""
     panels.add(lambda place, _actor, _at: Panel(20, "outreach/_way.html", {"way": HANDLES.aspect(place)}))
-    institution_aspects.add(lambda one: _name_handles(Q(institution__in=institution_and_merged(one.pk)), one.name))
+    institution_aspects.add(lambda one: _name_handles(Handle.answered_by(institution_and_merged(one.pk)), one.name))
     commitment_aspects.add(lambda one, _actor, _at: _name_handles(Q(commitment=one), one.title))
 
 

@@ -9,11 +9,11 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering
 from tequio.kit.policy import Refused
-from tequio.outreach.events import LISTS
+from tequio.outreach.events import LISTS, ItemPassedOn
 from tequio.outreach.models import Item, check_happened, take_area
 from tequio.outreach.vocab import LONGEST_LINE, LONGEST_TEXT, WEB_ADDRESS
 from tequio.people.electoral.vocab import OPEN_CHANNELS, Audience, Channel
-from tequio.people.models import Institution
+from tequio.people.models import Inheritable, Institution
 from tequio.plans.models import Commitment
 
 _EACH = _("One on each line.")
@@ -33,8 +33,10 @@ class Campaign(Item):
     materials = models.TextField(_("With which materials"), max_length=LONGEST_TEXT, help_text=_EACH, blank=True)
 
 
-class Bulletin(Item):
+class Bulletin(Item, Inheritable):
     """Something that is told on a day. It is private until it is released, and for ever if it is not for everybody."""
+
+    PASSED = ItemPassedOn
 
     NOUN, TOLD = "publicacion", LISTS["bulletin"].told
     PROMOTES = True

@@ -55,7 +55,7 @@ def foresee_stops(bulletins: Sequence[Bulletin], today: date) -> dict[str, Any]:
 def find_posters(bulletin: Bulletin, today: date) -> set[str]:
     """Return the addresses of whoever posts a bulletin: the offices of its institution, or else the coordination."""
     held = Tenure.objects.in_force(on=today).filter(user__is_active=True).values_list("user__email", flat=True)
-    body = bulletin.institution
+    body = bulletin.answerer
     own = set(held.filter(office__institution__in=institution_and_merged(body.current_id))) if body else set()
     return own or set(held.filter(office__role=COORDINATION, office__institution__jurisdiction=bulletin.jurisdiction))
 

@@ -27,12 +27,12 @@ def name_heir(*, thing: Inheritable, bequest: Bequest, actor: Actor, at: datetim
     if row is None or not bequest.takes_from(row.answerer):
         return
     whole = row.whole
-    if whole.is_public or row.IS_SIGNED or _has_twin(row, bequest.successor):
+    if row.names_in_public or row.IS_SIGNED or _has_twin(row, bequest.successor):
         rows.update(heir=bequest.successor, heir_of=getattr(row, row.HOLDER))
     else:
         rows.update(**{row.HOLDER: bequest.successor})
     about: dict[str, Any] = {"tenant": whole.jurisdiction.urn, "subject": row.subject_urn}
-    if whole.is_public:
+    if row.names_in_public:
         record(row.PASSED(**about, thing=whole.urn, **bequest.cited), actor=actor, at=at)
     else:
         audit(DraftInherited(**about, after=bequest.cited), actor=actor, at=at)

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any, ClassVar
 
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import F, Q, QuerySet
 
 from tequio.kit.passing import PassedOn
 from tequio.people.models.people import Institution
@@ -33,6 +33,11 @@ class Inheritable(models.Model):
         passed = Q(**{f"{through}heir_of__isnull": False, f"{through}heir_of": F(named)})
         return (passed & Q(**{f"{through}heir__in": institutions})) | (~passed & Q(**{f"{named}__in": institutions}))
 
+    def keep_offered(self, offered: QuerySet[Institution]) -> QuerySet[Institution]:
+        """Add to the choices of its form the institution that it names: a correction need not take that name away."""
+        named = getattr(self, self.HOLDER) if self.pk else None
+        return offered | Institution.objects.listed().filter(pk=named.current_id) if named else offered
+
     @property
     def is_inherited(self) -> bool:
         return self.heir_id is not None and self.heir_of_id == getattr(self, f"{self.HOLDER}_id")
@@ -48,8 +53,13 @@ class Inheritable(models.Model):
 
     @property
     def whole(self) -> Any:
-        """What has its urn and its page, and `is_public`: itself, or what it is a part of."""
+        """What has its urn and its page: itself, or what it is a part of."""
         return self
+
+    @property
+    def names_in_public(self) -> bool:
+        """Whether everybody can read which institution it names."""
+        return bool(self.whole.is_public)
 
     @property
     def subject_urn(self) -> str:

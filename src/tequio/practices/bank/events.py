@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.passing import PassedOn
 from tequio.kit.shown import Shown, Text
 from tequio.kit.topic import Topic
 from tequio.practices.bank.vocab import FACTS, HEADINGS
@@ -134,3 +135,11 @@ class CopyRemoved(Fact):
     shown = (Shown("practices", text=_TEXT),)
 
     text: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class SheetPassedOn(PassedOn):
+    """A successor keeps the sheet of a practice, whose credit stays."""
+
+    name = "practices.sheet-passed-on"
+    shown = ()

@@ -101,7 +101,7 @@ class SheetForm(RevisedForm):
         is_chief = coordinates(actor, sheet.jurisdiction)
         is_anybody = is_chief and sheet.kind != PracticeKind.PROACTIVE
         self.fields["institution"] = forms.ModelChoiceField(
-            offer_institutions(actor, sheet.jurisdiction),
+            sheet.keep_offered(offer_institutions(actor, sheet.jurisdiction)),
             label=_("Who carried it out"),
             empty_label="–" if is_chief else None,
             required=not is_anybody,
@@ -117,7 +117,9 @@ class SheetForm(RevisedForm):
             self.fields["exercises"] = _boxes_field(
                 _("Exercises of the guide that led to it"), [(one.urn, one.text) for one in exercises]
             )
-        pledged = queries.find_pledged().filter(body__in=offer_institutions(actor, sheet.jurisdiction).values("pk"))
+        pledged = queries.find_pledged().filter(
+            body__in=sheet.keep_offered(offer_institutions(actor, sheet.jurisdiction)).values("pk")
+        )
         if pledged or sheet.pledged:
             self.fields["pledged"] = forms.ChoiceField(
                 label=_("A practice that was pledged"),

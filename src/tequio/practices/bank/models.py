@@ -11,10 +11,11 @@ from django.utils.translation import gettext as _
 
 from tequio.kit import ids
 from tequio.kit.proactive import Progress
-from tequio.people.models import Institution, Jurisdiction, User
+from tequio.people.models import Inheritable, Institution, Jurisdiction, User
 from tequio.people.vocab import Level, Sector
 from tequio.plans.models import Commitment
 from tequio.practices.applications.models import Application
+from tequio.practices.bank.events import SheetPassedOn
 from tequio.practices.bank.vocab import LONGEST_ADDRESS, Award, NationalRelation, PracticeKind, SheetState
 from tequio.practices.vocab import LONGEST_LINE
 from tequio.record import queries as record
@@ -29,8 +30,11 @@ def name_award(award: str, prize: int | None) -> str:
     return str(Award(award).label) if award else ""
 
 
-class PracticeSheet(models.Model):
+class PracticeSheet(Inheritable):
     """A practice in the bank (R153: ficha). Its texts are in Spanish; `vocab.TEXTS` says which each kind has."""
+
+    PASSED = SheetPassedOn
+    IS_SIGNED = True
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="practice_sheets")

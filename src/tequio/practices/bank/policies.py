@@ -19,7 +19,7 @@ from tequio.practices.policies import can_run_call
 def can_keep_sheet(actor: Actor, sheet: PracticeSheet) -> Decision:
     """The offices of its institution, and the coordination of the place."""
     if sheet.institution:
-        return can_act_for(actor, sheet.institution)
+        return can_act_for(actor, sheet.answerer)
     return (
         YES
         if coordinates(actor, sheet.jurisdiction_id)
@@ -87,5 +87,5 @@ def can_keep_copies(actor: Actor, sheet: PracticeSheet) -> Decision:
 
 def can_accept_copy(actor: Actor, copy: PracticeCopy) -> Decision:
     """The same, but nobody counts what she told, nor the copies of her own institution's practice."""
-    bodies = [copy.sheet.institution.current_id] if copy.sheet.institution else []
+    bodies = [one.current_id for one in (copy.sheet.institution, copy.sheet.answerer) if one]
     return can_keep_copies(actor, copy.sheet) and can_judge(actor, by=copy.sender_id, bodies=bodies, since=copy.told_on)

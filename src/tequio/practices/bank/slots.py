@@ -44,7 +44,7 @@ def erase_banked_words(application: Application, names: Collection[str], at: dat
 
 def list_duties(officer: people.Officer, _at: datetime) -> list[Duty]:
     """Lead an institution to its drafts, and those who read copies to the sheets on which some wait; one query."""
-    own = Q(institution=officer.institution_id) | Q(institution__merged_into=officer.institution_id)
+    own = PracticeSheet.answered_by(people.institution_and_merged(officer.institution_id))
     owed = own & Q(state=SheetState.DRAFT)
     if policies.reads_copies(officer):
         owed |= ~own & Q(pk__in=PracticeCopy.objects.filter(is_accepted=False).values("sheet"))

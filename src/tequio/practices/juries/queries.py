@@ -57,7 +57,7 @@ def find_jury(request: Request, public_id: str) -> Jury:
 
 def is_known_to(actor: Actor, jury: Jury) -> bool:
     """Tell whether somebody sees a jury: everybody once its list is public; before, its convener and its members."""
-    return bool(jury.is_public or member_of(actor, jury) or can_act_for(actor, jury.call.convener))
+    return bool(jury.is_public or member_of(actor, jury) or can_act_for(actor, jury.call.answerer))
 
 
 def lock_jury(jury: Jury) -> Jury:
@@ -140,7 +140,11 @@ def list_to_admit(seat: JurySeat) -> list[Application]:
     if not (found := list(applications().filter(call=call, state=ApplicationState.SUBMITTED).order_by("number"))):
         return []
     whose, barred = bodies_of(call, found), find_conflicts(seat.jury, found)[seat.pk]
-    return [one for one in found if call.convener.current_id in whose[one.pk] and one.urn not in barred]
+    return [
+        one
+        for one in found
+        if {call.convener.current_id, call.answerer.current_id} & whose[one.pk] and one.urn not in barred
+    ]
 
 
 def find_underscored(jury: Jury, *, without: JurySeat | None = None) -> list[str]:

@@ -150,7 +150,7 @@ def write_ruling(ruling: Ruling, *, city: str, on: date) -> str:
         "call": call.urn,
         "call_sha256": write_text(call)[1],
         "title": call.title,
-        "convener": call.convener.name,
+        "convener": call.answerer.name,
         "legal_basis": call.legal_basis,
         "opening": call.spell_instant(call.opens_at),
         "closing": call.closing,

@@ -105,7 +105,7 @@ def describe_prize_giving(ruling: Ruling) -> Outgoing:
         read=lambda: [ruling.call.title, ruling.venue],
         channel=Channel.EVENT,
         on=ruling.ceremony_on,
-        institution=ruling.call.convener_id,
+        institution=ruling.call.answerer.pk,
     )
 
 

@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from tequio.people.actions import name_heir
-from tequio.people.models import Institution
+from tequio.people.models import Inheritable, Institution
 from tequio.people.queries import Bequest, institution_and_merged
 from tequio.succession.holdings.kind import Item, Kind, Passing
 
@@ -23,8 +23,9 @@ def bequeath(passing: Passing) -> dict[str, Any]:
 def make_item(row: Any, title: str = "") -> Item:
     """Describe a row by itself, or by the whole that it is a part of."""
     whole = getattr(row, "whole", row)
+    is_public = row.names_in_public if isinstance(row, Inheritable) else row.is_public
     key = getattr(row, "public_id", str(row.pk))
-    return Item(key, title or str(whole), whole.get_absolute_url(), whole.is_public, row, whole.urn)
+    return Item(key, title or str(whole), whole.get_absolute_url(), is_public, row, whole.urn)
 
 
 def make_kind(

@@ -27,7 +27,7 @@ from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied, Refused
 from tequio.people.queries import Bequest
 from tequio.record import queries as record
-from tequio.succession.tests.worlds_rooms import end
+from tequio.succession.tests.worlds import end
 
 pytestmark = pytest.mark.django_db
 AT = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)

@@ -43,7 +43,7 @@ def promised_datasets() -> QuerySet[PromisedDataset]:
     """Return every promise, with all that judging it reads."""
     columns = Column.objects.filter(version=OuterRef("dataset__current"))
     has_map = reduce(or_, (Q(*(Exists(columns.filter(role=one)) for one in sorted(roles))) for roles in MAP_ROLES))
-    named = ("party__institution__merged_into", "party__organisation__jurisdiction")
+    named = ("party__institution__merged_into", "party__heir", "party__organisation__jurisdiction")
     return PromisedDataset.objects.select_related(*named, "dataset__jurisdiction").annotate(has_map=has_map)
 
 
@@ -80,7 +80,8 @@ def list_pact_duties(officer: Officer, at: datetime) -> list[Duty]:
     )
     if not coordinates(officer, place):
         found = found.filter(
-            pact__state=PactState.IN_FORCE, party__institution__in=institution_and_merged(officer.institution_id)
+            PactParty.answered_by(institution_and_merged(officer.institution_id), "party__"),
+            pact__state=PactState.IN_FORCE,
         )
     found = found.exclude(pact__instrument__state=InstrumentState.OPEN).select_related("pact__jurisdiction")
     return [duty for one in found if (duty := _find_duty(one, officer.institution_id, at))]
@@ -99,7 +100,7 @@ def _find_duty(promise: PromisedDataset, institution: int, at: datetime) -> Duty
     if is_on_desk and judged.delivery in (Delivery.KEPT, Delivery.OVERDUE):
         return None  # the catalogue asks for the same version
     what = _("Publish “%(title)s” as it was agreed") if is_own else _("Ask %(party)s for “%(title)s”")
-    what %= {"title": promise.title, "party": promise.party}
+    what %= {"title": promise.title, "party": promise.party.heir if promise.party.is_inherited else promise.party}
     return Duty(uid=f"{pact.urn}#{promise.public_id}", what=what, due=judged.due_on, **told)
 
 

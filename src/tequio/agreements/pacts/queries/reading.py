@@ -36,7 +36,7 @@ _READY = Path(__file__).parent.parent / "data" / "template.txt"
 
 def pacts() -> QuerySet[Pact]:
     """Return every agreement whole: with its parties, and its promises ready to be judged."""
-    parties = PactParty.objects.select_related("institution__merged_into", "organisation__jurisdiction")
+    parties = PactParty.objects.select_related("institution__merged_into", "heir", "organisation__jurisdiction")
     found = Pact.objects.select_related(
         "jurisdiction",
         "commitment__plan__jurisdiction",
@@ -60,7 +60,7 @@ def find_pact(request: Request, public_id: str) -> Pact:
     if coordinates(actor, request.jurisdiction):
         seen = Q()
     elif isinstance(actor, Officer):
-        own = PactParty.objects.filter(institution__in=institution_and_merged(actor.institution_id))
+        own = PactParty.objects.filter(PactParty.answered_by(institution_and_merged(actor.institution_id)))
         seen |= Q(pk__in=own.values("pact"))
     return get_object_or_404(pacts(), seen, jurisdiction=request.jurisdiction, public_id=public_id)
 
@@ -98,6 +98,11 @@ def list_lacks(pact: Pact, today: date) -> list[Link]:
         (is_presented, _("Hold the presentation meeting first, and note its day."), change),
         (pact.ends_on >= today, _("Its term is over: give it a later last day."), change),
         (has_parties, _("Add at least two parties, one of them an institution."), ""),
+        (
+            not any(one.is_inherited for one in parties),
+            _("A party no longer exists: put its successor in its place."),
+            "",
+        ),
         (promises, _("Add at least one promised dataset."), ""),
         (
             all(today <= one.first_due_on <= pact.ends_on for one in promises),
@@ -123,7 +128,11 @@ def datasets_to_link(pact: Pact) -> QuerySet[Dataset]:
     bodies = {one.body_id for one in pact.parties.all()} - {None}
     return (
         published_datasets()
-        .filter(Q(institution__in=bodies) | Q(institution__merged_into__in=bodies))
+        .filter(
+            Q(institution__in=bodies)
+            | Q(institution__merged_into__in=bodies)
+            | Q(pk__in=pact.promises.values("dataset"))
+        )
         .order_by("title", "pk")
     )
 

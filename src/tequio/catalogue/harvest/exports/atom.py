@@ -26,7 +26,7 @@ def write_feed(versions: Iterable[Version], *, title: str, page: str, url: str) 
             link=link,
             unique_id=link,
             description=escape(keep_writable(version.note or dataset.description or dataset.title)),
-            author_name=keep_writable(dataset.institution.current.name),
+            author_name=keep_writable(version.author.current.name),
             categories=[dataset.get_theme_display()],
             enclosures=[Enclosure(f"{link}datos.csv", str(one.size), MEDIA_TYPES[Shape.CSV]) for one in stored],
             pubdate=version.published_at,

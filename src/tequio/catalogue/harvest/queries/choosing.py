@@ -22,6 +22,7 @@ from tequio.record import queries as record
 # The facts after which a dataset is described otherwise.
 _CHANGES = (
     datasets.DatasetCorrected.name,
+    datasets.DatasetPassedOn.name,
     datasets.DatasetWithdrawn.name,
     versions.VersionPublished.name,
     versions.ColumnsCorrected.name,

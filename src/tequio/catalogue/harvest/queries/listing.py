@@ -119,5 +119,7 @@ def list_new_versions(place: Jurisdiction | None, dataset: Dataset | None = None
     found = found.filter(standing=Standing.PUBLISHED, dataset__state=State.PUBLISHED)
     newest = found.filter(dataset__jurisdiction__in=choose_places(place)).order_by("-published_at", "-pk")
     keys = list(newest.values_list("pk", flat=True)[:FED])
-    whole = public_versions().select_related("dataset__institution__merged_into").defer("quality", "changes")
+    whole = (
+        public_versions().select_related("dataset__institution__merged_into", "publisher").defer("quality", "changes")
+    )
     return list(whole.filter(pk__in=keys).prefetch_related("distributions").order_by("-published_at", "-pk"))

@@ -11,4 +11,5 @@ from tequio.catalogue.inventory.actions.lines import (
     settle_drafts,
     withdraw_line,
 )
+from tequio.catalogue.inventory.actions.passing import pass_on_line, pass_on_want
 from tequio.catalogue.inventory.actions.wants import address_want, answer_want, support_want, want_data

@@ -78,7 +78,7 @@ def describe_collection(service: Service, layer: Layer, box: Box | None) -> dict
         "title": dataset.title,
         "description": "\n\n".join(filter(None, (dataset.description, dataset.source, demo_notice()))),
         "keywords": dataset.keywords,
-        "attribution": f"{dataset.institution.name}, {dataset.jurisdiction.name}",
+        "attribution": f"{layer.version.author.name}, {dataset.jurisdiction.name}",
         "itemType": "feature",
         "crs": [CRS84],
         **({"extent": extent} if extent else {}),

@@ -89,7 +89,7 @@ def write_data_package(version: Version) -> Document:
         "created": version.published_at and version.published_at.isoformat(timespec="seconds"),
         "keywords": dataset.keywords,
         "licenses": [drop_empty({"name": dataset.licence, "path": dataset.licence_url})],
-        "contributors": [{"title": dataset.institution.name, "roles": ["publisher"]}],
+        "contributors": [{"title": version.author.name, "roles": ["publisher"]}],
     }
     return drop_empty(told) | {"resources": [resource]}
 
@@ -107,7 +107,7 @@ def write_csvw(version: Version) -> Document:
         "url": _locate_csv(version),
         "dc:title": dataset.title,
         "dc:description": dataset.description,
-        "dc:publisher": dataset.institution.name,
+        "dc:publisher": version.author.name,
         "dc:license": dataset.licence_url and {"@id": dataset.licence_url},
         "dialect": {"encoding": "utf-8", "header": True, "trim": False, "commentPrefix": _NO_COMMENT},
         "tableSchema": {"columns": columns},
@@ -135,7 +135,7 @@ def write_croissant(version: Version) -> Document:
         "url": settings.BASE_URL + version.get_absolute_url(),
         "version": f"{version.number}.0.0",
         "datePublished": version.published_at and version.published_at.isoformat(timespec="seconds"),
-        "creator": {"@type": "sc:Organization", "name": dataset.institution.name},
+        "creator": {"@type": "sc:Organization", "name": version.author.name},
         "license": dataset.licence_url or dataset.get_licence_display(),
         "keywords": dataset.keywords,
         "citeAs": cite_version(version),

@@ -92,7 +92,7 @@ def cite_version(version: Version) -> str:
         "%(who)s, %(place)s (%(year)s). %(title)s (version %(number)s, %(day)s) [Dataset]. %(url)s SHA-256: %(hash)s"
     )
     return says % {
-        "who": dataset.institution.name,
+        "who": version.author.name,
         "place": dataset.jurisdiction.name,
         "year": day.year,
         "title": dataset.title,

@@ -79,7 +79,7 @@ def credit_version(version: Version) -> str:
         "title": dataset.title,
         "number": version.number,
         "day": day(version.published_at and dataset.jurisdiction.day_of(version.published_at)),
-        "who": dataset.institution.name,
+        "who": version.author.name,
         "licence": dataset.get_licence_display(),
     }
     return f"{said} {dataset.source}".strip()

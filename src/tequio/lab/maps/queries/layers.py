@@ -73,7 +73,7 @@ class Opened:
         """The sentence that credits it."""
         if self.own:
             dataset, named = self.own.version.dataset, name_version(self.own.version)
-            credited = f"{named}. {dataset.institution.current.name}. {dataset.get_licence_display()}."
+            credited = f"{named}. {self.own.version.author.current.name}. {dataset.get_licence_display()}."
             return f"{credited} {dataset.source}".strip()
         if not self.reading:
             return ""

@@ -35,7 +35,11 @@ def list_handover_duties(officer: Officer, _at: datetime) -> list[Duty]:
     """Return the offers that an institution has not answered, and what it adopted and is in no public plan yet."""
     if officer.role not in RECEIVERS:
         return []
-    own = published_works(Handover).filter(institution=officer.institution_id).exclude(answer=Answer.DECLINED)
+    own = (
+        published_works(Handover)
+        .filter(Handover.answered_by([officer.office.institution]))
+        .exclude(answer=Answer.DECLINED)
+    )
     return [_describe_duty(one) for one in own if one.pilot.is_running and not one.is_promised]
 
 
@@ -49,9 +53,7 @@ def _describe_duty(one: Handover) -> Duty:
 
 def receivers_of(handover: Handover, on: date) -> QuerySet[Tenure]:
     """Return who answers for the institution of a hand-over on a day."""
-    return Tenure.objects.in_force(on=on).filter(
-        office__institution=handover.institution_id, office__role__in=RECEIVERS
-    )
+    return Tenure.objects.in_force(on=on).filter(office__institution=handover.answerer.pk, office__role__in=RECEIVERS)
 
 
 @prepared
@@ -77,7 +79,7 @@ def lead_to_lab(promise: Commitment | Milestone, _actor: Actor, _at: datetime) -
 
 def milestones_to_join(handover: Handover) -> QuerySet[Milestone]:
     """Return the unfinished public milestones of the commitments that name the institution of a hand-over."""
-    body = handover.institution_id
+    body = handover.answerer.pk
     named = Commitment.objects.filter(Q(parties__institution=body) | Q(parties__institution__merged_into=body))
     found = tracking.public_milestones().filter(
         commitment__in=named, commitment__plan__jurisdiction=handover.jurisdiction_id

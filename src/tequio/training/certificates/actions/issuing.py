@@ -109,7 +109,7 @@ def _describe_certificates(workshop: Workshop, made: Sequence[Certificate], at: 
         "title": met.title,
         "on": met.on.isoformat(),
         "hours": str(workshop.hours),
-        "authority": (met.convener or place).name,
+        "authority": (met.answerer or place).name,
         "place": place.name,
         "issued_on": place.day_of(at).isoformat(),
         "seals": decoys | {one.key: seal_name(one.code, one.name) for one in made},

@@ -18,7 +18,7 @@ _ZOOMS = {"minzoom": 0, "maxzoom": DEEPEST}
 def describe_tiles(layer: Layer, template: str) -> dict[str, Any]:
     """Return all of a TileJSON that is known without reading a row."""
     dataset = layer.version.dataset
-    credited = [dataset.institution.current.name, dataset.title, LICENCE_URL[Licence(dataset.licence)]]
+    credited = [layer.version.author.current.name, dataset.title, LICENCE_URL[Licence(dataset.licence)]]
     fields = {one.name: _name_type(one) for one in layer.told}
     return {
         "tilejson": "3.0.0",
