@@ -8,7 +8,7 @@ from django.utils.translation import ngettext
 from tequio.contributions import queries
 from tequio.contributions.models import Contribution, Point, Thread
 from tequio.contributions.vocab import Kind, Purpose, State
-from tequio.kit import secret
+from tequio.kit import secret, urn
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
@@ -94,7 +94,7 @@ def _is_behind(actor: Officer, thread: Thread) -> bool:
 
 
 def _is_assigned(actor: Officer, contribution: Contribution, point: Point | None) -> bool:
-    if contribution.thread.purpose != Purpose.REVIEW:
+    if contribution.thread.purpose != Purpose.REVIEW and urn.parse(contribution.thread.thing).kind != "institution":
         return False
     return any(one.assignee_id == actor.institution_id for one in ([point] if point else contribution.points.all()))
 

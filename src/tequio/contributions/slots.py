@@ -33,6 +33,7 @@ from tequio.kit.urn import parse
 from tequio.people import queries as people
 from tequio.people.models import Institution
 from tequio.people.queries import Officer
+from tequio.people.vocab import COORDINATION
 from tequio.record import queries as record
 from tequio.record.actions import erase_withheld
 from tequio.record.events import EntryErased
@@ -84,6 +85,8 @@ def duties(officer: Officer, at: datetime) -> Sequence[Duty]:
             is_awaited=True,
         )
         for row in found
+        if officer.role == COORDINATION
+        or any(one.assignee_id in (None, officer.institution_id) for one in row.contribution.points.all())
     ]
 
 

@@ -72,11 +72,16 @@ def judged_files(pieces: QuerySet[P], actor: Actor, place: str, files: Collectio
     return set(mine.exclude(own_work(actor, day=OuterRef("submitted_on"))).order_by().values_list("file_id", flat=True))
 
 
-def original_files(pieces: QuerySet[P], actor: Actor, place: str, files: Collection[int]) -> set[int]:
-    """Return which originals an actor may download: its institution handed them in, or it decides who reads them."""
+def original_files(
+    pieces: QuerySet[P], actor: Actor, place: str, files: Collection[int], held: Q | None = None
+) -> set[int]:
+    """Return which originals an actor may download: its institution handed them in, or it decides who reads them.
+
+    `held` keeps the pieces of its institution, where a table knows of more than those that it handed in.
+    """
     if not isinstance(actor, Officer):
         return set()
-    own = pieces.filter(office__institution=actor.institution_id, file__in=set(files)).order_by()
+    own = pieces.filter(held or Q(office__institution=actor.institution_id), file__in=set(files)).order_by()
     return set(own.values_list("file_id", flat=True)) | judged_files(pieces, actor, place, files)
 
 

@@ -77,6 +77,7 @@ def commitment_document(commitment: Commitment) -> dict[str, Any]:
     }
     later["shares"] = [_describe_share(one) for one in _fetch_shares(commitment)]
     later["deliverables"] = [_describe_deliverable(one) for one in commitment.deliverables.select_related("milestone")]
+    later["inheritances"] = _describe_inheritances(commitment) if commitment.is_inherited else []
     document |= {key: value for key, value in later.items() if value}
     own = [party for party in parties if party.milestone_id is None and party.key_action_id is None]
     # By the lists of the form, each in its own order.
@@ -166,6 +167,19 @@ def _describe_share(share: Share) -> dict[str, Any]:
         "milestones": [leaf.urn for leaf in share.milestones.all()],
         "note": share.note,
     }
+
+
+def _describe_inheritances(commitment: Commitment) -> list[dict[str, Any]]:
+    return [
+        {
+            "former": one.former.urn,
+            "successor": one.successor.urn,
+            "succession": one.succession,
+            "since": json_value(one.since),
+            "steps": one.steps,
+        }
+        for one in commitment.inheritances.select_related("former", "successor")
+    ]
 
 
 def _describe_deliverable(one: Deliverable) -> dict[str, Any]:

@@ -117,6 +117,37 @@ class CommitmentCorrected(Fact):
 
 
 @dataclass(frozen=True, kw_only=True)
+class CommitmentPassedOn(Fact):
+    """The part of an institution that ended is its successor's since a day, in version `number` of the text."""
+
+    name = "plans.commitment-passed-on"
+    topic = Topic.PROMISES
+    sentence = _("%(actor)s recorded that %(successor)s takes the place of %(ended)s in the commitment since %(on)s.")
+    shown = CommitmentCorrected.shown
+
+    number: int
+    text: str
+    why: str
+    ended: str
+    successor: str
+    succession: str
+    on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class DraftPassedOn(Trace):
+    """A commitment passed to a successor, and nothing public changed with that."""
+
+    name = "plans.draft-passed-on"
+    sentence = _("%(actor)s passed the writing of the commitment to a successor.")
+
+    ended: str
+    successor: str
+    succession: str
+    on: date
+
+
+@dataclass(frozen=True, kw_only=True)
 class CommitmentWithdrawn(Fact):
     """A commitment is no longer public."""
 

@@ -113,6 +113,13 @@ FIELDS: tuple[Field, ...] = (
         "Partes y aliadas: role, name, jurisdiction, institution, minimum, milestones, note",
         "Parties and allies: role, name, jurisdiction, institution, minimum, milestones, note",
     ),
+    Field(
+        _COMMITMENT,
+        "inheritances",
+        "list",
+        "Lo que pasó de una institución extinta a su sucesora: former, successor, succession, since, steps",
+        "What passed from an institution that ended to its successor: former, successor, succession, since, steps",
+    ),
     Field(_COMMITMENT, "objectives", "list", "Objetivos por horizonte", "Objectives by horizon"),
     Field(_COMMITMENT, "parties", "list", "Quién responde y quién participa", "Who answers and who takes part"),
     Field(_COMMITMENT, "key_actions", "list", "Acciones clave con su peso", "Key actions with their weight"),

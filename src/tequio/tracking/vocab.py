@@ -163,3 +163,11 @@ class Opening(models.TextChoices):
     MARGINAL = "marginal", _("Marginal")
     MAJOR = "major", _("Major")
     OUTSTANDING = "outstanding", _("Outstanding")
+
+
+class Left(models.TextChoices):
+    """How an institution that ended left a step."""
+
+    FINISHED = "finished", _("Finished before the succession")
+    LATE = "late", _("Already late at the succession")
+    OPEN = "open", _("Still in time at the succession")

@@ -25,6 +25,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied, Refused, require
 from tequio.people.models import Institution
+from tequio.people.policies import can_manage_institutions
 from tequio.record.actions import audit, record
 
 
@@ -166,6 +167,31 @@ def answer_group(
     trace = events.GroupAnswered(**_locking.thread_event_fields(thread), point=point.key, count=len(answered))
     audit(trace, actor=actor, at=at)
     return answered
+
+
+@transaction.atomic
+def pass_on_points(
+    *,
+    thread: Thread,
+    points: Collection[Point],
+    ended: Institution,
+    successor: Institution,
+    succession: str,
+    day: date,
+    actor: Actor,
+    at: datetime,
+) -> None:
+    """Assign to a successor some points that waited for an institution that ended. No deadline starts again."""
+    thread = _locking.lock_thread(thread)
+    require(can_manage_institutions(actor, ended.jurisdiction))
+    held = list(queries.find_held_points(ended).filter(contribution__thread=thread, pk__in=[one.pk for one in points]))
+    if not held:
+        return
+    _change_points(held, assignee=successor)
+    fact = events.PointsPassedOn(
+        **_name_points(thread, held), ended=ended.urn, successor=successor.urn, succession=succession, on=day
+    )
+    record(fact, actor=actor, at=at)
 
 
 def _read_again(thread: Thread, points: Collection[Point]) -> list[Point]:

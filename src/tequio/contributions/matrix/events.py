@@ -53,6 +53,26 @@ class PointsAssigned(Fact):
 
 
 @dataclass(frozen=True, kw_only=True)
+class PointsPassedOn(Fact):
+    """Some points that waited for an institution that ended are for its successor to answer, by the same days."""
+
+    name = "contributions.points-passed-on"
+    topic = Topic.PARTICIPATION
+    sentence = _(
+        "%(actor)s recorded that %(successor)s answers points about “%(thing)s” in place of %(ended)s (%(count)s)."
+    )
+    shown = _show_points({"assignee": "successor"})
+
+    thing: str
+    points: tuple[str, ...]
+    count: int
+    ended: str
+    successor: str
+    succession: str
+    on: date
+
+
+@dataclass(frozen=True, kw_only=True)
 class PointsUnassigned(Fact):
     """Some points are again only for those who answer for the thing."""
 

@@ -41,6 +41,7 @@ from tequio.contributions.queries.speaking import (
     fates,
     files_judged,
     files_visible,
+    find_heir,
     find_thing,
     invitations,
     join_things,

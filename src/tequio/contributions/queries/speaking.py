@@ -23,11 +23,12 @@ from tequio.contributions.models import (
     Thread,
 )
 from tequio.contributions.vocab import SIGNATURE, VERDICTS, Kind, Origin, Passage, Purpose, State
+from tequio.kit import urn
 from tequio.kit.actor import Actor
 from tequio.kit.prepared import prepared
 from tequio.kit.slot import Slot
-from tequio.people.models import Jurisdiction, Office
-from tequio.people.queries import Officer, own_work
+from tequio.people.models import Institution, Jurisdiction, Office
+from tequio.people.queries import Officer, answering_today, own_work
 from tequio.people.vocab import COORDINATION, Reach
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
@@ -136,12 +137,22 @@ def find_thing(name: str) -> Resolved | None:
 
 
 def answering_institutions(things: Iterable[str]) -> dict[str, frozenset[int]]:
-    """Say which institutions answer for some things."""
+    """Say which institutions answer for some things today: for one that has ended, its main successor."""
     wanted = set(things)
     found: dict[str, frozenset[int]] = {}
     for answer in responsible.ask(wanted):
         found |= answer
-    return found
+    ended = Institution.objects.listed().filter(pk__in=frozenset().union(*found.values()), ended_on__isnull=False)
+    today = {one.pk: answering_today(one).pk for one in ended.select_related("successor")}
+    return {name: frozenset(today.get(key, key) for key in bodies) for name, bodies in found.items()}
+
+
+def find_heir(thing: str) -> Institution | None:
+    """Return who gets what is put to an institution, by its urn, if that one has ended."""
+    name = urn.parse(thing)
+    ended = Institution.objects.listed().filter(public_id=name.id, ended_on__isnull=False)
+    found = ended.first() if name.kind == "institution" else None
+    return answering_today(found) if found else None
 
 
 def comment_page_of(name: str) -> str:

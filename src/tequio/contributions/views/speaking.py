@@ -72,6 +72,7 @@ def _show_thread(
         thing=about,
         thread=found,
         is_addressed=urn.parse(name).kind == "institution",
+        heir=queries.find_heir(name),
         is_review=purpose == Purpose.REVIEW,
         is_past=found.is_past(request.jurisdiction.day_of(at)) if found else False,
         shown=shown,

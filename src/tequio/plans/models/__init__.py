@@ -14,6 +14,7 @@ from tequio.plans.models.details import (
     ValueLink,
 )
 from tequio.plans.models.documents import ImportedDocument, Leftover
+from tequio.plans.models.inheritance import Inheritance
 from tequio.plans.models.moves import Move
 from tequio.plans.models.reviews import PublicReview, ReviewRules
 from tequio.plans.models.roadmap import Deliverable, Phase

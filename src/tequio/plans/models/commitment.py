@@ -116,6 +116,8 @@ class Commitment(models.Model):
     resources_assured = models.CharField(max_length=6, choices=Assured.choices, blank=True)
     # "No aplica" is an answer; an empty list is not (R007).
     no_nongovernment = models.BooleanField(_("no non-government lead: does not apply"), default=False)
+    # It has rows in the table Inheritance: of all others, no page asks.
+    is_inherited = models.BooleanField(default=False, db_default=False)
 
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     revision = models.PositiveIntegerField(default=0)

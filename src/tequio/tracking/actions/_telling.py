@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused
+from tequio.people.models import Institution
 from tequio.people.queries import Officer
 from tequio.plans.models import Milestone
 from tequio.tracking import progress, queries
@@ -136,3 +137,8 @@ def check_value(milestone: Milestone, value: Decimal | None) -> Decimal | None:
     if rounded != value:
         raise Refused("value", _("Write the number with at most two decimals."))
     return rounded
+
+
+def passing_fields(ended: Institution, successor: Institution, succession: str, day: date) -> dict[str, Any]:
+    """Name from whom to whom something passes, why and since when."""
+    return {"ended": ended.urn, "successor": successor.urn, "succession": succession, "on": day}

@@ -12,12 +12,15 @@ from tequio.kit import text as words
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Institution
+from tequio.people.policies import can_manage_institutions
 from tequio.people.queries import Officer
 from tequio.plans.models import Milestone
 from tequio.record.actions import audit
+from tequio.tracking.actions._telling import passing_fields
 from tequio.tracking.errands import policies
 from tequio.tracking.errands.events import ErrandAsked, ErrandClosed
 from tequio.tracking.errands.models import LONGEST_NOTE, LONGEST_TEXT, Errand
+from tequio.tracking.events import WorkPassedOn
 
 MOST = 12  # institutions that share a task
 
@@ -92,3 +95,30 @@ def _close_errand(errand: Errand, actor: Actor, at: datetime) -> Errand:
     )
     audit(trace, actor=actor, at=at)
     return errand
+
+
+@transaction.atomic
+def pass_on_errand(
+    *,
+    errand: Errand,
+    ended: Institution,
+    successor: Institution,
+    succession: str,
+    day: date,
+    actor: Actor,
+    at: datetime,
+) -> None:
+    """Put an open task on the desk of a successor, for the same day."""
+    errand = Errand.objects.select_for_update().get(pk=errand.pk)
+    require(can_manage_institutions(actor, ended.jurisdiction))
+    gone = [one for one in errand.institutions.all() if one.current_id == ended.pk]
+    if errand.closed_at or not gone:
+        return
+    errand.institutions.remove(*gone)
+    errand.institutions.add(successor)
+    said = passing_fields(ended, successor, succession, day)
+    audit(
+        WorkPassedOn(tenant=ended.jurisdiction.urn, subject=errand.milestone.urn, thing=errand.urn, **said),
+        actor=actor,
+        at=at,
+    )

@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.policies import coordinates
-from tequio.people.queries import Officer
+from tequio.people.queries import Officer, answering_today
 from tequio.plans.models import Milestone
 from tequio.tracking.errands import queries
 from tequio.tracking.errands.models import Errand
@@ -46,4 +46,4 @@ def can_withdraw_errand(actor: Actor, errand: Errand) -> Decision:
 
 def _has_asked(actor: Officer, errand: Errand) -> bool:
     place = errand.milestone.commitment.plan.jurisdiction_id
-    return errand.asked_by.institution_id == actor.institution_id or bool(coordinates(actor, place))
+    return answering_today(errand.asked_by.institution).pk == actor.institution_id or bool(coordinates(actor, place))

@@ -6,6 +6,7 @@ from tequio.tracking.events.moves import (
     MoveProposed,
     MoveWithdrawn,
 )
+from tequio.tracking.events.passing import EvidencePassedOn, WorkPassedOn
 from tequio.tracking.events.periods import (
     AnswerersChanged,
     LinkRulesChanged,

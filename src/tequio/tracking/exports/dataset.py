@@ -19,8 +19,9 @@ from tequio.tracking import queries
 from tequio.tracking.exports import sides, tables
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.evidence import accepted_and_public
+from tequio.tracking.queries.inherited import find_turns
 from tequio.tracking.queries.periods import periods_of, public_leaves
-from tequio.tracking.vocab import Outcome
+from tequio.tracking.vocab import Left, Outcome
 from tequio.web.downloads import Record
 
 _PLAN, _COMMITMENT = tables.MILESTONE_FIELDS[:2]
@@ -79,6 +80,17 @@ _EVIDENCE_FIELDS = (
     column("submitted_on", "date", "Día en que se entregó", "Day on which it was handed in"),
     column("credit", "text", "De quién es la obra", "Whose work it is"),
     column("licence", "code", "Licencia de la pieza", "Licence of the piece", codes=Licence.choices),
+)
+_TURN_FIELDS = (
+    column("milestone", "id", "Identificador del hito o actividad", "Milestone's or activity's id"),
+    column("former", "urn", "Institución que se extinguió", "Institution that ended"),
+    column("former_name", "text", "Nombre de la que se extinguió", "Name of the one that ended"),
+    column("successor", "urn", "Institución sucesora", "Successor"),
+    column("successor_name", "text", "Nombre de la sucesora", "Successor's name"),
+    column("succession", "urn", "Sucesión por la que pasó", "Succession by which it passed"),
+    column("passed_on", "date", "Primer día de la sucesora", "Successor's first day"),
+    column("was_due_on", "date", "Último día que tenía entonces", "Last day that it had then"),
+    column("left_as", "code", "Cómo estaba entonces", "How it stood then", codes=Left.choices),
 )
 _PERIOD_FIELDS = (
     column("period", "id", "Identificador del periodo", "Period's id"),
@@ -162,6 +174,23 @@ def _read_parties(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
         }
 
 
+def _read_turns(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
+    found = find_turns(queries.find_inheritances(_public_commitments(plan).filter(is_inherited=True)))
+    for key in public_leaves(plan).values_list("public_id", flat=True) if found else ():
+        for one in found.get(key, ()):
+            yield {
+                "milestone": key,
+                "former": one.former.urn,
+                "former_name": one.former.name,
+                "successor": one.successor.urn,
+                "successor_name": one.successor.name,
+                "succession": one.inheritance.succession,
+                "passed_on": one.inheritance.since,
+                "was_due_on": one.ends_on,
+                "left_as": one.left.value,
+            }
+
+
 def _read_evidence(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
     found = Evidence.objects.filter(accepted_and_public("milestone__commitment__"), milestone__commitment__plan=plan)
     for one in found.select_related("milestone").order_by("pk"):
@@ -212,6 +241,7 @@ OPEN_TABLES = (
         "hitos", _("Their steps, and how each stands"), _MILESTONE_FIELDS, _read_milestones, key="milestone"
     ),
     table_of_plans("partes", _("Whom each commitment names"), _PARTY_FIELDS, _read_parties),
+    table_of_plans("hitos-heredados", _("Steps of institutions that ended"), _TURN_FIELDS, _read_turns),
     table_of_plans("evidencias", _("Accepted evidence"), _EVIDENCE_FIELDS, _read_evidence),
     table_of_plans("avance", _("What each percentage is computed from"), tables.PROGRESS_FIELDS, _read_progress),
     table_of_plans("cambios", _("Every change of status"), tables.CHANGE_FIELDS, _read_changes),

@@ -96,6 +96,7 @@ WORKLOAD_FIELDS = (
         "Of on_time, by a day told later",
         heading=("A tiempo, pero reportados después", "In time, but told later"),
     ),
+    column("inherited_late", "integer", "Heredados con atraso; se cuentan aparte", "Inherited late; counted apart"),
 )
 ALERT_FIELDS = (
     *_MILESTONE,
@@ -197,6 +198,7 @@ def workloads(found: Iterable[Workload]) -> list[Record]:
             "on_time": one.punctuality.on_time,
             "mean_days": one.punctuality.mean_days,
             "told_later": one.punctuality.told_later,
+            "inherited_late": len(one.arrears),
         }
         for one in found
     ]

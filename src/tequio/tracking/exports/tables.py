@@ -104,6 +104,13 @@ MILESTONE_FIELDS = (
     ),
     column("place_name", "text", "Lugar", "Place"),
     column("plan_name", "text", "Nombre del plan", "Plan's name"),
+    column(
+        "counts_for",
+        "text",
+        "Para quién cuenta; una sucesión no mueve lo pasado",
+        "For whom it counts; a succession moves nothing past",
+    ),
+    column("inherited_from", "text", "Quién respondía antes de una sucesión", "Who answered before a succession"),
 )
 
 _FRACTION = "fraction"
@@ -312,6 +319,8 @@ def _milestone_record(row: LeafRow) -> Record:
         "finished_at": row.finished_at,
         "place_name": leaf.commitment.plan.jurisdiction.name,
         "plan_name": leaf.commitment.plan.name,
+        "counts_for": "; ".join(row.counts_for),
+        "inherited_from": "; ".join(one.former.name for one in row.turns),
     }
 
 

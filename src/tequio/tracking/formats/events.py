@@ -203,3 +203,35 @@ class FormatEvidenceCopied(Fact):
     filled: str
     indicator: str
     piece: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class FormatPassedOn(Fact):
+    """A successor fills a format that was not sent, and answers for its open evidence. The day due stays."""
+
+    name = "tracking.format-passed-on"
+    topic = Topic.PROGRESS
+    sentence = _("%(actor)s recorded that %(successor)s completes an indicator format in place of %(ended)s.")
+    shown = ()
+
+    filled: str
+    ended: str
+    successor: str
+    succession: str
+    on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class WindowPassedOn(Fact):
+    """A successor is invited to observe a proposed format, until the same day."""
+
+    name = "tracking.window-passed-on"
+    topic = Topic.PROGRESS
+    sentence = _("%(actor)s recorded that %(successor)s observes the proposed format in place of %(ended)s.")
+    shown = ()
+
+    format: str
+    ended: str
+    successor: str
+    succession: str
+    on: date

@@ -156,6 +156,8 @@ class FormatEvidence(Piece):
     reviewer = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     reason = models.TextField(blank=True)
     reviewed_at = models.DateTimeField(null=True, blank=True)
+    # Who answers for it since the institution that handed it in ended.
+    heir = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
 
     class Meta(Piece.Meta):
         verbose_name_plural = "format evidence"

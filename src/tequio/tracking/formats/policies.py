@@ -78,6 +78,8 @@ def can_prove_indicator(actor: Actor, filled: FilledFormat) -> Decision:
     """Hand in evidence of an indicator: the institution of the axis, before and after it sends the format."""
     if isinstance(actor, Officer) and actor.institution_id == filled.institution.current_id:
         return YES
+    if isinstance(actor, Officer) and filled.institution.ended_on and filled.evidence.filter(heir=actor.institution_id):
+        return YES
     return no(_("Only the institution of this axis can hand in its evidence."))
 
 

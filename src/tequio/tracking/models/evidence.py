@@ -9,7 +9,7 @@ from tequio.catalogue.vocab import MEDIA_TYPES, Shape
 from tequio.evidence.models import Piece
 from tequio.evidence.vocab import ReviewDecision
 from tequio.kit.event import Proof
-from tequio.people.models import Office, User
+from tequio.people.models import Institution, Office, User
 from tequio.plans.models import Milestone
 
 
@@ -24,6 +24,8 @@ class Evidence(Piece):
     supersedes = models.ForeignKey("self", on_delete=models.PROTECT, null=True, blank=True, related_name="successors")
     # Where the piece is a version of a dataset: its file, whose hash and size outlive an erasure. `url` is its page.
     cited = models.ForeignKey(Distribution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # Who answers for it since the institution that handed it in ended.
+    heir = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
 
     class Meta(Piece.Meta):
         verbose_name_plural = "evidence"

@@ -77,8 +77,10 @@ def can_state_copy(actor: Actor) -> Decision:
 
 
 def can_withdraw_evidence(actor: Actor, evidence: Evidence) -> Decision:
-    """Take a piece back: the office that handed it in, before anybody reviews it."""
-    if not isinstance(actor, Officer) or actor.office.pk != evidence.office_id:
+    """Take a piece back: the office that handed it in or its successor, before anybody reviews it."""
+    if not isinstance(actor, Officer) or (
+        actor.office.pk != evidence.office_id and actor.institution_id != evidence.heir_id
+    ):
         return no(_("Only the office that handed in a piece can withdraw it."))
     if evidence.state != EvidenceState.SUBMITTED:
         return no(_("It was already reviewed, so it stays."))

@@ -55,6 +55,7 @@ from tequio.tracking.queries.figures import (
 )
 from tequio.tracking.queries.gaps import find_gaps
 from tequio.tracking.queries.glance import Glance, Score, glance_at_plans, score_verdicts, sort_by_delay
+from tequio.tracking.queries.inherited import answer_today, find_inheritances, trace_successions
 from tequio.tracking.queries.lists import (
     is_public,
     late_milestones,

@@ -131,7 +131,9 @@ def waiting_evidence(actor: Officer) -> list[Waiting]:
 def pieces_of(milestone: Milestone, actor: Actor) -> list[PieceRow]:
     """Return a milestone's pieces, oldest first, each with what the actor may see of it and do about it."""
     pieces = Evidence.objects.filter(milestone=milestone).select_related(*_LOADED)
-    listed = list(pieces.prefetch_related("reviews__office__institution", CITED_DATASET).order_by("submitted_at", "pk"))
+    listed = list(
+        pieces.prefetch_related("reviews__office__institution", "heir", CITED_DATASET).order_by("submitted_at", "pk")
+    )
     seen = set(evidence_visible_to(actor).filter(milestone=milestone).values_list("pk", flat=True))
     mine = set(review_queue(actor).filter(milestone=milestone).values_list("pk", flat=True))
     found = screenings_for(actor, [one.file_id for one in listed if one.file_id])
@@ -140,7 +142,7 @@ def pieces_of(milestone: Milestone, actor: Actor) -> list[PieceRow]:
 
 def _piece_row(one: Evidence, actor: Actor, seen: set[int], mine: set[int], found: Mapping[int, Screening]) -> PieceRow:
     reviews = list(one.reviews.all())
-    own = isinstance(actor, Officer) and actor.office.pk == one.office_id
+    own = isinstance(actor, Officer) and (actor.office.pk == one.office_id or actor.institution_id == one.heir_id)
     return PieceRow(
         evidence=one,
         is_open=one.pk in seen,
@@ -153,7 +155,8 @@ def _piece_row(one: Evidence, actor: Actor, seen: set[int], mine: set[int], foun
 
 def originals_visible(files: Iterable[int], actor: Actor) -> set[int]:
     """Return which originals an actor may download: its institution handed them in, or it reviews them."""
-    return original_files(Evidence.objects.filter(_known_to_actor(actor)), actor, _PLACE, set(files))
+    own = match_holder(actor.institution_id) if isinstance(actor, Officer) else None
+    return original_files(Evidence.objects.filter(_known_to_actor(actor)), actor, _PLACE, set(files), own)
 
 
 def files_judged(files: Collection[int], actor: Actor) -> set[int]:
@@ -232,11 +235,16 @@ def personal_data(user: User) -> dict[str, Any]:
     }
 
 
+def match_holder(institution: int) -> Q:
+    """Keep the pieces for which an institution answers: it handed them in, or inherited them."""
+    return Q(heir=institution) | Q(heir=None, office__institution=institution)
+
+
 def returned_to(actor: Actor) -> QuerySet[Evidence]:
     """Return what came back to the actor's institution and has no successor yet, the newest first."""
     if not isinstance(actor, Officer):
         return Evidence.objects.none()
-    pieces = Evidence.objects.filter(state=EvidenceState.RETURNED, office__institution=actor.institution_id)
+    pieces = Evidence.objects.filter(match_holder(actor.institution_id), state=EvidenceState.RETURNED)
     return pieces.filter(successors__isnull=True).select_related(*_LOADED).order_by("-submitted_at", "-pk")
 
 
@@ -260,7 +268,7 @@ def known_to(actor: Officer, commitment: str, shared: Q) -> Q:
     """
     seen_by_all = public(commitment)
     here = Q(**{f"{commitment}plan__jurisdiction": actor.jurisdiction_id})
-    own = Q(office__institution=actor.institution_id)
+    own = Q(office__institution=actor.institution_id) | Q(heir=actor.institution_id)
     if actor.role == COORDINATION:
         return own | here
     if actor.role == MONITORING:

@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from copy import copy
+from dataclasses import dataclass, field, replace
 
+from tequio.kit.month import Precision
 from tequio.kit.text import fold
 from tequio.people.models import Institution
 from tequio.plans.models import Party, Share
 from tequio.tracking import progress
+from tequio.tracking.models import Standing
 from tequio.tracking.progress import Figures, Line
 from tequio.tracking.queries.figures import CommitmentProgress
+from tequio.tracking.queries.inherited import Turn, credit_step
 from tequio.tracking.queries.rows import LeafRow
 from tequio.tracking.vocab import Status
 
@@ -23,6 +27,7 @@ class Workload:
     institution: Institution | None
     rows: list[LeafRow] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
+    arrears: list[LeafRow] = field(default_factory=list)  # inherited late: they count for whoever left them so
 
     @property
     def count(self) -> int:
@@ -102,13 +107,29 @@ def workloads(
     lines = {line.leaf: line for one in measured for line in one.lines if line.leaf}
     found: dict[object, Workload] = {}
     for row in rows:
+        named: dict[object, Workload] = {}
         for party in parties.get(row.milestone.pk, ()):
             body = party.institution.current if party.institution else None
-            key: object = body.pk if body else fold(party.name)
-            mine = found.setdefault(key, Workload(body.name if body else party.name, body))
-            if mine.rows and mine.rows[-1] is row:
-                continue
-            mine.rows.append(row)
-            if line := lines.get(row.milestone.public_id):
-                mine.lines.append(line)
+            named.setdefault(body.pk if body else fold(party.name), Workload(body.name if body else party.name, body))
+        credit = credit_step((key for key in named if isinstance(key, int)), row.turns)
+        named |= {one.pk: Workload(one.name, one) for turn in row.turns for one in (turn.former, turn.successor)}
+        for key, empty in named.items():
+            if key in credit.arrears:
+                found.setdefault(key, empty).arrears.append(row)
+            elif empty.institution is None or key in credit.bodies:
+                left = credit.left_late.get(empty.institution.pk) if empty.institution else None
+                _add_step(found.setdefault(key, empty), row, lines.get(row.milestone.public_id), left)
     return sorted(found.values(), key=lambda one: (-one.count, one.name))
+
+
+def _add_step(load: Workload, row: LeafRow, line: Line | None, left: Turn | None) -> None:
+    """Count a step; one that was left late, as it stood then."""
+    if left:
+        then = copy(row.milestone)
+        then.end, then.precision = left.ends_on, Precision.DAY
+        standing = Standing(milestone=then, status=left.open_status, is_confirmed=bool(left.status))
+        row = replace(row, milestone=then, standing=standing, on=left.inheritance.since)
+        line = line and replace(line, reported=left.reported, verified=left.verified, is_known=bool(left.status))
+    load.rows.append(row)
+    if line:
+        load.lines.append(line)

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
 from tequio.kit import clock, month
@@ -71,7 +71,7 @@ class Owed:
 
     @property
     def is_owed(self) -> bool:
-        return self.institution.sector in PUBLIC_SECTORS
+        return self.institution.sector in PUBLIC_SECTORS and self.institution.ended_on is None
 
 
 def needs_reason(row: LeafRow, period: Period) -> bool:
@@ -111,19 +111,36 @@ def owed_in(period: Period, *, at: datetime, institution: int | None = None) -> 
 def _gather_owed(period: Period, rows: Iterable[LeafRow], institution: int | None) -> list[Owed]:
     by_body: dict[int, list[LeafRow]] = defaultdict(list)
     bodies: dict[int, Institution] = {}
+    reports = reports_of(period)
+    reasons = reasons_of(reports.values())
     for row in rows:
-        named = {party.institution.current for party in row.answerers if party.institution}
-        for body in named:
+        for body in _find_reporters(row, period, {key: reasons.get(key, {}) for key in reports} if row.turns else {}):
             key = body.pk
             if institution in (None, key):
                 bodies[key] = body
                 by_body[key].append(row)
-    reports = reports_of(period)
-    reasons = reasons_of(reports.values())
+    for key, sent in reports.items():  # what an institution sent stays, though it has ended
+        if sent.institution.ended_on and institution is None:
+            bodies[key] = sent.institution
     return [
         Owed(body, by_body[key], reports.get(key), reasons.get(key, {}), period)
         for key, body in sorted(bodies.items(), key=lambda one: one[1].name)
     ]
+
+
+def _find_reporters(row: LeafRow, period: Period, told: Mapping[int, Mapping[int, str]]) -> set[Institution]:
+    """Return who tells of a milestone. A successor need not tell again what was `told` of a period before its time."""
+    named = {party.institution.current for party in row.answerers if party.institution}
+    heirs: set[Institution] = set()
+    for turn in row.turns:
+        reasons = told.get(turn.former.pk)
+        if reasons is not None:
+            named.add(turn.former)
+        is_told = reasons is not None and (row.milestone.pk in reasons or not needs_reason(row, period))
+        is_settled = turn.former in heirs or (is_told and period.ends_on < turn.inheritance.since)
+        if is_settled and not turn.is_shared:
+            heirs.add(turn.successor)
+    return named - {one for one in heirs if one.pk not in told}
 
 
 def missing_reports(owed: Iterable[Owed]) -> list[Owed]:
@@ -183,7 +200,9 @@ def periods_due(institution: int, *, on: date, jurisdiction: int) -> QuerySet[Pe
     )
     found = found.filter(plan__in=mine.order_by().values("commitment__plan"))
     found = found.select_related("plan__jurisdiction").order_by("closes_on", "pk")
-    sent = PeriodReport.objects.filter(institution__in=institution_and_merged(institution))
+    sent = PeriodReport.objects.filter(
+        Q(institution__in=institution_and_merged(institution)) | Q(institution__ended_on__isnull=False)
+    )
     told = list(found.filter(pk__in=sent.values("period")))
     if not told:
         return found
@@ -191,7 +210,9 @@ def periods_due(institution: int, *, on: date, jurisdiction: int) -> QuerySet[Pe
     rows = leaves(mine.filter(commitment__plan__in={one.plan_id for one in told}), at=noon)
     by_period = {one.pk: [row for row in rows if row.milestone.commitment.plan_id == one.plan_id] for one in told}
     owed = [owed for one in told for owed in _gather_owed(one, by_period[one.pk], institution)]
-    return found.exclude(pk__in=[one.period.pk for one in owed if not one.is_missing])
+    inherited = {key for key, own in by_period.items() if any(row.turns for row in own)}
+    settled = inherited - {one.period.pk for one in owed}
+    return found.exclude(pk__in=settled | {one.period.pk for one in owed if not one.is_missing})
 
 
 def periods_to_close(jurisdiction: int, *, on: date) -> QuerySet[Period]:

@@ -21,6 +21,7 @@ from tequio.plans.models import Commitment, Milestone
 from tequio.tracking import progress
 from tequio.tracking.models import Evidence, Standing, StatusChange
 from tequio.tracking.queries.answering import Answerer, find_parties
+from tequio.tracking.queries.inherited import Turn, find_inheritances, find_turns, name_credited
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind
 from tequio.tracking.vocab import SEVERITY, STANDING_WORDS, UNREPORTED, Alert, Cause, Severity, Status
@@ -53,6 +54,11 @@ class LeafRow(DatedRow):
     parties: tuple[Answerer, ...]
     answerers: tuple[Answerer, ...] = ()
     leads: tuple[Answerer, ...] = ()
+    turns: tuple[Turn, ...] = ()
+
+    @property
+    def counts_for(self) -> list[str]:
+        return name_credited(self.responsible, self.turns)
 
     @property
     def responsible(self) -> tuple[Answerer, ...]:
@@ -215,6 +221,7 @@ def leaves(milestones: QuerySet[Milestone], *, at: datetime) -> list[LeafRow]:
         milestones = Milestone.objects.filter(pk__in=[one.pk for one in rows])
     kinds, pieces = announced_kinds(milestones), pieces_by_kind(milestones)
     parties = find_parties([(one.pk, one.commitment_id, one.key_action_id) for one in rows])
+    turns = find_turns(find_inheritances(one.commitment for one in rows))
     return [
         LeafRow(
             milestone=one,
@@ -225,6 +232,7 @@ def leaves(milestones: QuerySet[Milestone], *, at: datetime) -> list[LeafRow]:
             parties=tuple(dict.fromkeys(chain(named, answerers or leads))),
             answerers=tuple(answerers),
             leads=tuple(leads),
+            turns=tuple(turns.get(one.public_id, ())),
         )
         for one in rows
         for named, answerers, leads in [parties[one.pk]]

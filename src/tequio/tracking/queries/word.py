@@ -20,9 +20,10 @@ from django.utils.translation import ngettext
 from tequio.kit.prepared import prepared
 from tequio.kit.text import list_words
 from tequio.people.models import Institution
-from tequio.plans.models import Commitment, Milestone, Party, Share
+from tequio.plans.models import Commitment, Inheritance, Milestone, Party, Share
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.answering import choose_leads, nearest_parties
+from tequio.tracking.queries.inherited import Turn, credit_step, find_inheritances, find_turns
 from tequio.tracking.queries.lists import public
 from tequio.tracking.queries.rules import Answerers, find_answerers
 from tequio.tracking.queries.verdicts import STEP_ORDER
@@ -31,7 +32,7 @@ from tequio.tracking.vocab import Status
 from tequio.web.loom import Thread
 
 _BODY = Coalesce("institution__merged_into", "institution")
-_SHOWN = ("public_id", "title", "order", "plan__name", "plan__start")
+_SHOWN = ("public_id", "title", "order", "is_inherited", "plan__name", "plan__start")
 _PLACE = tuple(f"plan__jurisdiction__{one}" for one in ("slug", "name", "time_zone"))
 _STEP = ("pk", "commitment", "key_action", "public_id", "title", "is_proven")
 _STANDING = ("standing__status", "standing__is_claim", "standing__is_confirmed")
@@ -51,6 +52,8 @@ class OwedStep(NamedTuple):
     ends_on: date | None
     days_late: int
     is_silent: bool = False  # nobody has reported on it
+    inherited: Turn | None = None
+    left_late: Turn | None = None  # then it stands as on that day, whatever the successor did
 
     @property
     def is_kept(self) -> bool:
@@ -68,6 +71,25 @@ class Tally:
     """Some steps, counted."""
 
     steps: list[OwedStep] = field(default_factory=list)
+    # Received when they were late already: they count for whoever left them so.
+    arrears: list[OwedStep] = field(default_factory=list, kw_only=True)
+
+    @cached_property
+    def inherited(self) -> list[OwedStep]:
+        return [one for one in self.steps if one.inherited]
+
+    @property
+    def arrears_kept(self) -> int:
+        return sum(one.is_kept for one in self.arrears)
+
+    @property
+    def arrears_in_words(self) -> str:
+        said = ngettext(
+            "It inherited %(all)s step that was late already; it has kept %(n)s.",
+            "It inherited %(all)s steps that were late already; it has kept %(n)s.",
+            len(self.arrears),
+        )
+        return said % {"all": len(self.arrears), "n": self.arrears_kept} if self.arrears else ""
 
     @cached_property
     def kept_steps(self) -> list[OwedStep]:
@@ -105,6 +127,7 @@ class Stake(Tally):
 
     commitment: Commitment
     is_lead: bool = False
+    inheritances: list[Inheritance] = field(default_factory=list)
 
 
 @dataclass(kw_only=True)
@@ -112,11 +135,12 @@ class Word(Tally):
     """All that an institution answers for or takes part in; the commitment with the most overdue step first."""
 
     stakes: Sequence[Stake]
+    has_ended: bool = False
 
     @property
     def dye(self) -> str:
         """The colour of the answer, as the loom has them."""
-        if self.late:
+        if self.late or any(one.days_late for one in self.arrears):
             return "late"
         return "accepted" if self.steps and len(self.kept_steps) == len(self.steps) else ""
 
@@ -125,7 +149,9 @@ class Word(Tally):
         """For how many steps it answers, and how many it kept."""
         count, kept = len(self.steps), len(self.kept_steps)
         if not count:
-            return _("It answers for no step.")
+            return self.arrears_in_words or _("It answers for no step.")
+        if self.has_ended:
+            return _("While it existed: %(count)s.") % {"count": self.in_short}
         if kept == count:
             said = ngettext(
                 "It answers for one step, and kept it.", "It answers for %(all)s steps, and kept all.", count
@@ -143,8 +169,13 @@ class Word(Tally):
     @property
     def detail(self) -> str:
         """What is late, unproven or under review; without steps, what else it has to do with the plans."""
+        if self.has_ended and any(one.inheritances for one in self.stakes):
+            return _("What it left open passed to who answers today.")
         if not self.steps:
-            return self._say_its_part()
+            return _("That delay counts for whoever answered then.") if self.arrears else self._say_its_part()
+        return f"{self._say_what_lacks()} {self.arrears_in_words}".strip()
+
+    def _say_what_lacks(self) -> str:
         if len(self.kept_steps) == len(self.steps):
             return _("Somebody else accepted the evidence.")
         late, unproven, claimed = len(self.late), len(self.unproven), self.claims
@@ -156,7 +187,8 @@ class Word(Tally):
         parts = [
             (words % {"n": f"{count:,}"}).replace(" ", "\N{NO-BREAK SPACE}", 1) for count, words in counted if count
         ]
-        return list_words(parts if late else [_("Nothing is late"), *parts], _("and")) + "."
+        in_time = _("None of these is late") if self.arrears else _("Nothing is late")
+        return list_words(parts if late else [in_time, *parts], _("and")) + "."
 
     def _say_its_part(self) -> str:
         if led := sum(one.is_lead for one in self.stakes):
@@ -174,7 +206,8 @@ class Word(Tally):
 
 def words_of(institutions: Iterable[Institution], *, at: datetime) -> dict[int, Word]:
     """Return the word of some institutions, with what was merged into them; five queries, whatever their number."""
-    stakes: dict[int, dict[int, Stake]] = {one.pk: {} for one in institutions}
+    ended = {one.pk: one.ended_on is not None for one in institutions}
+    stakes: dict[int, dict[int, Stake]] = {key: {} for key in ended}
     commitments = {one.pk: one for one in _select_naming(list(stakes))}
     if commitments:
         rule = find_answerers({one.plan.jurisdiction_id for one in commitments.values()})
@@ -182,11 +215,48 @@ def words_of(institutions: Iterable[Institution], *, at: datetime) -> dict[int, 
         leads = _find_leads(parties)
         for body, key in {(one.body, one.commitment_id) for one in (*parties, *shares) if one.body in stakes}:
             stakes[body][key] = Stake(commitment=commitments[key], is_lead=body in leads.get(key, ()))
-        for step, bodies in _assign_steps(commitments, parties, shares, leads, at):
-            for body in stakes.keys() & bodies:
-                stakes[body][step.commitment.pk].steps.append(step)
+        _count_steps(stakes, commitments, _assign_steps(commitments, parties, shares, leads, at))
     ordered = {body: sorted(own.values(), key=_rank_stake) for body, own in stakes.items()}
-    return {body: Word([step for one in own for step in one.steps], stakes=own) for body, own in ordered.items()}
+    return {
+        body: Word(
+            [step for one in own for step in one.steps],
+            arrears=[step for one in own for step in one.arrears],
+            stakes=own,
+            has_ended=ended[body],
+        )
+        for body, own in ordered.items()
+    }
+
+
+def _count_steps(
+    stakes: Mapping[int, dict[int, Stake]],
+    commitments: Mapping[int, Commitment],
+    assigned: Iterable[tuple[OwedStep, set[int | None]]],
+) -> None:
+    """Put each step with those for whom it counts; two queries where something was inherited."""
+    inheritances = find_inheritances(commitments.values())
+    for one in inheritances:
+        key = one.commitment_id
+        for body in stakes.keys() & {one.former.current_id, one.successor.current_id}:
+            stakes[body].setdefault(key, Stake(commitment=commitments[key])).inheritances.append(one)
+    turns = find_turns(inheritances)
+    for step, bodies in assigned:
+        key = step.commitment.pk
+        if step.public_id not in turns:
+            for body in stakes.keys() & bodies:
+                stakes[body][key].steps.append(step)
+            continue
+        credit = credit_step(filter(None, bodies), turns[step.public_id])
+        for body in stakes.keys() & credit.bodies:
+            own = step._replace(inherited=credit.inherited.get(body))
+            stakes[body][key].steps.append(_as_left(own, credit.left_late[body]) if body in credit.left_late else own)
+        for body in stakes.keys() & credit.arrears.keys():
+            stakes[body][key].arrears.append(step._replace(inherited=credit.arrears[body]))
+
+
+def _as_left(step: OwedStep, turn: Turn) -> OwedStep:
+    then = step._replace(status=turn.open_status, is_claim=False, is_silent=not turn.status)
+    return then._replace(ends_on=turn.ends_on, days_late=turn.days_late, left_late=turn)
 
 
 def _rank_stake(stake: Stake) -> tuple[int, ...]:
@@ -203,10 +273,11 @@ def _rank_stake(stake: Stake) -> tuple[int, ...]:
 
 @prepared
 def _select_naming(bodies: list[int]) -> QuerySet[Commitment]:
-    """Return the public commitments that name some institutions, in whatever list."""
+    """Return the public commitments that name some institutions, in whatever list, or did until these ended."""
     named = Institution.objects.with_unlisted().filter(Q(pk__in=bodies) | Q(merged_into__in=bodies))
     parties, shares = (rows.filter(institution__in=named).order_by() for rows in (Party.objects, Share.objects))
-    keys: Any = parties.values("commitment").union(shares.values("commitment"))
+    left = Inheritance.objects.filter(former__in=named).order_by()
+    keys: Any = parties.values("commitment").union(shares.values("commitment"), left.values("commitment"))
     found = Commitment.objects.filter(public(), pk__in=keys).select_related("plan__jurisdiction")
     return found.only(*_SHOWN, *_PLACE).order_by()
 

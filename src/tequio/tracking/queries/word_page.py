@@ -15,6 +15,7 @@ from tequio.contributions.models import thread_url
 from tequio.people.models import Institution
 from tequio.tracking.queries.questions import questions_to
 from tequio.tracking.queries.word import Word, words_of
+from tequio.tracking.queries.years import count_years
 from tequio.web.page import sharing
 
 COMMITMENTS_PER_PAGE, STEPS_PER_PAGE = 10, 20
@@ -23,6 +24,8 @@ _LISTS = {
     "atrasados": ("late", _("Late (%(n)s)")),
     "sin-evidencia": ("unproven", _("Without evidence (%(n)s)")),
     "cumplidos": ("kept_steps", _("Kept (%(n)s)")),
+    "heredados": ("inherited", _("Inherited in time (%(n)s)")),
+    "heredados-con-atraso": ("arrears", _("Inherited late (%(n)s)")),
     "pasos": ("steps", _("All (%(n)s)")),
 }
 
@@ -33,6 +36,7 @@ def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) 
     word = words_of([institution], at=at)[institution.pk]
     return "tracking/institution.html", {
         "word": word,
+        "years": count_years(institution, at=at),
         "description": f"{institution.name}. {word.headline} {word.detail}",
         "questions": questions_to(institution, [one.commitment for one in word.stakes], at=at),
         "ask_url": thread_url(place, institution.urn),

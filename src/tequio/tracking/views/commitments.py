@@ -41,7 +41,7 @@ def commitment(request: Request, public_id: str, slug: str) -> HttpResponse:
         commitment=found,
         urgent=[one for one in aspects if one.is_urgent],
         aspects=[one for one in aspects if not one.is_urgent],
-        promise=queries.promise_of(found),
+        **_tell_promise(found),
         may_edit=plan_policies.can_edit_commitment(request.actor, found),
         **_tell_how_it_stands(found, at),
         origins=queries.origins_aspect(found, request.actor, at),
@@ -50,6 +50,16 @@ def commitment(request: Request, public_id: str, slug: str) -> HttpResponse:
         **sharing(found.get_absolute_url(), is_public=queries.is_public(found)),
         mark=record.about(found.urn),
     )
+
+
+def _tell_promise(commitment: Commitment) -> dict[str, Any]:
+    """Return what was promised and by whom, and who has taken whose place since."""
+    promise = queries.promise_of(commitment)
+    named = [one for _section, rows in promise.parties for one in rows]
+    return {
+        "promise": promise,
+        "successions": queries.trace_successions(queries.find_inheritances([commitment]), named),
+    }
 
 
 def _tell_how_it_stands(commitment: Commitment, at: datetime) -> dict[str, Any]:

@@ -26,7 +26,7 @@ from tequio.tracking.forms import EvidenceForm, ReportForm, ReviewForm
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.counts import list_counted
 from tequio.tracking.views.asked import milestone_of, warn_of_personal_data
-from tequio.tracking.vocab import Status
+from tequio.tracking.vocab import Left, Status
 from tequio.web.forms import showing_refusals
 from tequio.web.page import canonical, page
 from tequio.web.ways import Link
@@ -133,9 +133,13 @@ def _tell_who_says_what(row: queries.LeafRow) -> dict[str, Any]:
     """Return who answers for a milestone, who wrote its note, and who disagrees with it or with its pieces."""
     milestone = row.milestone
     objections = queries.find_objections(contributions.disputes_in([milestone.commitment.urn]))
+    passed = queries.trace_successions([one.inheritance for one in row.turns], row.responsible)
+    today = queries.answer_today(row.responsible, passed)
     return {
         "speaker": queries.link_speakers([row]).get(milestone.pk, Link("", "")),
-        "answerers": queries.link_answerers(row.responsible, milestone.commitment.plan.jurisdiction),
+        "answerers": queries.link_answerers(today, milestone.commitment.plan.jurisdiction),
+        "successions": passed,
+        "settled": next((one for one in row.turns if one.left != Left.OPEN), None),
         "objection": objections.get(milestone.public_id),
         "objections": objections,
     }

@@ -24,6 +24,7 @@ def institution_steps(request: Request, public_id: str, slug: str, form: str) ->
     if request.path != (address := steps_address(found, form)):
         return redirect(address)
     at = clock.now()
-    steps = Milestone.objects.filter(pk__in=[one.pk for one in words_of([found], at=at)[found.pk].steps])
+    word = words_of([found], at=at)[found.pk]
+    steps = Milestone.objects.filter(pk__in=[one.pk for one in (*word.steps, *word.arrears)])
     records = exports.milestones(queries.leaves(steps, at=at))
     return hand_over(form, f"{found.slug[:60]}-hitos", exports.MILESTONE_FIELDS, records)

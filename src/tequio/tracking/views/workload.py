@@ -43,6 +43,7 @@ def _show_workload(request: Request, thing: Any, milestones: Any, measured: Any)
         thing=thing,
         loads=loads,
         punctuality=queries.punctuality(rows),
+        is_inherited=any(row.turns for row in rows),
         count=len(rows),
         mark=record.about(thing.urn),
     )

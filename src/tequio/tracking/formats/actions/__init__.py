@@ -15,3 +15,4 @@ from tequio.tracking.formats.actions.formats import (
     propose_format,
     word_questions,
 )
+from tequio.tracking.formats.actions.passing import pass_on_format, pass_on_window

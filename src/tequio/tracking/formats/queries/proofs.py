@@ -23,7 +23,7 @@ from tequio.questionnaires.vocab import ResponseState
 from tequio.tracking.formats.models import FilledFormat, FormatEvidence
 from tequio.tracking.formats.queries.formats import FilledRow, filled_visible_to
 from tequio.tracking.queries.answering import sharing_whole
-from tequio.tracking.queries.evidence import accepted_and_public, known_to, name_reviewers
+from tequio.tracking.queries.evidence import accepted_and_public, known_to, match_holder, name_reviewers
 from tequio.tracking.queries.lists import public
 
 _PLACE = "filled__commitment__plan__jurisdiction"
@@ -156,6 +156,11 @@ def returned_indicators(actor: Actor) -> QuerySet[FormatEvidence]:
     """Return what came back to the actor's institution, unless its indicator got more evidence since; newest first."""
     if not isinstance(actor, Officer):
         return FormatEvidence.objects.none()
+    return find_unmended(actor.institution_id)
+
+
+def find_unmended(institution: int) -> QuerySet[FormatEvidence]:
+    """Return the same of an institution."""
     since = FormatEvidence.objects.filter(
         filled=OuterRef("filled"),
         indicator=OuterRef("indicator"),
@@ -163,7 +168,7 @@ def returned_indicators(actor: Actor) -> QuerySet[FormatEvidence]:
         pk__gt=OuterRef("pk"),
     )
     back = FormatEvidence.objects.filter(~Exists(since), state=EvidenceState.RETURNED)
-    own = back.filter(public("filled__commitment__"), office__institution=actor.institution_id)
+    own = back.filter(public("filled__commitment__"), match_holder(institution))
     return own.select_related(*_LOADED).order_by("-submitted_at", "-pk")
 
 
@@ -200,7 +205,8 @@ def format_lists_of_people(files: Collection[int]) -> set[int]:
 
 def format_originals_visible(files: Collection[int], actor: Actor) -> set[int]:
     """Return which originals an actor may download: its institution handed them in, or it reviews them."""
-    return original_files(FormatEvidence.objects.filter(_known_to_actor(actor)), actor, _PLACE, files)
+    own = match_holder(actor.institution_id) if isinstance(actor, Officer) else None
+    return original_files(FormatEvidence.objects.filter(_known_to_actor(actor)), actor, _PLACE, files, own)
 
 
 def _file_ids(pieces: QuerySet[FormatEvidence], files: Collection[int]) -> set[int]:
