@@ -34,6 +34,11 @@ ROOF_DOORS = DOORS | {"urls", "api", "cli", "reactions", "slots", "tasks", "work
 # Decision 0011: a room that asks shows the form of the questionnaire that it asks by.
 # Decision 0018: a room whose things are proven checks their evidence as every other does.
 LENT = frozenset({("questionnaires", "forms"), ("evidence", "checks")})
+# Decision 0045: an ark carries what these write, and is verified where Django is not set up. By borrower and module.
+LENT_FOR_ARKS = {
+    "ark": ("portal.dataset", "record.copying", "record.keeper", "catalogue.views.sending"),
+    "config": ("ark.imports",),
+}
 
 
 def our_models() -> list[type[models.Model]]:
@@ -105,7 +110,9 @@ def entered_by_the_window(module: Module) -> Iterator[str]:
     doors = ROOF_DOORS if module.room == "config" else DOORS
     for node, to in imported_from_rooms(module):
         if to.room != module.room and to.step not in doors and (to.room, to.step) not in LENT:
-            yield place(module, node, f"enters {to.room} by {to.step or 'no door'}")
+            named = ast.unparse(node).removeprefix("from tequio.").replace(" import ", ".")
+            if not named.startswith(LENT_FOR_ARKS.get(module.room, ())):
+                yield place(module, node, f"enters {to.room} by {to.step or 'no door'}")
 
 
 def imported_from_rooms(module: Module) -> Iterator[tuple[ast.stmt, Address]]:

@@ -177,9 +177,15 @@ def _is_in_grace(said: Mapping[str, Any], at: datetime) -> bool:
     return bool(at.timestamp() < said["until"] and said.get("taken_back") == _count_taken_back())
 
 
-def _write_files(book: zipfile.ZipFile, site: str, at: datetime) -> None:
+def write_place(book: zipfile.ZipFile, place: Jurisdiction, *, site: str, at: datetime) -> None:
+    """Write the same files with the rows of one place."""
+    with translation.override("es"):
+        _write_files(book, site, at, only=place)
+
+
+def _write_files(book: zipfile.ZipFile, site: str, at: datetime, only: Jurisdiction | None = None) -> None:
     head = record.head()  # before the tables: they hold at least what it does
-    places = list(Jurisdiction.objects.select_related("parent").order_by("pk"))
+    places = [only] if only else list(Jurisdiction.objects.select_related("parent").order_by("pk"))
     tables = [replace(one, fields=(*_PLACE_FIELDS, *one.fields, _PAGE_FIELD)) for one in every_table()]
     counts = [_write_table(book, one.name, one.fields, _read_places(one, places, site, at)) for one in tables]
     fields = [_spell_codes(replace(field, where=f"{one.name}.csv")) for one in tables for field in one.fields]

@@ -15,10 +15,14 @@ from tequio.web.page import page
 
 HOUR = 3600
 DAY = 24 * HOUR
+# In the environment of a request that the site makes of itself, to write an ark. No header can bring it.
+FROM_WITHIN = "tequio.from_within"
 
 
 def is_spent(request: HttpRequest, what: str, *, most: int, seconds: int = HOUR, who: str = "") -> bool:
     """Count one more try of a visitor (or about `who`); tell whether there were more than `most` in so many seconds."""
+    if FROM_WITHIN in request.META:
+        return False
     return count_try(f"tries {what} {who or _visitor_network(request)}", seconds=seconds) > most
 
 

@@ -215,6 +215,8 @@ class PerMinute(BaseThrottle):
 
     def allow_request(self, request: HttpRequest) -> bool:
         """Count one more, and tell whether it is still within the minute's share."""
+        if rate.FROM_WITHIN in request.META:
+            return True
         window = int(time.time()) // 60
         if window != self._window:
             self._window, self._asked = window, {}

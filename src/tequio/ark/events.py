@@ -1,0 +1,36 @@
+"""What this room states: in public, each ark that is sealed; in private, how the one on offer stands."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact, Trace
+from tequio.kit.topic import Topic
+
+
+@dataclass(frozen=True, kw_only=True)
+class ArkSealed(Fact):
+    """An ark was written. `manifest` is the SHA-256 of the list of its `files`, which have `size` bytes."""
+
+    name = "ark.ark-sealed"
+    topic = Topic.RULES
+    sentence = _("An ark with the public memory of %(subject)s was sealed.")
+    shown = ()
+
+    ark: str
+    manifest: str
+    files: int
+    size: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class ArkStaged(Trace):
+    """The ark that a place offers came to another stage."""
+
+    name = "ark.ark-staged"
+    sentence = _("%(actor)s changed which ark is offered.")
+
+    ark: str
+    stage: str

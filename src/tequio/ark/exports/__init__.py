@@ -1,0 +1,1 @@
+"""Writing an ark: the walk of a stranger through a place, and the bag that keeps it."""

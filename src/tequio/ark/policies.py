@@ -1,0 +1,23 @@
+"""Who may have an ark written."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.ark.vocab import Stage
+from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.policy import YES, Decision, no
+from tequio.people.models import Jurisdiction
+from tequio.people.policies import coordinates
+
+
+def can_keep_arks(actor: Actor, place: Jurisdiction) -> Decision:
+    """Its coordination, and the platform itself."""
+    if actor is SYSTEM or coordinates(actor, place):
+        return YES
+    return no(_("Only the coordination of this place decides on its ark."))
+
+
+def can_ask_for_ark(actor: Actor, place: Jurisdiction, stage: Stage | None) -> Decision:
+    """Anybody, where the coordination meant one to be offered and there is none: it may no longer be there to ask."""
+    return YES if stage in (Stage.PROMISED, Stage.OUTDATED, Stage.WRITING) else can_keep_arks(actor, place)
