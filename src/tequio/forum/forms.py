@@ -209,7 +209,7 @@ class SeatForm(_RowForm):
     def __init__(self, data: Any, *, body: Body, today: date, seat: Seat | None = None) -> None:
         super().__init__(data, initial={"starts_on": today if body.is_public else None})
         here = Q(jurisdiction=body.jurisdiction) | Q(jurisdiction__in=body.joined.values("jurisdiction"))
-        offered = Q(here, merged_into=None) | Q(pk=seat.institution_id if seat else None)
+        offered = Q(here, merged_into=None, ended_on=None) | Q(pk=seat.institution_id if seat else None)
         self.offer("institution", Institution.objects.listed().filter(offered).select_related("jurisdiction"))
         if body.kind == BodyKind.NATIONAL:
             chosen: Any = self.fields["institution"]

@@ -229,7 +229,12 @@ class AssignForm(RefusableForm):
         super().__init__(*args, **kwargs)
         field = self.fields["owner"]
         assert isinstance(field, forms.ModelChoiceField)  # noqa: S101 - declared above
-        field.queryset = Institution.objects.listed().filter(jurisdiction=lesson.jurisdiction_id).order_by("name")
+        field.queryset = (
+            Institution.objects.listed()
+            .existing(lesson.owner_id)
+            .filter(jurisdiction=lesson.jurisdiction_id)
+            .order_by("name")
+        )
 
 
 class SettleForm(RefusableForm):

@@ -7,7 +7,6 @@ from datetime import date, datetime
 from typing import Any
 
 from django.conf import settings
-from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret
@@ -16,6 +15,7 @@ from tequio.kit.part import list_off
 from tequio.kit.policy import YES, Decision, no
 from tequio.people import queries
 from tequio.people.models import Institution, Invitation, Jurisdiction, Office, Organisation, Relay, Tenure, User
+from tequio.people.models.people import InstitutionQuerySet
 from tequio.people.queries import Ability, Officer
 from tequio.people.vocab import LEADER_READERS, Reach
 from tequio.record import queries as record
@@ -86,7 +86,7 @@ def can_act_for(actor: Actor, institution: Institution) -> Decision:
     return no(_("Only that institution and the coordination can do that."))
 
 
-def offer_institutions(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Institution]:
+def offer_institutions(actor: Actor, jurisdiction: Jurisdiction) -> InstitutionQuerySet:
     """Return the institutions of a place for which somebody may act."""
     found = Institution.objects.listed().filter(jurisdiction=jurisdiction, merged_into=None)
     if coordinates(actor, jurisdiction):

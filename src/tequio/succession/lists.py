@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
 from tequio.succession import policies, queries
@@ -53,7 +54,7 @@ SUCCESSIONS = PublicList(
         Column("published_on", _("Day on which it was published"), date, where=DATA),
         Column("decree_url", _("Address of the decree"), where=DATA),
         Column("decree_sha256", _("Fingerprint of the file (SHA-256)"), where=DATA),
-        Column("note", _("Public note"), where=DATA),
+        Column("note", _("Public note"), cell=lambda one: Truncator(one.note).chars(120)),
         Column("reason", _("Why it was last corrected, or called off"), where=DATA),
     ),
     url=Succession.get_absolute_url,

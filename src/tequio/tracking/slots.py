@@ -23,6 +23,7 @@ from tequio.kit import finding, urn
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import Field, dictionaries, in_files
 from tequio.kit.part import Part, parts
+from tequio.notices import queries as notices
 from tequio.paper.writing import Block, Heading, Items, Paragraph
 from tequio.people import queries as people
 from tequio.people.queries import Ability
@@ -52,7 +53,7 @@ from tequio.tracking.queries import figures, rows
 from tequio.tracking.queries.citing import cite_dataset
 from tequio.tracking.queries.findable import findable_evidence
 from tequio.tracking.queries.lists import public
-from tequio.tracking.queries.word_page import say_words_in_short, tell_word
+from tequio.tracking.queries.word_page import commitments_within, say_words_in_short, tell_word
 from tequio.tracking.vocab import STANDING_WORDS, Status
 
 PLACE_PAGES = frozenset(
@@ -111,6 +112,7 @@ def fill() -> None:
     people.personal_data.add(evaluations.personal_evaluations, formats.personal_indicators)
     people.duties.add(queries.duties, formats.format_duties, queries.period_duties, links.link_duties)
     people.duties.add(queries.unjudged_duties, evaluation_duties, errand_duties)
+    notices.within.add(commitments_within)
     people.word_pages.add(tell_word)
     people.short_words.add(say_words_in_short)
     people.abilities.add(lambda: ABILITIES)

@@ -127,7 +127,11 @@ class PartyForm(ValuesForm):
     def __init__(self, data: Any, *, pact: Pact, part: PactParty | None) -> None:
         super().__init__(data, initial=_read_initial(part, self.base_fields))
         place = pact.jurisdiction
-        bodies = list(Institution.objects.listed().filter(jurisdiction=place, merged_into=None))
+        bodies = list(
+            Institution.objects.listed()
+            .existing(part.institution_id if part else None)
+            .filter(jurisdiction=place, merged_into=None)
+        )
         groups: list[Any] = [(label, [one for one in bodies if one.sector == code]) for code, label in Sector.choices]
         groups.append((_("Mapped organisations"), place.organisations.filter(state=OrganisationState.PUBLISHED)))
         who: Any = self.fields["who"]

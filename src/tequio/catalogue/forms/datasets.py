@@ -94,7 +94,11 @@ class DatasetForm(RefusableForm):
         if institution:
             del self.fields["institution"]
         else:
-            found = Institution.objects.with_unlisted().filter(jurisdiction=jurisdiction, merged_into=None)
+            found = (
+                Institution.objects.with_unlisted()
+                .existing(self.initial.get("institution"))
+                .filter(jurisdiction=jurisdiction, merged_into=None)
+            )
             self.fields["institution"].queryset = found  # type: ignore[attr-defined]
         if dataset:
             self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=dataset.revision)

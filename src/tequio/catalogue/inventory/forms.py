@@ -30,12 +30,12 @@ MOST_PROBLEMS = 20
 _CHOOSE = _("Choose one…")
 
 
-def _institutions_of(place: Jurisdiction) -> QuerySet[Institution]:
-    return Institution.objects.listed().filter(jurisdiction=place, merged_into=None)
+def _institutions_of(place: Jurisdiction, named: int | None = None) -> QuerySet[Institution]:
+    return Institution.objects.listed().existing(named).filter(jurisdiction=place, merged_into=None)
 
 
-def _own_institutions(actor: Any, place: Jurisdiction) -> QuerySet[Institution]:
-    found = _institutions_of(place)
+def _own_institutions(actor: Any, place: Jurisdiction, named: int | None = None) -> QuerySet[Institution]:
+    found = _institutions_of(place, named)
     return found if coordinates(actor, place) else found.filter(pk=actor.institution_id)
 
 
@@ -63,9 +63,10 @@ class LineForm(RefusableForm):
             column: Any = line._meta.get_field(name)
             one = column.formfield(initial=getattr(line, column.attname))
             if name == "institution":
-                one.queryset = _own_institutions(actor, place) if isinstance(line, Holding) else _institutions_of(place)
+                one.initial = named = one.initial and getattr(line, name).current_id
+                is_own = isinstance(line, Holding)
+                one.queryset = _own_institutions(actor, place, named) if is_own else _institutions_of(place, named)
                 one.empty_label = _CHOOSE if one.required else _("Nobody yet")
-                one.initial = one.initial and getattr(line, name).current_id
             elif name == "dataset":
                 one.queryset, one.empty_label = _datasets_of(place, one.initial), _("They are not open yet")
             elif column.choices:

@@ -33,7 +33,7 @@ class PlanForm(RefusableForm):
         years = set(own.values_list("year", flat=True))
         said = {"year": year + 1 if year in years else year, "start": Start.LAST if years else Start.DATASETS}
         super().__init__(data, initial=said | {"institution": officer.institution_id})
-        bodies = Institution.objects.listed().filter(jurisdiction=officer.jurisdiction_id, merged_into=None)
+        bodies = Institution.objects.listed().existing().filter(jurisdiction=officer.jurisdiction_id, merged_into=None)
         if not coordinates(officer, officer.jurisdiction_id):
             bodies = bodies.filter(pk=officer.institution_id)
         self.fields["institution"].queryset = bodies  # type: ignore[attr-defined]

@@ -25,7 +25,9 @@ class SurveyForm(RefusableForm):
         names = (*self.base_fields, "institution")
         super().__init__(data, initial={name: getattr(survey, name) for name in names} if survey else {})
         self.fields["institution"] = forms.ModelChoiceField(
-            (survey or ClaritySurvey()).keep_offered(offer_institutions(request.actor, request.jurisdiction)),
+            (survey or ClaritySurvey()).keep_offered(
+                offer_institutions(request.actor, request.jurisdiction).existing(self.initial.get("institution"))
+            ),
             label=_("Institution"),
             empty_label=None,
         )

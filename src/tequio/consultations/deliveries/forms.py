@@ -36,7 +36,9 @@ class ProgrammeForm(RefusableForm):
         names = (*self.base_fields, "institution")
         super().__init__(data, initial={name: getattr(programme, name) for name in names} if programme else {})
         self.fields["institution"] = forms.ModelChoiceField(
-            (programme or Programme()).keep_offered(offer_institutions(request.actor, request.jurisdiction)),
+            (programme or Programme()).keep_offered(
+                offer_institutions(request.actor, request.jurisdiction).existing(self.initial.get("institution"))
+            ),
             label=_("Institution"),
             empty_label=None,
         )

@@ -78,7 +78,7 @@ def offer_recipients(diagnosis: Diagnosis) -> QuerySet[Institution]:
     """Return the obliged and the governing institutions of the directory that a diagnosis does not ask yet."""
     asked = Recipient.objects.filter(area__diagnosis=diagnosis, institution__isnull=False).values("institution")
     obliged = Q(is_obliged=True) | Q(sector=Sector.GOVERNMENT)
-    return offer_institutions(diagnosis.jurisdiction).filter(obliged).exclude(pk__in=asked)
+    return offer_institutions(diagnosis.jurisdiction).filter(obliged, ended_on=None).exclude(pk__in=asked)
 
 
 def write_link(recipient: Recipient, place: Jurisdiction) -> str:

@@ -270,7 +270,8 @@ class AgreementForm(NoteForm):
         session = self.board.session
         self.offer_votes(gettext("Informative: without a vote"), gettext("Decision, by the vote on:"))
         self.pick("vote").is_needed = True
-        known = {one.public_id: one for one in institutions_of(session.jurisdiction)}
+        day, listed = session.jurisdiction.day_of(session.starts_at), institutions_of(session.jurisdiction)
+        known = {one.public_id: one for one in listed if not one.ended_on or day < one.ended_on}
         self.pick("responsible").offer(known, known.items())
         self.annexes = {one.public_id: one for one in session.papers.all()}
         self.pick("papers").choices = [(name, one.title) for name, one in self.annexes.items()]

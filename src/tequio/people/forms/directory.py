@@ -99,7 +99,8 @@ class AllyForm(RefusableForm):
 
     def __init__(self, *args: Any, jurisdiction: Jurisdiction, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.institutions = {one.public_id: one for one in queries.institutions_of(jurisdiction, is_internal=True)}
+        known = queries.institutions_of(jurisdiction, is_internal=True)
+        self.institutions = {one.public_id: one for one in known if not one.ended_on}
         posts = Post.objects.with_unlisted().filter(institution__jurisdiction=jurisdiction, merged_into=None)
         self.posts = {one.public_id: one for one in posts.select_related("institution")}
         self.fields["institution"].choices = [CHOOSE] + [  # type: ignore[attr-defined]

@@ -211,7 +211,8 @@ class InviteForm(RefusableForm):
 
     def __init__(self, *args: Any, jurisdiction: Jurisdiction, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.institutions = {one.public_id: one for one in queries.institutions_of(jurisdiction, is_internal=True)}
+        known = queries.institutions_of(jurisdiction, is_internal=True)
+        self.institutions = {one.public_id: one for one in known if not one.ended_on}
         self.fields["institution"].choices = [CHOOSE] + [  # type: ignore[attr-defined]
             (public_id, one.name) for public_id, one in self.institutions.items()
         ]

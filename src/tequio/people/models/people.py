@@ -115,6 +115,10 @@ class InstitutionQuerySet(models.QuerySet["Institution"]):
         """Keep also those that only private drafts name: for whoever works in the place."""
         return self.all()
 
+    def existing(self, named: Institution | int | None = None) -> InstitutionQuerySet:
+        """Keep those that can take on a duty: not ended. Also the one that a thing names already, so that it saves."""
+        return self.filter(Q(ended_on=None) | Q(pk=named.pk if isinstance(named, Institution) else named))
+
 
 class Institution(models.Model):
     """A public body, organisation or group; it outlives its people."""

@@ -27,7 +27,7 @@ from tequio.record import queries as record
 OFFERS: Mapping[str, Callable[[Jurisdiction], Q]] = {
     "commitment": lambda place: Q(plan__jurisdiction=place, state=Publicity.PUBLISHED),
     "gathering": lambda place: Q(jurisdiction=place, state__in=("announced", "reported")),
-    "institution": lambda place: Q(jurisdiction=place, merged_into=None),
+    "institution": lambda place: Q(jurisdiction=place, merged_into=None, ended_on=None),
 }
 
 

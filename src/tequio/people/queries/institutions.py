@@ -78,7 +78,8 @@ class InstitutionNames:
     @property
     def suggestions(self) -> list[str]:
         """Whom somebody may name as who answers: each institution, then each post with its institution."""
-        return self.titles + sorted(map(str, self._posts))
+        bodies = sorted(one.name for one in self._rows if not (one.merged_into or one.ended_on))
+        return bodies + sorted(str(one) for one in self._posts if not one.institution.ended_on)
 
     @cached_property
     def _posts(self) -> list[Post]:

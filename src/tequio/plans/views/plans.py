@@ -177,7 +177,7 @@ def _possible_authors(request: Request) -> QuerySet[Institution] | None:
     """Return the institutions that a draft may be handed to: coordination chooses, a liaison writes for its own."""
     if not policies.can_manage_plans(request.actor, request.jurisdiction):
         return None
-    return Institution.objects.with_unlisted().filter(jurisdiction=request.jurisdiction)
+    return Institution.objects.with_unlisted().existing().filter(jurisdiction=request.jurisdiction)
 
 
 def _manageable_plan(request: Request, public_id: str) -> ActionPlan:

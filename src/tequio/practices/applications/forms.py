@@ -83,8 +83,10 @@ class ApplicationForm(RefusableForm):
         super().__init__(data, initial={name: getattr(application, name) for name in WRITTEN} if application else None)
         self.call = call
         fields: dict[str, Any] = self.fields
-        fields["institution"].queryset = Institution.objects.listed().filter(
-            jurisdiction=call.jurisdiction, merged_into=None
+        fields["institution"].queryset = (
+            Institution.objects.listed()
+            .existing(self.initial.get("institution"))
+            .filter(jurisdiction=call.jurisdiction, merged_into=None)
         )
         asked = state_requirements(call)
         for name, field in fields.items():

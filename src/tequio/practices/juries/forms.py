@@ -103,7 +103,7 @@ class JurySeatForm(AmendingForm):
             del self.fields["institution"]
             self.initial = {"post": seat.post, "designated_by": seat.designated_by}
         else:
-            offered = Institution.objects.listed().filter(jurisdiction=jury.place, merged_into=None)
+            offered = Institution.objects.listed().existing().filter(jurisdiction=jury.place, merged_into=None)
             self.fields["institution"].queryset = offered  # type: ignore[attr-defined]
 
 

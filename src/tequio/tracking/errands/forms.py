@@ -29,5 +29,9 @@ class ErrandForm(RefusableForm):
     def __init__(self, data: Any = None, *, place: Jurisdiction) -> None:
         super().__init__(data)
         # Only those that somebody acts for would ever read it.
-        held = Institution.objects.with_unlisted().filter(jurisdiction=place, merged_into=None, offices__isnull=False)
+        held = (
+            Institution.objects.with_unlisted()
+            .existing()
+            .filter(jurisdiction=place, merged_into=None, offices__isnull=False)
+        )
         self.fields["institutions"].queryset = held.distinct().order_by("name")  # type: ignore[attr-defined]

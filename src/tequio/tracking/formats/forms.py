@@ -80,7 +80,7 @@ class ProposalForm(RefusableForm):
 
     def __init__(self, data: Any = None, *, plan: ActionPlan, **kwargs: Any) -> None:
         super().__init__(data, **kwargs)
-        bodies = Institution.objects.listed().filter(jurisdiction=plan.jurisdiction, merged_into=None)
+        bodies = Institution.objects.listed().existing().filter(jurisdiction=plan.jurisdiction, merged_into=None)
         self.fields["invited"].queryset = bodies  # type: ignore[attr-defined]
 
 

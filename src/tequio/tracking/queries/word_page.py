@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -12,9 +12,10 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import thread_url
+from tequio.kit.urn import parse
 from tequio.people.models import Institution
 from tequio.tracking.queries.questions import questions_to
-from tequio.tracking.queries.word import Word, words_of
+from tequio.tracking.queries.word import Word, _select_naming, words_of
 from tequio.tracking.queries.years import count_years
 from tequio.web.page import sharing
 
@@ -50,6 +51,13 @@ def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) 
 def say_words_in_short(institutions: Collection[Institution], at: datetime) -> dict[int, str]:
     """Say for the directory how many steps each institution kept, and how many are late."""
     return {key: word.in_short for key, word in words_of(institutions, at=at).items()}
+
+
+def commitments_within(urns: Iterable[str]) -> dict[str, list[str]]:
+    """Return, for each institution among some followed urns, those of the public commitments that name it."""
+    ids = [name.id for name in map(parse, urns) if name.kind == "institution"]
+    bodies = Institution.objects.listed().filter(public_id__in=ids) if ids else ()
+    return {body.urn: [one.urn for one in _select_naming([body.current_id])] for body in bodies}
 
 
 def _choose_rows(word: Word, path: str, query: Mapping[str, Any]) -> dict[str, Any]:

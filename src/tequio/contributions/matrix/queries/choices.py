@@ -83,7 +83,7 @@ def find_companions(point: Point) -> list[Point]:
 
 def assignees_of(place: Jurisdiction) -> list[Institution]:
     """Return the institutions of a place to which points may be assigned: those with an office, to answer by."""
-    there = Institution.objects.listed().filter(jurisdiction=place, merged_into=None)
+    there = Institution.objects.listed().existing().filter(jurisdiction=place, merged_into=None)
     return list(there.filter(pk__in=Office.objects.order_by().values("institution")))
 
 
