@@ -113,9 +113,7 @@ class CallForm(RefusableForm):
         year = today(self.zone).year
         self.call = call or Call(began_from=date(year - YEARS + 1, 1, 1), began_until=date(year, 12, 31))
         super().__init__(posted(request), initial=self.read_initial())
-        offered = self.call.keep_offered(
-            offer_institutions(request.actor, request.jurisdiction).existing(self.call.convener_id)
-        )
+        offered = self.call.keep_offered(offer_institutions(request.actor, request.jurisdiction).existing())
         self.fields["convener"].queryset = offered  # type: ignore[attr-defined]
         self.fields["closes_time"].help_text = _("By the clock of this place.")
         for name, label in LIMITED.items():

@@ -26,7 +26,7 @@ class SurveyForm(RefusableForm):
         super().__init__(data, initial={name: getattr(survey, name) for name in names} if survey else {})
         self.fields["institution"] = forms.ModelChoiceField(
             (survey or ClaritySurvey()).keep_offered(
-                offer_institutions(request.actor, request.jurisdiction).existing(self.initial.get("institution"))
+                offer_institutions(request.actor, request.jurisdiction).existing()
             ),
             label=_("Institution"),
             empty_label=None,

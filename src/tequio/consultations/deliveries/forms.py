@@ -36,9 +36,7 @@ class ProgrammeForm(RefusableForm):
         names = (*self.base_fields, "institution")
         super().__init__(data, initial={name: getattr(programme, name) for name in names} if programme else {})
         self.fields["institution"] = forms.ModelChoiceField(
-            (programme or Programme()).keep_offered(
-                offer_institutions(request.actor, request.jurisdiction).existing(self.initial.get("institution"))
-            ),
+            (programme or Programme()).keep_offered(offer_institutions(request.actor, request.jurisdiction).existing()),
             label=_("Institution"),
             empty_label=None,
         )

@@ -125,6 +125,19 @@ def test_all_passes_or_nothing_does(w: Any, monkeypatch: pytest.MonkeyPatch) -> 
     assert not Institution.objects.exclude(ended_on=None)
 
 
+def test_one_that_fails_on_its_day_holds_back_no_other_place(w: Any, at: datetime, monkeypatch: Any) -> None:
+    abroad = worlds.mexico(at).institutions
+    end(w.old, w.heir, on=TODAY + DAY, at=at)
+    end(abroad.monitoring, abroad.participation, on=TODAY + DAY, at=at)
+    failing = replace(holdings.held_kinds()[0], pass_on=lambda *_told: 1 / 0)
+    monkeypatch.setattr(holdings, "held_kinds", lambda: (failing,))
+
+    with clock.frozen(at + DAY), pytest.raises(ExceptionGroup):
+        tasks.enact_due.call()
+
+    assert [one.state for one in Succession.objects.all()] == ["announced", "in-effect"]
+
+
 def test_a_chain_leads_to_who_answers_today_also_for_what_comes_late(w: Any) -> None:
     first = end(w.old, w.heir, on=TODAY - DAY, **w.by)
     end(w.heir, w.other, **w.by)
