@@ -66,7 +66,10 @@ def can_judge(
 def can_stand_apart(actor: Actor, *, bodies: Collection[int], since: date, within: Reach = Reach.SAME_HEAD) -> Decision:
     """The last part of can_judge: whom no line of command and no succession ties to a work."""
     if isinstance(actor, Officer) and (tied := queries.ties_of(actor).find_barred(bodies, since=since, within=within)):
-        said = _("Your institution is, or was, tied to this work. %(lines)s Somebody from outside has to decide.")
+        said = _(
+            "Your institution is, or was, tied to this work. %(lines)s Somebody from outside has to decide. "
+            "If nobody can, the coordination invites somebody, or changes the rule in “Who watches whom”."
+        )
         return no(said % {"lines": tied[actor.user.pk].say()})
     return YES
 

@@ -21,6 +21,8 @@ def tell_lines(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> No
         known = institution_called(place, name)
         return known or add_institution(jurisdiction=place, name=name, sector=Sector.GOVERNMENT, **who)
 
+    for name in told.get("new_overseers", ()):
+        add_institution(jurisdiction=place, name=name, sector=Sector.OVERSIGHT, **who)
     values = {"starts_on": date.fromisoformat(told["since"]), "source": told["source"]}
     for one, kind, other in told["lines"]:
         actions.state_line(institution=find_body(one), kind=kind, other=find_body(other), values=values, **who)

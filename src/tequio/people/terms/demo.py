@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import date
+from datetime import timedelta
 from typing import Any
 
 from tequio.people.terms.actions import set_term_day
@@ -11,7 +11,7 @@ from tequio.people.terms.actions import set_term_day
 
 def tell_term_day(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:
     """Say since when the place uses a new word, if it does."""
-    since = date.fromisoformat(told["since"]) if told["since"] else None
+    since = who["at"].date() + timedelta(days=told["days_ahead"]) if "days_ahead" in told else None
     set_term_day(jurisdiction=plan.jurisdiction, term=told["term"], since=since, source=told["source"], **who)
 
 
