@@ -107,7 +107,7 @@ def _databases() -> _Files | _Server:
 
 def _at(home: Path, template: Installation | None = None) -> Installation:
     home.mkdir()
-    env = {**os.environ, "TEQUIO_HOME": str(home), "TEQUIO_FILES": str(home / "files")}
+    env = {**os.environ, "TEQUIO_HOME": str(home), "TEQUIO_FILES": str(home / "files"), "TEQUIO_COPY_LINKS": "0"}
     env |= {"PYTHONPATH": os.pathsep.join(path for path in sys.path if path), "TEQUIO_SECRET_KEY": "only-for-tests"}
     env["TEQUIO_LOG_ORIGIN"] = "log.example/bitacora"
     env["DATABASE_URL"] = _databases().make(home, template)

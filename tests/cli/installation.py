@@ -37,7 +37,7 @@ class Installation:
         """What a process of this installation sees: nothing of the tests' own settings."""
         kept = {name: value for name, value in os.environ.items() if not name.startswith(OURS)}
         ours = {"TEQUIO_HOME": str(self.home), "DATABASE_URL": self.database_url, "LC_ALL": "C.UTF-8"}
-        return {**kept, **ours, "TEQUIO_LOG_ORIGIN": "log.example/bitacora"}
+        return {**kept, **ours, "TEQUIO_LOG_ORIGIN": "log.example/bitacora", "TEQUIO_COPY_LINKS": "0"}
 
     def start(self, *arguments: str, **more: str) -> subprocess.Popen[str]:
         """Start a command."""

@@ -55,7 +55,7 @@ class Machine(Installation):
     @property
     def environment(self) -> dict[str, str]:
         """What cron gives: hardly anything."""
-        return {"TEQUIO_HOME": str(self.home)}
+        return {"TEQUIO_HOME": str(self.home), "TEQUIO_COPY_LINKS": "0"}
 
     def start(self, *arguments: str, **more: str) -> subprocess.Popen[str]:
         """Start a command."""

@@ -6,8 +6,11 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements import policies, queries
 from tequio.agreements.lists import PLEDGES
+from tequio.agreements.models import Practice
 from tequio.agreements.pacts import slots as pacts
+from tequio.agreements.vocab import State
 from tequio.catalogue.queries.citing import citers
+from tequio.copies.queries import Citation, citations
 from tequio.kit import finding
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
@@ -42,3 +45,4 @@ def fill() -> None:
     )
     people.place_pages.add(lambda: {"agreements:pledges_csv", "agreements:pledges_json", "agreements:pledges_xlsx"})
     pacts.fill(PART.code)
+    citations.add(lambda: [Citation(Practice.objects.filter(pledge__state=State.PUBLISHED), "url", "pledge")])

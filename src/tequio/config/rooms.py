@@ -14,6 +14,7 @@ FLOORS = (
     "files",
     "people",
     "sendings",
+    "copies",
     "evidence",
     "notices",
     "contributions",

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.diagnostics import policies, queries, tasks
 from tequio.diagnostics.indices import slots as indices
 from tequio.diagnostics.lists import DIAGNOSES, RECOMMENDATIONS
+from tequio.diagnostics.models import Note
 from tequio.diagnostics.needs import slots as needs
 from tequio.diagnostics.queries import briefs
 from tequio.diagnostics.requests import slots as requests
+from tequio.diagnostics.vocab import DiagnosisState
 from tequio.jobs import queries as jobs
 from tequio.kit import finding
 from tequio.kit.dataset import open_tables
@@ -47,3 +50,6 @@ def fill() -> None:
     jobs.timetables.add(tasks.timetable)
     indices.fill(PART.code)
     needs.fill(PART.code)
+    citations.add(
+        lambda: [Citation(Note.objects.filter(diagnosis__state=DiagnosisState.PUBLISHED), "url", "diagnosis")]
+    )

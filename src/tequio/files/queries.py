@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from datetime import timedelta
@@ -20,6 +20,7 @@ from tequio.files.screening.finding import WHOLE, Screened
 from tequio.files.sniff import KINDS, names
 from tequio.files.vocab import Cause
 from tequio.kit.actor import Actor
+from tequio.kit.crawl import Brought
 from tequio.kit.slot import Slot
 from tequio.record.queries.beside import PublicFile
 
@@ -39,6 +40,21 @@ class Use:
     title: str
     url: str
 
+
+@dataclass(frozen=True)
+class Cleaned:
+    """What may be shown of something from the web, why not to everybody, and how many pictures or columns it lacks."""
+
+    body: bytes
+    media_type: str
+    extension: str
+    cause: str
+    left_out: int
+
+
+# Filled by this room itself (intake.py), for whoever brings something from the web.
+cleaners: Slot[[Brought, Callable[[str], bytes], str], Cleaned] = Slot("files.cleaners")
+page_words: Slot[[Brought], set[str] | None] = Slot("files.page_words")
 
 # A held upload has no row: tasks.remove_leftovers takes its bytes after a day.
 _HELD, _HELD_FOR = "files.held", timedelta(days=1)

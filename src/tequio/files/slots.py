@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tequio.files import queries, tasks
+from tequio.files import intake, queries, tasks
 from tequio.jobs import queries as jobs
 from tequio.record.queries import beside
 
@@ -11,3 +11,5 @@ def fill() -> None:
     """Speak in the slots of the rooms below."""
     beside.copies.add(queries.public_copies)
     jobs.timetables.add(tasks.timetable)
+    queries.cleaners.fill(intake.clean_brought)
+    queries.page_words.fill(intake.read_page_words)

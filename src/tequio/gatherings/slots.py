@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from tequio.contributions import queries as contributions
+from tequio.copies.queries import Citation, citations
 from tequio.gatherings import queries
 from tequio.gatherings.lists import GATHERINGS, LESSONS
 from tequio.gatherings.models import Gathering
@@ -63,6 +64,7 @@ def fill() -> None:
     open_tables.add(lambda: [one.open_table(part=PART.code) for one in (GATHERINGS, LESSONS)])
     registration.fill()
     tables.fill()
+    citations.add(lambda: [Citation(Gathering.objects.exclude(state=State.DRAFT), "links")])
 
 
 def invite_comments(gathering: Gathering, actor: Actor, at: datetime) -> queries.Panel | None:

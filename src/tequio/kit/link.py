@@ -23,3 +23,12 @@ def slip(text: str) -> str:
     except ValueError:
         return MALFORMED
     return "" if parts.scheme.lower() in ("http", "https") and _HOST.fullmatch(host) else MALFORMED
+
+
+def host_of(text: str) -> str:
+    """Return the host of a web address; nothing if it is none."""
+    try:
+        parts = urlsplit(text)
+    except ValueError:
+        return ""
+    return (parts.hostname or "") if parts.scheme in ("http", "https") else ""

@@ -53,6 +53,16 @@ class Visit:
     why: str = ""
 
 
+@dataclass(frozen=True)
+class Reply:
+    """One answer of a server: its body if it is a 200, and where it sends on to."""
+
+    status: int
+    headers: Message
+    body: bytes
+    location: str
+
+
 class _Forbidden(Exception):
     """The address leads into a private network, or to something that is no web page."""
 
@@ -164,6 +174,18 @@ def download(
         for some in _read_body(answer, most, deadline) if answer.status == 200 else ():
             write(some)
         return answer.status, answer.headers
+
+
+def ask_once(url: str, *, most: int, until: float, headers: Mapping[str, str], may_cut: bool = False) -> Reply:
+    """Ask a public address, and follow no redirect. Raises Unreached, also past `most` bytes unless it `may_cut`."""
+    with _naming_failures(until), _open_answer(urlsplit(url), headers, is_public, until) as answer:
+        body = b""
+        if answer.status == 200:
+            body = answer.read(most) if may_cut else b"".join(_read_body(answer, most, until))
+        if time.monotonic() >= until:
+            raise TimeoutError
+        to = answer.getheader("Location", "") if answer.status in _MOVED else ""
+        return Reply(answer.status, answer.headers, body, to.encode("latin-1").decode(errors="replace"))
 
 
 def _write_credentials(first: SplitResult, here: SplitResult) -> dict[str, str]:

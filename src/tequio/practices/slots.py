@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.kit import finding
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
@@ -54,6 +55,7 @@ def fill() -> None:
     page.place_invitations.add(queries.invite_to_calls)
     people.abilities.add(lambda: [Ability(_("Write a call for practices"), policies.can_draft_calls, PART.code)])
     people.place_pages.add(lambda: {"practices:calls_csv", "practices:calls_json", "practices:calls_xlsx"})
+    citations.add(lambda: [Citation(queries.public_calls(), "guide_url")])
 
 
 def describe_call(call: Call) -> Outgoing:

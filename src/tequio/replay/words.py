@@ -45,6 +45,7 @@ _LISTS = {
     "consultations": (_("consultations"), _("consultation “%(name)s”")),
     "contributions": (_("questions and comments"), _("question or comment “%(name)s”")),
     "cycles": (_("training cycles"), _("training cycle “%(name)s”")),
+    "link-copies": (_("copies of links"), _("copy of a link “%(name)s”")),
     "materials": (_("materials"), _("material “%(name)s”")),
     "workshops": (_("workshops"), _("workshop “%(name)s”")),
     "dataset-versions": (_("versions of datasets"), _("version of the dataset “%(name)s”")),

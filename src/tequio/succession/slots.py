@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.contributions.models import thread_url
+from tequio.copies.queries import Citation, citations
 from tequio.files import queries as files
 from tequio.jobs import queries as jobs
 from tequio.kit.actor import Actor
@@ -43,6 +44,7 @@ def fill() -> None:
         ]
     )
     people.place_pages.add(lambda: {f"succession:successions_{shape}" for shape in ("csv", "json", "xlsx")})
+    citations.add(lambda: [Citation(queries.public_successions(), "decree_url")])
 
 
 def _decrees_visible(pks: Collection[int], actor: Actor) -> set[int]:

@@ -48,6 +48,7 @@ from tequio.tracking.formats.exports import INDICATORS
 from tequio.tracking.formats.models import IndicatorFormat
 from tequio.tracking.links import queries as links
 from tequio.tracking.links import tasks
+from tequio.tracking.links.slots import fill_links
 from tequio.tracking.models import Evidence, Standing
 from tequio.tracking.queries import figures, rows
 from tequio.tracking.queries.citing import cite_dataset
@@ -101,6 +102,7 @@ def fill() -> None:
     """Speak in the slots of the rooms below."""
     parts.add(lambda: PARTS)
     fill_pages()
+    fill_links()
     record.resolvers.add(resolve_evidence, formats.resolve_formats)
     files.visibility.add(queries.files_visible, formats.format_files_visible)
     files.originals.add(queries.originals_visible, formats.format_originals_visible)

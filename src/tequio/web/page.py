@@ -20,7 +20,7 @@ from django.views.decorators.clickjacking import xframe_options_exempt
 
 from tequio.kit.aspect import Aspect, Invitation
 from tequio.kit.slot import Slot
-from tequio.web import clarity, head
+from tequio.web import cited, clarity, head
 
 # Filled by the roof: each answers the menu entries (text, address, is_current) that a request may see.
 menu: Slot[[HttpRequest], list[tuple[Any, str]]] = Slot("web.menu")
@@ -62,7 +62,7 @@ def page(request: HttpRequest, template: str, *, status: int = 200, **context: A
     if status == 200 and any(form.is_bound and not form.is_valid() for form in forms):
         status = 422
     context["cautions"] = [one for answer in cautions.ask(request) for one in answer] if status in (200, 422) else []
-    html = clarity.offer_checks(render_to_string(template, context, request))
+    html = cited.add_remarks(request, clarity.offer_checks(render_to_string(template, context, request)))
     if status == 200 and head.is_for_everybody(request):
         html = head.describe_page(request, html, context)
     headers = {"Cache-Control": "private, no-store"} if context.get("is_passing") else {}

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from tequio.consultations.clarity import queries
 from tequio.consultations.clarity.lists import CLARITY_SURVEYS
+from tequio.consultations.clarity.models import ClaritySurvey
+from tequio.copies.queries import Citation, citations
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.record import queries as record
@@ -16,3 +18,4 @@ def fill() -> None:
     dictionaries.add(lambda: CLARITY_SURVEYS.fields)
     open_tables.add(lambda: [CLARITY_SURVEYS.open_table(part="consultations")])
     page.place_aspects.add(CLARITY_SURVEYS.aspect)
+    citations.add(lambda: [Citation(ClaritySurvey.objects.all(), "address")])

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from tequio.catalogue.vocab import State
+from tequio.copies.queries import Citation, citations
 from tequio.diagnostics.indices.lists import INDICES, MEASURES, PANORAMAS, open_measures
+from tequio.diagnostics.indices.models import Index, Panorama
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.web import page
@@ -16,3 +19,10 @@ def fill(part: str) -> None:
     )
     open_tables.add(lambda: [INDICES.open_table(part=part), open_measures(part), PANORAMAS.open_table(part=part)])
     page.place_aspects.add(INDICES.aspect)
+    citations.add(
+        lambda: [
+            Citation(Panorama.objects.filter(state=State.PUBLISHED), "source_url"),
+            Citation(Panorama.objects.filter(state=State.PUBLISHED), "invitation_url"),
+            Citation(Index.objects.filter(state=State.PUBLISHED), "editions", key="source_url"),
+        ]
+    )

@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.forum.floor.models import Agreement
 from tequio.forum.floor.queries import undoers
 from tequio.forum.followup import actions, queries
@@ -51,6 +52,7 @@ def fill() -> None:
     body_panels.add(show_pending)
     commitment_aspects.add(tell_suggestions)
     undoers.add(reopen_what_it_closed)
+    citations.add(lambda: [Citation(queries.all_notes(), "proof", place="agreement__session__body__jurisdiction")])
 
 
 def reopen_what_it_closed(decision: Agreement, actor: Actor, at: datetime) -> None:

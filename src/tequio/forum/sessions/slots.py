@@ -8,12 +8,13 @@ from datetime import datetime, timedelta
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.files import queries as files
 from tequio.forum import queries as bodies
 from tequio.forum.models import Body
 from tequio.forum.sessions import exports, queries
 from tequio.forum.sessions.lists import SESSIONS
-from tequio.forum.sessions.models import Session
+from tequio.forum.sessions.models import Paper, Session
 from tequio.forum.sessions.vocab import BADGES, ENDED, SessionState
 from tequio.kit import finding
 from tequio.kit.actor import Actor
@@ -45,6 +46,11 @@ def fill() -> None:
     files.uses.add(queries.sessions_of_files)
     dictionaries.add(lambda: SESSIONS.fields)
     open_tables.add(lambda: [SESSIONS.open_table(part="forum")])
+    citations.add(
+        lambda: [
+            Citation(Paper.objects.exclude(session__state=SessionState.DRAFT), "url", "session", "body__jurisdiction")
+        ]
+    )
 
 
 def list_sessions(body: Body, actor: Actor, at: datetime) -> queries.Panel:

@@ -6,9 +6,11 @@ from urllib.parse import urlsplit
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.lab.initiatives.forms import InitiativeForm
 from tequio.lab.initiatives.models import Initiative
 from tequio.lab.lists import Shelf, shelves
+from tequio.lab.queries import published_works
 
 _SHELF = Shelf(
     Initiative,
@@ -23,3 +25,4 @@ _SHELF = Shelf(
 def fill() -> None:
     """Speak in the slots below."""
     shelves.add(lambda: _SHELF)
+    citations.add(lambda: [Citation(published_works(Initiative), "link")])

@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.priorities import queries as priorities
 from tequio.consultations.priorities.models import Ranking
+from tequio.copies.queries import Citation, citations
 from tequio.kit.actor import Actor
 from tequio.lab.lists import Shelf, shelves
 from tequio.lab.pilots import answering, forms
@@ -63,6 +64,12 @@ def fill() -> None:
     tracking.commitment_aspects.add(telling.lead_to_lab)
     tracking.milestone_aspects.add(telling.lead_to_lab)
     people.duties.add(telling.list_handover_duties)
+    citations.add(
+        lambda: [
+            Citation(published_works(Prototype), "repository"),
+            Citation(published_works(Prototype), "editions", key="link"),
+        ]
+    )
 
 
 def _show_pilots(**whose: object) -> Panel | None:

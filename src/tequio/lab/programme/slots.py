@@ -10,6 +10,7 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.jobs.queries import timetables
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.aspect import Invitation
@@ -42,6 +43,7 @@ def fill() -> None:
     people.personal_data.add(queries.export_own_data)
     people.leavers.add(forget_member)
     beside.returned.add(hide_credits_again)
+    citations.add(lambda: [Citation(published_works(Programme), "guidelines")])
 
 
 def show_programmes(place: Jurisdiction, actor: Actor, _at: datetime) -> Panel | None:

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from django.conf import settings
 from django.db.models import Q
 
+from tequio.copies.events import LinkCopyPublished
 from tequio.kit.slot import Slot
 from tequio.notices.models import Follow, Reader
 from tequio.notices.vocab import MORNING, MOST_LINES, NEWEST, READERS_AT_ONCE, SETTLED, SIX_DAYS, Rhythm
@@ -89,7 +90,7 @@ def news_filter(follows: Iterable[Follow], after: int) -> Q:
     for one in rows:
         since = max(after, one.since_entry)
         wanted |= Q(id__gt=since) & (Q(subject__in=inside[one.subject]) | Q(tenant=one.subject))
-    return wanted
+    return wanted & ~Q(type=LinkCopyPublished.name)  # what cites the link was the news
 
 
 def _summed_filter(follows: Sequence[Follow], after: int, until: int) -> Q:

@@ -8,6 +8,7 @@ from datetime import datetime
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.gatherings.queries import Panel
 from tequio.jobs.queries import timetables
 from tequio.kit import finding
@@ -53,6 +54,7 @@ def fill() -> None:
     panels.add(show_newest)
     kinds = {"outreach": (_("Spreading the word"), 7)}
     finding.sources.add(lambda: finding.Source(kinds=kinds, read=_read_told, under=_keep_told, every=_list_told))
+    citations.add(lambda: [Citation(published_items(Bulletin), "link")])
 
 
 def list_unreleased(officer: Officer, at: datetime) -> Sequence[Duty]:

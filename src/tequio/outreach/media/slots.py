@@ -6,6 +6,7 @@ from datetime import date
 
 from django.db.models import Q
 
+from tequio.copies.queries import Citation, citations
 from tequio.gatherings.queries import Panel
 from tequio.kit.part import keep_used
 from tequio.kit.requirement import Showing
@@ -38,6 +39,7 @@ def fill() -> None:
     panels.add(lambda place, _actor, _at: Panel(30, "outreach/_way.html", {"way": APPEARANCES.aspect(place)}))
     outlets.add(lambda: _HEADLINES)
     counters.add(count_appearances)
+    citations.add(lambda: [Citation(published_items(Appearance), "link")])
 
 
 def count_appearances(commitment: Commitment, first: date, last: date) -> list[Counted]:

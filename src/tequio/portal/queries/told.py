@@ -111,9 +111,9 @@ def of_alerts(request: HttpRequest, named: Mapping[str, str]) -> Told:
 
 def of_commitment(request: HttpRequest, named: Mapping[str, str]) -> Told:
     """Tell of a commitment, its plan, its place, the places of whoever shares it, its gatherings, datasets, pilots."""
-    rows = _fetch_rows(_SHARED + _CITED + _ORIGINS + _PILOTS, *[named["public_id"]] * 4)
+    rows = _fetch_rows(_SHARED + _CITED + _ORIGINS + _PILOTS + _COPIES, *[named["public_id"]] * 6)
     commitment = record.urn("commitment", named["public_id"])
-    kinds = ("plan", "jurisdiction", "gathering", "dataset", "work")
+    kinds = ("plan", "jurisdiction", "gathering", "dataset", "work", "copy")
     around = {record.urn(kind, one) for row in rows for kind, one in zip(kinds, row, strict=True) if one}
     return Told(subjects=tuple(sorted({_request_place(request).urn, commitment, *around})))
 
@@ -141,7 +141,7 @@ _COMMITMENTS = """
     WHERE p.public_id = %s ORDER BY c.id
 """
 _SHARED = """
-    SELECT DISTINCT p.public_id, j.public_id, g.public_id, NULL, NULL
+    SELECT DISTINCT p.public_id, j.public_id, g.public_id, NULL, NULL, ''
     FROM plans_commitment c JOIN plans_actionplan p ON p.id = c.plan_id
     LEFT JOIN plans_party y ON y.commitment_id = c.id
     LEFT JOIN people_institution i ON i.id = y.institution_id
@@ -151,21 +151,27 @@ _SHARED = """
     WHERE c.public_id = %s
 """
 _CITED = """
-    UNION SELECT NULL, NULL, NULL, d.public_id, NULL
+    UNION SELECT NULL, NULL, NULL, d.public_id, NULL, ''
     FROM plans_commitment c JOIN plans_milestone m ON m.commitment_id = c.id
     JOIN tracking_evidence e ON e.milestone_id = m.id JOIN catalogue_distribution f ON f.id = e.cited_id
     JOIN catalogue_version v ON v.id = f.version_id JOIN catalogue_dataset d ON d.id = v.dataset_id
     WHERE c.public_id = %s
 """
 _ORIGINS = """
-    UNION SELECT NULL, NULL, g.public_id, NULL, NULL
+    UNION SELECT NULL, NULL, g.public_id, NULL, NULL, ''
     FROM plans_commitment c JOIN consultations_origin o ON o.commitment_id = c.id
     JOIN gatherings_gathering g ON g.id = o.gathering_id WHERE c.public_id = %s
 """
 _PILOTS = """
-    UNION SELECT NULL, NULL, NULL, NULL, w.public_id
+    UNION SELECT NULL, NULL, NULL, NULL, w.public_id, ''
     FROM plans_commitment c JOIN lab_handover h ON h.commitment_id = c.id
     JOIN lab_work w ON w.id IN (h.work_id, h.pilot_id) WHERE c.public_id = %s
+"""
+_COPIES = """
+    UNION SELECT NULL, NULL, NULL, NULL, NULL, public_id FROM copies_linkcopy WHERE is_listed AND cited_by IN (
+        SELECT %s UNION SELECT e.public_id FROM plans_commitment c JOIN plans_milestone m ON m.commitment_id = c.id
+        JOIN tracking_evidence e ON e.milestone_id = m.id WHERE c.public_id = %s
+    )
 """
 _OF_PLACE = "SELECT id FROM people_institution WHERE jurisdiction_id = %s"
 _WITH_MERGED = """

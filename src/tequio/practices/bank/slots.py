@@ -8,6 +8,7 @@ from datetime import datetime
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.kit import finding
 from tequio.kit.actor import SYSTEM
 from tequio.kit.dataset import open_tables
@@ -33,6 +34,15 @@ def fill() -> None:
     page.place_aspects.add(PRACTICES.aspect)
     people.duties.add(list_duties)
     erasers.add(erase_banked_words)
+    citations.add(
+        lambda: [
+            Citation(queries.published_sheets(), "link"),
+            Citation(queries.published_sheets(), "commitment_url"),
+            Citation(
+                PracticeCopy.objects.filter(is_accepted=True, sheet__in=queries.published_sheets()), "url", "sheet"
+            ),
+        ]
+    )
 
 
 def erase_banked_words(application: Application, names: Collection[str], at: datetime) -> None:

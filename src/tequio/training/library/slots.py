@@ -6,6 +6,7 @@ from datetime import datetime
 
 from django.utils.translation import gettext as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.files import queries as files
 from tequio.gatherings.queries import REPORT, Panel
 from tequio.gatherings.vocab import State
@@ -34,6 +35,7 @@ def fill() -> None:
     finding.sources.add(queries.FINDABLE.describe_source)
     dictionaries.add(lambda: MATERIALS.fields)
     open_tables.add(lambda: [MATERIALS.open_table(part=PART_CODE)])
+    citations.add(lambda: [Citation(queries.public_materials(), "link")])
 
 
 def list_materials(workshop: Workshop, actor: Actor, at: datetime) -> Panel | None:

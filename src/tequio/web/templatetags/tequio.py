@@ -22,11 +22,13 @@ from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
 
 from tequio.kit import text
+from tequio.kit.link import slip
 from tequio.kit.month import Precision
 from tequio.kit.part import leads_on
 from tequio.kit.route import address_of
 from tequio.kit.share import whole_percent
 from tequio.web import loom as looms
+from tequio.web.cited import mark_links
 from tequio.web.clarity import Readability, is_prose
 from tequio.web.excel import workbook_address
 from tequio.web.forms import find_errors, list_typed
@@ -296,3 +298,15 @@ def current(url: str, path: str) -> str:
 def words(value: str) -> list[str]:
     """Split a text at its spaces, to loop over codes."""
     return value.split()
+
+
+@register.simple_block_tag(name="cited")
+def mark_cited_links(content: str, thing: Any = None) -> SafeString:
+    """Let the links to other sites inside it be followed by their copies: those made for a thing, if it is named."""
+    return SafeString(mark_links(content, getattr(thing, "public_id", "")))
+
+
+@register.filter
+def web_link(words: Any) -> Any:
+    """Make a link of what is nothing but a web address."""
+    return words if slip(str(words)) else format_html('<a class="url" href="{0}" rel="nofollow">{0}</a>', words)
