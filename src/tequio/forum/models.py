@@ -130,7 +130,7 @@ class Seat(models.Model):
     def urn(self) -> str:
         return record.urn("seat", self.public_id)
 
-    def get_sector_display(self) -> str:
+    def get_sector_display(self) -> str:  # type: ignore[no-redef]
         """Call its sector by the word of today, or of its last day."""
         return self.body.jurisdiction.name_sector(self.sector, self.ends_on or self.body.dissolved_on)
 

@@ -153,7 +153,7 @@ class Attendance(models.Model):
     def total(self) -> int:
         return sum(getattr(self, name) for name in COUNTS)
 
-    def get_sector_display(self) -> str:
+    def get_sector_display(self) -> str:  # type: ignore[no-redef]
         """Call its sector by the word of the day of the gathering."""
         if self.sector == UNSORTED:
             return str(COUNTED_SECTORS[UNSORTED])

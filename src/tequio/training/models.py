@@ -122,6 +122,6 @@ class Segment(models.Model):
     def __str__(self) -> str:
         return self.title
 
-    def get_sector_display(self) -> str:
+    def get_sector_display(self) -> str:  # type: ignore[no-redef]
         """Call its sector by the word of the day of the workshop."""
         return self.workshop.jurisdiction.name_sector(self.sector, self.workshop.gathering.on)

@@ -158,7 +158,7 @@ class PactParty(Inheritable):
         urn = self.institution.urn if self.institution else ""
         return {"name": self.name, "sector": self.sector, "signatory": self.signatory, "institution": urn}
 
-    def get_sector_display(self) -> str:
+    def get_sector_display(self) -> str:  # type: ignore[no-redef]
         """Call its sector by the word of the day of the signature."""
         return self.pact.jurisdiction.name_sector(self.sector, self.pact.signed_on)
 

@@ -196,7 +196,7 @@ class Institution(models.Model):
         """Its last day; `date.max` while it has not ended."""
         return self.ended_on - timedelta(days=1) if self.ended_on else date.max
 
-    def get_sector_display(self) -> str:
+    def get_sector_display(self) -> str:  # type: ignore[no-redef]
         """Call its sector by the word of today, or of its last day."""
         here = place_at_hand.get()
         place = here if here and here.pk == self.jurisdiction_id else self.jurisdiction

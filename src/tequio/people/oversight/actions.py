@@ -126,5 +126,5 @@ def _tell_line(line: OversightLine) -> dict[str, Any]:
         "other": line.other.urn,
         **{name: getattr(line, name) for name in ("kind", "starts_on", "ends_on", "is_withdrawn")},
         "source": hash_text(line.source),
-        "source_url": hash_text(line.source_url),
+        "source_url": line.source_url and hash_text(line.source_url),
     }

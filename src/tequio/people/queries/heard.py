@@ -88,7 +88,7 @@ def profile_fields(place: Jurisdiction) -> dict[str, forms.Field]:
     )
     sexes = [one for one in Sex.choices if one[0] != Sex.UNSAID]
     fields: dict[str, forms.Field] = {
-        "sector": forms.ChoiceField(label=Trait.SECTOR.label, choices=unsaid + Sector.choices, required=False),
+        "sector": forms.ChoiceField(label=Trait.SECTOR.label, choices=[*unsaid, *Sector.choices], required=False),
         "sex": forms.ChoiceField(label=Trait.SEX.label, choices=unsaid + sexes, required=False),
     }
     if towns:

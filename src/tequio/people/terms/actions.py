@@ -52,7 +52,7 @@ def set_term_day(
         term=term,
         since=since,
         source=hash_text(source),
-        source_url=hash_text(source_url),
+        source_url=source_url and hash_text(source_url),
     )
     record(fact, actor=actor, at=at)
     return made

@@ -14,7 +14,6 @@ from tequio.people.models import OversightLine
 from tequio.people.oversight import actions
 from tequio.people.policies import can_judge
 from tequio.people.tests.worlds_oversight import body, line, rule
-from tequio.record.models import Entry
 
 
 def read(answer: Any) -> str:
@@ -46,7 +45,7 @@ def test_is_stated_withdrawn_and_restored_in_public(world: Any, client_of: Any) 
     assert warning not in read(visitor.get(page))
     chief.post(url, said | {"revision": "1"})
     assert warning in read(visitor.get(page))
-    assert Entry.objects.filter(type__startswith="people.oversight-line").count() == 4
+    assert b"".join(visitor.get("/registro/registro.csv")).count(b"people.oversight-line") == 4
 
 
 @pytest.mark.parametrize(

@@ -100,7 +100,7 @@ class Application(models.Model):
         """When it was last sent, by the clock of its call."""
         return self.call.spell_instant(self.submitted_at) if self.submitted_at else ""
 
-    def get_sector_display(self) -> str:
+    def get_sector_display(self) -> str:  # type: ignore[no-redef]
         """Call its sector by the word of the day on which it was sent."""
         place = self.call.jurisdiction
         return place.name_sector(self.sector, place.day_of(self.submitted_at) if self.submitted_at else None)

@@ -152,7 +152,7 @@ class PracticeSheet(Inheritable):
             return Link(cited.title, cited.get_absolute_url())
         return Link(_("A commitment that was withdrawn"), "")
 
-    def get_sector_display(self) -> str:
+    def get_sector_display(self) -> str:  # type: ignore[no-redef]
         """Call its sector by the word of the day on which it last changed."""
         return self.jurisdiction.name_sector(self.sector, self.changed_on)
 

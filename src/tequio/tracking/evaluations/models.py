@@ -145,7 +145,7 @@ class Evaluator(models.Model):
     def urn(self) -> str:
         return record.urn("evaluator", self.public_id)
 
-    def get_sector_display(self) -> str:
+    def get_sector_display(self) -> str:  # type: ignore[no-redef]
         """Call its sector by the word of the first day of the evaluation."""
         return self.evaluation.commitment.plan.jurisdiction.name_sector(self.sector, self.evaluation.starts_on)
 
