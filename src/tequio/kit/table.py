@@ -48,4 +48,4 @@ def plain_value(value: Any) -> Any:
         return "true" if value else "false"
     if isinstance(value, list | tuple):
         return "|".join(str(json_value(part)) for part in value)
-    return json_value(value)
+    return value if isinstance(value, float) else json_value(value)

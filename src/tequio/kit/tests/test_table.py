@@ -42,3 +42,7 @@ def test_a_value_is_written_in_one_way(value: Any, shown: str) -> None:
 
 def test_a_line_ends_as_the_standard_says() -> None:
     assert table.rows_as_csv(["a", "b"], [[1, "x"]]) == "a,b\r\n1,x\r\n"
+
+
+def test_a_mean_is_written_as_the_number_that_it_is() -> None:
+    assert table.rows_as_csv(["promedio"], [[-2.5]]) == "promedio\r\n-2.5\r\n"
