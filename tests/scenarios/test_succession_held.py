@@ -6,7 +6,6 @@ from datetime import date, datetime
 from pathlib import Path
 from typing import Any
 
-import pytest
 from django.core.cache import cache
 
 from tequio.config.api import root
@@ -19,7 +18,6 @@ from tequio.tracking.actions import withdraw_evidence
 from tequio.tracking.tests import worlds
 
 
-@pytest.mark.long
 def test_is_silent_until_who_answers_changes_without_a_fact(
     live_server: Any, settings: Any, tmp_path: Path, monkeypatch: Any, at: datetime
 ) -> None:

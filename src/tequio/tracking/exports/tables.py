@@ -319,7 +319,7 @@ def _milestone_record(row: LeafRow) -> Record:
         "finished_at": row.finished_at,
         "place_name": leaf.commitment.plan.jurisdiction.name,
         "plan_name": leaf.commitment.plan.name,
-        "counts_for": "; ".join(row.counts_for),
+        "counts_for": "; ".join(one.name for one in row.counts_for),
         "inherited_from": "; ".join(one.former.name for one in row.turns),
     }
 

@@ -90,12 +90,12 @@ def credit_step(answering: Iterable[int], turns: Sequence[Turn]) -> Credit:
     return credit
 
 
-def name_credited(responsible: Sequence[Party | Share], turns: Sequence[Turn]) -> list[str]:
-    """Name those for whom a step counts."""
+def find_credited(responsible: Sequence[Party | Share], turns: Sequence[Turn]) -> list[Institution | Party | Share]:
+    """Return those for whom a step counts: institutions, then names that are none."""
     today = [one.institution.current for one in responsible if one.institution]
     bodies = credit_step((one.pk for one in today), turns).bodies
-    names = [one.name for one in (*(turn.former for turn in turns), *today) if one.pk in bodies]
-    return list(dict.fromkeys(names + [one.name for one in responsible if not one.institution]))
+    known = [one for one in (*(turn.former for turn in turns), *today) if one.pk in bodies]
+    return [*dict.fromkeys(known), *(one for one in responsible if not one.institution)]
 
 
 def find_inheritances(commitments: Iterable[Commitment]) -> list[Inheritance]:

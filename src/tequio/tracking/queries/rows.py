@@ -21,7 +21,7 @@ from tequio.plans.models import Commitment, Milestone
 from tequio.tracking import progress
 from tequio.tracking.models import Evidence, Standing, StatusChange
 from tequio.tracking.queries.answering import Answerer, find_parties
-from tequio.tracking.queries.inherited import Turn, find_inheritances, find_turns, name_credited
+from tequio.tracking.queries.inherited import Turn, find_credited, find_inheritances, find_turns
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind
 from tequio.tracking.vocab import SEVERITY, STANDING_WORDS, UNREPORTED, Alert, Cause, Severity, Status
@@ -57,8 +57,8 @@ class LeafRow(DatedRow):
     turns: tuple[Turn, ...] = ()
 
     @property
-    def counts_for(self) -> list[str]:
-        return name_credited(self.responsible, self.turns)
+    def counts_for(self) -> list[Institution | Answerer]:
+        return find_credited(self.responsible, self.turns)
 
     @property
     def responsible(self) -> tuple[Answerer, ...]:

@@ -26,8 +26,8 @@ _LISTS = {
     "sin-evidencia": ("unproven", _("Without evidence (%(n)s)")),
     "cumplidos": ("kept_steps", _("Kept (%(n)s)")),
     "heredados": ("inherited", _("Inherited in time (%(n)s)")),
-    "heredados-con-atraso": ("arrears", _("Inherited late (%(n)s)")),
     "pasos": ("steps", _("All (%(n)s)")),
+    "heredados-con-atraso": ("arrears", _("Inherited late (%(n)s)")),
 }
 
 

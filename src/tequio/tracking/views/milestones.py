@@ -139,6 +139,7 @@ def _tell_who_says_what(row: queries.LeafRow) -> dict[str, Any]:
         "speaker": queries.link_speakers([row]).get(milestone.pk, Link("", "")),
         "answerers": queries.link_answerers(today, milestone.commitment.plan.jurisdiction),
         "successions": passed,
+        "credited": [Link(one.name, one.name_url) for one in row.counts_for] if row.turns else [],
         "settled": next((one for one in row.turns if one.left != Left.OPEN), None),
         "objection": objections.get(milestone.public_id),
         "objections": objections,
