@@ -45,8 +45,7 @@ def institution(request: Request, public_id: str, slug: str) -> HttpResponse:
         fate=next(iter(queries.fates.ask(found, now())), None),
         offices=queries.offices_of(found),
         posts=queries.posts_of(found, public_only=True, on=day, is_internal=works_here),
-        may_manage=policies.can_manage_institutions(request.actor, request.jurisdiction),
-        may_invite=not found.ended_on and policies.can_grant_office(request.actor, request.jurisdiction),
+        **_offer_buttons(request, found),
     )
 
 
@@ -72,6 +71,13 @@ def edit_institution(request: Request, public_id: str) -> HttpResponse:
     title, done = _("Correct the data of %(name)s") % {"name": found.name}, _("The data was corrected.")
     then = redirect if back == page_of_it else None
     return answer_form(request, form, save, title=title, back=back, done=done, then=then)
+
+
+def _offer_buttons(request: Request, found: Institution) -> dict[str, object]:
+    return {
+        "may_manage": policies.can_manage_institutions(request.actor, request.jurisdiction),
+        "may_invite": not found.ended_on and policies.can_grant_office(request.actor, request.jurisdiction),
+    }
 
 
 def _find_institution(request: Request, public_id: str) -> Institution:
