@@ -212,4 +212,5 @@ class RecommendationPassedOn(PassedOn):
     """A successor has a recommendation to see to, by the same day."""
 
     name = "gatherings.recommendation-passed-on"
+    sentence = _("%(actor)s passed a recommendation from %(ended)s to its successor, %(successor)s.")
     shown = show_heir("lessons")
