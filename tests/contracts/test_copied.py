@@ -17,6 +17,7 @@ from tequio.plans.models import Deliverable
 from tests.standing import AT
 
 EXEMPT = {
+    "ark.continuation.old_url": "the site of which this one holds the whole ark",
     "forum.session.remote_url": "the door of a meeting, often private",
     "forum.session.watch_url": "a live stream",
     "gatherings.gathering.url": "the door of a meeting",

@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.ark import policies, tasks
+from tequio.ark.heritage import slots as heritage
 from tequio.jobs.queries import timetables
 from tequio.kit.aspect import Aspect
 from tequio.kit.route import address_of
@@ -17,6 +18,7 @@ def fill() -> None:
     """Speak in the slots of the rooms below."""
     page.place_aspects.add(ark_aspect)
     people.abilities.add(lambda: [people.Ability(_("Have the ark written, or withdraw it"), policies.can_keep_arks)])
+    heritage.fill()
     timetables.add(tasks.timetable)
 
 

@@ -73,6 +73,7 @@ INSTALLED_APPS = [
 
 MIDDLEWARE = [
     "django.middleware.security.SecurityMiddleware",
+    "tequio.ark.heritage.middleware.OldHostMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
     "tequio.record.middleware.PublishedFilesMiddleware",
     # Pages travel compressed; Django pads each at random, so that their length tells nothing (BREACH).
@@ -94,6 +95,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "tequio.web.middleware.RefusalMiddleware",
     "tequio.people.middleware.WhoAndWhereMiddleware",
+    "tequio.ark.heritage.middleware.RelicMiddleware",
     "tequio.portal.middleware.FramingMiddleware",
     "tequio.portal.middleware.RecordCacheMiddleware",
     "tequio.web.middleware.ExcelMiddleware",

@@ -67,6 +67,8 @@ class File(models.Model):
     cleaned_at = models.DateTimeField(null=True, blank=True)
     # Its copy still tells who made the file, or where: nobody can decide to show it.
     is_unclean = models.BooleanField(default=False)
+    # It came in an ark: somebody else cleaned and screened it, and only what was public of its bytes is here.
+    is_inherited = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["-uploaded_at", "-pk"]

@@ -12,7 +12,7 @@ from typing import BinaryIO
 
 from django.core import signing
 from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
-from django.db.models import ManyToOneRel
+from django.db.models import ManyToOneRel, Q
 
 from tequio.files import screening, storage
 from tequio.files.models import Blob, File, Screening
@@ -171,6 +171,12 @@ def screen_table(path: Path) -> Screened:
 def holds(blob: Blob) -> bool:
     """Tell whether a blob's bytes are on the disk."""
     return storage.holds(blob.sha256)
+
+
+def stayed_behind(blob: Blob) -> bool:
+    """Tell whether bytes are only cited here: an ark tells the hash of an original, and brings its public copy."""
+    named = File.objects.filter(Q(original=blob) | Q(public_copy=blob))
+    return named.exists() and not named.filter(Q(is_inherited=False) | Q(public_copy=blob, is_private=False)).exists()
 
 
 def open(blob: Blob) -> BinaryIO:

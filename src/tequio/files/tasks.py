@@ -58,7 +58,7 @@ def screen_stored() -> None:
 def files_to_screen() -> QuerySet[File]:
     """Return the files that were not searched yet, wholly and by the present rules; what came last is first."""
     done = Q(screening__rules=screening.RULES) & ~Q(screening__cause=Cause.WAITING)
-    return File.objects.exclude(done).select_related("original").order_by("-pk")
+    return File.objects.filter(is_inherited=False).exclude(done).select_related("original").order_by("-pk")
 
 
 def screen_stored_file(file: File, at: datetime) -> None:
@@ -85,7 +85,8 @@ def renew_copies() -> None:
 
 def files_to_renew() -> QuerySet[File]:
     """Return the files whose public copy was not made by the present cleaner."""
-    return File.objects.filter(cleaner__lt=publiccopy.CLEANER).select_related("original").order_by("-pk")
+    older = File.objects.filter(is_inherited=False, cleaner__lt=publiccopy.CLEANER)
+    return older.select_related("original").order_by("-pk")
 
 
 def renew_stored_copy(file: File, at: datetime) -> None:

@@ -43,7 +43,7 @@ def public_copy(request: FileRequest, public_id: str, name: str) -> HttpResponse
         return redirect("files:public_copy", public_id=file.public_id, name=file.name, permanent=True)
     if not queries.holds(file.public_copy):
         return page(request, "files/missing.html", status=404, file=file, sha256=file.public_copy_id)
-    response = _serve(request, file.public_copy, file.name)
+    response = _serve(request, file.public_copy, file.name, always_attached=file.is_inherited and not file.is_picture)
     # What was hidden or erased must not live on in a cache: each asks here whether it may still show its copy.
     response["Cache-Control"] = "public, no-cache" if is_public else "private, no-cache"
     return response

@@ -145,6 +145,13 @@ def erase_withheld(*, event_id: UUID, names: Iterable[str], at: datetime) -> int
     return kept.update(value="", salt="", erased_at=at)
 
 
+@transaction.atomic
+def keep_unproven(*, event_id: UUID, values: Mapping[str, str]) -> None:
+    """Keep personal values of an entry that came in an ark, so that they can be erased. Their salts stayed behind."""
+    for row in Entry.objects.filter(event_id=event_id):
+        Withheld.objects.bulk_create(Withheld(entry=row, name=name, value=value) for name, value in values.items())
+
+
 def take_unheard(reaction: str, *, most: int) -> set[str]:
     """Return the subjects of some facts that a reaction has still to hear, to whoever does its work in its stead.
 

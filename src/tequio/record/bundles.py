@@ -85,6 +85,7 @@ def of_entries(entries: QuerySet[Entry]) -> Iterator[tuple[str, File]] | None:
         places=places,
         evidence=_evidence(held),
         texts=_texts(tree, len(held)),
+        earlier=_prove_earlier(tree, [row for row in rows if not tree.holds(row)]),
     )
 
 
@@ -110,10 +111,20 @@ def _make_pieces(tree: Tree, rows: Sequence[Entry]) -> Iterator[Piece]:
             disclosures=tuple(
                 leaf.Disclosure(one.name, one.value, one.salt).text
                 for one in fields
-                if one.name in public and one.erased_at is None
+                if one.name in public and one.erased_at is None and one.salt
             ),
             fields=tuple(sorted(one.name for one in fields)),
         )
+
+
+def _prove_earlier(tree: Tree, rows: Sequence[Entry]) -> Iterator[tuple[int, bytes, Piece]]:
+    """Yield entries of earlier logs, and the first entry of each log that leads back to them."""
+    logs = Log.objects.filter(number__lte=tree.log.number).values("base")
+    for first in Entry.objects.filter(idx__in=logs).order_by("-idx") if rows else ():
+        if older := tree if tree.holds(first) else tree_of(first):
+            for row in dict.fromkeys([first, *filter(older.holds, rows)]):
+                piece = Piece((row.idx or 0) - older.log.base, bytes(row.entry), older.hashes(row))
+                yield tree.log.number - older.log.number, older.signed, piece
 
 
 def _snapshot(tree: Tree, rows: Sequence[Entry]) -> tuple[Piece | None, dict[str, Place]]:

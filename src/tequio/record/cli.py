@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused
-from tequio.record import comparing, copying, custody, keeper, publisher, queries
+from tequio.record import comparing, copying, custody, inheriting, keeper, publisher, queries
 from tequio.record import rebuild as rebuilding
 from tequio.record.models import Log
 from tequio.record.publisher import Diverged, Unwitnessed
@@ -133,6 +133,7 @@ def rebuild(source: str = "") -> int:
         raise Refused(None, str(error)) from error
 
 
+take_over = inheriting.take_over
 Taken = copying.Taken
 take_checkpoints, files, put_back = copying.take_checkpoints, copying.files, copying.put_back
 key_files, put_keys_back = copying.key_files, copying.put_keys_back

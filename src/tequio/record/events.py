@@ -15,7 +15,10 @@ from tequio.record.vocab import Basis
 
 @dataclass(frozen=True, kw_only=True)
 class LogOpened(Fact):
-    """A log begins. `key` verifies it; `previous` is the last signed checkpoint of the log whose key was lost."""
+    """A log begins. `key` verifies it; `previous` is the last signed checkpoint of the log before it.
+
+    That one's key was lost, or is another's: then the evidence is the manifest of the ark in which it came.
+    """
 
     name = "record.log-opened"
     topic = Topic.RULES

@@ -15,6 +15,7 @@ from django.db import connection, transaction
 
 from tequio.kit.actor import SYSTEM
 from tequio.kit.address import is_lasting
+from tequio.kit.event import Proof
 from tequio.record import queries
 from tequio.record.actions import record
 from tequio.record.events import LogOpened
@@ -62,18 +63,23 @@ def sequence(*, at: datetime, batch: int = BATCH) -> int:
 
 
 @transaction.atomic
-def open_log(*, at: datetime, previous: str | None = None, base: int = 0) -> Log:
-    """Open the site's log with its first leaf; or the next one, where the key of the last is lost."""
+def open_log(
+    *, at: datetime, previous: str | None = None, base: int = 0, line: str = "", cites: tuple[Proof, ...] = ()
+) -> Log:
+    """Open the site's log with its first leaf; or the next one, where the key of the last is lost or another's.
+
+    Whoever goes on from an ark gives the logs a name of their own, `line`, and `cites` the ark.
+    """
     take_turn()
     last = Log.objects.order_by("-number").first()
     if last is not None and previous is None:
         return last
     number = last.number + 1 if last else 1
-    origin = f"{name_line(last)}/{number}" if last else settings.LOG_ORIGIN
+    origin = f"{line or name_line(last)}/{number}" if last else settings.LOG_ORIGIN
     # A crash after this line leaves a key that nothing was signed with; it is taken up again.
     key = Signer(settings.KEYS_ROOT, origin).first_key()
     named = queries.urn("log", str(number))
-    fact = LogOpened(tenant=named, subject=named, origin=origin, key=str(key), previous=previous)
+    fact = LogOpened(tenant=named, subject=named, origin=origin, key=str(key), previous=previous, evidence=cites)
     first = record(fact, actor=SYSTEM, at=at)
     Entry.objects.filter(pk=first.pk).update(idx=base)
     head = merkle.Range()

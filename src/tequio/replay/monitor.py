@@ -18,6 +18,7 @@ from urllib.parse import urlsplit
 from tequio.kit.event import BY_NAME, Fact
 from tequio.kit.tongue import ENGLISH, Tongue
 from tequio.kit.tongue import gettext_noop as _
+from tequio.replay.earlier import look_back
 from tequio.replay.fold import Book, Fold
 from tequio.replay.replay import FILES, PAGES, replay
 from tequio.replay.report import write_report
@@ -101,6 +102,7 @@ class _Watching:
         self.policy = Policy()
         self.keys: list[VerifierKey] = []
         self.size: int | None = None
+        self.earlier: list[str] = []
 
     def report(self) -> Watched:
         """Return what was found."""
@@ -149,6 +151,10 @@ class _Watching:
 
     def run(self, fold: Fold) -> None:
         """Look at the log, at what others saw of it, and at what the site shows of what it says."""
+        self.earlier, findings = look_back(self.store.base.rstrip("/"), self.state, self.keys, self.now())
+        self.findings += findings
+        if any(one.exit for one in findings):
+            return
         try:
             self._catch_up(fold)
         except Broken as error:
@@ -174,6 +180,7 @@ class _Watching:
             now=self.now(),
             heard=fold.hear,
             stale_after=self.asked.stale_after,
+            earlier=self.earlier,
         )
         if look.is_saved:
             fold.commit()
@@ -231,7 +238,8 @@ class _Watching:
 
     def _catch_up(self, fold: Fold) -> None:
         """Hear again what the memory holds and the fold lacks: a crash, or another edition of this program."""
-        note = next((one for key in self.keys if (one := self.watch.last_verified(key.name))), None)
+        keys = [key for key in self.keys if key.name not in self.earlier]
+        note = next((one for key in keys if (one := self.watch.last_verified(key.name))), None)
         if note is None:
             fold.begin_anew()
             return

@@ -9,6 +9,7 @@
     evidence/4c1e…                files that entries cite by their SHA-256
     snapshot/240.json .tlog-proof the newest snapshot; snapshot/urn_tequio_….proof   a subject's place in it
     consistency-from-60123.txt    hashes that show that the tree of that size begins this one, one a line
+    earlier/1-57.json .tlog-proof what an earlier log told of the same subjects (lineage.py)
     README.txt VERIFY.txt         for people
 
 A bundle comes from anybody: whatever is read from one is bounded in number, in size and in names.
@@ -44,9 +45,10 @@ _NUMBER = r"(?:0|[1-9][0-9]{0,18})"
 _TEXT = re.compile(
     rf"checkpoint|policy\.txt|consistency-from-{_NUMBER}\.txt|(?:entries|snapshot)/{_NUMBER}\.(?:json|tlog-proof)"
     rf"|(?:disclosures|fields)/{_NUMBER}\.txt|snapshot/[A-Za-z0-9._-]{{1,200}}\.proof"
+    rf"|earlier/{_NUMBER}-{_NUMBER}\.(?:json|tlog-proof)"
 )
 _EVIDENCE = re.compile(r"evidence/([0-9a-f]{64})")
-_FOLDERS = ("entries", "snapshot", "disclosures", "fields", "evidence")
+_FOLDERS = ("entries", "snapshot", "disclosures", "fields", "evidence", "earlier")
 _CHUNK = 1 << 20
 _END, _END_LARGE = b"PK\x05\x06", b"PK\x06\x07"
 _END_BYTES, _END_LARGE_BYTES, _LARGEST_LIST = 22, 20, 4 << 20
@@ -109,16 +111,20 @@ def lay_out(
     evidence: Iterable[tuple[str, File]] = (),
     consistency: Mapping[int, Iterable[bytes]] | None = None,
     texts: Mapping[str, str] | None = None,
+    earlier: Iterable[tuple[int, bytes, Piece]] = (),
 ) -> Iterator[tuple[str, File]]:
     """Yield the files of a bundle, each with its path.
 
     `places` go by subject, `evidence` by SHA-256, `consistency` by the older size, `texts` (README.txt…) by name.
+    Each of `earlier` says how many logs back it stands, and under which checkpoint.
     """
     yield from ((name, text.encode()) for name, text in (texts or {}).items())
     yield CHECKPOINT, checkpoint
     yield POLICY, policy.encode()
     for piece in pieces:
         yield from piece.files("entries", checkpoint)
+    for back, signed, piece in earlier:
+        yield from ((name.replace("/", f"/{back}-"), file) for name, file in piece.files("earlier", signed))
     if snapshot:
         yield from snapshot.files("snapshot", checkpoint)
     yield from ((place_path(subject), place.encode()) for subject, place in (places or {}).items())

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -42,6 +43,7 @@ class Follower:
     dropped: int = 0
     snapshots: int = 0
     last_snapshot: int = 0
+    earlier: Sequence[Memory] = ()  # of all the logs before this one, the last first; or of none
 
     def take(self, index: int, raw: bytes) -> None:
         """Take in the next entry."""
@@ -87,10 +89,10 @@ class Follower:
             self._add_finding(false("opened-otherwise", says, index=index, opened=opened, origin=self.origin))
 
     def _check_chain(self, index: int, entry: Entry) -> None:
-        head = self.memory.head(entry.subject)
+        head = next(filter(None, (one.head(entry.subject) for one in (self.memory, *self.earlier))), None)
         self.memory.step(entry.subject, index, entry.seq, entry.hash)
         if head is None:
-            if entry.seq > 1 and not self.memory.is_sequel:
+            if entry.seq > 1 and (self.earlier or not self.memory.is_sequel):
                 says = _("Entry #%(index)d is number %(seq)s of %(subject)s, and none comes before it.")
                 self._add_finding(false("chain-headless", says, index=index, seq=entry.seq, subject=entry.subject))
         elif entry.seq != head[0] + 1:

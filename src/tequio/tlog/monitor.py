@@ -9,7 +9,8 @@ that contradict each other become a file that can be published (contradiction.py
 from __future__ import annotations
 
 import tempfile
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import ExitStack
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from hashlib import sha256
@@ -76,10 +77,12 @@ class Watch:
         now: datetime,
         heard: Heard | None = None,
         stale_after: timedelta = STALE,
+        earlier: Sequence[str] = (),
     ) -> Look:
         """Look at a log once. Where the store cannot be reached, what it raises goes up, and nothing is saved.
 
         Entries are told again at the next look if this one is not saved. Raises memory.Busy beside another monitor.
+        `earlier` are the origins of all logs before it, the last first, if they were verified here: their chains go on.
         """
         known = tuple(keys)
         try:
@@ -89,8 +92,9 @@ class Watch:
             return Look((unproven("checkpoint-missing", says, exit=UNVERIFIABLE),))
         if isinstance(opened, Finding):
             return Look((opened,))
-        with Memory(self.state, opened.stated.origin) as memory:
-            looking = _Looking(self.state, store, known, opened, memory)
+        with Memory(self.state, opened.stated.origin) as memory, ExitStack() as stack:
+            before = [stack.enter_context(Memory(self.state, origin)) for origin in earlier]
+            looking = _Looking(self.state, store, known, opened, memory, before)
             seen = signed.seen_by(opened, policy)
             looking.say(
                 signed.log_signed(opened),
@@ -135,6 +139,7 @@ class _Looking:
     keys: tuple[VerifierKey, ...]
     opened: Signed
     memory: Memory
+    earlier: Sequence[Memory]
     findings: list[Finding] = field(default_factory=list)
     evidence: list[Path] = field(default_factory=list)
 
@@ -201,7 +206,7 @@ class _Looking:
         return True
 
     def _follow_entries(self, start: int, spool: IO[bytes], heard: Heard | None) -> None:
-        follower = Follower(self.memory, self.store, self.opened.stated.origin)
+        follower = Follower(self.memory, self.store, self.opened.stated.origin, earlier=self.earlier)
         index = start
         for raw in _read_spool(spool):
             follower.take(index, raw)

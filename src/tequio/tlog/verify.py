@@ -14,7 +14,7 @@ from typing import BinaryIO
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tlog import bundle as bundles
-from tequio.tlog import cited, contradiction, included, merkle, signed
+from tequio.tlog import cited, contradiction, included, lineage, merkle, signed
 from tequio.tlog.bundle import Bundle
 from tequio.tlog.checkpoint import root_of
 from tequio.tlog.contradiction import Contradiction
@@ -187,8 +187,13 @@ def _judge_stories(bundle: Bundle, tree: Tree, found: Sequence[Included]) -> Ite
         yield unproven("no-entries", _("The bundle has no entry."), exit=UNVERIFIABLE)
     if found:
         told = included.stories(found)
+        earlier, findings = lineage.judge_earlier(bundle, tree)
+        yield from findings
+        before: dict[str, list[Included]] = {}
+        for one in earlier:
+            before.setdefault(one.entry.subject, []).append(one)
         for subject, chain in told.items():
-            yield from included.chain_of(subject, chain)
+            yield from included.chain_of(subject, [*before.get(subject, ()), *chain])
         yield from included.check_newest(bundle, tree, told)
 
 

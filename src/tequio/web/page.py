@@ -41,6 +41,9 @@ closed_to_crawlers: Slot[[], list[str]] = Slot("web.closed_to_crawlers")
 # Filled by the rooms: what somebody should know before working on the page of a request, each with a text and a url.
 cautions: Slot[[Any], list[Any]] = Slot("web.cautions")
 
+# Filled by the rooms: what stands above every page, each with a text and a url.
+bands: Slot[[HttpRequest], list[Any]] = Slot("web.bands")
+
 _INDENTATION = re.compile(r"^[ \t]+", re.MULTILINE)
 
 
@@ -118,6 +121,7 @@ def everywhere(request: HttpRequest) -> dict[str, Any]:
     return {
         "site_title": settings.SITE_TITLE,
         "is_demo": settings.IS_DEMO,
+        "bands": [one for answer in bands.ask(request) for one in answer],
         "menu": [entry for answer in menu.ask(request) for entry in answer],
         "foot": [entry for answer in footer.ask(request) for entry in answer],
         "actor": getattr(request, "actor", None),

@@ -44,7 +44,7 @@ def init(
     if missing and not sys.stdin.isatty():
         raise typer.BadParameter(_("missing, and there is nobody to ask"), param_hint=f"--{missing}")
     set_up(begins=True)
-    from tequio.config.ops import founding, migrating, progress, recovery
+    from tequio.config.ops import founding, migrating, progress
 
     founding.refuse_second_site()
     answers = _ask_questions(given) if missing else _take_options(given)
@@ -54,8 +54,15 @@ def init(
     password = sys.stdin.readline().rstrip("\n") if password_stdin else None
     founding.keep_answers(installation)
     founded = founding.found_site(**answers, password=password)
+    announce_site(founded, installation, hides_password=password_stdin, as_json=as_json)
+
+
+def announce_site(founded: Founded, installation: Mapping[str, str], *, hides_password: bool, as_json: bool) -> None:
+    """Make the recovery key of a new site, and say what must be written down."""
+    from tequio.config.ops import founding, recovery
+
     recovery_key = recovery.make_recovery_key()
-    if password_stdin:
+    if hides_password:
         founded = replace(founded, password="")
     if as_json:
         told = {name: value for name, value in vars(founded).items() if name != "password" or value}
@@ -79,10 +86,11 @@ def _take_options(given: Mapping[str, str]) -> dict[str, str]:
     from tequio.people import cli as people
 
     answers = {**given, "time_zone": given["time_zone"] or "America/Mexico_City"}
-    return {question.name: _take_answer(question.name, answers) for question in people.list_questions()}
+    return {question.name: take_answer(question.name, answers) for question in people.list_questions()}
 
 
-def _take_answer(name: str, answers: Mapping[str, str]) -> str:
+def take_answer(name: str, answers: Mapping[str, str]) -> str:
+    """Return one answer as the site takes it. Raises Refused."""
     from tequio.config.ops import founding
     from tequio.people import cli as people
 
@@ -127,7 +135,7 @@ def _ask_question(question: Question, answers: Mapping[str, str], typed: str) ->
     while True:
         if typed or is_shown:
             try:
-                return _take_answer(question.name, {**answers, question.name: typed})
+                return take_answer(question.name, {**answers, question.name: typed})
             except Refused as no:
                 reason = str(no.reason)
         if not is_shown:

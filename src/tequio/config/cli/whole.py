@@ -2,6 +2,7 @@
 
 from tequio.config.cli import (  # noqa: F401 - each adds its commands
     ark,
+    continuing,
     copies,
     custody,
     data,

@@ -23,6 +23,7 @@ from tequio.record import queries as record
 from tequio.tlog.folder import replace
 
 NEWEST = "backup.json"  # in the home: which backup is the newest, wherever it was written
+_INHERITS = ("files", "0004_inherited")  # the tables of an older version know of no ark
 AGAIN = 3  # times that a backup begins again because files went while it was made
 
 # What is made again from the rest, after a restore too: a copy of it could only be older than what it repeats.
@@ -115,5 +116,6 @@ def _copy_files(writer: Writer, progress: Progress) -> None:
             with files.open(blob) as kept:
                 writer.add_member(f"files/{blob.sha256}", kept)
         except FileNotFoundError:
-            writer.manifest.missing.append(blob.sha256)
+            if not (_INHERITS in writer.manifest.migrations and files.stayed_behind(blob)):
+                writer.manifest.missing.append(blob.sha256)
         progress(_("Copying the files"), done, total)

@@ -20,10 +20,13 @@ from tequio.record.queries.lines import Line, lines
 from tequio.record.queries.log import (
     RIVAL_ADVICE,
     covering,
+    find_inherited,
     frozen_logs,
+    has_later_log,
     head,
     is_misnamed,
     keys_of,
+    list_published,
     logged_late,
     policy,
     present_log,

@@ -88,7 +88,7 @@ def disclosures_in(public: Mapping[str, Collection[str]]) -> dict[str, list[str]
     rows = Withheld.objects.filter(entry__event_id__in=public, erased_at=None).select_related("entry").order_by("name")
     for one in rows:
         entry = str(one.entry.event_id)
-        if one.name in public[entry]:
+        if one.name in public[entry] and one.salt:
             found[entry].append(Disclosure(one.name, one.value, one.salt).text)
     return found
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -95,6 +95,24 @@ def why_closed() -> str:
 def frozen_logs() -> QuerySet[Log]:
     """Return the earlier logs, whose key was lost; what they published stays."""
     return Log.objects.order_by("number")[: max(0, Log.objects.count() - 1)]
+
+
+def has_later_log() -> bool:
+    """Tell, without the database, whether a second log was published: without one, no ark was continued here."""
+    return folder_of(2).root.is_dir()
+
+
+def list_published() -> Iterator[tuple[str, datetime | None]]:
+    """Yield every checkpoint that was published, and when."""
+    found = Checkpoint.objects.filter(published_at__isnull=False).order_by("ends")
+    return found.values_list("note", "published_at").iterator()
+
+
+def find_inherited() -> list[int]:
+    """Return the numbers of the logs from whose ark somebody went on."""
+    later = Log.objects.filter(number__gt=1) if has_later_log() else ()
+    firsts = ((log, Entry.objects.filter(idx=log.base).first()) for log in later)
+    return [log.number - 1 for log, row in firsts if row and row.stated and row.stated.evidence]
 
 
 def witnesses() -> QuerySet[Witness]:

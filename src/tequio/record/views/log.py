@@ -45,6 +45,7 @@ def log(request: HttpRequest) -> HttpResponse:
         keys=_readable_keys(head.log) if head else [],
         log_url=queries.url_of(head.log) if head else "",
         frozen=queries.frozen_logs(),
+        inherited=queries.find_inherited(),
         qr=_qr(request, newest),
     )
 

@@ -54,14 +54,15 @@ def _check_blobs(*, every_file: bool) -> Iterator[Finding]:
         )
         yield warning("files", says % {"folder": stored.describe_place()}, do)
     blobs = list(Blob.objects.order_by("sha256" if every_file else "?")[: None if every_file else SAMPLE])
-    bad = [blob.sha256 for blob in blobs if not _is_whole(blob)]
+    lacking = [blob for blob in blobs if not _is_whole(blob)]
+    bad = [blob.sha256 for blob in lacking if not files.stayed_behind(blob)]
     if bad:
         says = ngettext("%(n)d file is missing or changed: %(first)s", "%(n)d files are missing or changed: %(first)s…",
                         len(bad)) % {"n": len(bad), "first": bad[0]}  # fmt: skip
         yield fault("files", says, _("Copy them back from a backup, and find out who writes to that folder."))
     else:
-        says = ngettext("%(n)d file hashed, and whole.", "%(n)d files hashed, and whole.", len(blobs))
-        yield fine("files", says % {"n": len(blobs)})
+        says = ngettext("%(n)d file hashed, and whole.", "%(n)d files hashed, and whole.", len(blobs) - len(lacking))
+        yield fine("files", says % {"n": len(blobs) - len(lacking)})
 
 
 def check_versions() -> Iterator[Finding]:

@@ -1,0 +1,41 @@
+"""What is stated by whoever goes on from an ark."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, ClassVar
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.kit.event import Fact
+from tequio.kit.topic import Topic
+from tequio.record.vocab import Basis
+
+
+@dataclass(frozen=True, kw_only=True)
+class ArkContinued(Fact):
+    """An institution goes on from an ark, cited by the SHA-256 of its manifest. Nobody else's consent is stated."""
+
+    name = "ark.ark-continued"
+    topic = Topic.RULES
+    sentence = _("%(institution)s goes on from the public ark of %(old_site)s.")
+    shown = ()
+
+    institution: str
+    manifest: str
+    old_site: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class RelicErased(Fact):
+    """A page or a file that came in an ark is no longer kept. `address` is the SHA-256 of where it stood."""
+
+    name = "ark.relic-erased"
+    topic = Topic.RULES
+    sentence = _("%(actor)s erased a page or a file that came in an ark (%(basis)s).")
+    shown = ()
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"basis": dict(Basis.choices)}
+
+    address: str
+    basis: str

@@ -1,0 +1,1 @@
+"""Reading an ark that anybody may have written."""

@@ -1,0 +1,1 @@
+"""Reads for going on from an ark: what travels, and what came."""
