@@ -87,10 +87,7 @@ def _find_own_seat(seat: Seat, bequest: Bequest, day: date) -> Seat | None:
 
 
 def _label_seat(seat: Seat, bequest: Bequest, first: date) -> str:
-    """Keep a label that names no institution, as “Presidencia”; else take the successor's name."""
-    names = [*bequest.ended.names, *(seat.institution.names if seat.institution else ())]
-    if not any(f" {fold(name)} " in f" {fold(seat.label)} " for name in names):
-        return seat.label
+    """Call it after the successor: the old label may name the old institution in ways that no directory knows."""
     taken = {fold(one.label) for one in seat.body.seats.exclude(ends_on__lt=first)}
     labels = chain([bequest.successor.name], (f"{bequest.successor.name} {n}" for n in count(2)))
     return next(one for one in labels if fold(one) not in taken)

@@ -55,6 +55,7 @@ def end_culture(world: SimpleNamespace, successor: str = "monitoring", **more: A
 
 
 def test_its_terms_end_and_the_successor_fills_the_seat_for_a_term_of_its_own(world: Any, client: Client) -> None:
+    actions.change_seat(seat=world.seat, values={"label": "SECULT"}, reason="Siglas.", **world.who)
     waiting = worlds_bodies.nominate(world, world.seat, AT)
     session = worlds.called(world.board, AT + 3 * DAY)
 
