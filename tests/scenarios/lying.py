@@ -32,6 +32,7 @@ from tequio.consultations.proposals import actions as proposing
 from tequio.consultations.tests import worlds as calls
 from tequio.contributions import actions as speaking
 from tequio.contributions.tests import worlds as voices
+from tequio.copies.tests.worlds import age_copies
 from tequio.diagnostics.tests import worlds as diagnoses
 from tequio.files.models import Blob
 from tequio.gatherings import actions as meeting
@@ -165,6 +166,7 @@ def build(at: datetime) -> SimpleNamespace:
     _keep_answers(world, at)
     shelves.take_back(world, at)
     _open_data(world, at)
+    age_copies(world, at)
     by = {"actor": world.coordination, "at": at}
     world.unused = people.add_institution(
         jurisdiction=world.jurisdiction, name="Universidad sin uso", sector="academia", **by

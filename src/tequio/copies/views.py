@@ -52,6 +52,7 @@ def show_link_copy(request: Request, public_id: str) -> HttpResponse:
         copy=copy,
         citer=citer,
         title=queries.name_copy(copy),
+        description=queries.name_copy(copy),
         may_open=policies.can_open_copy(request.actor, copy),
         may_decide=policies.can_decide_copy(request.actor, copy),
         may_retry=policies.can_retry_copy(request.actor, copy),

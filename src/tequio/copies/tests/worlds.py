@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from types import SimpleNamespace
 
 from tequio.copies import actions, tasks
 from tequio.copies.models import LinkCopy
@@ -23,3 +24,13 @@ def copy_link(url: str, at: datetime) -> LinkCopy:
     for copy in LinkCopy.objects.filter(original=url):
         tasks.make_copy(copy, Brought(url, PAGE), lambda _url: b"", at)
     return LinkCopy.objects.filter(original=url).latest("pk")
+
+
+def age_copies(world: SimpleNamespace, at: datetime) -> None:
+    """Let all that can happen to copies happen in the standing world."""
+    by = {"reason": "Lo pidió su autora.", "actor": world.coordination, "at": at}
+    for state in ("withdrawn", "kept"):
+        actions.decide_copy(copy=world.link_copy, state=state, **by)
+    for trouble in (["missing"] * 3 + [""]) + ["other"] * 3:
+        actions.end_visit(copy=world.link_copy, trouble=trouble, actor=SYSTEM, at=at)
+    actions.decide_copy(copy=copy_link(world.material.link, at), state="erased", **by)
