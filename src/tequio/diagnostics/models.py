@@ -108,7 +108,7 @@ class Area(Inheritable):
         return Link(f"{self.diagnosis}: {self}", self.get_absolute_url())
 
     @property
-    def whole(self) -> Diagnosis:
+    def main_thing(self) -> Diagnosis:
         return self.diagnosis
 
 
@@ -193,7 +193,7 @@ class Recommendation(Inheritable):
         return BADGES.get(Uptake(self.state), "")
 
     @property
-    def whole(self) -> Diagnosis:
+    def main_thing(self) -> Diagnosis:
         return self.diagnosis
 
     @property

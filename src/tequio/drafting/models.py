@@ -90,7 +90,7 @@ class Authorship(Inheritable):
         return f"author {self.institution_id}"
 
     @property
-    def whole(self) -> Document:
+    def main_thing(self) -> Document:
         return self.document
 
 

@@ -163,7 +163,7 @@ class PactParty(Inheritable):
         return self.pact.jurisdiction.name_sector(self.sector, self.pact.signed_on)
 
     @property
-    def whole(self) -> Pact:
+    def main_thing(self) -> Pact:
         return self.pact
 
 

@@ -26,7 +26,7 @@ def name_heir(*, thing: Inheritable, bequest: Bequest, actor: Actor, at: datetim
     row = rows.select_for_update().first()
     if row is None or not bequest.takes_from(row.answerer):
         return
-    whole = row.whole
+    whole = row.main_thing
     if row.names_in_public or row.IS_SIGNED or _has_twin(row, bequest.successor):
         rows.update(heir=bequest.successor, heir_of=getattr(row, row.HOLDER))
     else:

@@ -52,16 +52,16 @@ class Inheritable(models.Model):
         return self.heir.urn if self.heir else None
 
     @property
-    def whole(self) -> Any:
+    def main_thing(self) -> Any:
         """What has its urn and its page: itself, or what it is a part of."""
         return self
 
     @property
     def names_in_public(self) -> bool:
         """Whether everybody can read which institution it names."""
-        return bool(self.whole.is_public)
+        return bool(self.main_thing.is_public)
 
     @property
     def subject_urn(self) -> str:
         """The subject of its facts."""
-        return str(self.whole.urn)
+        return str(self.main_thing.urn)

@@ -22,7 +22,7 @@ def bequeath(passing: Passing) -> dict[str, Any]:
 
 def make_item(row: Any, title: str = "") -> Item:
     """Describe a row by itself, or by the whole that it is a part of."""
-    whole = getattr(row, "whole", row)
+    whole = getattr(row, "main_thing", row)
     is_public = row.names_in_public if isinstance(row, Inheritable) else row.is_public
     key = getattr(row, "public_id", str(row.pk))
     return Item(key, title or str(whole), whole.get_absolute_url(), is_public, row, whole.urn)
