@@ -187,8 +187,9 @@ def test_answers_at_old_addresses_and_can_still_erase(old: SimpleNamespace, home
     assert kept["Content-Security-Policy"].startswith("default-src 'none'; style-src")
     assert old.read_only.encode() in read("/nl/continuidad/")
     assert read(old.piece.address).startswith(b"\x89PNG")
-    assert WORDS.encode() in read(old.copied)
-    assert Client().get(old.copied)["Content-Security-Policy"].startswith("sandbox")
+    copied = Client().get(old.copied)
+    assert WORDS.encode() in copied.getvalue()
+    assert copied["Content-Security-Policy"].startswith("sandbox")
     assert not files.holds(old.piece.file.original)
     assert {one.level for one in check_every_file()} == {Level.FINE}
     assert not [*tasks.files_to_screen(), *tasks.files_to_renew()]

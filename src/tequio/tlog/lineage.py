@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import count
 
 from tequio.kit.tongue import gettext_noop as _
@@ -82,4 +83,4 @@ def _judge_key(first: Entry, ended: Checkpoint, tree: Tree) -> Finding:
             "earlier-key", _("who signed %(earlier)s: your policy names no key of it"), earlier=ended.origin
         )
     opened = signed.read(str(first.data["previous"]).encode(errors="replace"), tree.keys)
-    return opened if isinstance(opened, Finding) else signed.log_signed(opened)
+    return opened if isinstance(opened, Finding) else replace(signed.log_signed(opened), code="earlier-signed")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from django.http import HttpRequest
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from tequio.ark.heritage.exports import write_cargo
@@ -24,7 +23,7 @@ def name_keeper(request: HttpRequest) -> list[Link]:
     """Say who goes on, and since when."""
     if (last := list_continuations().first()) is None:
         return []
-    day = date_format(last.jurisdiction.day_of(last.at))
+    day = f"{last.jurisdiction.day_of(last.at):%d/%m/%Y}"
     says = _("Since %(day)s, %(who)s continues this site from a public ark.") % {"day": day, "who": last.institution}
     if getattr(getattr(request, "jurisdiction", None), "slug", "") in last.named_places:
         says += " " + _("That ark only names this place: its plans are not here.")

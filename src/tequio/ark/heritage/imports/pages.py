@@ -42,7 +42,7 @@ def plan_relic(address: str, live: Collection[str]) -> Relic | None:
         match = resolve(unquote(address.partition("?")[0]))
     except Resolver404:
         return None
-    if match.namespace in ("", "record", "web"):
+    if match.namespace in ("", "web"):
         return None
     named = [str(value) for name, value in match.kwargs.items() if name not in ("slug", "jurisdiction", "listing")]
     if any(_ID.fullmatch(one) and one not in live for one in named):
