@@ -45,7 +45,7 @@ def test_is_stated_withdrawn_and_restored_in_public(world: Any, client_of: Any) 
     assert warning not in read(visitor.get(page))
     chief.post(url, said | {"revision": "1"})
     assert warning in read(visitor.get(page))
-    assert b"".join(visitor.get("/registro/registro.csv")).count(b"people.oversight-line") == 4
+    assert b"".join(visitor.get("/registro/registro.csv")).count(b",people.oversight-line") == 4
 
 
 @pytest.mark.parametrize(
