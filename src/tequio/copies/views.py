@@ -91,7 +91,7 @@ def download_warc(request: Request, public_id: str) -> HttpResponseBase:
 @require_safe
 def download_place_warc(request: Request) -> HttpResponseBase:
     """Hand over the public copies of a place as one web archive."""
-    if rate.is_spent(request, "web archive", most=ARCHIVES_AN_HOUR):
+    if rate.is_spent(request, f"web archive {request.jurisdiction.slug}", most=ARCHIVES_AN_HOUR):
         return rate.answer_too_many(request)
     return _answer_warc(queries.open_copies(request.jurisdiction), f"copias-{request.jurisdiction.slug}")
 
