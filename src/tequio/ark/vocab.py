@@ -48,7 +48,7 @@ SERVED = SEARCHES | {
 }  # fmt: skip
 
 # An event with one of these in its name outdates an ark, also one of a room that is yet to be built…
-TAKING_BACK = ("eras", "withdr", "hidden", "removed", "forgotten", "revoked", "taken-back", "taken-down")
+TAKING_BACK = ("eras", "withdr", "hidden", "removed", "forgotten", "revoked", "taken-back", "copy-unlisted")
 # …unless what it takes was never shown to everybody.
 NEVER_SHOWN = frozenset({
     "catalogue.token-revoked", "consultations.supporters-forgotten", "contributions.address-forgotten",

@@ -42,9 +42,7 @@ def pack_front(walk: Walk, at: datetime) -> None:
         parts.append(f"textos-{number}.js")
         walk.packer.put(f"data/indice/{parts[-1]}", f"ark.add({json.dumps(part)});\n".encode())
     walk.packer.put("data/indice/buscar.js", _SCRIPT.read_bytes())
-    # The walk meets the front page of a section before what stands in it, or else one of its pages names it.
-    named = [(min(rows)[1], sorted(rows, key=lambda row: fold(row[1]))) for rows in sections.values()]
-    listed = [(name, [(title, walk.kept[address].file) for address, title in rows]) for name, rows in named]
+    listed = (_list_section(walk, word, rows) for word, rows in sections.items())
     told |= {"parts": parts, "sections": sorted(listed, key=lambda one: fold(one[0]))}
     for name, template in ((names.FRONT, "front"), (names.SEARCH, "search"), (names.INDEX, "index")):
         walk.packer.put(name, _fill_template(f"{template}.html", told | {"up": "../" * name.count("/")}).encode())
@@ -53,6 +51,12 @@ def pack_front(walk: Walk, at: datetime) -> None:
     kept = ((address, *one) for address, one in sorted(walk.kept.items()))
     walk.packer.put(names.ADDRESSES, _write_listing(("address", "file", "media_type", "name"), kept))
     walk.packer.put(names.OMITTED, _write_listing(("address", "reason"), sorted(walk.omitted.items())))
+
+
+def _list_section(walk: Walk, word: str, rows: list[tuple[str, str]]) -> tuple[str, list[tuple[str, str]]]:
+    """Name a section by its own page, else by its word in addresses; list its titles and files."""
+    name = dict(rows).get(f"/{walk.place.slug}/{word}/") or word.replace("-", " ").capitalize()
+    return name, [(title, walk.kept[address].file) for address, title in sorted(rows, key=lambda row: fold(row[1]))]
 
 
 def _describe_walk(walk: Walk, at: datetime) -> dict[str, Any]:

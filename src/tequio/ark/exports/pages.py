@@ -44,9 +44,10 @@ def still_page(tree: Any) -> None:
             for word in set(form.attrib) - {"id", "class"}:
                 del form.attrib[word]
         elif form.get("method") == "post" and form.xpath(".//label"):
+            anchor = {"id": form.get("id")} if form.get("id") else {}
             form.clear(keep_tail=True)
             form.tag, form.text = "p", _("The site had a form here. An ark is only read.")
-            form.set("class", "small muted")
+            form.attrib.update({"class": "small muted", **anchor})
         else:
             form.drop_tree()
     for value in tree.xpath("//@*[starts-with(name(), 'hx-')] | //@srcset"):
@@ -82,8 +83,8 @@ def relink_page(tree: Any, find_file: Callable[[str], str | None], banner: str) 
 
 
 def _undo_link(link: Any) -> None:
-    """Leave the words of a link; of a button or a line of the site's menus, nothing."""
-    if menu := link.xpath("parent::li[ancestor::*[@class='site']]"):
+    """Leave the words of a link; of a button or a line of a menu, nothing."""
+    if menu := link.xpath("parent::li[ancestor::*[@class='site' or @class='tabs']]"):
         menu[0].drop_tree()
     elif "btn" in link.classes:
         link.drop_tree()
