@@ -69,16 +69,7 @@ def commitment_document(commitment: Commitment) -> dict[str, Any]:
         "no_nongovernment": commitment.no_nongovernment,
     }
     document |= {column: getattr(commitment, column) for column in TEXTS if column not in LATER}
-    # What forms asked later is said only where it was answered, so that texts published before keep their hash.
-    later: dict[str, Any] = {column: getattr(commitment, column) for column in LATER}
-    later |= {"aliases": commitment.also_called, "schedule": commitment.schedule}
-    later |= {
-        one.related: _list_rows(commitment, one) for one in (GOALS, PROPOSALS, MECHANISMS, CHANNELS, RESULTS, PHASES)
-    }
-    later["shares"] = [_describe_share(one) for one in _fetch_shares(commitment)]
-    later["deliverables"] = [_describe_deliverable(one) for one in commitment.deliverables.select_related("milestone")]
-    later["inheritances"] = _describe_inheritances(commitment) if commitment.is_inherited else []
-    document |= {key: value for key, value in later.items() if value}
+    document |= _describe_later(commitment)
     own = [party for party in parties if party.milestone_id is None and party.key_action_id is None]
     # By the lists of the form, each in its own order.
     own.sort(key=lambda party: Section.values.index(party.section))
@@ -101,6 +92,19 @@ def commitment_document(commitment: Commitment) -> dict[str, Any]:
     ]
     document |= _describe_tree(commitment, parties, means)
     return document
+
+
+def _describe_later(commitment: Commitment) -> dict[str, Any]:
+    """Return what forms asked later, only where it was answered: texts published before keep their hash."""
+    later: dict[str, Any] = {column: getattr(commitment, column) for column in LATER}
+    later |= {"aliases": commitment.also_called, "schedule": commitment.schedule}
+    later |= {
+        one.related: _list_rows(commitment, one) for one in (GOALS, PROPOSALS, MECHANISMS, CHANNELS, RESULTS, PHASES)
+    }
+    later["shares"] = [_describe_share(one) for one in _fetch_shares(commitment)]
+    later["deliverables"] = [_describe_deliverable(one) for one in commitment.deliverables.select_related("milestone")]
+    later["inheritances"] = _describe_inheritances(commitment) if commitment.is_inherited else []
+    return {key: value for key, value in later.items() if value}
 
 
 def _describe_tree(commitment: Commitment, parties: list[Party], means: list[Any]) -> dict[str, Any]:

@@ -59,6 +59,10 @@ def _find_comment_page(request: Request, name: str) -> str:
     return url if found is not None and found.tenant == request.jurisdiction.urn else ""
 
 
+def _tell_addressee(name: str) -> dict[str, Any]:
+    return {"is_addressed": urn.parse(name).kind == "institution", "heir": queries.find_heir(name)}
+
+
 def _show_thread(
     request: Request, name: str, about: Resolved, found: Thread | None, form: ContributionForm
 ) -> HttpResponse:
@@ -71,8 +75,7 @@ def _show_thread(
         "contributions/thread.html",
         thing=about,
         thread=found,
-        is_addressed=urn.parse(name).kind == "institution",
-        heir=queries.find_heir(name),
+        **_tell_addressee(name),
         is_review=purpose == Purpose.REVIEW,
         is_past=found.is_past(request.jurisdiction.day_of(at)) if found else False,
         shown=shown,
