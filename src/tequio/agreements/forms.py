@@ -46,13 +46,8 @@ class PledgeForm(RefusableForm):
 
     def __init__(self, data: Any = None, *, jurisdiction: Jurisdiction, pledge: Pledge | None = None) -> None:
         super().__init__(data, initial=self.initial_of(pledge) if pledge else None)
-        self.fields["institution"].queryset = (
-            Institution.objects.listed()
-            .existing(self.initial.get("institution"))
-            .filter(  # type: ignore[attr-defined]
-                jurisdiction=jurisdiction, merged_into=None
-            )
-        )
+        bodies = Institution.objects.listed().filter(jurisdiction=jurisdiction, merged_into=None)
+        self.fields["institution"].queryset = bodies.existing(self.initial.get("institution"))  # type: ignore[attr-defined]
         self.fields["commitment"].queryset = Commitment.objects.filter(  # type: ignore[attr-defined]
             plan__jurisdiction=jurisdiction, state=Publicity.PUBLISHED
         )
