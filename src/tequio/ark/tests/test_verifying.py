@@ -42,6 +42,7 @@ def zipped(django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pyte
         shutil.rmtree(folder / "keys")
         record.reopen()
         worlds.walk_little(patch)
+        patch.setattr("tequio.ark.keeper.cargo.ask", lambda *_given: [])  # each file is forged in turn
         write_ark("nl", folder / "arca.zip")
     return folder / "arca.zip"
 
