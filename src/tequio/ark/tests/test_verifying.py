@@ -29,7 +29,7 @@ from tests.chance import tries
 from tests.cli.installation import Installation
 from tests.standing import AT
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
 
 
 @pytest.fixture(scope="module")
