@@ -1,4 +1,4 @@
-"""Filling empty tables from an ark (decision 0046). No fact is stated again: the log that came with it tells them."""
+"""Filling empty tables from an ark (decision 0041). No fact is stated again: the log that came with it tells them."""
 
 from __future__ import annotations
 
