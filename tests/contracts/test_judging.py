@@ -80,6 +80,7 @@ OTHERS = {
     "questionnaires.can_answer_now": "asks only for the day",
     "consultations.can_judge_proposal": "asked through can_answer_proposal and can_score_proposal",
     "contributions.can_moderate": "hides at once what harms somebody, with a public reason; it rules on nothing",
+    "copies.can_decide_copy": "shows or hides another site's page, with a public reason, as moderation does",
     "lab.can_review_work": "keeps harm off the site, as moderation does; it rules on no merit",
     "formalities.can_settle_line": "brings a signer's own PDF, or notes that a line stays unsigned",
     "formalities.can_settle_routing": "says that a letter was seen to, in the name of whom it was turned to",

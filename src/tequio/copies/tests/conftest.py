@@ -15,9 +15,8 @@ import pytest
 from tequio.copies.tests.worlds import PAGE, URL
 from tequio.files.tests.conftest import folder
 from tequio.kit import reach
-from tequio.tracking.tests.conftest import client_of
 
-__all__ = ["client_of", "folder"]
+__all__ = ["folder"]
 
 
 class Answering(BaseHTTPRequestHandler):

@@ -6,12 +6,10 @@ from datetime import datetime
 from types import SimpleNamespace
 
 from tequio.copies.tests.worlds import copy_link
-from tequio.lab.initiatives.models import Initiative
-from tequio.lab.queries import published_works
 
 AFTER = ("lab",)
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
     """Copy a published link."""
-    world.link_copy = copy_link(published_works(Initiative).exclude(link="").earliest("pk").link, at)
+    world.link_copy = copy_link(world.initiative.link, at)

@@ -124,7 +124,7 @@ def read_webpage(brought: Brought, embed: Callable[[str], str]) -> Reading:
     if len(brought.body) > MOST_BYTES:
         raise Unreached("large")
     reading = Reading(brought.url, embed)
-    parser = etree.HTMLParser(target=reading, encoding="utf-8", huge_tree=True)  # type: ignore[call-overload]
+    parser = etree.HTMLParser(target=reading, encoding="utf-8", huge_tree=True)
     etree.fromstring(_decode_page(brought).replace("\0", "").encode() + b"<br>", parser)
     return reading
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -73,7 +74,7 @@ def edit_institution(request: Request, public_id: str) -> HttpResponse:
     return answer_form(request, form, save, title=title, back=back, done=done, then=then)
 
 
-def _offer_buttons(request: Request, found: Institution) -> dict[str, object]:
+def _offer_buttons(request: Request, found: Institution) -> dict[str, Any]:
     return {
         "may_manage": policies.can_manage_institutions(request.actor, request.jurisdiction),
         "may_invite": not found.ended_on and policies.can_grant_office(request.actor, request.jurisdiction),

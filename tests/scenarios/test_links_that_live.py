@@ -15,6 +15,7 @@ from warcio.archiveiterator import ArchiveIterator
 
 from tequio.copies import actions, tasks
 from tequio.copies.models import LinkCopy
+from tequio.copies.tests.conftest import folder, web
 from tequio.copies.tests.worlds import PAGE, URL, WORDS
 from tequio.files import storage
 from tequio.files.tasks import remove_leftovers
@@ -25,6 +26,9 @@ from tequio.plans import actions as plans
 from tequio.record import queries as record
 from tequio.record.queries import beside
 from tequio.tracking.tests import worlds
+from tequio.tracking.tests.conftest import client_of
+
+__all__ = ["client_of", "folder", "web"]
 
 ARCHIVE = "/nl/copias/copias.warc.gz"
 
