@@ -8,6 +8,8 @@ from collections.abc import Callable, Sequence
 from datetime import datetime
 from urllib.parse import urlsplit
 
+from django.conf import settings
+
 from tequio.jobs.actions import job
 from tequio.jobs.queries import Appointment
 from tequio.jobs.vocab import every
@@ -27,9 +29,8 @@ MOST_PER_RUN, MOST_PER_HOST = 20, 3
 
 @job(attempts=1, queue="heavy")
 def check_links() -> None:
-    """Follow the published links whose turn it is."""
-    count = follow_links(reach.visit, at=now())
-    if count:
+    """Follow the published links whose turn it is, unless the installation follows none."""
+    if settings.COPIES_LINKS and (count := follow_links(reach.visit, at=now())):
         log.info("followed %d links", count)
 
 
