@@ -25,6 +25,7 @@ from tequio.kit.actor import SYSTEM
 from tequio.plans import actions as plans
 from tequio.record import queries as record
 from tequio.record.queries import beside
+from tequio.tracking.links.tasks import check_links
 from tequio.tracking.tests import worlds
 from tequio.tracking.tests.conftest import client_of
 
@@ -227,7 +228,9 @@ def test_of_two_workers_one_visits(world) -> None:
 def test_a_site_that_copies_no_links_asks_nobody(world, web, settings) -> None:
     settings.COPIES_LINKS = False
 
-    assert (publish(world), web.asked) == (None, [])
+    assert publish(world) is None
+    check_links.call()
+    assert web.asked == []
 
 
 def test_an_outside_reader_takes_the_web_archive(world, settings) -> None:

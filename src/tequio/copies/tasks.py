@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import logging
+import re
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from datetime import datetime
+from urllib.parse import urlsplit
 from zlib import crc32
 
 from django.conf import settings
@@ -33,8 +35,9 @@ log = logging.getLogger("tequio.copies")
 
 MOST_PER_ROUND, MOST_PER_HOST = 10, 3
 ROUND_SECONDS, LINK_SECONDS = 30, 60  # for how long a round begins another link; what one may take, with its pictures
-PART_BYTES, BEGINNING = 5_000_000, 2048
+PART_BYTES, BEGINNING = 5_000_000, 200_000
 KEPT_WORDS, SAME_WORDS = 100, 0.2  # a page that has less than this share of them is another
+FEWEST_OWN = 5
 
 
 @job(attempts=1, queue=HEAVY)
@@ -95,15 +98,14 @@ def _visit_link(copy: LinkCopy, crawler: Crawler) -> None:
     until, rested = time.monotonic() + LINK_SECONDS, set(crawler.resting)
     try:
         if copy.state in UNMADE:
-            brought = crawler.bring(copy.original, most=settings.FILES_LIMIT, until=until)
+            brought = crawler.bring(copy.original, most=settings.FILES_LIMIT, until=until, onward=_find_onward)
             make_copy(copy, brought, lambda url: crawler.bring(url, most=PART_BYTES, until=until).body, now())
             if host_of(copy.original) not in crawler.resting:
                 return
             trouble = "busy"
         else:
-            brought = crawler.bring(
-                copy.original, most=PART_BYTES if copy.is_page else BEGINNING, until=until, may_cut=True
-            )
+            most = PART_BYTES if copy.is_page else BEGINNING
+            brought = crawler.bring(copy.original, most=most, until=until, may_cut=True, onward=_find_onward)
             trouble = "" if _is_the_same(copy, brought) else "other"
     except Unreached as why:
         trouble = str(why)
@@ -119,19 +121,37 @@ def make_copy(copy: LinkCopy, brought: Brought, bring_picture: Callable[[str], b
         caption = _(
             "Copy of %(address)s, made on %(day)s. It is another site's content, without its design or programs."
         )
-        caption = f"{caption % {'address': copy.original, 'day': day(copy.jurisdiction.day_of(at))}} {demo_notice()}"
+        caption %= {"address": copy.original, "day": day(copy.jurisdiction.day_of(at))}
+        if brought.url != copy.original:  # what follows its path may name a session
+            caption += " " + _("The link led to %(address)s.") % {"address": re.split("[?#;]", brought.url)[0]}
+        caption += f" {demo_notice()}"
     (cleaned,) = files.cleaners.ask(brought, bring_picture, caption.strip())
-    words = sorted(files.page_words.ask(brought)[0] or (), key=lambda word: crc32(word.encode()))[:KEPT_WORDS]
-    actions.keep_copy(copy=copy, cleaned=cleaned, words=words, actor=SYSTEM, at=at)
+    actions.keep_copy(copy=copy, cleaned=cleaned, words=_choose_words(copy, brought), actor=SYSTEM, at=at)
     actions.settle_copy(copy=copy, actor=SYSTEM, at=at)
+
+
+def _find_onward(brought: Brought) -> str:
+    (gist,) = files.gists.ask(brought)
+    return gist.onward if gist else ""
+
+
+def _choose_words(copy: LinkCopy, brought: Brought) -> list[str]:
+    """Leave out a page's menus, which its site's "not found" has too. A front page keeps them: its news change."""
+    (gist,) = files.gists.ask(brought)
+    if gist is None:
+        return []
+    parts = urlsplit(copy.original)
+    is_front = not (parts.path.strip("/") or parts.query)
+    words = gist.words if is_front or len(gist.own_words) < FEWEST_OWN else gist.own_words
+    return sorted(words, key=lambda word: crc32(word.encode()))[:KEPT_WORDS]
 
 
 def _is_the_same(copy: LinkCopy, brought: Brought) -> bool:
     """Tell whether a document is still a document, and a page still has some of its words."""
-    (words,) = files.page_words.ask(brought)
-    if words is None:
+    (gist,) = files.gists.ask(brought)
+    if gist is None:
         return not copy.is_page
-    return copy.is_page and len(words.intersection(copy.words)) >= SAME_WORDS * len(copy.words)
+    return copy.is_page and len(gist.words.intersection(copy.words)) >= SAME_WORDS * len(copy.words)
 
 
 def _lacks_network(copy: LinkCopy, crawler: Crawler) -> bool:

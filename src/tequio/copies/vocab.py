@@ -55,4 +55,4 @@ LASTING = frozenset({"private", "secret", "robots", "large", "empty", "kind", "s
 # Nobody answered: it may be this installation that has no network.
 UNANSWERED = frozenset({"unknown", "silent"})
 # The original is not there; "other": something else is, such as a parked page.
-LOSSES = UNANSWERED | {"missing", "broken", "certificate", "other"}
+LOSSES = UNANSWERED | {"missing", "broken", "certificate", "loop", "other"}

@@ -52,9 +52,18 @@ class Cleaned:
     left_out: int
 
 
+@dataclass(frozen=True)
+class Gist:
+    """The longer words of a page, those that are in none of its menus, and where it leads if that is all it does."""
+
+    words: set[str]
+    own_words: set[str]
+    onward: str
+
+
 # Filled by this room itself (intake.py), for whoever brings something from the web.
 cleaners: Slot[[Brought, Callable[[str], bytes], str], Cleaned] = Slot("files.cleaners")
-page_words: Slot[[Brought], set[str] | None] = Slot("files.page_words")
+gists: Slot[[Brought], Gist | None] = Slot("files.gists")
 
 # A held upload has no row: tasks.remove_leftovers takes its bytes after a day.
 _HELD, _HELD_FOR = "files.held", timedelta(days=1)

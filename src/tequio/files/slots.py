@@ -12,4 +12,4 @@ def fill() -> None:
     beside.copies.add(queries.public_copies)
     jobs.timetables.add(tasks.timetable)
     queries.cleaners.fill(intake.clean_brought)
-    queries.page_words.fill(intake.read_page_words)
+    queries.gists.fill(intake.read_gist)

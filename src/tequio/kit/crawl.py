@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 import zlib
 from collections.abc import Callable
@@ -19,6 +20,7 @@ TOKEN = "TequioCopy"  # noqa: S105 — what robots.txt calls it
 PAUSE = 1.0  # seconds between two requests to one host
 ROBOTS_BYTES = 500 * 1024  # RFC 9309, 2.5
 USUAL_REST, LONGEST_REST = 3600, 30 * 24 * 3600
+_COOKIE = re.compile(r"([-\w.]{1,100})=[ -:<-~]{0,4000}", re.ASCII)
 _STATUS_WORDS = {404: "missing", 410: "missing"}
 
 
@@ -30,6 +32,7 @@ class Brought:
     body: bytes
     media_type: str = ""
     charset: str = ""
+    name: str = ""  # of its file, as the server says
 
 
 @dataclass
@@ -42,22 +45,40 @@ class Crawler:
     _robots: dict[str, Protego] = field(default_factory=dict)
     _asked_at: dict[str, float] = field(default_factory=dict)
 
-    def bring(self, url: str, *, most: int, until: float, may_cut: bool = False) -> Brought:
+    def bring(
+        self,
+        url: str,
+        *,
+        most: int,
+        until: float,
+        may_cut: bool = False,
+        onward: Callable[[Brought], str] | None = None,
+    ) -> Brought:
         """Bring at most so many bytes before an instant of `time.monotonic`; what `may_cut`, only its beginning.
 
+        `onward` reads where a page only leads on to. Cookies last for this call: some sites loop without them.
         Raises Unreached with one of its words, or: secret, robots, busy, closed, missing, broken, unreadable.
         """
+        jars: dict[tuple[str, ...], dict[str, str]] = {}
         for _hop in range(reach.MOST_HOPS + 1):
             rules = self._read_robots(url, until)
             if not rules.can_fetch(url, TOKEN):
                 raise Unreached("robots")
-            reply = self._ask_host(url, most, until, may_cut, rules.crawl_delay(TOKEN) or 0)
+            jar = jars.setdefault(urlsplit(url)[:2], {})
+            reply = self._ask_host(url, most, until, may_cut, rules.crawl_delay(TOKEN) or 0, "; ".join(jar.values()))
+            cookies = (_COOKIE.match(str(one)) for one in reply.headers.get_all("Set-Cookie", ()))
+            jar |= {one[1]: one[0] for one in cookies if one}
             if reply.status == 200:
                 said = reply.headers.get_content_type() if "Content-Type" in reply.headers else ""
-                return Brought(url, _decompress_body(reply, most, may_cut), said, reply.headers.get_content_charset(""))
-            if not reply.location:
+                body = _decompress_body(reply, most, may_cut)
+                brought = Brought(
+                    url, body, said, reply.headers.get_content_charset(""), reply.headers.get_filename("")
+                )
+                if not (to := onward(brought) if onward else ""):
+                    return brought
+            elif not (to := reply.location):
                 raise Unreached(_name_status(reply.status))
-            url = join_address(url, reply.location)
+            url = join_address(url, to)
         raise Unreached("loop")
 
     def _read_robots(self, url: str, until: float) -> Protego:
@@ -76,7 +97,7 @@ class Crawler:
             self._robots[origin] = Protego.parse(text)
         return self._robots[origin]
 
-    def _ask_host(self, url: str, most: int, until: float, may_cut: bool, delay: float) -> Reply:
+    def _ask_host(self, url: str, most: int, until: float, may_cut: bool, delay: float, cookie: str = "") -> Reply:
         if (host := _require_host(url)) in self.resting:
             raise Unreached("busy")
         left = self._asked_at[host] + max(PAUSE, delay) - time.monotonic() if host in self._asked_at else 0
@@ -85,6 +106,8 @@ class Crawler:
         if left > 0:
             self.wait(left)
         headers = {"User-Agent": f"{TOKEN}/1 (+{self.site})", "Accept-Encoding": "gzip", "Accept-Language": "es, *"}
+        if cookie:
+            headers["Cookie"] = cookie
         try:
             reply = reach.ask_once(url, most=most, until=until, headers=headers, may_cut=may_cut)
         finally:

@@ -18,6 +18,7 @@ from contextlib import ExitStack, closing, contextmanager, suppress
 from dataclasses import dataclass
 from email.message import Message
 from enum import StrEnum
+from string import punctuation
 from urllib.parse import SplitResult, quote, unquote, urljoin, urlsplit
 
 from tequio.kit import link
@@ -166,7 +167,7 @@ def download(
                 answer = opened.enter_context(_open_answer(parts, sent, allowed, deadline))
                 if answer.status not in _MOVED or not (to := answer.getheader("Location")):
                     break
-                here = urljoin(here, to.encode("latin-1").decode(errors="replace"))
+                here = urljoin(here, _read_location(to))
                 if parts.scheme == "https" and urlsplit(here).scheme != "https":
                     raise Unreached("scheme")
         else:
@@ -185,7 +186,15 @@ def ask_once(url: str, *, most: int, until: float, headers: Mapping[str, str], m
         if time.monotonic() >= until:
             raise TimeoutError
         to = answer.getheader("Location", "") if answer.status in _MOVED else ""
-        return Reply(answer.status, answer.headers, body, to.encode("latin-1").decode(errors="replace"))
+        return Reply(answer.status, answer.headers, body, _read_location(to))
+
+
+def _read_location(said: str) -> str:
+    """Read a Location as UTF-8; other bytes are asked for as they came."""
+    try:
+        return said.encode("latin-1").decode()
+    except UnicodeDecodeError:
+        return quote(said, safe=punctuation, encoding="latin-1")
 
 
 def _write_credentials(first: SplitResult, here: SplitResult) -> dict[str, str]:

@@ -24,6 +24,7 @@ class Answering(BaseHTTPRequestHandler):
         url = f"http://{self.headers['Host']}{self.path}"
         self.server.asked.append(url)
         self.server.agent = self.headers["User-Agent"]
+        self.server.cookies[url] = self.headers["Cookie"]
         said = self.server.pages.get(url, (404, {}, b""))
         status, headers, body = (200, {"Content-Type": "text/html"}, said) if isinstance(said, bytes) else said
         self.send_response(status)
@@ -41,7 +42,7 @@ class Answering(BaseHTTPRequestHandler):
 def web(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
     """The server, with its `pages`, its `hosts`, and what was `asked`. Their numbers are judged, never dialled."""
     server = ThreadingHTTPServer(("127.0.0.1", 0), Answering)
-    server.pages, server.asked = {URL: PAGE}, []
+    server.pages, server.asked, server.cookies = {URL: PAGE}, [], {}
     server.hosts = {"sitio.example": "11.0.0.1", "otro.example": "11.0.0.2", "dentro.example": "10.0.0.1"}
 
     def resolve(host: str, port: int, **_more: Any) -> list[Any]:

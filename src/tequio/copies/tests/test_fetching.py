@@ -67,6 +67,14 @@ def test_it_stops_and_says_why(web: Any, pages: dict[str, Any], why: str, reques
     assert len(web.asked) == requests
 
 
+def test_a_cookie_goes_back_to_its_own_site_only(web: Any) -> None:
+    own, other = "http://sitio.example/b", "http://otro.example/"
+    web.pages |= {URL: (302, {"Location": own, "Set-Cookie": "a=1; path=/"}, b""), own: moved(other), other: PAGE}
+
+    assert bring() == PAGE
+    assert [web.cookies[one] for one in (URL, own, other)] == [None, "a=1", None]
+
+
 def test_an_answer_that_never_ends_is_cut(web: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(crawl, "PAUSE", 0)
     web.pages[URL] = 200, {}, repeat(b"a")

@@ -6,6 +6,7 @@ A first reading finds the title, the lines and the pictures, and bounds the dept
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from html import escape
@@ -28,9 +29,17 @@ _BLOCKS = {"address", "article", "aside", "blockquote", "br", "caption", "dd", "
 _TAGS = _INLINE | _BLOCKS | {"img", "td", "th"}
 # A form only loses its tag: some sites stand whole inside one.
 _SILENT = {"iframe", "noembed", "noframes", "script", "select", "style", "svg", "template", "textarea", "title"}
+# What a site repeats on all its pages, and what it says to browsers that run no scripts.
+_AROUND = {"a", "aside", "footer", "header", "nav", "noscript"}
+_FRAMES = {"embed": "src", "frame": "src", "iframe": "src", "object": "data"}
+# HTML's "shared declarative refresh steps": seconds, and an address that may stand in quotes.
+_REFRESH = re.compile(r"""\s*([0-9]{1,9})[0-9.]*[\s;,]+(?:url\s*=\s*)?(?:'([^']*)|"([^"]*)|(.*))""", re.IGNORECASE)
+LONGEST_REFRESH = 15  # seconds; a later one ends a session, and is no redirect
 _SPANS = {"colspan", "rowspan"}
 _ATTRIBUTES = {"a": {"href"}, "img": {"src", "alt"}, "ol": {"start"}, "td": _SPANS, "th": _SPANS}
 _CHARSET = re.compile(rb"<meta[^>]{0,200}?charset\s*=\s*[\"']?\s*([-\w:.]+)", re.IGNORECASE)
+# Many pages mix charsets: a byte that is no UTF-8 is read as Windows-1252.
+_STRAY = {0xDC00 + one: bytes([one]).decode("cp1252", "replace") for one in range(128, 256)}
 _STYLE = (
     "body{font:1.05rem/1.5 system-ui,sans-serif;max-width:50rem;margin:auto;padding:1rem;overflow-wrap:break-word}"
     "img{max-width:100%}table,pre{display:block;overflow:auto;border-collapse:collapse}"
@@ -48,9 +57,15 @@ class Reading:
     title: str = ""
     language: str = ""
     asks_password: bool = False
+    has_scripts: bool = False
+    refresh: str = ""
+    frames: list[str] = field(default_factory=list)
+    around: list[str] = field(default_factory=list)  # the words in _AROUND
+    excuses: int = 0  # how many words stand in a noscript
     markup: list[str] = field(default_factory=list)
     text: list[str] = field(default_factory=list)
     _open: list[str] = field(default_factory=list)
+    _within: Counter[str] = field(default_factory=Counter)
     _silenced: int = 0
     _tags: int = 0
 
@@ -60,7 +75,11 @@ class Reading:
         self._tags += 1
         if self._tags > MOST_TAGS or len(self._open) > DEEPEST:
             raise Unreached("large")
+        if not self._silenced and not self._within["noscript"]:
+            self._note_ways(tag, said)
+        self._within[tag] += 1
         self._silenced += tag in _SILENT
+        self.has_scripts |= tag == "script"
         self.asks_password |= tag == "input" and said.get("type", "").lower() == "password"
         if tag == "html" and re.fullmatch(r"[a-zA-Z]{2,3}(-\w{2,8})?", said.get("lang", "")):
             self.language = said["lang"]
@@ -68,6 +87,16 @@ class Reading:
             self.base = self._complete(said.get("href", "")) or self.base
         elif tag in _TAGS and not self._silenced:
             self._write_tag(tag, said)
+
+    def _note_ways(self, tag: str, said: Mapping[str, str]) -> None:
+        """Keep where a refresh leads, and leave a link in the place of a frame."""
+        if tag == "meta" and said.get("http-equiv", "").lower() == "refresh":
+            found = _REFRESH.match(said.get("content", "")[:LONGEST_ADDRESS])
+            if found and int(found[1]) <= LONGEST_REFRESH and (to := found[2] or found[3] or found[4]):
+                self.refresh = self.refresh or self._complete(to)
+        elif tag in _FRAMES and (source := said.get(_FRAMES[tag])) and (address := self._complete(source)):
+            self.frames.append(address)
+            self.markup.append(f'<p>[<a href="{escape(address)}">{escape(host_of(address))}</a>]</p>')
 
     def _write_tag(self, tag: str, said: Mapping[str, str]) -> None:
         kept = {name: said[name] for name in sorted(_ATTRIBUTES.get(tag, ())) if name in said}
@@ -95,9 +124,11 @@ class Reading:
     def end(self, tag: str) -> None:
         """Hear an element end."""
         del self._open[-1:]
+        self._within[tag] -= 1
         if tag in _TAGS and tag not in ("br", "hr", "img") and not self._silenced:
             self.markup.append(f"</{tag}>")
             self.text.append("\t" * (tag in ("td", "th")))
+            self.around.append(" ")
             self._end_line(tag)
         self._silenced -= tag in _SILENT
 
@@ -106,12 +137,19 @@ class Reading:
         if not self._silenced:
             self.markup.append(escape(words))
             self.text.append(words if "pre" in self._open[-3:] else re.sub(r"\s+", " ", words))
+            if any(self._within[one] for one in _AROUND):
+                self.around.append(words)
+                self.excuses += len(words.split()) if self._within["noscript"] else 0
         elif self._silenced == 1 and self._open[-1:] == ["title"]:
             self.title = (self.title + words)[:300]
 
     def close(self) -> None:
         """Hear the page end."""
         self.title = " ".join(self.title.split())
+
+    def count_words(self) -> int:
+        """Count those that a browser with scripts shows too."""
+        return sum(len(line.split()) for line in self.lines) - self.excuses
 
     @property
     def lines(self) -> list[str]:
@@ -130,14 +168,14 @@ def read_webpage(brought: Brought, embed: Callable[[str], str]) -> Reading:
 
 
 def _decode_page(brought: Brought) -> str:
-    """Believe the mark of byte order, then the server, then the page, as browsers do; else guess."""
+    """Believe the mark of byte order, then the server, then the page, as browsers do; else take it for UTF-8."""
     named = _CHARSET.search(brought.body[:8192])
     own = webencodings.lookup(named[1].decode()) if named else None
     said = webencodings.lookup(brought.charset) or (None if own and own.name.startswith("utf-16") else own)
-    try:
-        return str(webencodings.decode(brought.body, said or "utf-8", errors="strict")[0])
-    except UnicodeDecodeError:
-        return str(webencodings.decode(brought.body, said or "windows-1252")[0])
+    text, coding = webencodings.decode(brought.body, said or "utf-8")
+    if coding.name == "utf-8":
+        return brought.body.decode("utf-8-sig", "surrogateescape").translate(_STRAY)
+    return str(text)
 
 
 def write_webpage(reading: Reading, caption: str) -> bytes:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import re
+from html import escape
 
 import html5lib
 import pytest
@@ -34,6 +35,8 @@ PIECES = [
     "<form action=/a><input>",
     "<meta http-equiv=refresh content=0>",
     "<link href=a>",
+    "<iframe src='javascript:x()'></iframe>",
+    "<embed src='/a\"onclick=x'>",
     "<object data=a>",
     "<img src='data:image/svg+xml,<svg/>'>",
 ]
@@ -101,3 +104,13 @@ def test_a_pdf_is_cleaned_and_searched_whatever_its_server_calls_it() -> None:
 def test_what_makes_no_copy_says_why(body: str, media_type: str, why: str) -> None:
     with pytest.raises(Unreached, match=why):
         clean(body, media_type)
+
+
+@given(st.sampled_from(["0;url={}", " 3.5 , URL = '{}' x", "15 {}", '0;"{}']), st.text("abc/", max_size=9), st.text())
+def test_a_refresh_leads_to_its_address_and_never_off_the_web(spelling: str, path: str, anything: str) -> None:
+    def follow(content: str) -> str:
+        page = f'<html><meta http-equiv=refresh content="{escape(content)}">'
+        return intake.read_gist(Brought("https://sitio.example/", page.encode())).onward
+
+    assert follow(spelling.format(f"/x{path}")) == f"https://sitio.example/x{path}"
+    assert follow(spelling.format(anything))[:4].lower() in ("", "http")
