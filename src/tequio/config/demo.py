@@ -260,8 +260,8 @@ def _add_coordination(place: Jurisdiction, passwords: Mapping[str, str]) -> Offi
     """Add the institution that coordinates a place, and its first office."""
     row = next(one for one in PEOPLE if one[:2] == (place.slug, "coordination"))
     at = FOUNDED[place.slug]
-    sector = "oversight" if place.slug == "gto" else "government"
-    body = people.add_institution(jurisdiction=place, name=row[4], sector=sector, actor=SYSTEM, at=at)
+    sector, branch = ("oversight", "autonomous") if place.slug == "gto" else ("government", "")
+    body = people.add_institution(jurisdiction=place, name=row[4], sector=sector, branch=branch, actor=SYSTEM, at=at)
     return _add_officer(body, row, passwords, SYSTEM, at)
 
 
@@ -271,7 +271,10 @@ def _add_people(
     """Add the institutions of a plan and whoever acts for them."""
     for name, short, sector in story["institutions"]:
         if people_queries.institution_called(place, name) is None:
-            people.add_institution(jurisdiction=place, name=name, short_name=short, sector=sector, actor=chief, at=at)
+            branch = "autonomous" if sector == "oversight" else ""  # as all were before 2025
+            people.add_institution(
+                jurisdiction=place, name=name, short_name=short, sector=sector, branch=branch, actor=chief, at=at
+            )
     found = {"coordination": chief}
     for row in PEOPLE:
         if row[0] == place.slug and row[1] != "coordination":

@@ -125,6 +125,7 @@ def weigh_participants(consultation: Consultation) -> Balance:
         consultation.population,
         least=least,
         tell=lambda cell, count: round_count(count, consultation.salt, cell, least),
+        on=consultation.closes_on,
     )
 
 

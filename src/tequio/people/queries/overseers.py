@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
 from tequio.people.models import Institution, Jurisdiction, Office, OversightLine
-from tequio.people.queries.lines import Chart, Tie
+from tequio.people.queries.lines import Chart, Step, Tie
 from tequio.people.queries.people import DEFAULT_REVIEWERS, DEFAULT_REVIEWERS_OF_COORDINATION
-from tequio.people.vocab import MONITORING, SUCCEEDS, LineKind, Sector
+from tequio.people.vocab import MONITORING, SUCCEEDS, Branch, LineKind, Sector
 
 
 @dataclass(frozen=True)
@@ -34,6 +35,14 @@ class Position:
     watched: Sequence[OversightLine]
     watchers: Sequence[OversightLine]
     warnings: Sequence[Closeness]
+    has_office: bool
+
+    @property
+    def independence(self) -> str:
+        """What the directory calls it, if such a body needs no head."""
+        if self.body.branch == Branch.AUTONOMOUS:
+            return str(Branch.AUTONOMOUS.label)
+        return "" if self.body.sector in (Sector.GOVERNMENT, Sector.OVERSIGHT) else self.body.get_sector_display()
 
 
 def overseeing_roles(place: Jurisdiction) -> set[str]:
@@ -44,13 +53,14 @@ def overseeing_roles(place: Jurisdiction) -> set[str]:
 
 def list_overseers(place: Jurisdiction, chart: Chart, today: date) -> list[Position]:
     """Return who oversees in a place today: by its sector, by an office, or by a line; two queries."""
-    offices = Office.objects.filter(institution__jurisdiction=place, role__in=overseeing_roles(place))
+    offices = Office.objects.filter(institution=OuterRef("pk"), role__in=overseeing_roles(place))
     watching = {
         one.institution.current_id for one in chart.lines if one.kind == LineKind.WATCHES and one.last_day >= today
     }
-    oversees = Q(sector=Sector.OVERSIGHT) | Q(pk__in=offices.values("institution")) | Q(pk__in=watching)
-    bodies = Institution.objects.listed().filter(oversees, jurisdiction=place, merged_into=None)
-    found = [find_position(one, chart, today, has_office=True) for one in bodies if one.exists_until >= today]
+    oversees = Q(sector=Sector.OVERSIGHT) | Q(has_office=True) | Q(pk__in=watching)
+    listed = Institution.objects.listed().filter(jurisdiction=place, merged_into=None)
+    bodies: Iterable[Any] = listed.annotate(has_office=Exists(offices)).filter(oversees)
+    found = [find_position(one, chart, today, has_office=one.has_office) for one in bodies if one.exists_until >= today]
     return sorted(found, key=lambda one: (not one.warnings, not one.watched))
 
 
@@ -68,11 +78,15 @@ def find_position(body: Institution, chart: Chart, today: date, *, has_office: b
         for one in lines
         if one.kind == LineKind.WATCHES and one.other.current_id in above and one.institution.current_id != body.pk
     }
-    pairs = [(body.pk, one.other.current_id) for one in watched] or [(one, body.pk) for one in watchers]
-    warnings = [said for one, other in pairs if (said := find_closeness(chart, one, [other], day))]
+    pairs = [(body, one.other.current) for one in watched]
+    warnings = [
+        Closeness(said.headline, Tie((Step(one, LineKind.WATCHES, other, day), *said.tie.steps)))
+        for one, other in pairs or [(line.institution.current, body) for line in watchers.values()]
+        if (said := find_closeness(chart, one.pk, [other.pk], day))
+    ]
     is_overseer = has_office or bool(watched) or body.sector == Sector.OVERSIGHT
     warnings.sort(key=lambda one: one.headline)
-    return Position(body, is_overseer, heads, appointers, watched, list(watchers.values()), warnings)
+    return Position(body, is_overseer, heads, appointers, watched, list(watchers.values()), warnings, has_office)
 
 
 def find_closeness(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, datetime, timedelta
 from typing import Any
 
@@ -24,14 +25,17 @@ def read(answer: Any) -> str:
 def test_is_stated_withdrawn_and_restored_in_public(world: Any, client_of: Any) -> None:
     chief, visitor, bodies = client_of(world.coordination), client_of(None), world.institutions
     page = bodies.monitoring.get_absolute_url()
-    assert "De quién depende Aún no se declara." in read(visitor.get(page))
+    assert "Quién nombra a su titular Aún no se declara." in read(visitor.get(page))
     said = {"starts_on": "2020-01-01", "source": "Ley <b>1</b>"}
     sides = {"institution": bodies.monitoring.public_id, "other": bodies.culture.public_id}
 
     for kind in ("watches", "belongs-to"):
         assert chief.post("/nl/vigilancia/nueva/", said | sides | {"kind": kind}).status_code == 302
 
-    warning = "Quien vigila depende de la institución vigilada. Observatorio del Plan depende de Secretaría de Cultura."
+    warning = (
+        "Quien vigila depende de la institución vigilada. Observatorio del Plan vigila a Secretaría de Cultura. "
+        "Observatorio del Plan depende de Secretaría de Cultura."
+    )
     for url in (page, bodies.culture.get_absolute_url(), "/nl/vigilancia/"):
         assert warning in read(visitor.get(url))
     assert "Ley <b>1</b>" in read(visitor.get("/nl/vigilancia/"))
@@ -65,6 +69,18 @@ def test_to_the_head_of_the_watched_is_said(
     assert headline in page
     assert "Secretaría de Cultura depende de Poder <i>Ejecutivo</i>." in page
     assert bool(can_judge(world.monitoring, by=None, bodies=[bodies.culture.pk], since=at.date())) == may_judge
+
+
+def test_is_not_missing_of_an_autonomous_body(world: Any, client_of: Any, at: datetime) -> None:
+    by: dict[str, Any] = {"jurisdiction": world.jurisdiction, "actor": world.coordination, "at": at}
+    people.add_institution(name="Instituto", sector="oversight", branch="autonomous", **by)
+    people.add_institution(name="Contraloría", sector="oversight", **by)
+
+    page = read(client_of(None).get("/nl/vigilancia/"))
+
+    assert re.search("Instituto De quién depende ?De nadie", page)
+    assert "Contraloría De quién depende Aún no se declara." in page
+    assert page.count("A quién vigila Aún no se declara.") == 2, "the others hold an office that oversees the plan"
 
 
 def test_is_refused_whole_when_it_is_wrong(world: Any, other: Any, at: datetime) -> None:

@@ -7,9 +7,11 @@ from typing import Any
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tequio.consultations.tests.worlds_proposals import open_call, propose, support
 from tequio.gatherings.tests import worlds as gatherings
 from tequio.kit import clock
 from tequio.kit.term import list_wordings
@@ -21,6 +23,8 @@ from tequio.people.vocab import GUARANTOR, TERMS
 from tequio.planreader import lexicon
 from tequio.portal.cli import rebuild_search
 from tequio.portal.queries import findings
+from tequio.questionnaires.actions import close_questionnaire
+from tequio.questionnaires.tests.worlds_results import crowd, survey
 
 OLD, NEW = "Organismo garante", "Autoridad garante"
 LATER = datetime(2026, 6, 1, 18, tzinfo=UTC)
@@ -67,6 +71,18 @@ def test_is_that_of_the_day_of_a_document(world: Any, year: int, word: str) -> N
     met = gatherings.report(met, world, LATER, attendance=[{"sector": "oversight", "women": 20, "men": 20}])
 
     assert read_words(met.get_absolute_url()) == {word}
+
+
+def test_is_that_of_its_time_in_who_was_heard(world: Any, at: datetime) -> None:
+    call, asked = open_call(world, at), survey(world, at, asks_profile=True)
+    support(propose(call, at)[0], range(10), at, profile={"sector": "oversight"})
+    crowd(asked, at, [{"need": "water"}] * 10, sector="oversight")
+    results = reverse("questionnaires:results", args=["nl", asked.questionnaire.public_id])
+    assert read_words(results) == {NEW}
+
+    close_questionnaire(questionnaire=asked.questionnaire, actor=world.coordination, at=at)
+
+    assert read_words(results) == read_words(call.get_absolute_url()) == {OLD}
 
 
 def test_is_found_by_either_name_unless_it_is_quoted(world: Any, at: datetime) -> None:

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from copy import copy
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from functools import partial
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Max, Q, QuerySet
 
 from tequio.kit.actor import Actor, System
 from tequio.kit.suppression import count_in_steps, round_count
@@ -83,10 +83,18 @@ def results_of(
     heard, balance = add_heard(*filter(None, [counts.get("heard")])), None
     if questionnaire.asks_profile and heard["total"]:
         rounding = None if is_exact else tell
-        balance = balance_of(heard, questionnaire.jurisdiction, questionnaire.population, least=least, tell=rounding)
+        place, day = questionnaire.jurisdiction, _find_closing_day(questionnaire)
+        balance = balance_of(heard, place, questionnaire.population, least=least, tell=rounding, on=day)
     tables = lay_tables(published_questions(questionnaire), counts.get("questions", {}), tell, is_exact=is_exact)
     on_paper = tell("paper", counts.get("paper", 0))
     return Results(questionnaire, counts.get("responses", 0), on_paper, is_exact, least, tables, heard, balance)
+
+
+def _find_closing_day(questionnaire: Questionnaire) -> date | None:
+    """Return the day of its last answer, once it takes no more."""
+    sent = Response.objects.filter(version__questionnaire=questionnaire)
+    last = None if questionnaire.is_open else sent.aggregate(last=Max("submitted_at"))["last"]
+    return questionnaire.jurisdiction.day_of(last) if last else None
 
 
 def snapshot_of(questionnaire: Questionnaire) -> Snapshot:

@@ -52,7 +52,7 @@ def indicator_rows(one: FilledFormat, actor: Actor) -> list[FilledRow]:
     """Return a filled format, indicator by indicator, with the evidence that the actor may see."""
     answers = {answer.question_id: answer for answer in questionnaires.answers_of(one.response)}
     pieces: dict[str, list[FormatEvidence]] = defaultdict(list)
-    for piece in indicator_evidence_visible_to(actor).filter(filled=one):
+    for piece in indicator_evidence_visible_to(actor).filter(filled=one).select_related("reviewer__institution"):
         pieces[piece.indicator].append(piece)
     shown = [piece.pk for found in pieces.values() for piece in found]
     unseen = FormatEvidence.objects.standing().filter(filled=one).exclude(pk__in=shown)

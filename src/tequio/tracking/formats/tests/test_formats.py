@@ -21,6 +21,7 @@ from tequio.contributions.models import Contribution
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.models import Institution
+from tequio.people.tests.worlds_oversight import line as state_line
 from tequio.questionnaires import actions as questionnaires
 from tequio.questionnaires import queries as asked
 from tequio.questionnaires.checks import Given
@@ -245,6 +246,10 @@ def test_evidence_of_an_indicator_needs_somebody_of_another_institution(
         "web",
         "actions",
     }
+    warning = "Quien vigila depende de la institución vigilada."
+    assert warning not in Client().get(one.get_absolute_url()).text
+    state_line(world.institutions.coordination, "belongs-to", world.institutions.culture, at + AFTER)
+    assert warning in Client().get(one.get_absolute_url()).text
 
 
 def test_what_is_owed_is_a_duty_until_it_is_sent(world: SimpleNamespace, format: IndicatorFormat, at: datetime) -> None:
