@@ -86,6 +86,10 @@ _PLACES = (
     "their settings, their holidays."
 )
 _WORDS = "Forms, topics and links: what forms and topics are called, and which links were found broken."
+_WATCHING = (
+    "Copies of links and who watches whom: the hour of a copy, what cites it and what it lacks; earlier reasons of a "
+    "relation; which stated rule is the newest; and since when pages use a new word."
+)
 _SUMMARIES = (
     "Summaries: the map and the figures of each state, which places and commitments the front page shows, and "
     "narrowed lists. Nor are these read: the pages of places, plans and institutions, cards, pictures, the workbook "
@@ -152,6 +156,8 @@ UNSEEN = (
         lambda w: add(CheckedLink, url=w.link.url, outcome=Outcome.FAILED, failed_days=9, checked_at=w.at),
         _WORDS,
     ),
+    Unseen("a copy is of another hour", lambda w: edit(w.link_copy, taken_at=w.at - timedelta(hours=1)), _WATCHING),
+    Unseen("a word never changed", lambda w: edit(w.other.jurisdiction, term_days={"guarantor": None}), _WATCHING),
     Unseen("a form asks something else", lambda w: edit(one(Template), name_es="Otro formulario"), _WORDS),
     Unseen("a topic is called otherwise", lambda w: edit(one(Term), name_es="Otro tema"), _WORDS),
     Unseen("a place has another motto", lambda w: edit(w.jurisdiction, motto="Otro lema"), _PLACES),
