@@ -12,8 +12,10 @@ from django.urls import reverse
 
 from tequio.copies import queries, tasks
 from tequio.copies.tests.worlds import URL, copy_link
+from tequio.gatherings.models import Gathering
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Deliverable
+from tequio.questionnaires.models import Answer
 from tests.standing import AT
 
 EXEMPT = {
@@ -25,7 +27,6 @@ EXEMPT = {
     "outreach.message.link": "a person's message in a network: private, and erased in time",
     "people.jurisdiction.official_url": "the way to a government's site of today; it cites nothing",
     "practices.attachment.url": "never public, and erased when its applicant asks",
-    "questionnaires.answer.url": "private, perhaps anonymous, and purged in time",
     "record.witness.url": "a service for programs",
 }
 # Where it is not shown on the page of its thing, but below it.
@@ -35,6 +36,7 @@ BELOW = {
     "plans.mechanism": "plans:sheet",
     "tracking.assessment": "tracking:assessments",
 }
+WRITTEN = {"lab.story": f"Lo dice [el informe]({URL})."}
 # What a row must be to show a link.
 WITH = {
     "tracking.evidence": {"file": None},
@@ -58,8 +60,9 @@ def test_each_column_of_links_is_copied_or_exempt() -> None:
 def test_r052_a_published_link_has_its_copy_beside_it(standing: SimpleNamespace, code: str) -> None:
     one, table = queries.list_citations()[code], code.rpartition(".")[0]
     Deliverable.objects.create(commitment=standing.lab, title="Informe")
-    row = standing.proof if table == "tracking.formatevidence" else one.public.earliest("pk")
-    value = [each | {one.key: URL} for each in getattr(row, one.column)] if one.key else URL
+    row = {"tracking.formatevidence": standing.proof, "lab.story": standing.lab_story}.get(table)
+    row = row or one.public.earliest("pk")
+    value = [each | {one.key: URL} for each in getattr(row, one.column)] if one.key else WRITTEN.get(table, URL)
     type(row).objects.filter(pk=row.pk).update(**WITH.get(table, {}) | {one.column: value})
 
     copy = copy_link(URL, AT)
@@ -80,3 +83,23 @@ def test_a_place_that_does_without_a_part_shows_none_of_its_copies(standing: Sim
     assert Client().get(standing.link_copy.content_url).status_code == 404
     tasks.settle_copies(AT)
     assert not queries.listed_copies().filter(pk=standing.link_copy.pk)
+
+
+@pytest.mark.django_db
+def test_an_address_with_accents_finds_its_copy(standing: SimpleNamespace) -> None:
+    reported = queries.list_citations()["gatherings.gathering.links"].public.earliest("pk")
+    Gathering.objects.filter(pk=reported.pk).update(links=(url := "http://sitio.example/sesión?de=año/2020"))
+
+    copy = copy_link(url, AT)
+
+    assert copy.get_absolute_url() in Client().get(queries.find_citer(copy).get_absolute_url()).text
+
+
+@pytest.mark.django_db
+def test_only_the_public_answers_of_institutions_are_copied(standing: SimpleNamespace) -> None:
+    answers = Answer.objects.filter(file=None)
+    assert answers.filter(response__institution=None).update(url=URL)
+    assert URL not in {one.original for one in tasks.settle_copies(AT)}
+
+    answers.filter(response=standing.filled.response).update(url=URL)
+    assert copy_link(URL, AT).get_absolute_url() in Client().get(standing.filled.get_absolute_url()).text

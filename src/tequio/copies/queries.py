@@ -41,7 +41,7 @@ class Citation:
 
     `thing` is the way from a row to what has the public id and the page, if that is another; `place` the way from that
     thing to its jurisdiction. What is handed in has an `office`, and is `seen` by some before it is public. In a
-    column that holds a list of objects, `key` names the link of each.
+    column that holds a list of objects, `key` names the link of each; in one of markup, `read` finds them.
     """
 
     public: QuerySet[Any]
@@ -51,6 +51,7 @@ class Citation:
     handed: QuerySet[Any] | None = None
     seen: Callable[[Actor], QuerySet[Any]] | None = None
     key: str = ""
+    read: Callable[[str], Iterable[str]] | None = None
 
     @property
     def code(self) -> str:
@@ -69,7 +70,9 @@ class Citation:
         for value, key, place, by, unused in found:
             if unused and self._part and self._part.is_off(unused):
                 continue
-            for url in [one.get(self.key) or "" for one in value] if self.key else _find_addresses(value):
+            for url in (
+                [one.get(self.key) or "" for one in value] if self.key else (self.read or _find_addresses)(value)
+            ):
                 if host_of(url) and len(url) <= LONGEST_ADDRESS and not f"{url}/".startswith(f"{settings.BASE_URL}/"):
                     yield Cited(self.code, key, url), place, by
 

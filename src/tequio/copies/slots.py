@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Q
 from django.template.loader import render_to_string
+from django.utils.html import smart_urlquote
 from django.utils.translation import gettext as _
 
 from tequio.copies import actions, queries, tasks
@@ -62,7 +63,9 @@ def tell_of_copies(request: Any, links: Collection[tuple[str, str]]) -> dict[tup
     """
     rows = queries.all_copies() if request.user.is_authenticated else queries.listed_copies()
     found: dict[tuple[str, str], LinkCopy] = {}
-    for copy in rows.filter(original__in={url for _key, url in links}).order_by("is_listed", "-pk"):
+    asked = Q(original__in={url for _key, url in links}) | Q(cited_by__in={key for key, _url in links})
+    for copy in rows.filter(asked).order_by("is_listed", "-pk"):
+        found.setdefault((copy.cited_by, smart_urlquote(copy.original)), copy)  # as `urlize` writes it
         found[copy.cited_by, copy.original] = copy
         is_cited_in_public = copy.is_listed or not (copy.office_id or copy.was_listed)
         if is_cited_in_public and copy.jurisdiction == getattr(request, "jurisdiction", None):

@@ -151,7 +151,12 @@ def _is_the_same(copy: LinkCopy, brought: Brought) -> bool:
     (gist,) = files.gists.ask(brought)
     if gist is None:
         return not copy.is_page
-    return copy.is_page and len(gist.words.intersection(copy.words)) >= SAME_WORDS * len(copy.words)
+    words = copy.words
+    if copy.is_page and not words and copy.blob:  # it came in an ark
+        with files.open(copy.blob) as kept:
+            bare = re.sub(rb'src="data:[^"]*"', b"", kept.read())[:PART_BYTES]
+        words = _choose_words(copy, Brought(copy.original, bare))
+    return copy.is_page and len(gist.words.intersection(words)) >= SAME_WORDS * len(words)
 
 
 def _lacks_network(copy: LinkCopy, crawler: Crawler) -> bool:

@@ -272,6 +272,10 @@ class Response(Profile):
     def __str__(self) -> str:
         return f"{self.version} {self.public_id}"
 
+    def get_absolute_url(self) -> str:
+        """Its page; needs the questionnaire with its place at hand."""
+        return reverse("questionnaires:answer", args=[self.version.questionnaire.jurisdiction.slug, self.public_id])
+
     @property
     def urn(self) -> str:
         return record.urn("response", self.public_id)
@@ -369,12 +373,8 @@ class Answer(models.Model):
         if self.point:
             return self.text.replace(" ", ", ")
         if self.number is not None:
-            written = f"{self.number:,.{question.decimals}f}"
-            return (
-                f"${written} {question.unit}".strip()
-                if question.kind == Kind.MONEY
-                else f"{written} {question.unit}".strip()
-            )
+            sign = "$" if question.kind == Kind.MONEY else ""
+            return f"{sign}{self.number:,.{question.decimals}f} {question.unit}".strip()
         if self.flag is not None:
             return str(_("Yes") if self.flag else _("No"))
         if self.on:

@@ -8,6 +8,7 @@ from typing import Any
 from django.db.models import Prefetch, QuerySet, Value
 from django.utils.translation import gettext_lazy as _
 
+from tequio.copies.queries import Citation, citations
 from tequio.files import queries as files
 from tequio.kit import finding
 from tequio.kit.dataset import OpenTable, open_tables
@@ -20,7 +21,7 @@ from tequio.questionnaires import queries
 from tequio.questionnaires.exports import ANSWER_FIELDS, read_answers
 from tequio.questionnaires.keeping import slots as keeping
 from tequio.questionnaires.lists import QUESTIONNAIRES
-from tequio.questionnaires.models import Questionnaire, Version
+from tequio.questionnaires.models import Answer, Questionnaire, Response, Version
 from tequio.questionnaires.results import slots as results
 from tequio.questionnaires.vocab import Audience, State
 from tequio.record import queries as record
@@ -48,8 +49,14 @@ def fill() -> None:
     dictionaries.add(lambda: QUESTIONNAIRES.fields)
     answers = OpenTable("respuestas", _("What institutions answered in public"), ANSWER_FIELDS, read_answers, PART.code)
     open_tables.add(lambda: [QUESTIONNAIRES.open_table(part=PART.code), answers])
+    citations.add(_cite_answers)
     keeping.fill()
     results.fill()
+
+
+def _cite_answers() -> list[Citation]:
+    public = Answer.objects.filter(response__in=Response.objects.open_to_all())
+    return [Citation(public, "url", "response", "version__questionnaire__jurisdiction")]
 
 
 def findable_questionnaires() -> Source:

@@ -122,3 +122,12 @@ def test_a_front_page_with_other_news_is_not_lost(visit: Visit, web: Any, at: da
     web.pages[SITE] = f"{MENU}<p>Abre la feria".encode()
 
     assert visit(7, 8, 9).lost_on is None
+
+
+def test_a_copy_that_came_without_its_words_still_knows_a_parked_domain(visit: Visit, web: Any) -> None:
+    visit(0)
+    LinkCopy.objects.update(words=[])
+    assert visit(7).failed_days == 0
+    web.pages[URL] = b"<h1>Este dominio se vende</h1>"
+
+    assert visit(14, 15, 16).lost_on

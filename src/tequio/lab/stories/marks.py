@@ -179,6 +179,11 @@ def walk_blocks(blocks: Iterable[Block]) -> Iterator[Block]:
         yield from walk_blocks(block.blocks)
 
 
+def list_addresses(text: str) -> list[str]:
+    """Return where the links of a text lead, without its figures."""
+    return [run.link for block in walk_blocks(read_script(text).blocks) for run in block.runs if run.link]
+
+
 def name_figure(text: str, sort: str) -> str:
     """Return a name that a text does not have yet."""
     taken = {_spell_name(one) for one in _MARK.finditer(text)}
