@@ -1,4 +1,7 @@
-"""Whatever names an institution passes to its successor, or is history for a reason: `held.csv` says which."""
+"""Whatever names an institution passes to its successor, or is history for a reason: `held.csv` says which.
+
+What stays behind while it is still open is told in the review: `succession/holdings/remains.py`.
+"""
 
 from __future__ import annotations
 

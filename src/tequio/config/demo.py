@@ -27,7 +27,7 @@ from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.people import actions as people
 from tequio.people import queries as people_queries
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Institution, Jurisdiction, Tenure
 from tequio.people.queries import Officer
 from tequio.plans import actions as plans
 from tequio.plans.models import ActionPlan, Milestone
@@ -141,7 +141,13 @@ def load_demo(progress: Progress) -> list[Login]:
             record.forget_site()
             raise
     names = {row[2]: (row[0], row[5]) for row in PEOPLE} | {CITIZEN: ("nl", "Ciudadanía")}
-    return [Login(names[email][0], names[email][1], email, word) for email, word in passwords.items()]
+    # Whose institution ended in the story goes by the office that they got afterwards.
+    moved = Tenure.objects.filter(office__institution__ended_on__isnull=False, user__email__in=names).values("user")
+    held = Tenure.objects.filter(user__in=moved, cut_on=None).order_by("pk")
+    titles = dict(held.values_list("user__email", "office__title"))
+    return [
+        Login(names[email][0], titles.get(email, names[email][1]), email, word) for email, word in passwords.items()
+    ]
 
 
 def fill_catalogue(count: int, progress: Progress) -> None:

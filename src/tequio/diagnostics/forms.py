@@ -38,9 +38,9 @@ class PartForm(RefusableForm):
         held = {name: getattr(part, name) for name in self.base_fields if hasattr(part, name)}
         current = {name: one.current_id for name, one in held.items() if isinstance(one, Institution)}
         super().__init__(data, initial=initial | held | current)
-        for field in self.fields.values():
+        for name, field in self.fields.items():
             if diagnosis and isinstance(field, forms.ModelChoiceField):
-                field.queryset = queries.offer_institutions(diagnosis.jurisdiction)
+                field.queryset = queries.offer_institutions(diagnosis.jurisdiction).existing(current.get(name))
                 field.label_from_instance = _name_institution  # type: ignore[method-assign,assignment]
         if diagnosis:
             self.fit_to(diagnosis)

@@ -74,6 +74,11 @@ class Document(models.Model):
     def is_public(self) -> bool:
         return self.published_at is not None
 
+    @property
+    def authorships(self) -> models.QuerySet[Authorship]:
+        """Its authors, each with its heir; read only when they are gone through."""
+        return Authorship.objects.filter(document=self).select_related("institution", "heir")
+
 
 class Authorship(Inheritable):
     """An institution writes a document. While it does, it stays in the directory."""

@@ -58,8 +58,7 @@ def find_writers(document: Document) -> frozenset[int]:
     """Return the keys of the institutions that write a document today: its authors, or their successors."""
     authors = document.authors.all()
     if any(one.ended_on or one.merged_into_id for one in authors):
-        rows = Authorship.objects.filter(document=document).select_related("institution", "heir")
-        return frozenset(one.answerer.current_id for one in rows)
+        return frozenset(one.answerer.current_id for one in document.authorships)
     return frozenset(one.pk for one in authors)
 
 

@@ -79,12 +79,12 @@ class _RowForm(RefusableForm):
         """Say what may be chosen in a field."""
         self.fields[name].queryset = rows  # type: ignore[attr-defined]
 
-    def offer_offices(self, name: str, place: Jurisdiction, body: Body | None) -> None:
+    def offer_offices(self, name: str, place: Jurisdiction, body: Body | None, named: int | None = None) -> None:
         """Offer the offices of a place, and of those whose bodies meet in a national space."""
         here = Q(institution__jurisdiction=place)
         if body and body.kind == BodyKind.NATIONAL:
             here |= Q(institution__jurisdiction__in=body.joined.values("jurisdiction"))
-        self.offer(name, Office.objects.filter(here).select_related("institution"))
+        self.offer(name, Office.objects.existing(named).filter(here).select_related("institution"))
 
     def start_from(self, row: Any) -> None:
         """Show what a row says now."""
@@ -134,7 +134,7 @@ class BodyForm(_RowForm):
     def __init__(self, data: Any, *, place: Jurisdiction, body: Body | None = None, parent: Body | None = None) -> None:
         super().__init__(data)
         self.parent = parent
-        self.offer_offices("secretary", place, body)
+        self.offer_offices("secretary", place, body, body.secretary_id if body else None)
         public = {"state": Publicity.PUBLISHED, "plan__state": Publicity.PUBLISHED}
         cited = Q(**public) | Q(pk=body.commitment_id if body else None)
         self.offer("commitment", Commitment.objects.filter(cited, plan__jurisdiction=place))
@@ -247,7 +247,7 @@ class HolderForm(_RowForm):
 
     def __init__(self, data: Any, *, seat: Seat, letters: QuerySet[Letter], holder: Holder | None = None) -> None:
         super().__init__(data)
-        self.offer_offices("office", seat.body.jurisdiction, seat.body)
+        self.offer_offices("office", seat.body.jurisdiction, seat.body, holder.office_id if holder else None)
         offered = Q(pk__in=letters.values("pk")) | Q(pk=holder.letter_id if holder else None)
         self.offer("letter", Letter.objects.filter(offered).order_by("-pk"))
         if holder:

@@ -46,11 +46,12 @@ def link_columns(kind: type[Item], name: str, where: Any = PAGE | FILES) -> tupl
         thing = getattr(item, name)  # the words of what was withdrawn leave every file
         return str(thing.urn if getattr(thing, "state", "") == State.WITHDRAWN else thing or "")
 
-    def link_thing(item: Item) -> Link | str:
+    def link_thing(item: Item) -> Link | str | list[Link]:
         thing = getattr(item, name)
         if isinstance(thing, Institution):
             thing.current.jurisdiction = item.jurisdiction
-            return Link(thing.current.name, thing.current.name_url)
+            named = Link(thing.current.name, thing.current.name_url)
+            return [named, _lead_on(item, thing)] if thing.current.ended_on else named
         return (
             Link(str(thing), thing.get_absolute_url())
             if thing and leads_on(thing.get_absolute_url())
@@ -61,6 +62,15 @@ def link_columns(kind: type[Item], name: str, where: Any = PAGE | FILES) -> tupl
         field_column(kind, name, value=name_thing, cell=link_thing, where=where),
         field_column(kind, name, str | None, value=lambda one: getattr(getattr(one, name), "urn", None), where=API),
     )
+
+
+def _lead_on(item: Item, ended: Institution) -> Link:
+    """Name who answers for an item of an institution that ended, or lead to the page that does."""
+    heir = getattr(item, "answerer", ended).current
+    heir.jurisdiction = item.jurisdiction
+    if heir.ended_on:
+        return Link(_("it no longer exists: who answers today?"), heir.name_url)
+    return Link(_("(it no longer exists; its successor here: %(name)s)") % {"name": heir.name}, heir.name_url)
 
 
 def describe_items(kind: type[Item], *columns: Column, new: Any, **more: Any) -> PublicList:

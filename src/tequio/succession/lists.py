@@ -1,16 +1,21 @@
-"""The public list of successions."""
+"""The public list of successions, and the table of what changed hands."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from datetime import date
+from typing import Any
 
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit import dataset
+from tequio.kit.dictionary import Field
 from tequio.succession import policies, queries
+from tequio.succession.holdings import held_kinds
 from tequio.succession.models import Succession
 from tequio.succession.vocab import SuccessionState
-from tequio.web.lists import DATA, FILES, PAGE, Column, ForPrograms, Order, PublicList, Urn
+from tequio.web.lists import DATA, FILES, PAGE, Address, Column, ForPrograms, Order, PublicList, Urn, describe_columns
 from tequio.web.ways import Link, Way
 
 
@@ -63,3 +68,49 @@ SUCCESSIONS = PublicList(
     beside=(Way(_("Who takes part"), "people:institutions"),),
     programs=ForPrograms("succession", "The end of an institution by a decree, and who follow it."),
 )
+
+_PASSED = (
+    Column("institution_name", _("Institution that ended")),
+    Column("ends_on", _("First day without it"), date),
+    Column("kind_name", _("Kind of thing")),
+    Column("title", _("What changed hands")),
+    Column("successor_name", _("Successor that got it")),
+    Column("kind", _("Kind of thing (code)")),
+    Column("institution", _("Institution (urn)"), Urn),
+    Column("successor", _("Successor that it passed to (urn)"), Urn),
+    Column("succession", _("Succession (urn)"), Urn),
+)
+
+
+def describe_passed() -> list[Field]:
+    """Say what each column means in the file of one succession."""
+    return describe_columns([*_PASSED, Column("url", _("Its page"), Address)], "traspasos.csv")
+
+
+def read_passed(successions: Iterable[Succession]) -> Iterator[dict[str, Any]]:
+    """Yield a record for each public thing that changed hands in some successions."""
+    found, kinds = {one.pk: one for one in successions}, {one.code: str(one.title) for one in held_kinds()}
+    for one in queries.find_passed(list(found.values())):
+        by = found[one.succession_id]
+        yield {
+            "institution_name": by.institution.name,
+            "ends_on": by.ends_on,
+            "kind_name": kinds.get(one.kind, one.kind),
+            "title": one.title,
+            "successor_name": one.successor.name,
+            "kind": one.kind,
+            "institution": by.institution.urn,
+            "successor": one.successor.urn,
+            "succession": by.urn,
+            dataset.PAGE: one.url or by.get_absolute_url(),
+        }
+
+
+def open_passed() -> dataset.OpenTable:
+    """Return that table for the download of everything."""
+    return dataset.OpenTable(
+        "traspasos",
+        _("What changed hands"),
+        describe_columns(_PASSED),
+        lambda place, _at: read_passed(queries.public_successions().filter(jurisdiction=place)),
+    )

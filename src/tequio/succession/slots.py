@@ -23,7 +23,7 @@ from tequio.people.models import Institution
 from tequio.record import queries as record
 from tequio.succession import policies, queries, tasks
 from tequio.succession.holdings import held_kinds
-from tequio.succession.lists import SUCCESSIONS
+from tequio.succession.lists import SUCCESSIONS, describe_passed, open_passed
 from tequio.succession.models import Succession
 from tequio.web.ways import Link
 
@@ -34,8 +34,8 @@ def fill() -> None:
     files.visibility.add(_decrees_visible)
     jobs.timetables.add(tasks.timetable)
     notices.summaries.add(queries.sum_up_news)
-    dictionaries.add(lambda: SUCCESSIONS.fields)
-    open_tables.add(lambda: [SUCCESSIONS.open_table()])
+    dictionaries.add(lambda: [*SUCCESSIONS.fields, *describe_passed()])
+    open_tables.add(lambda: [SUCCESSIONS.open_table(), open_passed()])
     people.fates.add(_tell_fate)
     people.announced_successions.add(lambda body: queries.successions_naming(body).exists())
     people.abilities.add(

@@ -17,6 +17,7 @@ urlpatterns = [
     re_path(rf"{_ALL}/nueva/{_ID}/$", guiding.write_decree, name="draft"),
     re_path(rf"{_ALL}/{_ID}/$", reading.show_succession, name="succession"),
     re_path(rf"{_ALL}/{_ID}\.json$", reading.download_text, name="text"),
+    re_path(rf"{_ALL}/{_ID}/traspasos\.csv$", reading.download_passed, name="passed_csv"),
     re_path(rf"{_ALL}/{_ID}/reparto/$", guiding.allot_holdings, name="allot"),
     re_path(rf"{_ALL}/{_ID}/revisar/$", guiding.review_succession, name="review"),
     re_path(rf"{_ALL}/{_ID}/corregir/$", guiding.correct_citation, name="correct"),

@@ -140,8 +140,8 @@ class PartyForm(ValuesForm):
             *((label, [(one.public_id, one.name) for one in own]) for label, own in groups if own),
         ]
         who.coerce = {one.public_id: one for _label, own in groups for one in own}.get
-        offices = Office.objects.filter(institution__jurisdiction=place).select_related("institution")
-        _offer_rows(self.fields["office"], offices, lambda one: one.full_title)
+        offices = Office.objects.existing(part.office_id if part else None).filter(institution__jurisdiction=place)
+        _offer_rows(self.fields["office"], offices.select_related("institution"), lambda one: one.full_title)
         if part and (named := part.institution.current if part.institution else part.organisation):
             self.initial["who"] = named.public_id
 

@@ -41,7 +41,7 @@ class DraftForm(RefusableForm):
             plans.templates(), label=_("Form of the commitment"), empty_label=choose
         )
         field.label_from_instance = attrgetter("name")  # type: ignore[method-assign,assignment]
-        authors = Institution.objects.listed().filter(jurisdiction=place, merged_into=None).order_by("name")
+        authors = Institution.objects.listed().existing().filter(jurisdiction=place, merged_into=None).order_by("name")
         self.author = actor.office.institution if isinstance(actor, Officer) else None
         if coordinates(actor, place):
             self.fields["author"] = forms.ModelChoiceField(authors, label=_("Who writes it"), required=False)

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django import forms
+from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.selection import queries, vocab
@@ -44,7 +45,9 @@ class CommitteeForm(RefusableForm):
         if committee:
             initial |= {"places": committee.places, "seats": list(committee.seats.all())}
         super().__init__(data, initial=initial)
-        self.fields["seats"].queryset = queries.offer_seats(place)  # type: ignore[attr-defined]
+        seated = Q(pk__in=[one.pk for one in initial.get("seats", ())])
+        offered = queries.offer_seats(place).filter(seated | Q(institution__ended_on=None))
+        self.fields["seats"].queryset = offered  # type: ignore[attr-defined]
 
     def clean_criteria(self) -> list[tuple[str, int]]:
         """Read its lines."""

@@ -19,7 +19,7 @@ from tequio.diagnostics.vocab import DiagnosisState
 from tequio.kit.actor import Actor
 from tequio.kit.duty import Duty
 from tequio.kit.text import fold
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Institution, InstitutionQuerySet, Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.people.vocab import COORDINATION, Sector
@@ -68,7 +68,7 @@ def find_owner(questionnaire: Questionnaire) -> Owner | None:
     return Owner(found.title, url, closes_on=found.closes_on) if found else None
 
 
-def offer_institutions(jurisdiction: Jurisdiction) -> QuerySet[Institution]:
+def offer_institutions(jurisdiction: Jurisdiction) -> InstitutionQuerySet:
     """Return the directory of a place and of the places inside it."""
     here = Q(jurisdiction=jurisdiction) | Q(jurisdiction__parent=jurisdiction)
     return Institution.objects.listed().filter(here, merged_into=None).select_related("jurisdiction")

@@ -184,9 +184,11 @@ class NoteForm(ValuesForm):
             self.initial = {name: getattr(corrects, name) for name in self.fields}
             self.fields["reason"] = forms.CharField(label=_("What was wrong"))
         if isinstance(field := self.fields["office"], OfficeChoice):
-            field.queryset = Office.objects.filter(institution__jurisdiction=letter.jurisdiction_id).select_related(
-                "institution"
-            )
+            offices = Office.objects.existing().filter(institution__jurisdiction=letter.jurisdiction_id)
+            field.queryset = offices.select_related("institution")
+            if corrects and corrects.is_stranded:
+                why = _("%(name)s no longer exists.") % {"name": corrects.office.institution.name}
+                self.initial = {**self.initial, **more.get("initial", {}), "office": None, "post": "", "reason": why}
 
 
 class StampForm(NoteForm):

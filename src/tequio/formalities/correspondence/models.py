@@ -197,6 +197,11 @@ class Routing(Note):
     seen_on = models.DateField(null=True, blank=True)
     outcome = models.TextField(blank=True)
 
+    @property
+    def is_stranded(self) -> bool:
+        """Whether its office ended before seeing to it; needs that office's institution at hand."""
+        return bool(self.office and self.office.institution.ended_on and not self.seen_on)
+
 
 class LetterTemplate(models.Model):
     """The words of a letter with placeholders (R087). The ready ones are data, and have no row."""

@@ -68,7 +68,9 @@ def can_attach_file(actor: Actor, letter: Letter, *, is_scan: bool) -> Decision:
 
 
 def can_delete_letter(actor: Actor, letter: Letter) -> Decision:
-    """Delete a draft."""
+    """Delete a draft; whoever keeps it, once the institution that would issue it has ended."""
+    if letter.is_draft and letter.unit and letter.unit.institution.ended_on:
+        return can_keep_letter(actor, letter)
     return can_change_letter(actor, letter) if letter.is_draft else no(_("It is in the register: void it instead."))
 
 

@@ -21,13 +21,15 @@ from tequio.record import queries as record
 from tequio.web import page
 from tequio.web.ways import Link
 
+_STRANDED = _("Letter turned to an institution that ended")
+
 
 def list_turned_letters(officer: people.Officer, _at: datetime) -> list[Duty]:
     """Say which letters were turned to an office, and wait."""
     return [
         Duty(
             uid=f"{one.letter.urn}:see-{one.public_id}",
-            kind=str(_("Letter turned to you")),
+            kind=str(_("Letter turned to you") if one.office_id == officer.office.pk else _STRANDED),
             what=queries.title_letter(one.letter),
             url=one.letter.get_absolute_url(),
             due=one.due_on,

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Prefetch, QuerySet
+from django.db.models import Prefetch, Q, QuerySet
 
 from tequio.files import queries as files
 from tequio.files.models import Blob, File
@@ -169,6 +169,14 @@ def waiting_lines() -> QuerySet[Signatory]:
     """Return the lines that still wait for their signature."""
     found = Signatory.objects.filter(state=LineState.WAITING, instrument__state=InstrumentState.OPEN)
     return found.select_related("instrument__jurisdiction").order_by("instrument_id", "order")
+
+
+def lines_on_desk(officer: Officer) -> QuerySet[Signatory]:
+    """Return the lines that an office signs, and those of the sheets that it keeps whose institution ended."""
+    kept = Q(instrument__keeper=officer.office)
+    if coordinates(officer, officer.jurisdiction_id):
+        kept |= Q(instrument__jurisdiction=officer.jurisdiction_id)
+    return waiting_lines().filter(Q(office=officer.office) | Q(kept, office__institution__ended_on__isnull=False))
 
 
 def find_about(instrument: Instrument) -> Resolved | None:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from tequio.files import queries as files
 from tequio.formalities.signing import queries
 from tequio.formalities.signing.lists import INSTRUMENTS
+from tequio.formalities.signing.models import Signatory
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
@@ -19,18 +20,20 @@ from tequio.web import page
 
 def list_duties(officer: people.Officer, _at: datetime) -> list[Duty]:
     """Say which documents wait for the signature of an office."""
-    return [
-        Duty(
-            uid=f"{one.instrument.urn}:sign-{one.order}",
-            kind=_("Signature"),
-            what=one.instrument.title,
-            url=one.instrument.address("sign", one.order),
-            about=str(one),
-            step=_("Read and sign"),
-            is_awaited=True,
-        )
-        for one in queries.waiting_lines().filter(office=officer.office)
-    ]
+    return [_describe_duty(one, officer) for one in queries.lines_on_desk(officer)]
+
+
+def _describe_duty(line: Signatory, officer: people.Officer) -> Duty:
+    paper, is_own = line.instrument, line.office_id == officer.office.pk
+    return Duty(
+        uid=f"{paper.urn}:sign-{line.order}",
+        kind=_("Signature") if is_own else _("Signature of an institution that ended"),
+        what=paper.title,
+        url=paper.address("sign", line.order) if is_own else paper.get_absolute_url(),
+        about=str(line),
+        step=_("Read and sign") if is_own else _("Note whether it signed"),
+        is_awaited=True,
+    )
 
 
 def fill() -> None:

@@ -21,7 +21,7 @@ class Handle(Item, Inheritable):
     PASSED = ItemPassedOn
 
     NOUN, TOLD = "cuenta", LISTS["handle"].told
-    RELATED = ("institution__merged_into", "commitment__plan__jurisdiction")
+    RELATED = ("institution__merged_into", "heir", "commitment__plan__jurisdiction")
 
     name = models.CharField(
         _("Official account"), max_length=LONGEST_LINE, help_text=_("Its @handle, or its address as you copy it.")

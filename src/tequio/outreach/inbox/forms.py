@@ -154,5 +154,5 @@ class TeamForm(RefusableForm):
         super().__init__(
             data, initial={"answer_days": queries.inbox_of(place).answer_days, "team": queries.team_of(place.pk)}
         )
-        offices = Office.objects.filter(institution__jurisdiction=place).exclude(role="coordination")
+        offices = Office.objects.existing().filter(institution__jurisdiction=place).exclude(role="coordination")
         _offer_offices(self.fields["team"], offices.select_related("institution"))

@@ -33,7 +33,7 @@ def inbox_of(place: Jurisdiction) -> Inbox:
 def team_of(place: int) -> QuerySet[Office]:
     """Return the offices that answer: those that were chosen, and the coordination."""
     chosen = Inbox.team.through.objects.filter(inbox__jurisdiction=place).values("office")
-    found = Office.objects.filter(Q(pk__in=chosen) | Q(role="coordination"), institution__jurisdiction=place)
+    found = Office.objects.existing().filter(Q(pk__in=chosen) | Q(role="coordination"), institution__jurisdiction=place)
     return found.select_related("institution")
 
 
@@ -43,10 +43,11 @@ def all_messages() -> QuerySet[Message]:
 
 
 def messages_owed(officer: Officer) -> QuerySet[Message]:
-    """Return what waits for an office of the team: its own, and what is nobody's yet."""
+    """Return what waits for an office of the team: its own, and what is nobody's, yet or any more."""
     mine = team_of(officer.jurisdiction_id).filter(pk=officer.office.pk)
     found = all_messages().filter(models.Exists(mine), jurisdiction=officer.jurisdiction_id, fate=Fate.WAITING)
-    return found.filter(Q(office=officer.office) | Q(office=None)).order_by("due_on", "received_at", "pk")
+    unowned = Q(office=None) | Q(office__institution__ended_on__isnull=False)
+    return found.filter(Q(office=officer.office) | unowned).order_by("due_on", "received_at", "pk")
 
 
 def find_next(actor: Actor, after: Message) -> Message | None:

@@ -9,6 +9,7 @@ from tequio.people.models.lines import JudgingRule, OversightLine
 from tequio.people.models.people import (
     Contact,
     Institution,
+    InstitutionQuerySet,
     Jurisdiction,
     Office,
     Post,

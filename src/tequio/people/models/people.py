@@ -297,6 +297,14 @@ class Role(models.Model):
         return self.name_en if (get_language() or "").startswith("en") else self.name_es
 
 
+class OfficeQuerySet(models.QuerySet["Office"]):
+    """Words about offices."""
+
+    def existing(self, named: int | None = None) -> OfficeQuerySet:
+        """Keep those whose institution has not ended, and the one that a thing names already."""
+        return self.filter(Q(institution__ended_on=None) | Q(pk=named))
+
+
 class Office(models.Model):
     """A role in an institution. Its urn is what the public record shows, whoever holds it."""
 
@@ -304,6 +312,8 @@ class Office(models.Model):
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="offices")
     role = models.ForeignKey(Role, on_delete=models.PROTECT, related_name="offices")
     title = models.CharField(_("how the office is called"), max_length=160)
+
+    objects = OfficeQuerySet.as_manager()
 
     class Meta:
         ordering = ["title"]

@@ -40,7 +40,8 @@ def _read_standing(table: Any) -> QuerySet[Any]:
     return rows.select_related("jurisdiction", "institution")
 
 
-def _read_calls(_day: date) -> QuerySet[Call]:
+def read_unruled_calls(_day: date) -> QuerySet[Call]:
+    """Return the calls for practices that are neither cancelled nor ruled on."""
     ruled = Ruling.objects.exclude(published_on=None).values("call")
     return Call.objects.exclude(state=CallState.CANCELLED).exclude(pk__in=ruled).select_related("jurisdiction")
 
@@ -59,7 +60,7 @@ KINDS = (
         lambda _day: PactParty.objects.exclude(pact__state=PactState.ENDED).select_related("pact__jurisdiction"),
         note=_SIGNED,
     ),
-    make_kind("practice-calls", _("Calls for practices"), _read_calls),
+    make_kind("practice-calls", _("Calls for practices"), read_unruled_calls),
     make_kind("practice-sheets", _("Bank of practices"), lambda _day: _read_standing(PracticeSheet)),
     make_kind(
         "diagnosis-areas",

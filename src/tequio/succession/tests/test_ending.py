@@ -102,6 +102,23 @@ def test_a_day_to_come_begins_at_the_midnight_of_its_place_and_takes_what_came_m
     assert len(record.entries_of(made.urn)) == 2
 
 
+def test_going_back_after_confirming_shows_that_it_was_done(w: Any) -> None:
+    made = draft(w.old, w.heir, on=TODAY - DAY, **w.by)
+    assert "Ese día ya pasó" in w.chief.get(step("review", made)).text
+    w.chief.post(step("review", made), {"is_sure": "on"})
+
+    for name in ("review", "allot", "call_off"):
+        assert w.chief.get(step(name, made))["Location"] == made.get_absolute_url()
+        assert w.chief.post(step(name, made)).status_code == 403
+
+
+def test_its_page_says_that_another_successor_has_ended_too(w: Any) -> None:
+    end(w.old, w.heir, w.other, **w.by)
+    assert "ya no existe: ¿quién" not in read(w.old)
+    end(w.other, w.heir, **w.by)
+    assert "ya no existe: ¿quién" in read(w.old)
+
+
 def test_what_is_called_off_changes_nothing_and_may_be_decreed_anew(w: Any, at: datetime) -> None:
     made = end(w.old, w.heir, on=TODAY + DAY, **w.by)
     w.chief.post(step("call_off", made), {"reason": "Lo suspendió <b>un juzgado</b>."})

@@ -60,7 +60,9 @@ def test_one_that_was_kept_stays_and_leads_on(world: SimpleNamespace, at: dateti
     succeed(world)
 
     assert world.lab.publications.count() == 1
-    assert "desde el 13/06/2023: Archivo Estatal" in read_page(world.lab.get_absolute_url())
+    words = read_page(world.lab.get_absolute_url())
+    assert "desde el 13/06/2023: Archivo Estatal" in words
+    assert "Responde: Archivo Estatal" in words
 
 
 def test_a_draft_passes_in_private(world: SimpleNamespace, at: datetime) -> None:

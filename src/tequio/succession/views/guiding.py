@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import partial
+from functools import partial, wraps
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
@@ -21,6 +21,7 @@ from tequio.people.queries import Request
 from tequio.succession import actions, policies, queries
 from tequio.succession.forms import AllotmentForm, ConfirmationForm, CorrectionForm, SuccessionForm
 from tequio.succession.holdings import find_lots
+from tequio.succession.holdings.remains import find_remains
 from tequio.succession.models import Succession
 from tequio.succession.views.reading import find_succession
 from tequio.succession.vocab import ITEMS_PER_PAGE, SuccessionState
@@ -29,6 +30,25 @@ from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
 
 _STEPS = (_("Decree and successors"), _("Who gets what"), _("Review and confirm"))
+_Step = Callable[[Request, Succession], HttpResponse]
+
+
+def _open_while(rule: Callable[[Actor, Succession], Decision]) -> Callable[[_Step], Callable[..., HttpResponse]]:
+    """Hand a step its succession. Whoever goes back to a step that is over is shown how the succession stands."""
+
+    def wrap(step: _Step) -> Callable[..., HttpResponse]:
+        @wraps(step)
+        def view(request: Request, public_id: str) -> HttpResponse:
+            require(policies.can_keep_successions(request.actor, request.jurisdiction))
+            found = find_succession(request, public_id)
+            if not (allowed := rule(request.actor, found)) and request.method == "GET":
+                return redirect(found)
+            require(allowed)
+            return step(request, found)
+
+        return view
+
+    return wrap
 
 
 @login_required
@@ -52,13 +72,15 @@ def write_decree(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-def allot_holdings(request: Request, public_id: str) -> HttpResponse:
+@_open_while(policies.can_allot_holdings)
+def allot_holdings(request: Request, found: Succession) -> HttpResponse:
     """Show all that the institution holds, a page at a time, and choose who gets it."""
-    found = _find_allowed(request, public_id, policies.can_allot_holdings)
     lots = find_lots(found)
     shown = Paginator(lots, ITEMS_PER_PAGE).get_page(request.GET.get("page"))
     here = {one.name for one in shown} | set(request.POST)  # what was sent may stand on another page by now
-    onward = redirect(found) if found.is_public else redirect("succession:review", found.jurisdiction.slug, public_id)
+    onward = (
+        redirect(found) if found.is_public else redirect("succession:review", found.jurisdiction.slug, found.public_id)
+    )
     return answer_form(
         request,
         AllotmentForm(posted(request), succession=found, lots=[one for one in lots if one.name in here]),
@@ -72,9 +94,9 @@ def allot_holdings(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-def review_succession(request: Request, public_id: str) -> HttpResponse:
+@_open_while(policies.can_change_draft)
+def review_succession(request: Request, found: Succession) -> HttpResponse:
     """Say all that will happen, and make it public."""
-    found = _find_allowed(request, public_id, policies.can_change_draft)
     return answer_form(
         request,
         ConfirmationForm(posted(request)),
@@ -88,9 +110,9 @@ def review_succession(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-def correct_citation(request: Request, public_id: str) -> HttpResponse:
+@_open_while(policies.can_correct_citation)
+def correct_citation(request: Request, found: Succession) -> HttpResponse:
     """Cite the decree otherwise, with a public reason."""
-    found = _find_allowed(request, public_id, policies.can_correct_citation)
     return answer_form(
         request,
         CorrectionForm(posted(request), request.FILES, succession=found),
@@ -101,9 +123,9 @@ def correct_citation(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-def call_off(request: Request, public_id: str) -> HttpResponse:
+@_open_while(policies.can_allot_holdings)
+def call_off(request: Request, found: Succession) -> HttpResponse:
     """Call off what was announced, or delete a draft."""
-    found = _find_allowed(request, public_id, policies.can_allot_holdings)
     back = Link(found, found.get_absolute_url())
     if not found.is_public:
         delete = partial(actions.delete_succession, succession=found)
@@ -120,13 +142,6 @@ def call_off(request: Request, public_id: str) -> HttpResponse:
     )
 
 
-def _find_allowed(request: Request, public_id: str, rule: Callable[[Actor, Succession], Decision]) -> Succession:
-    require(policies.can_keep_successions(request.actor, request.jurisdiction))
-    found = find_succession(request, public_id)
-    require(rule(request.actor, found))
-    return found
-
-
 def _describe_step(body: Institution, step: int) -> dict[str, Any]:
     title = _("Succession of %(name)s") % {"name": body}
     return {"title": title, "back": Link(body, body.get_absolute_url()), "steps": _STEPS, "step": step}
@@ -140,7 +155,9 @@ def _foresee(draft: Succession) -> dict[str, Any]:
         "succession": draft,
         "seen": queries.fingerprint_draft(draft),
         "is_due": draft.ends_on <= today,
+        "is_past": draft.ends_on < today,
         "portions": [(heir, [one for one in lots if one.successor == heir]) for heir in draft.successors],
+        "remains": find_remains(draft.institution, day),
         "unstaffed": queries.find_unstaffed(draft.successors, on=day),
         "leaving": people.running_tenures_in(draft.institution, on=day),
         "caretakers": people.caretakers_of(draft.institution, on=day),

@@ -7,12 +7,14 @@ from django.shortcuts import get_object_or_404
 from django.views.decorators.http import require_safe
 
 from tequio.kit.clock import now
+from tequio.kit.dataset import PAGE
 from tequio.people.queries import Request, answering_today
 from tequio.record import queries as record
 from tequio.succession import policies, queries
 from tequio.succession.holdings import held_kinds
+from tequio.succession.lists import describe_passed, read_passed
 from tequio.succession.models import Succession
-from tequio.web.downloads import answer_file
+from tequio.web.downloads import answer_file, hand_over
 from tequio.web.page import page
 
 
@@ -42,6 +44,14 @@ def download_text(request: Request, public_id: str) -> HttpResponse:
     if not found.is_public:
         raise Http404
     return answer_file("json", f"sucesion-{public_id}", queries.write_text(found)[0])
+
+
+@require_safe
+def download_passed(request: Request, public_id: str) -> HttpResponse:
+    """Hand over the table of what passed to whom."""
+    found = get_object_or_404(queries.public_successions(), jurisdiction=request.jurisdiction, public_id=public_id)
+    rows = [one | {"url": request.build_absolute_uri(one[PAGE])} for one in read_passed([found])]
+    return hand_over("csv", "traspasos", describe_passed(), rows)
 
 
 def find_succession(request: Request, public_id: str) -> Succession:

@@ -42,6 +42,8 @@ class Verdict(Case):
 
     commitment: Commitment
     answerers: tuple[Link, ...]
+    # The rows that name them.
+    answering: Sequence[Answerer] = ()
     disputes: tuple[contributions.Dispute, ...] = ()
     # What those who are not the government say of how far it got.
     judged: tuple[str, ...] = ()
@@ -106,6 +108,7 @@ def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int,
         disputes[names[dispute.subject]].append(dispute)
     for key, completion in _select_judgements(list(rows)):
         judged[key].append(completion)
+    answering = {key: _choose_answerers(parties[key], list(shares[key])) for key in rows}
     return {
         key: Verdict(
             parts=tuple(steps[key].values()),
@@ -114,7 +117,8 @@ def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int,
             end=when(one.end, one.precision),
             **_judge_shares(shares[key], steps[key]),
             commitment=one,
-            answerers=_name_answerers(parties[key], list(shares[key]), one.plan.jurisdiction),
+            answerers=link_answerers(answering[key], one.plan.jurisdiction),
+            answering=answering[key],
             disputes=tuple(disputes[key]),
             judged=tuple(judged[key]),
         )
@@ -136,8 +140,8 @@ def link_answerers(parties: Iterable[Answerer], place: Jurisdiction) -> tuple[Li
     return (Link(coordination, reverse("people:institutions", args=[place.slug])),)
 
 
-def _name_answerers(parties: Sequence[Party], shares: Sequence[Share], place: Jurisdiction) -> tuple[Link, ...]:
-    """Name whoever leads; else the parties of a transversal commitment; else the officials that its steps name."""
+def _choose_answerers(parties: Sequence[Party], shares: Sequence[Share]) -> Sequence[Answerer]:
+    """Choose whoever leads; else the parties of a transversal commitment; else the officials that its steps name."""
     of_steps = [
         one
         for one in parties
@@ -145,7 +149,7 @@ def _name_answerers(parties: Sequence[Party], shares: Sequence[Share], place: Ju
         and one.role != PartyRole.SUPERVISION
         and not (one.institution and one.institution.sector in ORGANISED_SOCIETY)
     ]
-    return link_answerers(choose_leads(parties) or shares or of_steps, place)
+    return choose_leads(parties) or shares or of_steps
 
 
 @prepared

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -41,7 +42,6 @@ def commitment(request: Request, public_id: str, slug: str) -> HttpResponse:
         commitment=found,
         urgent=[one for one in aspects if one.is_urgent],
         aspects=[one for one in aspects if not one.is_urgent],
-        **_tell_promise(found),
         may_edit=plan_policies.can_edit_commitment(request.actor, found),
         **_tell_how_it_stands(found, at),
         origins=queries.origins_aspect(found, request.actor, at),
@@ -52,14 +52,14 @@ def commitment(request: Request, public_id: str, slug: str) -> HttpResponse:
     )
 
 
-def _tell_promise(commitment: Commitment) -> dict[str, Any]:
-    """Return what was promised and by whom, and who has taken whose place since."""
+def _tell_promise(commitment: Commitment, verdict: queries.Verdict) -> dict[str, Any]:
+    """Return what was promised and by whom, who has taken whose place since, and so who answers today."""
     promise = queries.promise_of(commitment)
     named = [one for _section, rows in promise.parties for one in rows]
-    return {
-        "promise": promise,
-        "successions": queries.trace_successions(queries.find_inheritances([commitment]), named),
-    }
+    passed = queries.trace_successions(queries.find_inheritances([commitment]), [*named, *verdict.answering])
+    today = queries.answer_today(verdict.answering, passed)
+    verdict = replace(verdict, answerers=queries.link_answerers(today, commitment.plan.jurisdiction))
+    return {"promise": promise, "successions": passed, "verdict": verdict, "description": verdict.sentence}
 
 
 def _tell_how_it_stands(commitment: Commitment, at: datetime) -> dict[str, Any]:
@@ -69,9 +69,8 @@ def _tell_how_it_stands(commitment: Commitment, at: datetime) -> dict[str, Any]:
     objections = queries.find_objections(verdict.disputes)
     voices = queries.tracks_from([measured], jurisdiction=commitment.plan.jurisdiction)
     return {
-        "verdict": verdict,
+        **_tell_promise(commitment, verdict),
         "dye": "not-started" if commitment.state == State.DRAFT else verdict.dye,
-        "description": verdict.sentence,
         "objection": objections.get(commitment.public_id),
         "progress": measured,
         "calendar": make_calendar(commitment, queries.list_steps(measured, on=verdict.on), objections),

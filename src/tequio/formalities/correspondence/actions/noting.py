@@ -53,13 +53,15 @@ def route_letter(
     office = values.get("office")
     if office and office.institution.jurisdiction_id != letter.jurisdiction_id:
         raise Refused("office", _("Choose an office of this place."))
+    if office and office.institution.ended_on:
+        raise Refused("office", _("%(name)s no longer exists.") % {"name": office.institution.name})
     said = _take_moment(letter, values, at) | {
         "office": office,
         "post": _take_words(values, "post", LONGEST_SUBJECT) or (office.full_title if office else ""),
         "instruction": _take_words(values, "instruction", LONGEST_NOTE),
         "due_on": values.get("due_on"),
     }
-    _check_routing(letter, said)
+    _check_routing(letter, said, corrects)
     if (same := letter.routings.filter(**said, correction=None, seen_on=None).first()) and corrects in (None, same):
         return same
     routing = letter.routings.create(**said, **_take_correction(letter.routings, corrects, values), noted_at=at)
@@ -92,13 +94,14 @@ def _take_moment(letter: Letter, values: Mapping[str, Any], at: datetime) -> dic
     return {"on": on, "time": time and time.replace(second=0, microsecond=0)}
 
 
-def _check_routing(letter: Letter, said: Mapping[str, Any]) -> None:
+def _check_routing(letter: Letter, said: Mapping[str, Any], corrects: Routing | None) -> None:
     if not said["post"]:
         raise Refused("office", _("Choose an office, or write the post to which it was turned."))
     first = letter.stamps.filter(correction=None).order_by("on").first()
     if first and said["on"] < first.on:
         raise Refused("on", _("It was received on %(when)s: it is turned after that.") % {"when": first})
-    if said["due_on"] and said["due_on"] < said["on"]:
+    is_inherited = corrects and corrects.is_stranded and corrects.due_on == said["due_on"]  # what was late stays late
+    if said["due_on"] and said["due_on"] < said["on"] and not is_inherited:
         raise Refused("due_on", _("The last day comes after the day on which it is turned."))
 
 

@@ -105,8 +105,11 @@ def waiting_routings() -> QuerySet[Routing]:
 
 
 def routings_on_desk(officer: Officer) -> QuerySet[Routing]:
-    """Return what waits for an office."""
-    return waiting_routings().filter(office=officer.office).select_related("letter__jurisdiction")
+    """Return what waits for an office; for the filing office, also what waited for an institution that ended."""
+    mine = Q(office=officer.office)
+    if files_for_place(officer, officer.jurisdiction_id):
+        mine |= Q(letter__jurisdiction=officer.jurisdiction_id, office__institution__ended_on__isnull=False)
+    return waiting_routings().filter(mine).select_related("letter__jurisdiction")
 
 
 def _find_files(files: Collection[int], letters: QuerySet[Letter]) -> set[int]:

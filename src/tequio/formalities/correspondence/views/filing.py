@@ -76,7 +76,8 @@ def route_letter(request: Request, public_id: str, note_id: str = "") -> HttpRes
     """Turn a letter to somebody, or correct a routing by another."""
     letter = find_letter(request, public_id)
     require((policies.can_note_letter if note_id else policies.can_route_letter)(request.actor, letter))
-    wrong = get_object_or_404(letter.routings, public_id=note_id) if note_id else None
+    routings = letter.routings.select_related("office__institution")
+    wrong = get_object_or_404(routings, public_id=note_id) if note_id else None
     form = forms.RoutingForm(posted(request), letter=letter, corrects=wrong, initial=_tell_moment(request))
     title = _("Correct the routing by another") if wrong else _("Turn it to somebody")
     return _answer_on(request, letter, form, partial(actions.route_letter, letter=letter, corrects=wrong), title=title)

@@ -82,14 +82,22 @@ def _tell_beside(request: Request, letter: Any) -> dict[str, Any]:
     }
 
 
+def _tell_waiting(request: Request, letter: Letter) -> dict[str, Any]:
+    waiting = queries.waiting_routings().filter(letter=letter).select_related("letter__office", "office__institution")
+    return {
+        "settles": [one for one in waiting if policies.can_settle_routing(request.actor, one)],
+        "stranded": [one for one in waiting if one.is_stranded],
+    }
+
+
 def _tell_keeping(request: Request, letter: Letter) -> dict[str, Any]:
     """Return what only the offices that have a letter in hand are told, and what this one may do."""
-    actor, waiting = request.actor, queries.waiting_routings().filter(letter=letter).select_related("letter__office")
+    actor = request.actor
     may_keep, may_route = policies.can_keep_letter(actor, letter), policies.can_route_letter(actor, letter)
     is_own = letter.unit is not None and policies.can_use_unit(actor, letter.unit)
     return {
         "alike": [] if letter.is_draft or letter.is_voided else queries.find_duplicates(letter, actor),
-        "settles": [one for one in waiting if policies.can_settle_routing(actor, one)],
+        **_tell_waiting(request, letter),
         "sheet": signing.read_sheet(letter.instrument, actor, is_keeper=True)
         if letter.instrument and may_keep
         else None,
@@ -98,6 +106,7 @@ def _tell_keeping(request: Request, letter: Letter) -> dict[str, Any]:
         "may_route": may_route,
         "may_answer": may_route and not is_own,
         "may_change": policies.can_change_letter(actor, letter),
+        "may_delete": policies.can_delete_letter(actor, letter),
         "may_issue": letter.is_draft and policies.can_issue_letter(actor, letter),
         "may_sign": policies.can_request_signature(actor, letter),
     }
