@@ -12,6 +12,7 @@ from django.conf import settings
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.policy import Refused
+from tequio.record.queries.log import LATER
 from tequio.record.signer import Signer
 from tequio.tlog import merkle, mirror
 from tequio.tlog.checkpoint import Checkpoint, root_of, size_of
@@ -19,7 +20,7 @@ from tequio.tlog.folder import Folder
 from tequio.tlog.note import Malformed, Note
 from tequio.tlog.tiles import CHECKPOINT, ENTRIES, Reader, Source, bundle, unbundle
 
-_NAME = re.compile(r"(?:[2-9][0-9]{0,2}/)?(?:checkpoint|policy\.txt|snapshot/[0-9]+\.txt|tile/[a-z0-9./]+)", re.ASCII)
+_NAME = re.compile(rf"(?:{LATER}/)?(?:checkpoint|policy\.txt|snapshot/[0-9]+\.txt|tile/[a-z0-9./]+)", re.ASCII)
 _PARTIAL = re.compile(r"(.+)\.p/([0-9]+)")
 
 
@@ -34,7 +35,7 @@ class Taken:
 def take_checkpoints() -> list[Taken]:
     """Note the checkpoints that are published now: what is copied later belongs to them, however the site goes on."""
     root = Path(settings.LOG_ROOT)
-    folders = [root, *sorted(one for one in root.glob("[2-9]*") if one.is_dir())]
+    folders = [root, *sorted(one for one in root.glob("*") if re.fullmatch(LATER, one.name))]
     return [
         Taken(f"{one.name}/" if one != root else "", (one / CHECKPOINT).read_bytes())
         for one in folders

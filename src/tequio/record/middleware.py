@@ -15,11 +15,11 @@ from django.conf import settings
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.cache import get_conditional_response
 
-from tequio.record.queries.log import PREFIX
+from tequio.record.queries.log import LATER, PREFIX
 
 # Only what the log publishes, spelt in the one way in which it is spelt.
 _TILE = r"tile/(?:entries|[0-9]{1,2})/(?:x[0-9]{3}/)*[0-9]{3}(?:\.p/[1-9][0-9]{0,2})?"
-_NAME = re.compile(rf"(?:[2-9][0-9]{{0,2}}/)?(checkpoint|policy\.txt|snapshot/[0-9]+\.txt|{_TILE})", re.ASCII)
+_NAME = re.compile(rf"(?:{LATER}/)?(checkpoint|policy\.txt|snapshot/[0-9]+\.txt|{_TILE})", re.ASCII)
 _GZIP = re.compile(r"\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))")
 _FOREVER, _BRIEFLY = "public, max-age=31536000, immutable", "public, max-age=5"
 _TEXT, _BYTES = "text/plain; charset=utf-8", "application/octet-stream"

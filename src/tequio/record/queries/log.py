@@ -24,6 +24,7 @@ from tequio.tlog.folder import Folder
 from tequio.tlog.note import Malformed, Note, Unverified, VerifierKey
 from tequio.tlog.tiles import CHECKPOINT, Broken, Reader
 
+LATER = "(?:[2-9]|[1-9][0-9]+)"  # the folder of a log after the first
 PREFIX = "/bitacora"
 _LATE = timedelta(days=1)
 RIVAL_ADVICE = gettext_lazy(

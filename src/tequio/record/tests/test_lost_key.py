@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+import shutil
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -13,7 +14,7 @@ import pytest
 from django.utils.translation import override
 
 from tequio.kit.policy import Refused
-from tequio.record import bundles, custody, keeper, publisher, queries, sequencer, snapshot
+from tequio.record import bundles, copying, custody, keeper, publisher, queries, sequencer, snapshot
 from tequio.record.models import Entry, Log
 from tequio.record.signer import NoKey
 from tequio.record.tests.bells import CHAPEL, TOWER, ring
@@ -286,3 +287,14 @@ def test_a_log_named_in_a_trial_is_followed_by_one_with_the_site_s_name(
     assert second.origin == "log.example/bitacora/2"
     assert entries_of(Folder(log.root / "2"), 2)[0]["data"]["previous"] == log.read("checkpoint").decode()
     assert custody.reopen(at=at).origin == "log.example/bitacora/3"
+
+
+@pytest.mark.parametrize("number", [9, 10, 19, 100])
+def test_a_log_of_any_number_is_served_saved_and_put_back(begun: Folder, client: Any, number: int) -> None:
+    shutil.copytree(begun.root, later := begun.root / str(number))
+    saved = dict(copying.files(copying.take_checkpoints()))
+    shutil.rmtree(later)
+
+    copying.put_back(saved)
+
+    assert client.get(f"/bitacora/{number}/checkpoint").content == begun.read("checkpoint")
