@@ -18,19 +18,21 @@ from PIL import Image, PngImagePlugin
 
 from tequio.ark.cli import write_ark
 from tequio.ark.heritage import cli as heritage
-from tequio.ark.heritage.imports.pages import clean_page
+from tequio.ark.heritage.imports.pages import clean_page, read_text
 from tequio.ark.heritage.imports.rows import tame_type
-from tequio.ark.heritage.models import Relic
+from tequio.ark.heritage.models import Continuation, Relic
 from tequio.ark.imports.verifying import Verified
 from tequio.ark.tests.worlds import walk_little
 from tequio.config.ops.checks.files import check_every_file
-from tequio.config.ops.continuing import found_upon
+from tequio.config.ops.continuing import continue_site, found_upon
 from tequio.config.ops.finding import Level
+from tequio.config.ops.progress import silent
 from tequio.contributions.models import Contribution
 from tequio.contributions.tests import worlds as talk
 from tequio.copies.tests.worlds import URL, WORDS, copy_link
 from tequio.files import queries as files
 from tequio.files import tasks
+from tequio.forum.tests import worlds as bodies
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused
@@ -42,6 +44,7 @@ from tequio.plans.tests import worlds as plans
 from tequio.record import cli as log
 from tequio.record import queries as record
 from tequio.record.models import Entry, SubjectHead
+from tequio.record.queries import beside
 from tequio.replay import earlier
 from tequio.tlog import bundle, verify
 from tequio.tlog.folder import Folder
@@ -82,7 +85,8 @@ def tell_world() -> SimpleNamespace:
     said = {"title": "Evaluación del piloto", "thing": "El piloto", "starts_on": AT.date(), "ends_on": AT.date()}
     made = evaluations.draft_evaluation(commitment=world.lab, values=said, criteria=[{"name": "Utilidad"}], **by)
     evaluations.open_evaluation(evaluation=made, **by)
-    world.read_only = made.get_absolute_url()
+    world.read_only, world.evaluation = made.get_absolute_url(), made.urn
+    world.session = bodies.called(bodies.secretariat(world, AT, seats=3), AT).get_absolute_url()
     return world
 
 
@@ -93,6 +97,10 @@ def old(django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pytest.
     with django_db_blocker.unblock(), live_at(home, "viejo.example"), pytest.MonkeyPatch.context() as patch:
         walk_little(
             patch,
+            "forum:bodies",
+            "forum:body",
+            "forum:sessions",
+            "forum:session",
             "tracking:plan",
             "tracking:commitment",
             "tracking:evaluations",
@@ -185,6 +193,7 @@ def test_answers_at_old_addresses_and_can_still_erase(old: SimpleNamespace, home
     assert Client().get("/nl/", headers={"host": "otro.example"}).status_code == 400
     assert all(one in kept.text for one in ("Evaluación del piloto", "Solo lectura", old.lab.get_absolute_url()))
     assert kept["Content-Security-Policy"].startswith("default-src 'none'; style-src")
+    assert "<script defer" not in kept.text
     assert old.read_only.encode() in read("/nl/continuidad/")
     assert read(old.piece.address).startswith(b"\x89PNG")
     copied = Client().get(old.copied)
@@ -204,8 +213,66 @@ def test_answers_at_old_addresses_and_can_still_erase(old: SimpleNamespace, home
             assert old.asked.text.encode() not in file.read(), relic.address
 
 
+def search(words: str) -> list[str]:
+    found = Client().get("/nl/buscar.json", {"q": f'"{words}"', "tipo": "relic"}).json()
+    assert found["count"] == len(found["results"])
+    return [one["url"].removeprefix("http://testserver") for one in found["results"]]
+
+
+def test_finds_what_is_only_read_by_its_words_the_record_and_its_commitment(old: SimpleNamespace, home: Path) -> None:
+    go_on(old.ark)
+    rest = f"/nl/continuidad/?de={old.lab.public_id}"
+
+    assert search("Utilidad") == [old.read_only]
+    assert search(old.asked.text) == []
+    assert old.session.encode() in read(f"/registro/{Entry.objects.get(type='forum.session-called').event_id}/")
+    assert record.recall([old.evaluation])[old.evaluation].url == old.read_only
+    assert record.resolve([old.evaluation]) == {}  # nobody can follow it, or ask about it
+    assert Client().get(old.read_only.replace(old.lab.slug, "otro"))["Location"] == old.read_only
+    assert rest.encode() in read(old.lab.get_absolute_url())
+    assert Relic.objects.get(address__endswith="/evaluaciones/").get_absolute_url().encode() in read(rest)
+    assert old.session.encode() not in read(rest)
+    assert read_text(b"<h1>XVIII</h1><p hidden><b>Cancelada</b></p><p>Celebrada</p>") == "Celebrada"
+
+
+def test_erases_a_page_from_the_search_and_again_after_a_restore(
+    old: SimpleNamespace, home: Path, django_capture_on_commit_callbacks: Any
+) -> None:
+    go_on(old.ark)
+    Relic.objects.create(continuation=Continuation.objects.get(), address=f"{old.read_only}cambios/?a=1")
+    with transaction.atomic():
+        assert heritage.erase_address(old.read_only.rstrip("/"), "asked") == (1, [f"{old.read_only}cambios/"])
+        fact = json.loads(bytes(Entry.objects.latest("pk").entry))
+        assert heritage.erase_address(f"{old.read_only}cambios/?a=1", "asked") == (1, [])
+        transaction.set_rollback(True)
+
+    with django_capture_on_commit_callbacks(execute=True):
+        beside.returned.ask(fact["type"], fact)
+
+    assert Client().get(old.read_only).status_code == 404
+    assert search("Utilidad") == []
+    assert record.recall([old.evaluation]) == {}
+
+
+def test_writes_rules_that_hold_beside_a_proxy_and_none_that_loops(old: SimpleNamespace, home: Path) -> None:
+    go_on(old.ark)
+
+    assert heritage.write_redirects("nginx", whole_site=True).startswith("if ($uri ~ ^/) { return 301 http://uni.")
+    assert "RewriteRule ^/nl(/|$) http://uni.example%1 " in heritage.write_redirects("apache", whole_site=False)
+    with override_settings(BASE_URL="http://viejo.example"), pytest.raises(Refused):
+        heritage.write_redirects("caddy", whole_site=False)
+
+
+@pytest.mark.parametrize("wrong", [{"sector": "universidad"}, {"address": "https://otra.example"}])
+def test_hears_of_a_wrong_answer_before_the_ark_is_read(home: Path, wrong: dict[str, str]) -> None:
+    with override_settings(GIVEN_URL="http://uni.example"), pytest.raises(Refused) as refused:
+        continue_site(home, HEIR | {"address": ""} | wrong, password="", trusted=None, progress=silent)
+
+    assert [refused.value.field] == list(wrong)
+
+
 def test_hands_all_on_in_its_own_ark(old: SimpleNamespace, db: None, tmp_path: Path, monkeypatch: Any) -> None:
-    walk_little(monkeypatch, "ark:continuation", "ark:relic", "tracking:evaluation")
+    walk_little(monkeypatch, "ark:continuation", "ark:relic", "forum:session", "tracking:evaluation")
     with live_at(tmp_path / "second", "uni.example"):
         go_on(old.ark)
         kept = [one.get_absolute_url() for one in Relic.objects.all()]
@@ -217,6 +284,7 @@ def test_hands_all_on_in_its_own_ark(old: SimpleNamespace, db: None, tmp_path: P
         assert record.present_log().number == 3
         assert list_entries()[: len(old.entries)] == old.entries
         assert len(kept) > 1
+        assert search("Utilidad") == [old.read_only]
         assert all(b"Solo lectura" in read(one) for one in kept)
         assert read(old.piece.address).startswith(b"\x89PNG")
         assert Client().get("/", headers={"host": "viejo.example"})["Location"] == "http://otra.example/"

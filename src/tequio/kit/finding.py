@@ -44,3 +44,5 @@ class Source:
 
 # Filled by every room that has findable things.
 sources: Slot[[], Source] = Slot("kit.finding.sources")
+# Filled by the search: told the urns of things that were erased, where no fact names them.
+erased: Slot[[Iterable[str]], None] = Slot("kit.finding.erased")

@@ -12,6 +12,7 @@ from django.db import connection, transaction
 
 from tequio.kit import words
 from tequio.kit.finding import Document, sources
+from tequio.kit.journal import empty_journal
 from tequio.portal import spelling
 from tequio.portal.models import Findable, Spelling
 from tequio.portal.queries import findings
@@ -79,6 +80,14 @@ def forget_for_good() -> None:
         else:
             held = "(SELECT unnest(tsvector_to_array(words)) AS said FROM portal_words) AS held WHERE said = word"
         cursor.execute(" ".join(["DELETE FROM portal_spelling WHERE NOT EXISTS (SELECT 1 FROM", held, ")"]))
+
+
+def forget_things(urns: Iterable[str]) -> None:
+    """Take things that were erased out of the index, to their last word."""
+    with transaction.atomic():
+        _delete_rows(list(Findable.objects.filter(urn__in=urns).values_list("pk", flat=True)))
+    forget_for_good()
+    empty_journal()
 
 
 def _empty_index() -> None:

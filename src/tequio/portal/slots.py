@@ -16,7 +16,7 @@ from tequio.kit.part import leads_on
 from tequio.kit.route import address_of
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
-from tequio.portal import delays
+from tequio.portal import delays, index
 from tequio.portal.dataset import PLACES
 from tequio.portal.exports import GROUP_FIELDS
 from tequio.portal.queries.findable import findable_places
@@ -26,6 +26,7 @@ from tequio.web import page
 def fill() -> None:
     """Speak in the slots of the rooms below."""
     finding.sources.add(findable_places)
+    finding.erased.add(index.forget_things)
     dictionaries.add(lambda: in_files("compromisos-por-grupo.csv", GROUP_FIELDS))
     page.place_aspects.add(groups_aspect)
     open_tables.add(lambda: [PLACES])

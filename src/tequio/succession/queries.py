@@ -56,7 +56,7 @@ def fingerprint_draft(succession: Succession) -> str:
 def find_passed(among: Collection[Succession]) -> list[Passed]:
     """Return what changed hands in some successions, and is still public."""
     rows = list(Passed.objects.filter(succession__in=among).select_related("successor"))
-    public = record.resolve({one.subject for one in rows if one.subject}) if rows else {}
+    public = record.recall({one.subject for one in rows if one.subject}) if rows else {}
     return [one for one in rows if not one.subject or one.subject in public]
 
 

@@ -26,7 +26,7 @@ def answer_relic(request: HttpRequest, relic: Relic) -> HttpResponseBase:
     if relic.is_page:
         with content:
             middle = SafeString(content.read().decode())  # imports/pages.py cleaned it
-        sheets = [f"tequio/{name}.css" for name in keep_sheets(relic.sheets)]
+        sheets = [f"tequio/{name}.css" for name in keep_sheets([*relic.sheets, "inherited"])]
         answer = page(request, "ark/heritage/relic.html", relic=relic, middle=middle, sheets=sheets)
     else:
         is_saved = relic.media_type not in vocab.PICTURES

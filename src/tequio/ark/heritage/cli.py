@@ -5,16 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from urllib.parse import unquote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 from django.conf import settings
+from django.db.models import Q
 from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.ark import names
 from tequio.ark.heritage import actions
 from tequio.ark.heritage.imports import rows
-from tequio.ark.heritage.queries.relics import find_relic, list_continuations, list_relics
+from tequio.ark.heritage.queries.relics import list_continuations, list_kin, list_relics, name_thing
 from tequio.ark.imports.bag import open_bag
 from tequio.ark.imports.verifying import Verified, verify_ark
 from tequio.kit.actor import SYSTEM
@@ -23,10 +24,11 @@ from tequio.kit.event import Proof
 from tequio.kit.policy import Refused
 from tequio.tlog.policy import Policy
 
+# Each holds beside the lines that pass requests on to the old site, which `location` and Apache's `Redirect` do not.
 _RULES = {
-    "nginx": "location ^~ {path} {{ return 301 {site}$request_uri; }}",
-    "apache": "Redirect permanent {path} {site}{path}",
-    "caddy": "redir {path}* {site}{{uri}} permanent",
+    "nginx": "if ($uri ~ {paths}) {{ return 301 {site}$request_uri; }}",
+    "apache": 'RewriteEngine on\nRewriteCond %{{THE_REQUEST}} " (/[^? ]*)"\nRewriteRule {paths} {site}%1 [R=301,NE,L]',
+    "caddy": "@{name} path_regexp {paths}\nredir @{name} {site}{{uri}} permanent",
 }
 read_checkpoints = rows.read_checkpoints
 
@@ -56,13 +58,18 @@ def write_redirects(server: str, *, whole_site: bool) -> str:
         raise Refused(None, _("Choose one of these: %(choices)s.") % {"choices": ", ".join(_RULES)})
     if (last := list_continuations().first()) is None:
         raise Refused(None, _("This site does not go on from an ark."))
-    return _RULES[server].format(path="/" if whole_site else f"/{last.jurisdiction.slug}/", site=settings.BASE_URL)
+    if last.old_url == settings.BASE_URL:
+        raise Refused(None, _("This site has the address of the earlier one: it needs no rule."))
+    slug = last.jurisdiction.slug
+    paths = "^/" if whole_site else f"^/{slug}(/|$)"
+    return _RULES[server].format(paths=paths, name=f"continued-{slug}", site=settings.BASE_URL)
 
 
-def erase_address(address: str, basis: str) -> int:
-    """Erase what the ark held at an address; return at how many it answered."""
-    path = unquote(urlsplit(address).path)
-    relic = find_relic(path) or list_relics().filter(public_id=path.rstrip("/").rpartition("/")[2]).first()
-    if relic is None:
+def erase_address(address: str, basis: str) -> tuple[int, list[str]]:
+    """Erase what the ark held at an address; return at how many it answered, and what is left of the same thing."""
+    path = quote(unquote(urlsplit(address).path))
+    there = Q(address__in=[path, f"{path}/"]) | Q(address__startswith=f"{path}?") | Q(public_id=name_thing(path))
+    if (relic := list_relics().filter(there).first()) is None:
         raise Refused(None, _("Nothing of the ark is kept at this address."))
-    return actions.erase_relic(relic=relic, basis=basis, actor=SYSTEM, at=now())
+    count = actions.erase_relic(relic=relic, basis=basis, actor=SYSTEM, at=now())
+    return count, list_kin(relic.path)

@@ -8,7 +8,7 @@ from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.kit.event import Fact
+from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 from tequio.record.vocab import Basis
 
@@ -39,3 +39,13 @@ class RelicErased(Fact):
 
     address: str
     basis: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class RelicErasedAgain(Trace):
+    """An older backup brought back what was erased."""
+
+    name = "ark.relic-erased-again"
+    sentence = _("%(actor)s erased again a page of the ark that a backup had brought back.")
+
+    address: str

@@ -9,9 +9,10 @@ from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase, HttpResponsePermanentRedirect
 from django.http.request import split_domain_port
 
+from tequio.ark.exports.bounds import name_view
 from tequio.ark.exports.stranger import spell_address
 from tequio.ark.heritage.answering import answer_relic
-from tequio.ark.heritage.queries.relics import find_relic, list_continuations
+from tequio.ark.heritage.queries.relics import find_own_pages, find_relic, list_continuations, name_thing
 
 
 class OldHostMiddleware:
@@ -36,6 +37,11 @@ class RelicMiddleware:
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         answer = self.get_response(request)
-        is_unknown = answer.status_code == 404 and request.method in ("GET", "HEAD")
-        relic = find_relic(request.path, spell_address(request.get_full_path(), "/")) if is_unknown else None
-        return answer_relic(request, relic) if relic else answer
+        if answer.status_code != 404 or request.method not in ("GET", "HEAD"):
+            return answer
+        if relic := find_relic(request.path, spell_address(request.get_full_path(), "/")):
+            return answer_relic(request, relic)
+        thing = name_thing(request.path)  # an address that bears an earlier title
+        own = find_own_pages([thing]).get(thing)
+        is_renamed = own and name_view(own.address) == name_view(request.path)
+        return HttpResponsePermanentRedirect(own.address) if own and is_renamed else answer

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from hashlib import sha256
+
 from django.db import models
 from django.urls import reverse
 
@@ -45,6 +47,12 @@ class Relic(models.Model):
     # This site has a page of its own at that address, such as a list that begins again.
     is_covered = models.BooleanField(default=False)
     is_page = models.BooleanField(default=False)
+    # The public id of the thing whose own page it is.
+    thing = models.CharField(max_length=10, default="", db_index=True)
+    # What the site's search finds it by; nothing if it is left out.
+    words = models.TextField(default="")
+    # The living pages that led here and no longer do: their public ids, or else their paths, each between spaces.
+    led_from = models.TextField(default="")
     title = models.CharField(max_length=300)
     media_type = models.CharField(max_length=100)
     # Names of this site's style sheets.
@@ -56,6 +64,15 @@ class Relic(models.Model):
 
     def get_absolute_url(self) -> str:
         return f"{self.continuation.get_absolute_url()}{self.public_id}/" if self.is_covered else self.address
+
+    @property
+    def path(self) -> str:
+        return self.address.partition("?")[0]
+
+    @property
+    def digest(self) -> str:
+        """By which the fact of its erasure names it."""
+        return sha256(self.path.encode()).hexdigest()
 
     @property
     def section(self) -> str:

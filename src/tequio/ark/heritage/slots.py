@@ -2,12 +2,22 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+from typing import Any
+
 from django.http import HttpRequest
 from django.utils.translation import gettext as _
 
+from tequio.ark.heritage import actions, vocab
+from tequio.ark.heritage.events import RelicErased
 from tequio.ark.heritage.exports import write_cargo
-from tequio.ark.heritage.queries.relics import find_relic, list_continuations
+from tequio.ark.heritage.queries.findable import findable_relics, recall_things
+from tequio.ark.heritage.queries.relics import find_relic, list_continuations, list_led_from, name_nearest
 from tequio.ark.queries import cargo
+from tequio.kit import finding
+from tequio.kit.actor import SYSTEM
+from tequio.record import queries as record
+from tequio.record.queries import beside
 from tequio.web import page
 from tequio.web.ways import Link
 
@@ -15,8 +25,12 @@ from tequio.web.ways import Link
 def fill() -> None:
     """Speak in the slots below."""
     cargo.add(write_cargo)
+    finding.sources.add(findable_relics)
+    record.recallers.add(recall_things)
     page.bands.add(name_keeper)
     page.cautions.add(lead_to_relic)
+    page.cautions.add(lead_to_rest)
+    beside.returned.add(erase_again)
 
 
 def name_keeper(request: HttpRequest) -> list[Link]:
@@ -37,3 +51,18 @@ def lead_to_relic(request: HttpRequest) -> list[Link]:
     relic = find_relic(request.path)
     says = _("This page may lack what came before. Read it as it was in the ark.")
     return [Link(says, relic.get_absolute_url())] if relic and relic.is_covered else []
+
+
+def lead_to_rest(request: HttpRequest) -> list[Link]:
+    """Lead from a living page to what it told of, and is only read."""
+    if getattr(request.resolver_match, "view_name", "") not in vocab.THINNED or not record.has_later_log():
+        return []
+    first = list_led_from(key := name_nearest(request.path)).first()
+    says = _("The earlier site told more about this. See what is kept to be read.")
+    return [Link(says, f"{first.continuation.get_absolute_url()}?de={key}#lectura")] if first else []
+
+
+def erase_again(type: str, body: dict[str, Any]) -> None:
+    """Repeat an erasure whose fact came back after a restore."""
+    if type == RelicErased.name:
+        actions.repeat_erasure(digest=body["data"]["address"], actor=SYSTEM, at=datetime.fromisoformat(body["at"]))

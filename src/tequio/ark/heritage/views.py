@@ -9,7 +9,7 @@ from django.views.decorators.http import require_safe
 
 from tequio.ark.heritage.answering import answer_relic
 from tequio.ark.heritage.models import Continuation
-from tequio.ark.heritage.queries.relics import list_relics
+from tequio.ark.heritage.queries.relics import list_led_from, list_relics, shelve_relics
 from tequio.people.queries import Request
 from tequio.web.page import page
 
@@ -19,8 +19,13 @@ def show_continuation(request: Request) -> HttpResponse:
     """Say who goes on, since when and from which ark, and lead to all that is only read."""
     found = Continuation.objects.select_related("jurisdiction", "institution")
     told = get_list_or_404(found, jurisdiction=request.jurisdiction)
-    relics = Paginator(list_relics().exclude(address__contains="?"), 200).get_page(request.GET.get("page"))
-    return page(request, "ark/heritage/continuation.html", continuations=told, relics=relics)
+    of_page = request.GET.get("de", "")
+    kept = list_led_from(of_page) if of_page else list_relics().exclude(address__contains="?")
+    relics = Paginator(kept, 200).get_page(request.GET.get("page"))
+    shelves = shelve_relics(relics, told[0].jurisdiction.slug).items()
+    return page(
+        request, "ark/heritage/continuation.html", continuations=told, relics=relics, shelves=shelves, of_page=of_page
+    )
 
 
 @require_safe

@@ -16,7 +16,7 @@ READ_ONLY = (
     "tequio.tracking.formats", "tequio.tracking.evaluations", "tequio.tracking.errands", "tequio.catalogue.inventory",
     "tequio.catalogue.planning", "tequio.catalogue.route", "tequio.catalogue.usage", "catalogue:inventory",
     "catalogue:publication_plans", "catalogue:wanted", "people:allies", "people:networks", "people:organisations",
-    "people:sign-offs",
+    "people:sign-offs", "contributions:pace",
 )  # fmt: skip
 # Made anew all the same. A package holds a dataset's rows, which its erasure must reach.
 MADE_ANEW = (
@@ -28,6 +28,15 @@ MADE_ANEW = (
     "copies:content",
     "copies:place_archive",
 )
+# Pages that are made anew without what they told of things that are only read.
+THINNED = frozenset({
+    "contributions:contributions", "tracking:commitment", "tracking:milestone", "tracking:origins", "tracking:plan",
+})  # fmt: skip
+# Pages about a thing that are not its own, and those of them that the search leaves out.
+UNSEARCHED = ("record:", "contributions:thread")
+BESIDE = (*UNSEARCHED, "contributions:matrix", "contributions:review")
+STILL_LINKED = (*UNSEARCHED, "tracking:accountability", "forum:body")
+MOST_LETTERS = 40_000
 
 # What a browser may be told that a file is. None of them is a script or a style sheet.
 PICTURES = frozenset({"image/png", "image/jpeg", "image/gif", "image/webp", "image/svg+xml"})

@@ -65,4 +65,7 @@ def erase_page(
     require_ready()
     from tequio.ark.heritage import cli
 
-    typer.echo(_("Erased. Addresses at which it answered: %(n)s.") % {"n": cli.erase_address(address, basis)})
+    count, left = cli.erase_address(address, basis)
+    typer.echo(_("Erased. Addresses at which it answered: %(n)s.") % {"n": count})
+    if left:
+        typer.echo("\n".join([_("These may say the same, and are still there:"), *left]))

@@ -15,12 +15,13 @@ from tequio.ark.heritage import actions
 from tequio.ark.heritage import cli as heritage
 from tequio.ark.imports.verifying import Verified
 from tequio.config.given import hosts
-from tequio.config.ops import building, founding, migrating, serving
+from tequio.config.ops import founding, migrating, serving
 from tequio.config.ops.founding import Founded
 from tequio.config.ops.progress import Progress
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused
+from tequio.people.vocab import Sector
 from tequio.plans import actions as plans
 from tequio.portal import cli as portal
 from tequio.record import cli as log
@@ -39,22 +40,23 @@ def continue_site(
 ) -> tuple[Founded, list[str]]:
     """Go on from an ark; return what was founded, and the verifier's report. Raises Refused, having founded nothing."""
     founding.refuse_second_site()
-    if answers["address"] and not settings.GIVEN_URL:
-        settings.BASE_URL = answers["address"]
+    if answers["sector"] not in ("", *Sector.values):
+        raise Refused("sector", _("Choose one of these: %(choices)s.") % {"choices": ", ".join(Sector.values)})
+    if settings.GIVEN_URL and answers["address"] not in ("", settings.BASE_URL):
+        says = _("TEQUIO_BASE_URL says %(url)s. Give only one address: the log bears that name for ever.")
+        raise Refused("address", says % {"url": settings.BASE_URL})
+    settings.BASE_URL = answers["address"] or settings.BASE_URL
     if not (line := settings.LOG_ORIGIN or hosts.name_log(settings.BASE_URL, is_trial=False)):
         raise Refused("address", _("Give the public address of this site: its log bears that name for ever."))
     heir = {name: answers[name] for name in ("institution", "sector", "email")}
     heir["password"] = password or secrets.token_urlsafe(12)
     progress(_("Verifying the ark"))
     with serving.lock_installation(), heritage.open_verified(path, trusted) as (ark, report):
-        progress(_("Building the tables"))
-        if not building.build():
-            migrating.migrate(progress)
+        migrating.migrate(progress)
         progress(_("Taking over the log, the rows and the pages"))
         founded = found_upon(ark, heir, line=line)
-    # The site stands. A crash from here on is mended by `tequio migrate`.
+    # The site stands. Its password is not shown yet, so nothing slow may follow.
     founding.keep_answers({name: answers[name] for name in founding.SETTINGS})
-    migrating.migrate(progress)
     log.settle()
     return founded, report
 

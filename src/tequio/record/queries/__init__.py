@@ -54,6 +54,8 @@ from tequio.record.queries.names import (
     forget_site,
     history_url,
     is_installed,
+    recall,
+    recallers,
     resolve,
     resolvers,
     site,

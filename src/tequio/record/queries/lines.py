@@ -17,7 +17,7 @@ from tequio.kit.event import BY_NAME
 from tequio.kit.ids import made_at
 from tequio.record.leaf import Stated
 from tequio.record.models import Entry
-from tequio.record.queries.names import Resolved, resolve
+from tequio.record.queries.names import Resolved, recall
 from tequio.record.queries.truth import State, judge_entries
 from tequio.tlog import merkle
 
@@ -74,7 +74,7 @@ def lines(entries: Iterable[Entry]) -> list[Line]:
     """Tell entries as sentences, resolving every urn in them at once."""
     rows = list(entries)
     truths = judge_entries(rows)
-    known = resolve({urn for truth in truths if truth.statement for urn in _urns_in(truth.statement)})
+    known = recall({urn for truth in truths if truth.statement for urn in _urns_in(truth.statement)})
     return [
         _make_line(row, truth.state, truth.statement, known)
         if truth.statement

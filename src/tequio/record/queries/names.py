@@ -34,6 +34,9 @@ class Resolved:
 # Filled by the rooms above: given urns, each answers for those it knows and that everybody may see.
 resolvers: Slot[[Iterable[str]], Mapping[str, Resolved]] = Slot("record.resolvers")
 
+# The same of things that came in an ark only as a page: they are named and linked, and nothing can be done with them.
+recallers: Slot[[Iterable[str]], Mapping[str, Resolved]] = Slot("record.recallers")
+
 
 class NotInstalled(Exception):
     """This installation has no name yet: run `tequio init` or open the first-run page."""
@@ -77,6 +80,15 @@ def resolve(urns: Iterable[str]) -> dict[str, Resolved]:
         found.update(answer)
     # What a place did in a part that it does without keeps its name, and has no page.
     return {one: said if leads_on(said.url) else replace(said, url="") for one, said in found.items()}
+
+
+def recall(urns: Iterable[str]) -> dict[str, Resolved]:
+    """Resolve some urns, also those of things that are only read."""
+    wanted = set(urns)
+    found = resolve(wanted)
+    for answer in recallers.ask(wanted - set(found)):
+        found.update(answer)
+    return found
 
 
 def history_url(subject: str) -> str:

@@ -9,10 +9,13 @@ from typing import Any
 from django.core.management.color import no_style
 from django.db import connection
 
+from tequio.ark import names
+from tequio.ark.exports.bounds import name_view, read_filters
 from tequio.ark.heritage import vocab
 from tequio.ark.heritage.imports import pages, rows
 from tequio.ark.heritage.models import Continuation, Relic
 from tequio.ark.heritage.queries.columns import list_tables
+from tequio.ark.heritage.queries.relics import name_nearest
 from tequio.ark.imports.verifying import Verified
 from tequio.contributions.models import Contribution
 from tequio.contributions.queries import copies_in
@@ -56,18 +59,29 @@ def keep_relics(ark: Verified, continuation: Continuation, live: Collection[str]
     relics = {address: relic for address in answers if (relic := pages.plan_relic(address, live))}
     for relic in relics.values():
         relic.continuation = continuation
-    links = {
-        answers[one][0]: relics[one].get_absolute_url() if one in relics else one
-        for one in sorted(answers, key=lambda one: ("?" not in one, len(one)))  # of several, the fullest path
-    }
+    # Of several addresses of a file: the page's own, rather than one that led there; else the fullest path.
+    ranked = sorted(answers, key=lambda one: (names.name_page(one) == answers[one][0], "?" not in one, len(one)))
+    links = {answers[one][0]: relics[one].get_absolute_url() if one in relics else one for one in ranked}
     kept: dict[str, dict[str, Any]] = {}
     for address, relic in relics.items():
         file, kind, name = answers[address]
         if file not in kept:
             kept[file] = _keep_answer(ark, file, rows.tame_type(kind), links, actor, continuation.at)
         vars(relic).update(kept[file])
+        if links[file] != relic.get_absolute_url() or not pages.is_searched(relic):
+            relic.words = ""
         relic.title, relic.media_type = " ".join((relic.title or name or address).split())[:300], rows.tame_type(kind)
+    _note_ways(ark, answers, {names.name_page(one.address): one for one in filter(pages.is_cut_off, relics.values())})
     Relic.objects.bulk_create(relics.values(), batch_size=500)
+
+
+def _note_ways(ark: Verified, answers: Mapping[str, tuple[str, str, str]], own: Mapping[str, Relic]) -> None:
+    """Note which living pages led to some that are only read; `own` are these by their files."""
+    for address, (file, _kind, _name) in answers.items():
+        is_page = file == names.name_page(address) and ark.bag.sizes[file] <= vocab.LARGEST_PAGE
+        if is_page and name_view(address) in vocab.THINNED and not read_filters(address):
+            for linked in pages.list_linked(ark.read(file), file) & own.keys():
+                own[linked].led_from += f" {name_nearest(address.partition('?')[0])} "
 
 
 def _keep_answer(
@@ -80,6 +94,7 @@ def _keep_answer(
         "is_page": True,
         "title": title,
         "sheets": sheets,
+        "words": pages.read_text(middle),
         "blob_id": _keep_pieces([middle], vocab.BYTES, actor, at),
     }
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import datetime
-from hashlib import sha256
 
 from django.db import transaction
 from django.db.models import Q
@@ -11,18 +10,21 @@ from django.utils.translation import gettext as _
 
 from tequio.ark.heritage import policies
 from tequio.ark.heritage.actions import _unpacking
-from tequio.ark.heritage.events import ArkContinued, RelicErased
+from tequio.ark.heritage.events import ArkContinued, RelicErased, RelicErasedAgain
 from tequio.ark.heritage.models import Continuation, Relic
+from tequio.ark.heritage.queries.findable import name_relics
+from tequio.ark.heritage.queries.relics import list_relics
 from tequio.ark.imports.verifying import Verified
 from tequio.files import actions as files
+from tequio.kit import finding
 from tequio.kit.actor import Actor
 from tequio.kit.address import find_site
 from tequio.kit.policy import Refused, require
 from tequio.people import actions as people
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import institution_called
-from tequio.people.vocab import COORDINATION
-from tequio.record.actions import record
+from tequio.people.vocab import COORDINATION, Sector
+from tequio.record.actions import audit, record
 from tequio.record.vocab import Basis
 from tequio.tlog.note import Malformed
 
@@ -69,18 +71,39 @@ def erase_relic(*, relic: Relic, basis: str, actor: Actor, at: datetime) -> int:
     require(policies.can_keep_heritage(actor))
     if basis not in Basis.values:
         raise Refused("basis", _("Choose one of these: %(choices)s.") % {"choices": ", ".join(Basis.values)})
-    path = relic.address.partition("?")[0]
+    count, place = _delete_path(relic.path, actor, at), relic.continuation.jurisdiction.urn
+    record(RelicErased(tenant=place, subject=place, address=relic.digest, basis=basis), actor=actor, at=at)
+    return count
+
+
+@transaction.atomic
+def repeat_erasure(*, digest: str, actor: Actor, at: datetime) -> None:
+    """Erase once more what an older backup brought back; `digest` is the hash of its path, as the fact has it."""
+    require(policies.can_keep_heritage(actor))
+    relic = next((one for one in list_relics() if one.digest == digest), None)
+    if relic is None:
+        return
+    _delete_path(relic.path, actor, at)
+    place = relic.continuation.jurisdiction.urn
+    audit(RelicErasedAgain(tenant=place, subject=place, address=digest), actor=actor, at=at)
+
+
+def _delete_path(path: str, actor: Actor, at: datetime) -> int:
     there = Q(address=path) | Q(address__startswith=f"{path}?")
     hashes = {one for one in Relic.objects.filter(there).values_list("blob", flat=True) if one}
-    count, _by_table = Relic.objects.filter(there | Q(blob__in=hashes)).delete()
+    gone = Relic.objects.filter(there | Q(blob__in=hashes))
+    urns = name_relics(gone)
+    gone.delete()
     files.drop_bytes(hashes=hashes, actor=actor, at=at)
-    place, digest = relic.continuation.jurisdiction.urn, sha256(path.encode()).hexdigest()
-    record(RelicErased(tenant=place, subject=place, address=digest, basis=basis), actor=actor, at=at)
-    return count
+    transaction.on_commit(lambda: finding.erased.ask(urns))
+    return len(urns)
 
 
 def _find_heir(place: Jurisdiction, name: str, sector: str, actor: Actor, at: datetime) -> Institution:
     known = institution_called(place, name)
     if known and known.ended_on:
         raise Refused("institution", _("That institution has ended. Name the one that goes on."))
+    if not known and not sector:
+        says = _("The ark names no such institution. To add it, give its sector: %(choices)s.")
+        raise Refused("sector", says % {"choices": ", ".join(Sector.values)})
     return known or people.add_institution(jurisdiction=place, name=name, sector=sector, actor=actor, at=at)

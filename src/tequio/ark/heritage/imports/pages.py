@@ -13,9 +13,11 @@ from django.conf import settings
 from django.urls import Resolver404, resolve
 from lxml import html
 
+from tequio.ark.exports.bounds import name_view, read_filters
 from tequio.ark.exports.pages import read_page, read_words
 from tequio.ark.heritage import vocab
 from tequio.ark.heritage.models import Relic
+from tequio.ark.heritage.queries.relics import name_thing
 from tequio.kit.ids import PUBLIC_ID
 
 _ADDRESS = re.compile(rf"/(?!/)[\w.~%/?&=+-]{{0,{vocab.LONGEST_ADDRESS}}}", re.ASCII)
@@ -46,7 +48,8 @@ def plan_relic(address: str, live: Collection[str]) -> Relic | None:
         return None
     named = [str(value) for name, value in match.kwargs.items() if name not in ("slug", "jurisdiction", "listing")]
     if any(_ID.fullmatch(one) and one not in live for one in named):
-        return Relic(address=address)
+        thing = "" if "?" in address or match.view_name.startswith(vocab.BESIDE) else name_thing(address)
+        return Relic(address=address, thing="" if thing in live else thing)
     if match.view_name.startswith(vocab.MADE_ANEW):
         return None
     is_read_only = match.func.__module__.startswith(vocab.READ_ONLY) or match.view_name.startswith(vocab.READ_ONLY)
@@ -66,6 +69,30 @@ def clean_page(content: bytes, file: str, addresses: Mapping[str, str]) -> tuple
         attribute_filter=partial(_lead_here, posixpath.dirname(file), addresses),
     )
     return read_words(tree)[0], keep_sheets(list(named)), cleaned.encode()
+
+
+def list_linked(content: bytes, file: str) -> set[str]:
+    """Return the files of the ark to which the middle of a page leads."""
+    links = read_page(content + b"<p>").xpath("//main//a/@href")
+    return {posixpath.normpath(f"{file}/../{one.partition('#')[0]}") for one in links}
+
+
+def is_searched(relic: Relic) -> bool:
+    """Tell whether a page would add to a search: a filter does not, nor the old page of a thing that lives."""
+    lives = relic.is_covered and any(map(name_thing, relic.address.split("/")))
+    return not (lives or read_filters(relic.address) or name_view(relic.address).startswith(vocab.UNSEARCHED))
+
+
+def is_cut_off(relic: Relic) -> bool:
+    """Tell whether a page is about one thing, and a living page that led to it would do so no more."""
+    is_of_thing = relic.is_page and any(map(name_thing, relic.path.split("/")))
+    return is_of_thing and not name_view(relic.address).startswith(vocab.STILL_LINKED)
+
+
+def read_text(middle: bytes) -> str:
+    """Return the first words of a cleaned page, without its title, its menus and what it hides."""
+    said = read_page(middle + b"<p>").xpath("//text()[not(ancestor::*[self::h1 | self::nav | self::svg | @hidden])]")
+    return " ".join(" ".join(said).split())[: vocab.MOST_LETTERS]
 
 
 def keep_sheets(names: list[str]) -> list[str]:
