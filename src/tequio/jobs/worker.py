@@ -47,12 +47,25 @@ def run_once(worker: str = "once") -> bool:
     task = _claim(worker)
     if task is not None:
         if task.queue_name == HEAVY:
-            queries.meanwhile.fill(lambda: _run_light(worker))
+            queries.meanwhile.fill(_Timekeeper(), lambda: _run_light(worker))
         try:
             _attempt(task)
         finally:
             queries.meanwhile.fill()
     return bool(done) or task is not None
+
+
+class _Timekeeper:
+    """Keeps the appointments that fall due during a heavy job, which may take hours."""
+
+    def __init__(self) -> None:
+        self.looked = now()
+
+    def __call__(self) -> bool:
+        if (now() - self.looked).total_seconds() < UPKEEP:
+            return False
+        self.looked = now()
+        return bool(keep_appointments(self.looked))
 
 
 def _run_light(worker: str) -> bool:

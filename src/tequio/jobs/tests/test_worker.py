@@ -10,10 +10,10 @@ import pytest
 from django.db import transaction
 
 from tequio.jobs import queries, tasks, worker
-from tequio.jobs.actions import job
+from tequio.jobs.actions import give_way, job
 from tequio.jobs.models import Due, Pulse
 from tequio.jobs.queries import Appointment, Row
-from tequio.jobs.vocab import KEEP_DONE, KILLS, SILENCE, Patience, daily, every
+from tequio.jobs.vocab import HEAVY, KEEP_DONE, KILLS, SILENCE, Patience, daily, every
 from tequio.kit import clock, renames
 
 pytestmark = pytest.mark.django_db
@@ -36,6 +36,13 @@ def note(word: str) -> None:
 @job()
 def sweep() -> None:
     done.append("swept")
+
+
+@job(queue=HEAVY)
+def toil() -> None:
+    with clock.frozen(NOON + timedelta(minutes=10)):
+        give_way()
+    done.append("toiled")
 
 
 @pytest.fixture(autouse=True)
@@ -193,6 +200,16 @@ def test_an_appointment_is_kept_once_however_many_workers_look() -> None:
     with clock.frozen(at):
         worker.drain()
     assert done == ["swept"]
+
+
+def test_an_appointment_does_not_wait_for_a_heavy_job_that_gives_way() -> None:
+    queries.timetables.fill(lambda: [Appointment(sweep, every(minutes=10))])
+    worker.keep_appointments(NOON)
+    toil.enqueue()
+
+    worker.drain()
+
+    assert done == ["swept", "toiled"]
 
 
 def test_what_was_missed_while_the_worker_was_down_happens_once() -> None:
