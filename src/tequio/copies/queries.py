@@ -23,6 +23,7 @@ from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
 from tequio.record.queries import Resolved
 from tequio.record.queries.beside import PublicFile
+from tequio.record.queries.names import resolves_only
 
 _ADDRESS = re.compile(r"https?://[^\s<>\"]+", re.IGNORECASE)
 
@@ -146,6 +147,7 @@ def due_copies(at: datetime) -> QuerySet[LinkCopy]:
     return all_copies().filter(next_at__lte=at).order_by(*order)
 
 
+@resolves_only("copy")
 def resolve_copies(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say which public copies some urns name."""
     found = listed_copies().filter(public_id__in=[one.rpartition(":")[2] for one in urns if ":copy:" in one])

@@ -34,6 +34,7 @@ from tequio.people.models import Jurisdiction, User
 from tequio.people.policies import coordinates
 from tequio.people.queries import Request, account_of
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 
 T = TypeVar("T", bound=Work)
 
@@ -226,6 +227,7 @@ def cite_work(work: Work) -> str:
     return f"{head}. {NAME}, {place.name}. {settings.BASE_URL}{work.get_absolute_url()}"
 
 
+@resolves_only("work")
 def resolve_works(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what works some urns name, but no draft."""
     found = works_of().filter(public_id__in=pick_ids("work", urns)).exclude(state=State.DRAFT)

@@ -31,6 +31,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 from tequio.web.ways import Link
 
 # Filled from above: the ways to what was begun on the topics of a ranking.
@@ -172,6 +173,7 @@ def cite_dataset(dataset: Dataset) -> list[Citation]:
     ]
 
 
+@resolves_only("ranking")
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what public rankings some urns name."""
     return {

@@ -30,6 +30,7 @@ from tequio.plans.models import Commitment
 from tequio.questionnaires.queries import rules_of, with_least
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 from tequio.web.counters import hash_text
 from tequio.web.ways import Link
 
@@ -191,6 +192,7 @@ def core_members(place: Jurisdiction, on: date) -> QuerySet[Institution]:
     return Institution.objects.listed().filter(Q(pk__in=held) | Q(pk__in=brought), jurisdiction=place).order_by("name")
 
 
+@resolves_only("proposal")
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what proposals some urns name, without their words: a title travels in mails and stays in caches."""
     return {

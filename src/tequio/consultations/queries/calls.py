@@ -26,6 +26,7 @@ from tequio.questionnaires.models import Questionnaire
 from tequio.questionnaires.queries import Owner
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 
 
 @dataclass(frozen=True)
@@ -96,6 +97,7 @@ def write_text(consultation: Consultation) -> tuple[str, str]:
     return encode_document(told)
 
 
+@resolves_only("consultation")
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what public calls some urns name; anybody may comment on one."""
     return {

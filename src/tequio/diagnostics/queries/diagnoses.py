@@ -19,6 +19,7 @@ from tequio.people.policies import coordinates
 from tequio.questionnaires.vocab import Channel
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 
 _ADDRESSEE = ("institution__jurisdiction", "institution__merged_into__jurisdiction")
 
@@ -91,6 +92,7 @@ def write_text(diagnosis: Diagnosis) -> tuple[str, str]:
     return encode_document(describe_diagnosis(diagnoses().get(pk=diagnosis.pk)))
 
 
+@resolves_only("diagnosis")
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what diagnoses some urns name: the public ones."""
     return {

@@ -25,6 +25,7 @@ from tequio.kit.urn import parse
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 from tequio.web.ways import Link
 
 _WAY = "session__body__jurisdiction"
@@ -128,6 +129,7 @@ def owed_by(officer: Officer, at: datetime) -> QuerySet[Any]:
     return found.filter(Q(is_owed=True) | Q(may_observe=True) | Q(may_close=True))
 
 
+@resolves_only("agreement")
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what agreements some urns name."""
     return {

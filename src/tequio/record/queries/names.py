@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
+from functools import wraps
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -36,6 +37,22 @@ resolvers: Slot[[Iterable[str]], Mapping[str, Resolved]] = Slot("record.resolver
 
 # The same of things that came in an ark only as a page: they are named and linked, and nothing can be done with them.
 recallers: Slot[[Iterable[str]], Mapping[str, Resolved]] = Slot("record.recallers")
+
+_Resolver = Callable[[Iterable[str]], dict[str, Resolved]]
+
+
+def resolves_only(kind: str) -> Callable[[_Resolver], _Resolver]:
+    """Spare a resolver the urns of other kinds: even a query that is never sent takes milliseconds to build."""
+
+    def narrow(resolver: _Resolver) -> _Resolver:
+        @wraps(resolver)
+        def answer(urns: Iterable[str]) -> dict[str, Resolved]:
+            own = [one for one in urns if f":{kind}:" in one]
+            return resolver(own) if own else {}
+
+        return answer
+
+    return narrow
 
 
 class NotInstalled(Exception):
