@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -11,7 +10,7 @@ import bagit
 import pytest
 
 from tequio.ark import names
-from tequio.ark.tests.worlds import find_flaws, find_words
+from tequio.ark.tests.worlds import find_flaws, find_words, follow_readme
 from tequio.config.ops import neighbour
 from tequio.tlog.policy import Policy
 from tequio.tlog.witness import Witness
@@ -56,6 +55,12 @@ def test_is_read_and_searched_without_a_network(ark: Path, chromium: Any) -> Non
         assert "Municipio de León" in page.inner_text("h1")
         assert "Arca de Guanajuato" in page.inner_text("#ark-banner")
         assert page.evaluate("[...document.fonts].some(font => font.status == 'loaded')")
+        for words, says in (("quien responde hoy", "Dejó de existir"), ("micrositio nunca existio", "Infografías")):
+            page.goto(f"{ark.as_uri()}/{names.SEARCH}?q={words}")
+            page.locator("#hits a").first.click()
+            page.wait_for_url(lambda url: names.SEARCH not in url)
+            page.evaluate("document.fonts.ready")
+            assert says.lower() in page.inner_text("body").lower()
         for path in sorted(ark.glob("data/p/*/*.html"))[::40]:
             page.goto(path.as_uri())
             page.evaluate("document.fonts.ready")
@@ -77,7 +82,7 @@ def test_holds_for_verifiers_that_others_wrote(ark: Path) -> None:
     (witness,) = policy.witnesses.values()
 
     assert bagit.Bag(str(ark)).validate()
-    subprocess.run(["sha256sum", "--quiet", "-c", names.MANIFEST, names.TAG_MANIFEST, names.COVER], cwd=ark, check=True)
+    assert follow_readme(ark) == ["1", "1", "1"]
     assert golang.verify_log(ark / names.LOG, str(policy.keys[0]), [ark / names.PROOF], [str(witness.key)])["proofs"]
 
 

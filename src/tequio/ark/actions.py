@@ -32,9 +32,9 @@ def promise_ark(*, place: Jurisdiction, actor: Actor, at: datetime) -> None:
 def ask_for_ark(*, place: Jurisdiction, actor: Actor, at: datetime) -> None:
     """Have an ark written, unless one is being written."""
     Jurisdiction.objects.select_for_update().get(pk=place.pk)
-    stage = find_offer(place, at).stage
-    require(policies.can_ask_for_ark(actor, place, stage))
-    if stage == Stage.WRITING:
+    offer = find_offer(place, at)
+    require(policies.can_ask_for_ark(actor, place, offer))
+    if offer.stage == Stage.WRITING:
         return
     Ark.objects.filter(jurisdiction=place, stage=Stage.WRITING).update(stage=Stage.FAILED)
     audit(_tell_stage(Ark.objects.create(jurisdiction=place, stage=Stage.WRITING, at=at)), actor=actor, at=at)

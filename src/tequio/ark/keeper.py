@@ -21,7 +21,7 @@ from tequio.ark.exports import bounds, data, front
 from tequio.ark.exports.packing import Packer
 from tequio.ark.exports.walk import Progress, Walk
 from tequio.ark.queries import cargo
-from tequio.ark.queries.offered import is_outdated
+from tequio.ark.queries.offered import is_outdated, mark_contributions
 from tequio.ark.vocab import Omission
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
@@ -63,6 +63,7 @@ def fill_ark(packer: Packer, place: Jurisdiction, *, ark: str, at: datetime, pro
     for name, pieces in (one for files in cargo.ask(place, at) for one in files):
         if name.rpartition("/")[2] not in packer.downloads:
             packer.put(f"data/{name}", pieces)
+    since.append(mark_contributions())
     uploads = sorted({one.split("/")[2] for one in walk.kept if bounds.name_view(one) == "files:public_copy"})
     if is_outdated(place, since, uploads):
         raise Outdated(None, _("Something was erased or withdrawn while the ark was written. Ask for it again."))

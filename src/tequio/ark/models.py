@@ -23,8 +23,9 @@ class Ark(models.Model):
     seal = models.UUIDField(null=True)
     # How many addresses the site failed to deliver.
     failures = models.PositiveIntegerField(default=0)
-    # The numbers of the newest entry and trace when it was begun, and the ids of the uploaded files that it holds.
+    # The numbers of the newest entry and trace when it was begun, and of the newest contribution when all was read.
     since = models.JSONField(default=list)
+    # The ids of the uploaded files that it holds.
     uploads = models.JSONField(default=list)
 
     def __str__(self) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.ark.queries.offered import Offer
 from tequio.ark.vocab import Stage
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import YES, Decision, no
@@ -18,6 +19,10 @@ def can_keep_arks(actor: Actor, place: Jurisdiction) -> Decision:
     return no(_("Only the coordination of this place decides on its ark."))
 
 
-def can_ask_for_ark(actor: Actor, place: Jurisdiction, stage: Stage | None) -> Decision:
+def can_ask_for_ark(actor: Actor, place: Jurisdiction, offer: Offer) -> Decision:
     """Anybody, where the coordination meant one to be offered and there is none: it may no longer be there to ask."""
-    return YES if stage in (Stage.PROMISED, Stage.OUTDATED, Stage.WRITING) else can_keep_arks(actor, place)
+    if can_keep_arks(actor, place) or offer.stage == Stage.WRITING:
+        return YES
+    if offer.ready or offer.stage in (None, Stage.RETIRED):
+        return can_keep_arks(actor, place)
+    return no(_("Several arks were asked for today. Ask again tomorrow.")) if offer.is_spent else YES

@@ -35,13 +35,15 @@ class _Pulse:
 
     ark: Ark
     last: float = 0
+    first: str = ""  # only this step is counted aloud: the next would count from one again
 
-    def __call__(self, _what: str, done: int, total: int) -> None:
+    def __call__(self, what: str, done: int, total: int) -> None:
+        self.first = self.first or what
         if monotonic() - self.last < 1:
             return
         if not Ark.objects.filter(pk=self.ark.pk, stage=Stage.WRITING).exists():
             raise Refused(None, Stage.RETIRED.label)
-        cache.set(name_progress(self.ark), [done, total], SILENCE.total_seconds())
+        cache.set(name_progress(self.ark), [done, total] if what == self.first else [0, 0], SILENCE.total_seconds())
         give_way()
         self.last = monotonic()
 

@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.http import require_http_methods, require_safe
 
 from tequio.ark import actions, policies
-from tequio.ark.queries.offered import find_offer, name_ark
+from tequio.ark.queries.offered import Offer, find_offer, name_ark
 from tequio.ark.vocab import Stage
 from tequio.catalogue.views.sending import send_file
 from tequio.files import queries as files
@@ -29,9 +29,13 @@ def show_ark(request: Request) -> HttpResponse:
         else:
             actions.ask_for_ark(place=place, actor=actor, at=now())
         return redirect(request.path)
-    offer = find_offer(place, now())
-    may_ask, may_keep = policies.can_ask_for_ark(actor, place, offer.stage), policies.can_keep_arks(actor, place)
-    return page(request, "ark/ark.html", offer=offer, may_ask=may_ask, may_keep=may_keep)
+    return _tell_offer(request, find_offer(place, now()))
+
+
+def _tell_offer(request: Request, offer: Offer, status: int = 200) -> HttpResponse:
+    place, actor = request.jurisdiction, request.actor
+    may_ask, may_keep = policies.can_ask_for_ark(actor, place, offer), policies.can_keep_arks(actor, place)
+    return page(request, "ark/ark.html", status=status, offer=offer, may_ask=may_ask, may_keep=may_keep)
 
 
 @require_safe
@@ -39,7 +43,7 @@ def download_ark(request: Request) -> HttpResponseBase:
     """Hand over the zip, or a range of it; while none is offered, the page that says why."""
     offer = find_offer(request.jurisdiction, now())
     if offer.ready is None or (blob := offer.ready.blob) is None:
-        return page(request, "ark/ark.html", status=404, offer=offer)
+        return _tell_offer(request, offer, status=404)
     if not files.holds(blob):
         raise Http404
     name, opened = f"{name_ark(request.jurisdiction, offer.ready.at)}.zip", partial(files.open, blob)

@@ -52,9 +52,13 @@ TAKING_BACK = ("eras", "withdr", "hidden", "removed", "forgotten", "revoked", "t
 # …unless what it takes was never shown to everybody.
 NEVER_SHOWN = frozenset({
     "catalogue.token-revoked", "consultations.supporters-forgotten", "contributions.address-forgotten",
+    "contributions.error-erased", "people.registration-erased",
     "contributions.workbook-forgotten", "gatherings.names-erased", "notices.readers-forgotten",
     "outreach.messages-erased", "people.held-words-erased", "people.invitation-withdrawn",
     "people.second-steps-removed", "people.unlisted-removed", "training.invitees-erased",
 })  # fmt: skip
 # These may narrow what is shown of a file: they outdate the arks that hold it.
 OF_FILES = frozenset({"files.copy-renewed", "files.file-forgotten", "files.file-screened", "files.sharing-decided"})
+# These outdate no ark that was written before the contribution came: spam is hidden every day, and anybody can erase.
+OF_CONTRIBUTIONS = frozenset({"contributions.contribution-erased", "contributions.contribution-hidden"})
+MOST_A_DAY = 3  # arks of a place in 24 hours, after which only its coordination has another written

@@ -18,13 +18,15 @@ var ark = (function () {
   var words = (telling.length ? telling : all).map(function (word) {
     return new RegExp("(^|[^a-z0-9])(" + (word.length > 4 ? word.replace(/e?s$/, "") : word) + "[a-z0-9]*)");
   });
+  var phrase = new RegExp("(^|[^a-z0-9])(" + all.join("[^a-z0-9]+") + "[a-z0-9]*)");
 
   function add(pages) {
     (words.length ? pages : []).forEach(function (page) {
       var title = fold(page[1]);
       var text = fold(page[2]);
       if (!words.every(function (word) { return word.test(title) || word.test(text); })) return;
-      var found = words[0].exec(text);
+      var whole = phrase.exec(text);
+      var found = whole || words[0].exec(text);
       var from = found ? found.index + found[1].length : 0;
       var to = found ? from + found[2].length : 0;
       hits.push({
@@ -33,7 +35,7 @@ var ark = (function () {
         before: from > 80 ? page[2].slice(from - 80, from).replace(/^\S*/, "…") : page[2].slice(0, from),
         word: page[2].slice(from, to),
         after: page[2].slice(to, to + 140).replace(/\s\S*$/, " …"),
-        rank: page[3] - 100 * words.filter(function (word) { return word.test(title); }).length
+        rank: page[3] - (whole ? 50 : 0) - 100 * words.filter(function (word) { return word.test(title); }).length
       });
     });
   }

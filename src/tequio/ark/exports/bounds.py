@@ -50,5 +50,6 @@ def judge_address(address: str, page: str, place: Jurisdiction) -> Omission | No
     is_own = address.startswith(f"/{place.slug}/") or view in vocab.OF_SITE
     if not is_own or (view in vocab.OF_RECORD and f"lugar={place.public_id}" not in address):
         return Omission.ELSEWHERE
-    is_further = view in vocab.UNFILTERED or read_filters(page) not in ({}, filters)
+    is_whole = view in vocab.UNFILTERED and set(filters) != {"institution"}  # whose page leads to its data
+    is_further = is_whole or read_filters(page) not in ({}, filters)
     return Omission.FILTER if filters and (is_further or vocab.NEVER_ASKED & set(filters)) else None

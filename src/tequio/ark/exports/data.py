@@ -72,6 +72,7 @@ def _follow_rows(walk: Walk, rows: Iterator[Row], texts: set[str], own: set[str]
 
 def _read_list(walk: Walk, address: str) -> Iterator[Row]:
     while address:
+        walk.tell_progress(0)
         with walk.stranger.ask(address) as answer:
             if answer.status_code != 200:
                 walk.omitted[address] = Omission.FAILED

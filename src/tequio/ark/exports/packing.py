@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import errno
 import os
 import shutil
 import tempfile
 import zipfile
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
@@ -102,13 +103,33 @@ def _pack_folder(root: Path) -> Iterator[Packer]:
 def pack_beside(target: Path, top: str, at: datetime) -> Iterator[Packer]:
     """Write a zip if the name says so, else a folder: whole or not at all, and over nothing."""
     _refuse_existing(target)
-    with tempfile.TemporaryDirectory(prefix=f"{target.name}.", suffix=".part", dir=target.parent) as aside:
+    with _name_full_disk(target), tempfile.TemporaryDirectory(".part", f"{target.name}.", target.parent) as aside:
         path = Path(aside) / top
         with pack_zip(path, top, at) if target.suffix.lower() == ".zip" else _pack_folder(path) as packer:
             yield packer
+        _open_to_readers(path)
         _refuse_existing(target)
         path.rename(target)
     settle(target.parent)
+
+
+@contextmanager
+def _name_full_disk(target: Path) -> Iterator[None]:
+    """A write that fails names no file, and would be blamed on the site's own disk."""
+    try:
+        yield
+    except OSError as error:
+        is_full = error.errno in (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
+        if is_full and str(error.filename or target).startswith(str(target)):
+            error.filename = str(target)
+        raise
+
+
+def _open_to_readers(path: Path) -> None:
+    """What a site writes is closed to other accounts. An ark is for anybody, and for any web server."""
+    with suppress(OSError):  # FAT knows no permissions
+        for one in (path, *path.rglob("*")):
+            one.chmod(0o755 if one.is_dir() else 0o644)
 
 
 def _refuse_existing(target: Path) -> None:

@@ -18,6 +18,7 @@ _DEAD = (
     "//script | //template | //base | //button | //meta[@http-equiv or @property] | //input[@type='hidden' or @form]"
     " | //link[not(@rel='stylesheet' or @rel='icon' or @rel='alternate')] | //body/*[@hidden]"
 )
+_UNFOLDED = "node()[not(self::summary)][normalize-space() or descendant-or-self::*[@src or @href]]"
 
 
 def read_page(content: bytes) -> Any:
@@ -36,6 +37,7 @@ def still_page(tree: Any) -> None:
         one.drop_tree()
     for one in tree.xpath("//noscript"):
         one.drop_tag()
+    folds = tree.xpath("//details[.//form]")
     for form in tree.xpath("//form"):
         if form.xpath(".//table | .//article | .//figure | .//li//a"):
             for one in form.xpath(".//input | .//select | .//textarea"):
@@ -50,6 +52,8 @@ def still_page(tree: Any) -> None:
             form.attrib.update({"class": "small muted", **anchor})
         else:
             form.drop_tree()
+    for one in (fold for fold in reversed(folds) if not fold.xpath(_UNFOLDED)):
+        one.drop_tree()
     for value in tree.xpath("//@*[starts-with(name(), 'hx-')] | //@srcset"):
         del value.getparent().attrib[value.attrname]
 
@@ -64,7 +68,8 @@ def find_links(tree: Any) -> Iterator[tuple[Any, str, str]]:
 def read_words(tree: Any) -> tuple[str, str]:
     """Return the title of a page, without the site's, and its text."""
     title = " ".join((tree.findtext("head/title") or "").split())
-    return title.rpartition(" · ")[0] or title, " ".join(" ".join(tree.xpath("//main//text()")).split())
+    texts = tree.xpath("//main//text()") or tree.xpath("//body//text()")
+    return title.rpartition(" · ")[0] or title, " ".join(" ".join(texts).split())
 
 
 def relink_page(tree: Any, find_file: Callable[[str], str | None], banner: str) -> None:

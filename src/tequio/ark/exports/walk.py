@@ -67,13 +67,16 @@ class Walk:
                 refuse_too_large(len(self._known))
         return address
 
+    def tell_progress(self, done: int) -> None:
+        """Say how many addresses were asked. A worker does its other work then, or stops."""
+        self.progress(_("Reading the public pages"), done, len(self._known))
+
     def ask_all(self) -> None:
         """Ask for what is in line, and for all that it leads to."""
         for pause in (0, *PAUSES):
             time.sleep(pause if self._line else 0)
             for number, address in enumerate(self._line):
-                done = len(self._known) - len(self._line) + number
-                self.progress(_("Reading the public pages"), done, len(self._known))
+                self.tell_progress(len(self._known) - len(self._line) + number)
                 with self.stranger.ask(address) as answer:
                     self._take_answer(address, answer)
             self._line, self._later = self._later, []
@@ -92,10 +95,11 @@ class Walk:
         self._spool.seek(0)
         for number, (address, length) in enumerate(self._pages, start=1):
             self.progress(_("Linking the pages to each other"), number, len(self._pages))
-            with translation.override(settings.LANGUAGE_CODE):
-                tree = pages.read_page(zlib.decompress(self._spool.read(length)))
-                pages.relink_page(tree, partial(self.find_file, page=address), banner)
-            self.packer.put(self.kept[address].file, pages.write_page(tree))
+            tree = pages.read_page(zlib.decompress(self._spool.read(length)))
+            if not self.kept[address].name:  # the copy of a link is only searched: its bytes are cited
+                with translation.override(settings.LANGUAGE_CODE):
+                    pages.relink_page(tree, partial(self.find_file, page=address), banner)
+                self.packer.put(self.kept[address].file, pages.write_page(tree))
             yield address, *pages.read_words(tree)
 
     def find_file(self, link: str, page: str = "/") -> str | None:
@@ -141,6 +145,9 @@ class Walk:
             head = Message()
             head["Content-Disposition"] = answer.get("Content-Disposition", "")
             called = head.get_filename() or unquote(path.rstrip("/").rpartition("/")[2])
+            if kind.startswith("text/html") and bounds.name_view(address) == "copies:content":
+                answer = [b"".join(answer)]
+                self._hold_page(address, answer[0])
             self.kept[address] = Kept(self.packer.put_download(called, answer), kind, called)
 
     def _keep_page(self, address: str, content: bytes, kind: str) -> None:
@@ -151,5 +158,8 @@ class Walk:
         pages.still_page(tree)
         for _element, _word, link in pages.find_links(tree):
             self.add(link, address)
-        self._pages.append((address, self._spool.write(zlib.compress(pages.write_page(tree), 1))))
+        self._hold_page(address, pages.write_page(tree))
         self.kept[address] = Kept(names.name_page(address), kind)
+
+    def _hold_page(self, address: str, content: bytes) -> None:
+        self._pages.append((address, self._spool.write(zlib.compress(content, 1))))

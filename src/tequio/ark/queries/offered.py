@@ -8,14 +8,16 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from django.core.cache import cache
+from django.db.models import Max
 
 from tequio.ark import vocab
 from tequio.ark.models import Ark
 from tequio.ark.vocab import Stage
+from tequio.contributions.models import Contribution
 from tequio.kit.event import BY_NAME
 from tequio.people.models import Jurisdiction
 from tequio.portal.dataset import TAKEN_BACK
-from tequio.record.queries.since import list_subjects_since
+from tequio.record.queries.since import list_subjects_since, list_values_since
 
 SILENCE = timedelta(hours=1)  # an ark of which nothing is heard for so long has lost its worker
 
@@ -28,6 +30,7 @@ class Offer:
     last: Ark | None = None
     stage: Stage | None = None
     progress: Sequence[int] = ()  # addresses read, and known
+    is_spent: bool = False  # the last one came to nothing, and there were enough for one day
 
 
 def find_offer(place: Jurisdiction, at: datetime) -> Offer:
@@ -42,7 +45,14 @@ def find_offer(place: Jurisdiction, at: datetime) -> Offer:
     progress = cache.get(name_progress(last), ()) if stage == Stage.WRITING else ()
     if stage == Stage.WRITING and not progress and at - last.at > SILENCE:
         stage = Stage.FAILED
-    return Offer(ready, last, stage, progress)
+    lately = arks.filter(at__gt=at - timedelta(days=1)).exclude(stage=Stage.PROMISED)
+    is_spent = stage in (Stage.OUTDATED, Stage.FAILED) and lately.count() >= vocab.MOST_A_DAY
+    return Offer(ready, last, stage, progress, is_spent)
+
+
+def mark_contributions() -> int:
+    """Return the number of the newest contribution."""
+    return int(Contribution.objects.aggregate(newest=Max("pk", default=0))["newest"])
 
 
 def is_outdated(place: Jurisdiction, since: Sequence[int], uploads: Collection[str]) -> bool:
@@ -50,12 +60,19 @@ def is_outdated(place: Jurisdiction, since: Sequence[int], uploads: Collection[s
     kinds = {name for name in BY_NAME if any(word in name for word in vocab.TAKING_BACK)} - vocab.NEVER_SHOWN
     kinds |= {one.name for one in TAKEN_BACK} | vocab.OF_FILES
     held = set(uploads)
-    return any(
-        subject.rpartition(":")[2] in held
-        if kind in vocab.OF_FILES
-        else tenant == place.urn or ":jurisdiction:" not in tenant
+    found = {
+        kind
         for kind, tenant, subject in list_subjects_since(since, kinds)
-    )
+        if (
+            subject.rpartition(":")[2] in held
+            if kind in vocab.OF_FILES
+            else tenant == place.urn or ":jurisdiction:" not in tenant
+        )
+    }
+    if not found or found - vocab.OF_CONTRIBUTIONS:
+        return bool(found)
+    named = {urn.rpartition(":")[2] for urn in list_values_since(since, found, place.urn, "contribution")}
+    return not named <= set(Contribution.objects.filter(pk__gt=since[2]).values_list("public_id", flat=True))
 
 
 def name_progress(ark: Ark) -> str:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import csv
 import json
 import re
-import subprocess
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -15,7 +14,7 @@ import pytest
 
 from tequio.ark import names
 from tequio.ark.cli import write_ark
-from tequio.ark.exports import bounds
+from tequio.ark.exports import bounds, pages
 from tequio.ark.tests import worlds
 from tequio.ark.vocab import Omission
 from tequio.catalogue.tests import worlds as catalogue
@@ -91,6 +90,16 @@ def test_holds_its_data_and_counts_as_no_use(made: SimpleNamespace) -> None:
     assert made.lab.title in (made.ark / "data/datos/compromisos.csv").read_text()
     assert json.loads((made.ark / "data/api/commitments.ndjson").read_text())["id"] == made.lab.public_id
     assert made.uses == []
+    assert any(one.startswith("/nl/datos/?institution=") for one in read_table(made.ark / names.ADDRESSES))
+
+
+def test_has_no_fold_that_held_only_a_form() -> None:
+    fold = "<details><summary>{}</summary><div><form><input></form></div>{}</details>"
+    tree = pages.read_page((fold.format("Filtrar", " ") + fold.format("Leer", "Un texto")).encode())
+
+    pages.still_page(tree)
+
+    assert tree.xpath("//summary/text()") == ["Leer"]
 
 
 def test_lists_what_it_left_out(made: SimpleNamespace) -> None:
@@ -102,8 +111,5 @@ def test_lists_what_it_left_out(made: SimpleNamespace) -> None:
 
 
 def test_is_a_bag_and_passes_the_checks_that_its_readme_spells(made: SimpleNamespace) -> None:
-    lines = (made.ark / "LEEME.txt").read_text().splitlines()
-    typed = [line[2:] for line in lines if line.startswith(("$ sha256sum", "$ grep"))]
-
     assert bagit.Bag(str(made.ark)).validate()
-    assert [subprocess.check_output(["sh", "-c", one], cwd=made.ark) for one in typed] == [b"", b"1\n"]
+    assert worlds.follow_readme(made.ark) == ["1", "1", "1"]

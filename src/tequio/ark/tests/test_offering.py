@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import errno
+import os
 from collections.abc import Iterator
 from datetime import timedelta
 from hashlib import sha256
@@ -17,12 +18,15 @@ from django.test import Client, RequestFactory, override_settings
 from tequio.ark import actions, demo, names, tasks, vocab
 from tequio.ark.cli import write_ark
 from tequio.ark.exports import front, walk
+from tequio.ark.exports.packing import pack_beside
 from tequio.ark.imports.verifying import judge_ark
 from tequio.ark.models import Ark
 from tequio.ark.queries.offered import is_outdated
 from tequio.ark.tests import worlds
 from tequio.catalogue.erasure.actions import erase_version
 from tequio.catalogue.tests import worlds as catalogue
+from tequio.contributions.actions import erase_contribution
+from tequio.contributions.tests import worlds as contributions
 from tequio.files import storage
 from tequio.files.events import FileForgotten
 from tequio.files.tests.test_bucket import server, shared  # noqa: F401 - fixtures
@@ -110,6 +114,36 @@ def test_ends_with_a_withdrawal_though_no_worker_runs_and_anybody_asks_anew(worl
     assert client.post(PAGE).status_code == 302
 
 
+def test_outlasts_what_is_hidden_or_erased_unless_it_may_hold_it(world: Any, client: Any) -> None:
+    held, _token = contributions.ask(world, world.lab, AT)
+    error = contributions.report(world, AT)
+    ask(world)
+    later = contributions.ask(world, world.lab, AT, text="Compre nuestros relojes, que son muy baratos.")
+
+    contributions.hide(later[0], world.coordination, AT)
+    for one, token in (later, error):
+        erase_contribution(contribution=one, token=token, keeps_text=False, actor=SYSTEM, at=AT)
+    assert client.head(ZIP).status_code == 200
+
+    contributions.hide(held, world.coordination, AT)
+    assert client.head(ZIP).status_code == 404
+
+
+@pytest.mark.parametrize("stage", [vocab.Stage.OUTDATED, vocab.Stage.FAILED])
+def test_is_written_for_strangers_three_times_a_day(world: Any, client: Any, stage: vocab.Stage) -> None:
+    actions.promise_ark(place=world.jurisdiction, actor=SYSTEM, at=AT)
+    for _time in range(3):
+        assert "Preparar el arca de hoy" in client.get(ZIP).text
+        assert client.post(PAGE).status_code == 302
+        actions.end_ark(ark=Ark.objects.latest("pk"), stage=stage, actor=SYSTEM, at=AT)
+
+    assert client.post(PAGE).status_code == 403
+    assert "Pídela de nuevo mañana" in client.get(PAGE).text
+    assert "Preparar el arca de hoy" in world.inside.get(PAGE).text
+    with clock.frozen(AT + timedelta(days=1)):
+        assert client.post(PAGE).status_code == 302
+
+
 def test_is_deleted_with_a_version_that_is_erased(world: Any, django_capture_on_commit_callbacks: Any) -> None:
     version = catalogue.publish(world, catalogue.draft(world, AT), AT)
     stored = str(ask(world).blob_id)
@@ -126,7 +160,7 @@ def test_is_outdated_only_by_the_files_that_it_holds(world: Any) -> None:
     audit(FileForgotten(tenant=record.urn("site", "nl"), subject=record.urn("file", "a")), actor=SYSTEM, at=AT)
 
     assert [is_outdated(world.jurisdiction, since, [one]) for one in "ab"] == [True, False]
-    assert vocab.OF_FILES | vocab.NEVER_SHOWN | {names.SEALED} <= set(BY_NAME)
+    assert vocab.OF_FILES | vocab.OF_CONTRIBUTIONS | vocab.NEVER_SHOWN | {names.SEALED} <= set(BY_NAME)
 
 
 def test_is_not_sealed_if_something_is_withdrawn_meanwhile(world: Any, tmp_path: Path, monkeypatch: Any) -> None:
@@ -165,8 +199,10 @@ def test_tells_how_far_it_is_and_when_its_worker_is_lost(world: Any, client: Any
     actions.ask_for_ark(place=world.jurisdiction, actor=SYSTEM, at=AT - timedelta(hours=2))
     assert "Ningún proceso la terminó" in world.inside.get(PAGE).text
 
-    tasks._Pulse(ark := Ark.objects.get())("", 3, 40)
+    tasks._Pulse(ark := Ark.objects.get())("Reading", 3, 40)
     assert "3 de 40" in client.get(PAGE).text
+    tasks._Pulse(ark, first="Reading")("Linking", 1, 20)
+    assert "Ya se leyeron todas" in client.get(PAGE).text
 
     world.inside.post(PAGE, {"retire": ark.public_id})
     with pytest.raises(Refused):
@@ -189,6 +225,24 @@ def test_is_written_over_nothing_and_never_without_a_log(world: Any, tmp_path: P
     ):
         with override_settings(LOG_ORIGIN=""), pytest.raises(Refused, match=says):
             write_ark(slug, tmp_path / name)
+
+
+def test_names_the_disk_that_is_full_and_leaves_nothing_on_it(tmp_path: Path) -> None:
+    with pytest.raises(OSError, match="No space") as full, pack_beside(tmp_path / "arca", "arca", AT):
+        fill_disk()
+
+    assert (full.value.filename, list(tmp_path.glob("arca*"))) == (str(tmp_path / "arca"), [])
+
+
+def test_can_be_read_by_other_accounts_than_the_sites(tmp_path: Path) -> None:
+    before = os.umask(0o027)
+    try:
+        with pack_beside(tmp_path / "arca", "arca", AT) as packer:
+            packer.put("data/a", b"")
+    finally:
+        os.umask(before)
+
+    assert [(tmp_path / "arca" / one).stat().st_mode & 0o777 for one in ("", "data", "data/a")] == [0o755, 0o755, 0o644]
 
 
 def test_meets_no_limit_of_tries_which_no_header_can_claim(db: None, rf: RequestFactory) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 import zipfile
+from base64 import b64encode
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
@@ -22,6 +23,7 @@ from tequio.ark.imports.verifying import judge_ark, read_trust, verify_ark
 from tequio.ark.tests import worlds
 from tequio.people.tests import worlds as people
 from tequio.record import cli as record
+from tequio.tlog import merkle
 from tequio.tlog.note import Malformed
 from tequio.tlog.policy import Policy
 from tequio.tlog.witness import Witness
@@ -103,6 +105,7 @@ def test_it_is_caught_though_the_manifests_were_rewritten(ark: Path) -> None:
 
     assert bagit.Bag(str(ark)).validate()
     assert faults(ark) == [("manifest-unsealed", names.MANIFEST)]
+    assert worlds.follow_readme(ark) == ["0", "1", "1"]
 
 
 def test_a_seal_that_was_rewritten_too_is_not_in_the_log(ark: Path) -> None:
@@ -114,6 +117,25 @@ def test_a_seal_that_was_rewritten_too_is_not_in_the_log(ark: Path) -> None:
     rewrite_manifests(ark)
 
     assert faults(ark) == [("log-false", None)]
+    assert worlds.follow_readme(ark) == ["1", "0", "1"]
+
+
+@pytest.mark.parametrize(("index", "size"), [(0, 1), (0, 7), (2, 7), (4, 5), (5, 7), (6, 7), (8, 11)])
+def test_a_shell_finds_the_seal_anywhere_in_a_log_and_that_nobody_signed_it(ark: Path, index: int, size: int) -> None:
+    path: list[bytes] = []
+    level = [merkle.leaf_hash(b"%d" % one) for one in range(size)]
+    level[index], place = merkle.leaf_hash((ark / names.SEAL).read_bytes()), index
+    while len(level) > 1:
+        path += level[place ^ 1 :][:1]
+        pairs = [level[one : one + 2] for one in range(0, len(level), 2)]
+        level, place = [merkle.node_hash(*one) if one[1:] else one[0] for one in pairs], place // 2
+    head, text, signatures = (ark / names.PROOF).read_text().split("\n\n")
+    *hashes, root = (b64encode(one).decode() for one in (*path, *level))
+    lines = [head.split()[0], f"index {index}", *hashes, "", text.split()[0], str(size), root, "", signatures]
+    (ark / names.PROOF).write_text("\n".join(lines))
+    rewrite_manifests(ark)
+
+    assert worlds.follow_readme(ark) == ["1", "1", "0"]
 
 
 def test_each_missing_or_added_file_is_named(ark: Path) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -68,3 +69,9 @@ def find_words(ark: Path, words: list[str]) -> set[str]:
     """Return those of some words that stand in any file."""
     contents = (path.read_bytes() for path in ark.rglob("*") if path.is_file())
     return {word for content in contents for word in words if word.encode() in content}
+
+
+def follow_readme(ark: Path) -> list[str]:
+    """Paste the commands of an ark's LEEME.txt into a shell, and return the lines that they print."""
+    typed = "\n".join(line for line in (ark / "LEEME.txt").read_text().splitlines() if line.startswith("    "))
+    return subprocess.run(["sh", "-c", typed], cwd=ark, capture_output=True, text=True, check=False).stdout.splitlines()
