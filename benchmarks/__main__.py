@@ -17,6 +17,7 @@
 7. A session that 200 people follow, and its secretary meanwhile (following.py).
 8. 20,000 and 200,000 requests for information, imported and ranked (demand.py).
 9. A chart over 100 MB, a story of ten beside datasette-dashboards, and 200 people on it (lab.py).
+10. The ark of a place with one plan and with ten, beside wget and bagit (ark.py).
 
 Ends with 1 if a bound is broken.
 """
@@ -62,6 +63,7 @@ OTHERS = {
     "acts": "acts",
     "demand": "demand",
     "lab": "lab",
+    "ark": "ark",
 }
 SLOWER = 1.5
 LEAST = {"anew": 0.016, "remembered": 0.02, "held": 0.10}

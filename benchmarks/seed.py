@@ -17,7 +17,7 @@ COMMITMENTS, MILESTONES = 10, 20
 CHUNK = 2000
 
 
-def main(plans: int) -> None:
+def main(plans: int, each: int = COMMITMENTS) -> None:
     """Seed the installation that the environment names; with no plans, only make its tables."""
     django.setup()
     from django.core.management import call_command
@@ -28,11 +28,11 @@ def main(plans: int) -> None:
     call_command("collectstatic", interactive=False, verbosity=0)
     if plans:
         with transaction.atomic():
-            fill(plans)
+            fill(plans, each)
 
 
-def fill(plans: int) -> None:
-    """Write the rows."""
+def fill(plans: int, each: int = COMMITMENTS) -> None:
+    """Write the rows; `each` plan has so many commitments."""
     from tequio.kit.actor import SYSTEM
     from tequio.kit.clock import now
     from tequio.people.tests import worlds
@@ -72,7 +72,7 @@ def fill(plans: int) -> None:
                 state=State.PUBLISHED,
             )  # fmt: skip
             for plan in made
-            for number in range(1, COMMITMENTS + 1)
+            for number in range(1, each + 1)
         ),
         batch_size=CHUNK,
     )
@@ -184,4 +184,4 @@ def _record(world: Any, commitments: list[Any], at: datetime) -> None:
 
 
 if __name__ == "__main__":
-    main(int(sys.argv[1]))
+    main(*map(int, sys.argv[1:]))
