@@ -35,7 +35,7 @@ def fill() -> None:
 
 def name_keeper(request: HttpRequest) -> list[Link]:
     """Say who goes on, and since when."""
-    if (last := list_continuations().first()) is None:
+    if not record.has_later_log() or (last := list_continuations().first()) is None:
         return []
     day = f"{last.jurisdiction.day_of(last.at):%d/%m/%Y}"
     says = _("Since %(day)s, %(who)s continues this site from a public ark.") % {"day": day, "who": last.institution}
