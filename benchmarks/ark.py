@@ -15,8 +15,8 @@ import sys
 import tempfile
 from pathlib import Path
 
-from benchmarks import load
-from benchmarks.__main__ import ROOT, SLOWER, _seeded
+from benchmarks import SETTINGS, load
+from benchmarks.__main__ import ROOT, SLOWER
 
 BESIDE_WGET = 2.0
 TEQUIO = "tequio.config.cli"
@@ -29,7 +29,8 @@ def main() -> int:
         return 1
     with tempfile.TemporaryDirectory(prefix="tequio-bench-") as name:
         folder = Path(name)
-        small = _seeded(0, "plans", folder) | {"TEQUIO_LOG_ORIGIN": "log.example/bitacora"}
+        kept = {word: said for word, said in os.environ.items() if not word.startswith(("TEQUIO_", "DATABASE_URL"))}
+        small = kept | SETTINGS | {"TEQUIO_HOME": str(folder / "small"), "TEQUIO_LOG_ORIGIN": "log.example/bitacora"}
         _time_module(small, TEQUIO, "migrate")
         large = small | {"TEQUIO_HOME": str(shutil.copytree(small["TEQUIO_HOME"], folder / "large"))}
         ours, few = _measure_ark(small, 1, folder / "one")
@@ -43,7 +44,8 @@ def main() -> int:
 
 def _measure_ark(environment: dict[str, str], plans: int, ark: Path) -> tuple[float, list[str]]:
     """Return the time of writing, and the addresses that were taken."""
-    _time_module(environment, "benchmarks.seed", str(plans), "1")
+    seeding = f"import django; django.setup(); from benchmarks.seed import fill; fill({plans}, each=1)"
+    subprocess.run([sys.executable, "-c", seeding], cwd=ROOT, env=environment, check=True)
     written = _time_module(environment, TEQUIO, "ark", "write", "nl", ark)
     verified = _time_module(environment, TEQUIO, "ark", "verify", ark)
     validated = _time_module(environment, "bagit", "--quiet", "--validate", ark)

@@ -17,7 +17,7 @@ COMMITMENTS, MILESTONES = 10, 20
 CHUNK = 2000
 
 
-def main(plans: int, each: int = COMMITMENTS) -> None:
+def main(plans: int) -> None:
     """Seed the installation that the environment names; with no plans, only make its tables."""
     django.setup()
     from django.core.management import call_command
@@ -28,7 +28,7 @@ def main(plans: int, each: int = COMMITMENTS) -> None:
     call_command("collectstatic", interactive=False, verbosity=0)
     if plans:
         with transaction.atomic():
-            fill(plans, each)
+            fill(plans)
 
 
 def fill(plans: int, each: int = COMMITMENTS) -> None:
@@ -184,4 +184,4 @@ def _record(world: Any, commitments: list[Any], at: datetime) -> None:
 
 
 if __name__ == "__main__":
-    main(*map(int, sys.argv[1:]))
+    main(int(sys.argv[1]))
