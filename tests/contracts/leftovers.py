@@ -152,7 +152,7 @@ def judge_page(name: str, page: str, language: str, written: Written) -> list[st
     if name in OF_CODES and language == SPANISH:
         written = Written(foreign_words()[SPANISH] - GRAMMAR)
     if name in OF_CODES:
-        written = written.add([Licence.LIBRE_USO_MX.value])  # a code in Spanish
+        written = written.add([Licence.LIBRE_USO_MX.value, "belongs-to"])  # a code in Spanish, and one with grammar
     if name == "plans:preview":  # it quotes a document by the word
         written = written.add(split_words(OUR_FORM.read_text(encoding="utf-8")))
     texts = texts_of(page)

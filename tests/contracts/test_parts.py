@@ -95,9 +95,11 @@ def switch_off(world: SimpleNamespace, code: str) -> None:
 
 def find_dead_links(world: SimpleNamespace, pages: dict[Page, set[str]], code: str) -> Iterator[str]:
     """Say which pages lead to what the place does without, out of those that lead there where it is used."""
+    copy = world.link_copy.get_absolute_url()  # it closes with what cites it, but for the coordination
     for page in _choose_leading(pages, code):
         status, left = read_page(world, page)
-        if status != (404 if _is_refused(page[1]) else 200):
+        asked_for = world.initiative.get_absolute_url() if page[1] == copy and page[0] != "coordination" else page[1]
+        if status != (404 if _is_refused(asked_for) else 200):
             yield f"{page} answers {status}"
         yield from (f"{page} leads to {one or 'nowhere'}" for one in left if not one or _is_refused(one))
 
@@ -120,6 +122,10 @@ def _is_refused(url: str) -> bool:
 def _is_of(url: str, code: str) -> bool:
     found = part.find_part(url)
     return found is not None and found.code == code
+
+
+def test_no_page_has_a_link_without_an_address(crawled: dict[Page, set[str]]) -> None:
+    nobody(str(page) for page, links in crawled.items() if "" in links)
 
 
 @pytest.mark.parametrize("code", PARTS)

@@ -121,7 +121,7 @@ def everywhere(request: HttpRequest) -> dict[str, Any]:
     return {
         "site_title": settings.SITE_TITLE,
         "is_demo": settings.IS_DEMO,
-        "bands": [one for answer in bands.ask(request) for one in answer],
+        "site_bands": [one for answer in bands.ask(request) for one in answer],
         "menu": [entry for answer in menu.ask(request) for entry in answer],
         "foot": [entry for answer in footer.ask(request) for entry in answer],
         "actor": getattr(request, "actor", None),

@@ -126,5 +126,5 @@ def test_a_draft_under_review_reads_as_its_form_did_on_that_day(drafts, at, name
     worlds.section(made, "title", drafts.coordination, at, title="Aún privado")
 
     public = Client().get(queries.review_address(review)).text
-    assert " ".join(form.split()) in " ".join(public.split())
+    assert " ".join(form.replace(' data-cited=""', "").split()) in " ".join(public.split())
     assert "Aún privado" not in public

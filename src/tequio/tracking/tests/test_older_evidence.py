@@ -13,7 +13,8 @@ from tequio.tracking.formats.models import FormatEvidence
 from tequio.tracking.tests import worlds
 
 pytest_plugins = ("tests.flush",)
-GIVES_DAYS = ("tracking", "0006_one_evidence")  # the last that changes their table
+# The one that gives the days, and each that changes their table after it.
+CHANGES = [("tracking", "0006_one_evidence"), ("tracking", "0016_what_successors_inherit")]
 
 
 @pytest.mark.django_db(transaction=True)
@@ -23,15 +24,17 @@ def test_gets_the_day_of_its_place_and_can_be_reviewed(at: datetime) -> None:
     piece = worlds.prove(worlds.filled_format(world, at), world.liaison, late)
 
     loader = MigrationLoader(connection)
-    migration, before = loader.get_migration(*GIVES_DAYS), loader.project_state(GIVES_DAYS, at_end=False)
-    with connection.schema_editor(atomic=migration.atomic) as editor:
-        migration.unapply(before, editor)
+    steps = [(loader.get_migration(*one), loader.project_state(one, at_end=False)) for one in CHANGES]
+    for migration, before in reversed(steps):
+        with connection.schema_editor(atomic=migration.atomic) as editor:
+            migration.unapply(before, editor)
     try:
         with connection.cursor() as cursor:
             table = connection.introspection.get_table_description(cursor, "tracking_formatevidence")
     finally:
-        with connection.schema_editor(atomic=migration.atomic) as editor:
-            migration.apply(before, editor)
+        for migration, before in steps:
+            with connection.schema_editor(atomic=migration.atomic) as editor:
+                migration.apply(before, editor)
 
     assert "submitted_on" not in {column.name for column in table}
     found = FormatEvidence.objects.get()
