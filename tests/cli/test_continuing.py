@@ -76,7 +76,7 @@ def test_goes_on_in_one_history_at_the_same_paths(ark: Path, tmp_path: Path) -> 
         with serving(heir) as (_server, url):
             for asked in (("verify", url + page), ("monitor", url, "--state", str(tmp_path / "monitor"))):
                 assert "log-continued" in {one["code"] for one in heir.answer("record", *asked)["findings"]}
-        assert "return 301" in heir.run("ark", "redirects", "nginx")
+        assert "return 301" in heir.run("ark", "redirects", "nginx", TEQUIO_BASE_URL="http://uni.example")
 
         heir.run("backup", str(tmp_path / "respaldo.zip"))
         assert json.loads((heir.home / "backup.json").read_text())["missing"] == 0

@@ -191,6 +191,7 @@ def test_answers_at_old_addresses_and_can_still_erase(old: SimpleNamespace, home
 
     assert (moved.status_code, moved["Location"]) == (301, "http://uni.example/nl/?a=1")
     assert Client().get("/nl/", headers={"host": "otro.example"}).status_code == 400
+    assert all("continúa este sitio" in read(one).decode() for one in ("/nl/", old.read_only))
     assert all(one in kept.text for one in ("Evaluación del piloto", "Solo lectura", old.lab.get_absolute_url()))
     assert kept["Content-Security-Policy"].startswith("default-src 'none'; style-src")
     assert "<script defer" not in kept.text

@@ -258,7 +258,7 @@ class Seat:
 
 def seats_of(jurisdiction: Jurisdiction, *, on: date, text: str = "", role: str = "") -> list[Seat]:
     """Return the offices of a place with their tenures in force and pending invitations, in three queries."""
-    offices = (
+    offices: QuerySet[Any] = (
         Office.objects.filter(institution__jurisdiction=jurisdiction)
         .select_related("institution__jurisdiction", "role")
         .prefetch_related(
