@@ -16,6 +16,7 @@ from tequio.ark import names
 from tequio.ark.cli import write_ark
 from tequio.ark.exports import bounds, pages
 from tequio.ark.tests import worlds
+from tequio.ark.tests.worlds import AT
 from tequio.ark.vocab import Omission
 from tequio.catalogue.tests import worlds as catalogue
 from tequio.catalogue.usage import counters
@@ -24,7 +25,6 @@ from tequio.plans import actions as drafting
 from tequio.plans.tests import worlds as plans
 from tequio.record import queries as record
 from tequio.tracking.tests import worlds as tracking
-from tests.standing import AT
 
 pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
 # Most of the time of a walk; the ark of the demo has them (tests/scenarios/test_ark_on_a_stick.py).

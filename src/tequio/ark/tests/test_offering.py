@@ -23,6 +23,7 @@ from tequio.ark.imports.verifying import judge_ark
 from tequio.ark.models import Ark
 from tequio.ark.queries.offered import is_outdated
 from tequio.ark.tests import worlds
+from tequio.ark.tests.worlds import AT
 from tequio.catalogue.erasure.actions import erase_version
 from tequio.catalogue.tests import worlds as catalogue
 from tequio.contributions.actions import erase_contribution
@@ -42,7 +43,6 @@ from tequio.record import queries as record
 from tequio.record.actions import audit
 from tequio.record.queries.since import mark_present
 from tequio.web import rate
-from tests.standing import AT
 
 PAGE, ZIP = "/nl/arca/", "/nl/arca.zip"
 

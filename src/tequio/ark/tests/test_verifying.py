@@ -21,6 +21,7 @@ from tequio.ark.cli import write_ark
 from tequio.ark.imports.bag import open_bag
 from tequio.ark.imports.verifying import judge_ark, read_trust, verify_ark
 from tequio.ark.tests import worlds
+from tequio.ark.tests.worlds import AT
 from tequio.people.tests import worlds as people
 from tequio.record import cli as record
 from tequio.tlog import merkle
@@ -29,7 +30,6 @@ from tequio.tlog.policy import Policy
 from tequio.tlog.witness import Witness
 from tests.chance import tries
 from tests.cli.installation import Installation
-from tests.standing import AT
 
 pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
 

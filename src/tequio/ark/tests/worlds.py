@@ -6,6 +6,7 @@ import os
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -18,7 +19,8 @@ from tequio.ark.exports import bounds, data, pages
 from tequio.ark.vocab import Omission
 from tequio.kit import clock
 from tequio.record import queries as record
-from tests.standing import AT
+
+AT = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)
 
 
 def own_log(folder: Path) -> override_settings:

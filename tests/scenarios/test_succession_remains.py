@@ -24,15 +24,15 @@ from tequio.outreach.inbox.queries import messages_owed
 from tequio.people.tests.worlds import officer
 from tequio.practices.juries.models import JurySeat
 from tequio.succession.holdings.remains import find_remains
-from tequio.succession.tests import test_rooms
 from tequio.succession.tests.promised import owed_by, read_page
 from tequio.succession.tests.test_forum import reread
-from tequio.succession.tests.test_rooms import TODAY, leave_to
 from tequio.succession.tests.worlds import draft, end
+from tests.scenarios import test_succession_rooms
+from tests.scenarios.test_succession_rooms import TODAY, leave_to
 from tests.standing import AT
 
 pytestmark = pytest.mark.django_db
-heir = test_rooms.heir
+heir = test_succession_rooms.heir
 
 
 def test_a_late_letter_is_turned_again_by_the_coordination_and_stays_late(standing: Any, heir: Any) -> None:
