@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.db import transaction
+from django.db import connection, transaction
 from django.test import Client, override_settings
 from PIL import Image, PngImagePlugin
 
@@ -58,11 +58,27 @@ LINE = "uni.example/bitacora"
 
 
 @contextmanager
+def keep_sequences() -> Iterator[None]:
+    """Undo what no rollback does: an heir sets PostgreSQL's sequences back, below the keys of the kept worlds."""
+    before = []
+    if connection.vendor == "postgresql":
+        with connection.cursor() as cursor:
+            cursor.execute("SELECT sequencename::text, last_value FROM pg_sequences WHERE last_value IS NOT NULL")
+            before = cursor.fetchall()
+    try:
+        yield
+    finally:
+        with connection.cursor() as cursor:
+            for name, last in before:
+                cursor.execute("SELECT setval(%s, greatest(nextval(%s), %s))", [name, name, last])
+
+
+@contextmanager
 def live_at(home: Path, host: str) -> Iterator[None]:
     """Be an installation of which no row stays."""
     roots = {f"{name.upper()}_ROOT": home / name for name in ("log", "keys", "files", "copies")}
     named = {"BASE_URL": f"http://{host}", "ALLOWED_HOSTS": [host, "testserver"], "LOG_ORIGIN": f"{host}/bitacora"}
-    with override_settings(HOME=home, **roots, **named), transaction.atomic():
+    with override_settings(HOME=home, **roots, **named), keep_sequences(), transaction.atomic():
         yield
         transaction.set_rollback(True)
     record.forget_site()

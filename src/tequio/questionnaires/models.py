@@ -234,6 +234,7 @@ class ResponseQuerySet(models.QuerySet["Response"]):
 class Response(Profile):
     """What one institution, or one visitor, answers. It is kept as it goes, and frozen when it is sent."""
 
+    HAS_PRIVATE_PAGE = True  # not even the coordination opens every one
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     version = models.ForeignKey(Version, on_delete=models.PROTECT, related_name="responses")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")

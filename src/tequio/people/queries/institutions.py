@@ -243,6 +243,6 @@ def _find_wholes(rows: QuerySet[Any]) -> QuerySet[Any]:
     above = next((one for one in keys if not one.null), None)
     if hasattr(rows.model, "edit_link"):
         return rows.select_related().prefetch_related(*(one.name for one in keys if one.null))
-    if above is None or hasattr(rows.model, "get_absolute_url"):
+    if above is None or (hasattr(rows.model, "get_absolute_url") and not hasattr(rows.model, "HAS_PRIVATE_PAGE")):
         return rows.select_related()
     return _find_wholes(above.related_model._base_manager.filter(pk__in=rows.values(above.attname)))
