@@ -99,6 +99,18 @@ def forgetful() -> Iterator[None]:
     translation.deactivate()
 
 
+@pytest.fixture(autouse=True)
+def nothing_owed() -> Iterator[None]:
+    """Let no test pay for another: these limits count in memory, which no rollback reaches."""
+    from tequio.catalogue.queries import copies
+    from tequio.portal.api import root
+
+    throttle, seats = root.throttle, copies._LANES.seats
+    yield
+    throttle._asked.clear()
+    seats._even_at.clear()
+
+
 @pytest.fixture
 def at() -> datetime:
     """A fixed instant: a Monday morning in Monterrey."""

@@ -45,10 +45,9 @@ TUESDAY = datetime(2023, 6, 13, 15, 0, tzinfo=UTC)
 
 
 @pytest.fixture
-def served(live_server: Any, settings: Any, tmp_path: Path, monkeypatch: Any) -> Iterator[SimpleNamespace]:
+def served(live_server: Any, settings: Any, tmp_path: Path) -> Iterator[SimpleNamespace]:
     """Where the site answers, and where whoever watches it remembers what was seen."""
     cache.clear()
-    monkeypatch.setattr(root.throttle, "_window", 0)  # each test is a visitor of its own
     settings.BASE_URL = live_server.url
     settings.LOG_ROOT, settings.KEYS_ROOT, settings.FILES_ROOT = (tmp_path / name for name in ("log", "keys", "files"))
     settings.LOG_ORIGIN = "log.example/bitacora"
