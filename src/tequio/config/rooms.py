@@ -34,6 +34,7 @@ FLOORS = (
     "practices",
     "training",
     "succession",
+    "observatory",
     "reports",
     "portal",
     "ark",

@@ -19,11 +19,16 @@ import ssl
 import threading
 import time
 import zlib
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
+from functools import partial
 from http.client import HTTPConnection, HTTPException, HTTPMessage, HTTPSConnection
 from types import TracebackType
 from typing import NamedTuple, Protocol
 from urllib.parse import SplitResult, quote, urljoin, urlsplit
 
+from tequio.kit.reach import is_public
 from tequio.kit.tongue import Phrase
 from tequio.kit.tongue import gettext_noop as _
 
@@ -54,6 +59,40 @@ class Answer(NamedTuple):
     status: int
     headers: HTTPMessage
     body: bytes
+
+
+class Guard:
+    """How strangers are asked while `guarded`: only at public addresses, but for the hosts and ports of `private`."""
+
+    def __init__(self, *private: str) -> None:
+        self._private = {_door_of(urlsplit(one))[1:] for one in private}
+
+    def open_socket(self, door: tuple[str, int], timeout: float, _source: object = None) -> socket.socket:
+        """Connect to an address that was judged, so that a name cannot mean another machine meanwhile."""
+        found = [str(row[4][0]) for row in socket.getaddrinfo(*door, type=socket.SOCK_STREAM)]
+        if door not in self._private and not all(map(is_public, found)):
+            raise Unreachable(Phrase(_("%(host)s lies in a private network"), host=door[0]))
+        for address in found[:-1][:2]:
+            with suppress(OSError):
+                return socket.create_connection((address, door[1]), timeout)
+        return socket.create_connection((found[-1], door[1]), timeout)
+
+    def ask(self, url: str, request: Callable[[], Answer]) -> Answer:
+        """Make one request; whoever counts or paces them does it here."""
+        return request()
+
+
+_GUARD: ContextVar[Guard | None] = ContextVar("guard", default=None)
+
+
+@contextmanager
+def guarded(guard: Guard) -> Iterator[None]:
+    """Let every request of this thread pass a guard: for addresses that whoever runs the machine did not choose."""
+    token = _GUARD.set(guard)
+    try:
+        yield
+    finally:
+        _GUARD.reset(token)
 
 
 class Remote:
@@ -198,7 +237,8 @@ class _Line:
         hurry = Hurry(self._timeout, self._whole)
         with self._lock:
             for _turn in range(MOST_REDIRECTS + 1):
-                answer = self._request(method, url, body, headers, hurry)
+                request = partial(self._request, method, url, body, headers, hurry)
+                answer = guard.ask(url, request) if (guard := _GUARD.get()) else request()
                 onward = _redirect_url(url, answer, method)
                 if not onward:
                     return answer
@@ -236,7 +276,7 @@ class _Line:
 
     def _connect(self, place: SplitResult, hurry: Hurry, *, fresh: bool) -> tuple[HTTPConnection, bool]:
         """Return a connection to a host, and whether it is an old one."""
-        host = (place.scheme, place.hostname or "", place.port or _PORTS[place.scheme])
+        host = _door_of(place)
         if self._open and isinstance(self._open.sock, _Wire) and self._host == host and not fresh:
             self._open.sock.hurry = hurry
             return self._open, True
@@ -247,6 +287,8 @@ class _Line:
             else HTTPConnection(host[1], host[2], timeout=hurry.time_left())
         )
         self._open, self._host = made, host
+        if guard := _GUARD.get():
+            made._create_connection = guard.open_socket  # type: ignore[attr-defined]
         made.connect()
         made.sock = _Wire(made.sock, hurry)
         return made, False
@@ -300,6 +342,10 @@ def _parse_address(url: str) -> SplitResult:
     if not is_one or "@" in place.netloc or not url.isascii() or any(letter <= " " or letter == "#" for letter in url):
         raise Unreachable(Phrase(_("%(url)s is not an address that begins with http:// or https://"), url=url))
     return place
+
+
+def _door_of(place: SplitResult) -> tuple[str, str, int]:
+    return place.scheme, place.hostname or "", place.port or _PORTS[place.scheme]
 
 
 def _redirect_url(url: str, answer: Answer, method: str) -> str:
