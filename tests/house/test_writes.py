@@ -27,6 +27,7 @@ EXCUSED = {
     ("replay", "fold"): "what a monitor heard, in another file of whoever watches",
     ("web", "counters"): "tries that are counted for an hour or a day: no table of a room, and nothing to state",
     ("catalogue", "usage", "counters"): "how often datasets are used: numbers about nobody, and nothing to state",
+    ("observatory", "sites", "keeper"): "whose turn it is to be read: what a look finds is kept by an action",
     ("sendings", "storage"): "what browsers sent, for a day: whatever it changes is stated by the action that does it",
     ("people", "models"): "Django's own tools make accounts through the manager",
     **{("tables", one): "its own DuckDB in memory or in a version's file" for one in ("loading", "rules", "store")},

@@ -38,6 +38,7 @@ OF_SITE = OF_RECORD | {
     "record:entry-proof", "record:fields", "record:find", "record:history", "record:history-ndjson", "record:leaf",
     "record:log", "record:proven", "web:accessibility", "web:contact", "web:glossary", "web:privacy",
 }  # fmt: skip
+OF_OTHERS = "observatory"  # the room that tells of other places, each of which has an ark of its own
 UNFILTERED = frozenset({"catalogue:explore", "catalogue:datasets", "catalogue:map", "contributions:thread"})
 REPEATING = frozenset({"record:bundle", "record:entry-bundle", "copies:archive", "ark:download"})
 TOLD_IN_FRONT = frozenset({"ark:ark", "portal:data", "record:bundle", "record:entry-bundle"})

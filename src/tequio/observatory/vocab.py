@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.db import models
 from django.utils.translation import pgettext_lazy
 
+PART_CODE = "observatory"
 STILL_DAYS = 120  # OGP Local asks that a plan's website be updated at least every four months
 LONGEST_ADDRESS, LONGEST_TITLE = 500, 400
 

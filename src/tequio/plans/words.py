@@ -12,7 +12,7 @@ from typing import Any
 from tequio.kit import month
 from tequio.kit.month import Precision
 from tequio.kit.shown import Paper, Part, Text
-from tequio.plans.vocab import TEXTS, ShareRole
+from tequio.plans.vocab import TEXTS, Scheme, ShareRole
 
 _Said = Mapping[str, Any]
 _TEMPLATES = Path(__file__).resolve().parent / "data"
@@ -58,6 +58,10 @@ def _describe_shares(text: _Said) -> list[dict[str, Any]]:
     """Return what each party of a transversal commitment owes."""
     parties = [one for one in text.get("shares", ()) if one["role"] == ShareRole.PARTY]
     return [{"milestones": one["milestones"], "minimum": one["minimum"]} for one in parties]
+
+
+def _list_areas(text: _Said) -> list[str]:
+    return [one["code"] for one in text.get("classifications", ()) if one["scheme"] == Scheme.POLICY_AREA]
 
 
 def _same_names(*names: str) -> dict[str, str]:
@@ -159,5 +163,5 @@ COMMITMENT = Text(
         Paper("{plan_url}/plan.xlsx", _say_everything),
         Paper("{plan_url}/plan.pdf", _say_in_plan),
     ),
-    notes={"shares": _describe_shares},
+    notes={"shares": _describe_shares, "areas": _list_areas},
 )

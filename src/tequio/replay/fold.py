@@ -274,8 +274,10 @@ class Fold:
                     self._hold(shown, key, body, index)
 
     def _note(self, kind: str, body: Body) -> None:
-        """Note what the log says of itself."""
+        """Note what the log says of itself, and when its plans last moved."""
         data = body["data"]
+        if kind.startswith(("plans.", "tracking.")):
+            self.keep("moved", max(self.recall("moved"), str(body.get("at", ""))))
         if kind == _OPENED:
             self.keep("sequel", data.get("previous") or "")
         if kind in (_OPENED, "record.key-added"):

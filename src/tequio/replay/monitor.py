@@ -7,7 +7,7 @@ what it said (fold.py). At the first contact the site itself says which key is i
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from hashlib import sha256
@@ -68,6 +68,8 @@ class Asked:
     per_minute: int = PER_MINUTE
     rest: Callable[[float], None] = time.sleep
     files: int = FILES
+    lists: Collection[str] = ()  # as in replay()
+    doubted: Collection[str] = ()
 
 
 def book() -> Book:
@@ -78,6 +80,19 @@ def book() -> Book:
 def watch(url: str, state: Path, asked: Asked, *, edition: str, now: Callable[[], datetime]) -> Watched:
     """Look at a site's record once. Raises Unreachable where the site does not answer, Busy beside another monitor."""
     site = Site(_site_of(url), per_minute=asked.per_minute, rest=asked.rest)
+    return watch_site(site, state, asked, edition=edition, now=now)
+
+
+def watch_site(
+    site: Site,
+    state: Path,
+    asked: Asked,
+    *,
+    edition: str,
+    now: Callable[[], datetime],
+    then: Callable[[Fold, bytes], None] | None = None,
+) -> Watched:
+    """Do the same with a site that is open; `then` is handed what its verified log says, and its checkpoint."""
     with Remote(_log_of(site)) as store:
         watching = _Watching(site, state, asked, store, now)
         try:
@@ -88,6 +103,8 @@ def watch(url: str, state: Path, asked: Asked, *, edition: str, now: Callable[[]
         name = sha256(store.base.encode()).hexdigest()[:16]
         with Fold(state / f"replay-{name}", book(), edition=edition) as fold:
             watching.run(fold)
+            if then and watching.size == fold.size:
+                then(fold, watching.watch.last_verified(watching.origin) or b"")
     return watching.report()
 
 
@@ -102,6 +119,7 @@ class _Watching:
         self.policy = Policy()
         self.keys: list[VerifierKey] = []
         self.size: int | None = None
+        self.origin = ""
         self.earlier: list[str] = []
 
     def report(self) -> Watched:
@@ -165,8 +183,16 @@ class _Watching:
         self._add_look(look)
         self._compare(look)
         if look.is_saved:
-            most = {"most": self.asked.pages, "most_files": self.asked.files}
-            self.findings += replay(self.site, fold, **most, listen=lambda: self._listen(fold), now=self.now)
+            self.findings += replay(
+                self.site,
+                fold,
+                most=self.asked.pages,
+                most_files=self.asked.files,
+                listen=lambda: self._listen(fold),
+                now=self.now,
+                lists=self.asked.lists,
+                doubted=self.asked.doubted,
+            )
             fold.commit()
         else:
             says = _("what the site shows: its log must be verified first")
@@ -182,9 +208,9 @@ class _Watching:
             stale_after=self.asked.stale_after,
             earlier=self.earlier,
         )
-        if look.is_saved:
+        if look.is_saved and look.checkpoint:
             fold.commit()
-            self.size = look.checkpoint.size if look.checkpoint else None
+            self.size, self.origin = look.checkpoint.size, look.checkpoint.origin
         return look
 
     def _listen(self, fold: Fold) -> None:

@@ -63,6 +63,10 @@ class Promise:
         surely, maybe = (self.due_on is not None and self.due_on < _day_in(zone, at) for zone in _ZONES)
         return surely, maybe
 
+    def count_days_late(self, at: datetime) -> int:
+        """Return for how many days it has been late everywhere on earth."""
+        return max(0, (_day_in(_ZONES[0], at) - self.due_on).days) if self.due_on else 0
+
     def list_outcomes(self, at: datetime) -> list[str]:
         """Return what a page may answer of it, as `coarsen` says it: one thing, but around a midnight."""
         if self.is_kept:
@@ -137,9 +141,7 @@ class Promises:
     def _add(self, thing: Thing, steps: Mapping[str, _Words]) -> None:
         words, shares = self._read_words(thing), self.fold.plain_word(thing.key, "shares")
         try:
-            end = _read_day(words["end"])
-            end = last_day(end.year, end.month) if end and words["precision"] == Precision.MONTH else end
-            promise = Promise(end, steps, shares.value if shares else (), words["jurisdiction"])
+            promise = Promise(read_end(words), steps, shares.value if shares else (), words["jurisdiction"])
             promise.check(self.now())
         except (LookupError, TypeError, ValueError, OverflowError):  # whoever signs a log may write anything into it
             self.unknown.add(thing.key)
@@ -151,6 +153,12 @@ class Promises:
 
     def _read_words(self, thing: Thing) -> _Words:
         return {one.field: one.value for one in self.fold.words(thing.place, thing.key) if one.field in _NEEDED}
+
+
+def read_end(words: _Words) -> date | None:
+    """Return the last day of a commitment, which may only name its month."""
+    end = _read_day(words["end"])
+    return last_day(end.year, end.month) if end and words["precision"] == Precision.MONTH else end
 
 
 def coarsen(field: str, value: str) -> str:

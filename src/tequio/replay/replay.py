@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import datetime
 from functools import partial
 
@@ -31,20 +31,24 @@ def replay(
     most_files: int = FILES,
     listen: Callable[[], None],
     now: Callable[[], datetime] = clock.now,
+    lists: Collection[str] = (),
+    doubted: Collection[str] = (),
 ) -> list[Finding]:
     """Compare a site with what its log says. At most so many pages for people and files are read, and texts again.
 
     Whoever differs is looked at a second time before it is said, after `listen` heard what the log holds by then: the
-    site may have gone on while it was read.
+    site may have gone on while it was read. With `lists`, only those are compared, and neither sums nor entries. What
+    was `doubted` at an earlier look, by its urn or its address, is read whatever chance chooses.
     """
-    places = {place.name: place for place in places_in(fold.book)}
-    counted = figures.read_figures(site)
-    told = Comparison(site, fold, texts=most).run(places.values())
+    places = {place.name: place for place in places_in(fold.book) if not lists or place.name in lists}
+    counted = figures.Figures() if lists else figures.read_figures(site)
+    told = Comparison(site, fold, texts=most, doubtful=doubted).run(places.values())
     promises = Promises(fold, now)
     sums = figures.compare_figures(counted, promises, told)
-    read = pages.compare(site, fold, pages.choose(told.pages, most), told, promises)
-    held = _read_files(site, told, partial(files.choose, fold, most=most_files))
-    shown = _entries(site, fold, told)
+    chosen = [*pages.choose(told.pages, most), *(one for one in told.pages if one[2] in doubted)]
+    read = pages.compare(site, fold, list(dict.fromkeys(chosen)), told, promises)
+    held = _read_files(site, told, partial(_choose_files, fold, most_files, doubted))
+    shown = 0 if lists else _entries(site, fold, told)
     if told.differences:
         listen()
         is_miscounted = any(one.code in figures.CODES for one in told.differences)
@@ -63,6 +67,10 @@ def replay(
             _entries(site, fold, again)
         told = _merge_looks(told, again)
     return list(findings(told, fold, pages=read, entries=shown, files=held, figures=sums))
+
+
+def _choose_files(fold: Fold, most: int, doubted: Collection[str], urls: Sequence[str]) -> list[str]:
+    return list(dict.fromkeys([*files.choose(fold, urls, most), *(url for url in urls if url in doubted)]))
 
 
 def _read_files(site: Site, told: Compared, choose: Callable[[Sequence[str]], Sequence[str]]) -> int:

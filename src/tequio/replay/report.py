@@ -32,13 +32,17 @@ _MORE = ngettext(
 
 def write_report(findings: Sequence[Finding], tongue: Tongue) -> list[str]:
     """Return the lines of a report."""
-    wrong = [one for one in findings if one.exit == FALSE]
-    points = sorted(_join_repeated(wrong), key=_rank)
+    points = list_points(findings)
     agreed = [one for one in findings if one.exit != FALSE and one.verdict != Word.NOT_PROVEN]
     unproven = [one for one in findings if one.exit != FALSE and one.verdict == Word.NOT_PROVEN]
     unproven.sort(key=lambda one: one.exit != UNVERIFIABLE)
     rest = [one.line(tongue) for one in (*agreed, *unproven)]
     return [_judge(findings, points, tongue), *_write_points(points, tongue), *rest]
+
+
+def list_points(findings: Iterable[Finding]) -> list[Finding]:
+    """Return what is false, each change once and the worst first."""
+    return sorted(_join_repeated(one for one in findings if one.exit == FALSE), key=_rank)
 
 
 def _judge(findings: Sequence[Finding], points: Sequence[Finding], tongue: Tongue) -> str:

@@ -48,6 +48,8 @@ def judge_address(address: str, page: str, place: Jurisdiction) -> Omission | No
     if view in vocab.REPEATING or address.startswith("/bitacora/"):
         return Omission.REPEATED
     is_own = address.startswith(f"/{place.slug}/") or view in vocab.OF_SITE
+    if view.startswith(vocab.OF_OTHERS):
+        return Omission.ELSEWHERE
     if not is_own or (view in vocab.OF_RECORD and f"lugar={place.public_id}" not in address):
         return Omission.ELSEWHERE
     is_whole = view in vocab.UNFILTERED and set(filters) != {"institution"}  # whose page leads to its data

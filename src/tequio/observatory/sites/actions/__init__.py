@@ -1,0 +1,1 @@
+"""Choosing what an observatory reads, and keeping what it finds."""

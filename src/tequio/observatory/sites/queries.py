@@ -1,0 +1,95 @@
+"""Sites and their changes, shaped for pages."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from django.db.models import Case, Count, F, Q, QuerySet, When
+from django.utils.translation import get_language
+
+from tequio.observatory.models import Observatory, ObservedCommitment, ObservedSite, ObservedTie
+from tequio.observatory.sites.models import ObservedChange, ObservedDataset
+from tequio.observatory.sites.vocab import OF_SITE, ChangeKind
+from tequio.observatory.vocab import STILL_DAYS, Fate, SiteStanding
+from tequio.people.models import Jurisdiction
+from tequio.replay.abstract import Row
+from tequio.web.templatetags.tequio import day, status_word
+
+_COPIED: dict[str, tuple[Any, str]] = {
+    "commitments": (
+        ObservedCommitment,
+        "summary lead plan year goals areas fate promised_on days_late steps is_proven",
+    ),
+    "ties": (ObservedTie, "relation target_key target_name target_url"),
+    "datasets": (ObservedDataset, "updated_on due_on"),
+}
+
+
+def ranked_sites() -> QuerySet[ObservedSite]:
+    """Return all sites, each with the `gravity` of how it stands."""
+    gravity = Case(*(When(standing=code, then=number) for number, code in enumerate(SiteStanding.values)))
+    return ObservedSite.objects.select_related("jurisdiction").defer("policy", "checkpoint").annotate(gravity=gravity)
+
+
+def count_standings(place: Jurisdiction) -> list[tuple[int, Any]]:
+    """Return how many sites stand in each way in which some do."""
+    found = dict(ObservedSite.objects.filter(jurisdiction=place).values_list("standing").annotate(Count("pk")))
+    return [(found[code], words) for code, words in SiteStanding.choices if code in found]
+
+
+def read_still_days(place: Jurisdiction) -> int:
+    """Return after how many days without news a site stands still."""
+    return Observatory.objects.filter(jurisdiction=place).values_list("still_days", flat=True).first() or STILL_DAYS
+
+
+def told_changes() -> QuerySet[ObservedChange]:
+    """Return what everybody reads of changes: of a site that is no longer read, only how it stood."""
+    hidden = [kind for kind in ChangeKind.values if kind not in OF_SITE]
+    found = ObservedChange.objects.exclude(site__standing=SiteStanding.RETIRED, kind__in=hidden)
+    return found.select_related("site__jurisdiction").defer("site__findings", "site__policy", "site__checkpoint")
+
+
+def say_findings(findings: Sequence[Row]) -> list[Row]:
+    """Return findings, each with its `text` in the reader's language."""
+    return [one | {"text": one["en" if get_language().startswith("en") else "es"]} for one in findings]
+
+
+def say_change(change: ObservedChange) -> str:
+    """Return what something was and is, in words."""
+    return (
+        " → ".join(_say_value(change.kind, one) for one in (change.was, change.now)) if change.was or change.now else ""
+    )
+
+
+def _say_value(kind: str, value: str) -> str:
+    if not value:
+        return "—"
+    if kind.endswith("_on"):
+        return day(date.fromisoformat(value))
+    codes: dict[str, Any] = {ChangeKind.STANDING: SiteStanding, ChangeKind.FATE: Fate}
+    if kind in codes:
+        return str(codes[kind](value).label)
+    return status_word(value) if kind == ChangeKind.STATUS else value
+
+
+def describe_copy(site: ObservedSite) -> Row:
+    """Return all that is kept of a site, with the signed checkpoint that was verified last."""
+    told = {
+        name: getattr(site, name) for name in ("address", "standing", "copied_at", "findings", "policy", "checkpoint")
+    }
+    told["places"] = list(site.places.order_by("pk").values("key", "name", "level", "state_key", "area_key", "url"))
+    for kind, (table, names) in _COPIED.items():
+        rows = table.objects.filter(place__site=site).order_by("pk")
+        told[kind] = list(rows.values("key", "title", "url", *names.split(), place_key=F("place__key")))
+    return told
+
+
+def count_copy(site: ObservedSite) -> dict[str, int]:
+    """Return what the copy of a site holds, and how many of its places another site told first."""
+    return site.places.aggregate(
+        places=Count("pk", distinct=True),
+        repeated=Count("pk", distinct=True, filter=Q(is_counted=False)),
+        promised=Count("commitments"),
+    )
