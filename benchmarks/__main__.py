@@ -10,7 +10,8 @@
    import of few and of many documents (importing.py), the public record with a million entries (recording.py), the
    data engine with 100 MB (tables.py), its commands as people type them (typed.py), the catalogue (catalogue.py)
    with its search (datasets.py), its harvests (harvesting.py), its layers (layers.py) and its tiles (tiles.py);
-   a matrix of 2,000 and of 20,000 points, its files and its workbook that comes back (matrix.py).
+   a matrix of 2,000 and of 20,000 points, its files and its workbook that comes back (matrix.py); an
+   observatory's country of 2,500 and of 25,000 places, beside the page of a place (country.py).
 4. A flood on an open survey, and honest people meanwhile (flood.py); hostile SQL, and charts meanwhile (siege.py).
 5. The results and files of a survey with 10,000 and with 100,000 responses (answers.py).
 6. From the click to an act of 40 and of 400 pages, ready to sign (acts.py).
@@ -46,6 +47,7 @@ SEEDS = {"plans": "benchmarks.seed", "places": "benchmarks.seed_places"}
 OTHERS = {
     "search": "searching",
     "desk": "desk",
+    "country": "country",
     "import": "importing",
     "record": "recording",
     "tables": "tables",

@@ -23,6 +23,7 @@ BELOW = frozenset({"record", "jobs"})
 EXCUSED = {
     ("portal", "index"): "the index of the search repeats what is public and states nothing; it can be made again",
     ("portal", "tally"): "the tally of all places repeats what is public and states nothing; it can be made again",
+    ("observatory", "country", "tally"): "the sums of what an observatory shows: nothing to state",
     ("tlog", "memory"): "a monitor's own memory, in a file of whoever watches: no table of an installation",
     ("replay", "fold"): "what a monitor heard, in another file of whoever watches",
     ("web", "counters"): "tries that are counted for an hour or a day: no table of a room, and nothing to state",

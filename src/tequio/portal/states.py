@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
 from tequio.tables.mexico.areas import find_state_key
-from tequio.tables.mexico.inegi import BY_KEY, STATES
+from tequio.tables.mexico.inegi import BY_KEY, STATES, USUAL_NAMES
 
 # The country, and whatever lies in no state that is known by its name.
 ELSEWHERE = "00"
@@ -37,8 +37,6 @@ TILES = {
 _SQUARE = '<rect width="38" height="38"/>'
 _LETTERS = {ELSEWHERE: "MX"} | {state.key: re.sub(r"\W", "", state.short) for state in STATES}
 
-_USUAL_NAMES = {"05": "Coahuila", "15": "Estado de México", "16": "Michoacán", "30": "Veracruz"}
-
 
 def find_key(place: Jurisdiction) -> str:
     """Return the key of the state that a place is or lies in, known by its name or its address."""
@@ -49,7 +47,7 @@ def find_key(place: Jurisdiction) -> str:
 
 def name_state(key: str) -> str:
     """Return what people call a state."""
-    return _("National and others") if key == ELSEWHERE else _USUAL_NAMES.get(key, BY_KEY[key].name)
+    return _("National and others") if key == ELSEWHERE else USUAL_NAMES[key]
 
 
 def name_within(place: Jurisdiction, key: str) -> str:

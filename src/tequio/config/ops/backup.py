@@ -29,6 +29,7 @@ AGAIN = 3  # times that a backup begins again because files went while it was ma
 # What is made again from the rest, after a restore too: a copy of it could only be older than what it repeats.
 MADE_AGAIN = frozenset(
     {"portal_findable", "portal_spelling", "portal_commitmenttally", "portal_placetally", "portal_statetally"}
+    | {"observatory_countrytally"}
 )
 
 

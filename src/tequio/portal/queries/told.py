@@ -14,6 +14,7 @@ from django.db import connection
 from django.http import HttpRequest
 
 from tequio.kit import clock
+from tequio.observatory.country.queries import read_revisions
 from tequio.people.electoral.queries import periods_reaching
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import place_pages
@@ -128,6 +129,11 @@ def of_milestone(request: HttpRequest, named: Mapping[str, str]) -> Told:
     return Told()
 
 
+def of_observatory(request: HttpRequest, named: Mapping[str, str]) -> Told:
+    """Tell of what a place observes, and of how much of it is counted: others' words are no facts here."""
+    return Told(beside=str(read_revisions(_request_place(request).pk)))
+
+
 def of_card(request: HttpRequest, named: Mapping[str, str]) -> Told:
     """Tell of what the page of a card's thing tells of."""
     tellers = {"compromisos": of_commitment, "planes": of_plan, "instituciones": of_institutions}
@@ -237,6 +243,7 @@ TELLERS: dict[str, Teller] = {
     "portal:api": of_nothing,
     "portal:sitemap": of_index,
     "portal:sitemap_part": of_index,
+    **{f"observatory:{one}": of_observatory for one in ("country", "repeats", "ties")},
     "record:feed": of_everything,
     "record:atom": of_everything,
     "record:history": of_everything,

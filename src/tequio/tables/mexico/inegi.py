@@ -75,6 +75,8 @@ STATES = (
     State("32", "Zacatecas", "Zac.", "MX-ZAC", "ZS", (98, 99)),
 )
 BY_KEY = {state.key: state for state in STATES}
+_CALLED = {"05": "Coahuila", "15": "Estado de México", "16": "Michoacán", "30": "Veracruz"}
+USUAL_NAMES = {state.key: _CALLED.get(state.key, state.name) for state in STATES}
 
 
 def level(text: str) -> str:
