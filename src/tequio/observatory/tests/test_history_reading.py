@@ -1,0 +1,133 @@
+"""What cells and rows mean, however they were saved."""
+
+from __future__ import annotations
+
+import csv
+from datetime import date, timedelta
+from io import BytesIO, StringIO
+from random import Random
+
+import pytest
+
+from tequio.observatory.history.imports import cells
+from tequio.observatory.history.imports.mapping import Layout
+from tequio.observatory.history.imports.opening import open_book
+from tequio.observatory.history.imports.rows import Harvest, pair_keys
+from tequio.observatory.history.vocab import Holds
+from tequio.observatory.models import ObservedCommitment
+from tequio.observatory.tests.standing_history import TABLE
+from tequio.plans.models import Term
+
+
+def harvest(data, **answers):
+    return Harvest(Layout(open_book(BytesIO(data))[0], {"place": "Chile"} | answers))
+
+
+def column(read, name):
+    return [one.values[name] for one in read.found]
+
+
+@pytest.mark.parametrize(
+    ("name", "within", "key"),
+    [
+        ("MÉXICO", "", "00"),
+        ("Jalisco, Mexico", "", "14"),
+        ("Mexico State, Mexico", "", "15"),
+        ("Estado de México", "", "15"),
+        ("Mexico City, Mexico", "", "09"),
+        ("Querétaro (México)", "", "22"),
+        ("San Pedro Garza García, Mexico", "", "19019"),
+        ("Mérida, Yucatán, Mexico", "", "31050"),
+        ("Puebla, Puebla", "", "21114"),
+        ("Guadalupe, Mexico", "", "?guadalupe"),
+        ("Hidalgo", "Nuevo León", "19047"),
+        ("Durango", "España", "~durango"),
+        ("Córdoba, Argentina", "", "~cordoba argentina"),
+        ("New Mexico", "", "~new mexico"),
+        ("COL", "", "~col"),
+    ],
+)
+def test_places(name, within, key):
+    assert cells.locate_place(name, cells.locate_place(within) if within else None).key == key
+
+
+def test_any_day_and_any_goals_are_read_back():
+    chance = Random(26)
+    for _turn in range(200):
+        day = date(2011, 1, 1) + timedelta(chance.randrange(7000))
+        for shape in ("%Y-%m-%d", "%d/%m/%Y", "%m/%d/%Y", "%d.%m.%y", "%B %d, %Y", "%Y-%m-%d 00:00:00"):
+            order = cells.find_day_order([date(2020, 1, 31).strftime(shape)])
+            assert cells.read_deadlines(day.strftime(shape), order) == {day}
+        assert cells.read_deadlines(str((day - date(1899, 12, 30)).days)) == {day}
+        goals = chance.sample(range(1, 18), 3)
+        written = (chance.choice(["{}", "ODS {}", "{}.10", "{}.b", "{} (Agenda 2030)"]).format(one) for one in goals)
+        assert cells.read_goal_numbers(chance.choice([",", "; ", " y "]).join(written)) == set(goals)
+
+
+def test_a_month_or_a_quarter_means_its_last_day():
+    for text in ("June 2016", "junio de 2016", "jun-2016", "06/2016", "Quarter 2 2016", "2.º trimestre de 2016"):
+        assert cells.read_deadlines(text) == {date(2016, 6, 30)}, text
+
+
+def test_a_description_ends_where_its_contacts_begin():
+    text = "Ley 18 381, 2016-2018. Tel.: 81 0000 0000, a@b.example Name of responsible person: Somebody"
+    assert cells.cut_contacts(text) == "Ley 18 381, 2016-2018. […], […] […]"
+
+
+def test_a_day_that_may_be_two_is_not_guessed(db):
+    table = b"Compromiso,Plazo\nAbrir,03/04/2020\nMedir,2021\n"
+    assert harvest(table).remarks == [(2, "order", "03/04/2020")]
+    order = cells.find_day_order(["31/01/2020"])
+    assert column(harvest(table, order=order), "promised_on") == [date(2020, 4, 3), date(2021, 12, 31)]
+
+
+def test_milestones_go_on_below_their_commitment_and_all_must_be_kept(db):
+    rows = ["1,Abrir,a,Cumplido", ",,b,Cumplido", ",Eje 2,,", "2.1,Medir,c,Cumplido", "2.2,,d,", "3,,e,", ",Total,5,"]
+    read = harvest("\n".join(["No,Compromiso,Hito,Estado", *rows]).encode())
+    assert column(read, "fate") == ["kept", "unknown"]
+    assert [one[:2] for one in read.remarks] == [(4, "no-data"), (7, "no-title"), (8, "no-data")]
+
+
+def test_an_area_is_the_term_of_its_year(db):
+    for code, days in (("old", {"valid_to": date(2015, 12, 31)}), ("new", {"valid_from": date(2016, 1, 1)})):
+        Term.objects.create(scheme="policy-area", code=code, name_es="Mares", name_en="Seas", **days)
+    read = harvest(b'Title,Year,Theme\na,2014,MARES\nb,2020,"Seas, Moons"\nc,2020,"Sun, moon and stars"\n')
+    assert column(read, "areas") == [["old"], ["new", "Moons"], ["Sun, moon and stars"]]
+
+
+def test_however_a_table_is_saved_it_says_the_same(db):
+    chance, expected = Random(26), harvest(TABLE).found
+    head, *body = csv.reader(StringIO(TABLE.decode()))
+    for _turn in range(25):
+        order, text = chance.sample(range(len(head)), len(head)), StringIO()
+        top = chance.choice([[], [["Matriz de avance"], []]])
+        rows = [[chance.choice([str.upper, str.lower])(one) for one in head], [""] * len(head), *body]
+        writer = csv.writer(text, delimiter=chance.choice(",;\t|"), lineterminator=chance.choice(["\n", "\r\n"]))
+        writer.writerows(top + [[row[at] + chance.choice(["", " "]) for at in order] for row in rows])
+        found = harvest(text.getvalue().encode(chance.choice(["utf-8-sig", "cp1252", "utf-16"]))).found
+        assert found == [(place, one | {"source_row": one["source_row"] + len(top) + 1}) for place, one in expected]
+
+
+def test_of_any_cells_each_row_is_accounted_for_and_fits_its_table(db):
+    chance = Random(26)
+    bits = ["", "", "1", "0", "²", "٣", ",", "(", "/", "31", "2020", "9999", "mayo ", "Mexico", "http://", "ß" * 450]
+    lines = [(n, ["".join(chance.choices(bits, k=chance.randrange(4))) for _ in Holds]) for n in range(2, 600)]
+    answers = {"columns": {cells.spell_name(one): one for one in Holds.values}}
+    read = Harvest(Layout({"": [(1, Holds.values), *lines]}, answers))
+
+    unseen = set(dict(lines)) - set(column(read, "source_row")) - {one.row for one in read.remarks}
+    assert all(dict(lines)[number][Holds.values.index("step")] for number in unseen)
+    assert len(set(column(read, "key"))) == len(read.found)
+    for place, values in read.found:
+        ObservedCommitment(**values).clean_fields(exclude=["jurisdiction", "place"])
+        assert len(place.key) < 190
+
+
+def test_no_address_goes_to_two_commitments_or_to_a_stranger():
+    chance = Random(26)
+    for _turn in range(200):
+        old, new = ({".".join(chance.choices("abcdef", k=3)) for _ in range(6)} for _ in range(2))
+        pairs = pair_keys(old, new)
+        assert len(set(pairs.values())) == len(pairs)
+        assert all(pairs[key] == key for key in old & new)
+        assert all(set(enumerate(now.split("."))) & set(enumerate(was.split("."))) for now, was in pairs.items())
