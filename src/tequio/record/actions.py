@@ -10,14 +10,17 @@ from django.db import connection, transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import ids
-from tequio.kit.actor import Actor
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.event import Event, Fact, Trace, json_value
 from tequio.kit.policy import Refused
 from tequio.kit.slot import Slot
 from tequio.kit.urn import SITE
-from tequio.record import leaf
-from tequio.record.models import Delivery, Entry, Installation, Trail, Withheld
+from tequio.record import leaf, queries
+from tequio.record.events import PartnerNamed, PartnerRetired
+from tequio.record.models import Delivery, Entry, Installation, Log, Trail, Withheld, Witness
+from tequio.record.vocab import MOST_WITNESSES
 from tequio.tlog import merkle
+from tequio.tlog.note import Malformed
 
 # Which reactions hear which event: filled by config/reactions.py at start.
 listeners: dict[str, tuple[str, ...]] = {}
@@ -150,6 +153,44 @@ def keep_unproven(*, event_id: UUID, values: Mapping[str, str]) -> None:
     """Keep personal values of an entry that came in an ark, so that they can be erased. Their salts stayed behind."""
     for row in Entry.objects.filter(event_id=event_id):
         Withheld.objects.bulk_create(Withheld(entry=row, name=name, value=value) for name, value in values.items())
+
+
+@transaction.atomic
+def name_partner(*, site: str, key: str, url: str, is_private: bool, at: datetime) -> None:
+    """Name another installation as a witness that counts in no quorum, or take its new key.
+
+    Raises Refused if it would be one too many, or if its key is another witness's.
+    """
+    named = hold_log()
+    queries.partners().filter(url=url).update(retired_at=at)
+    if Witness.objects.filter(retired_at=None).count() >= MOST_WITNESSES:
+        raise Refused(None, _("A log has at most %(n)s witnesses.") % {"n": MOST_WITNESSES})
+    if Witness.objects.filter(key=key).exclude(is_partner=True, url=url).exists():
+        raise Refused(None, _("This witness is here already."))
+    said = {"name": site, "url": url, "is_partner": True, "is_private": is_private, "added_at": at, "retired_at": None}
+    Witness.objects.update_or_create(key=key, defaults=said)
+    try:
+        queries.policy()
+    except Malformed as error:
+        raise Refused(None, _("It cannot stand beside the others: %(why)s.") % {"why": error}) from error
+    record(PartnerNamed(tenant=named, subject=named, site=site, key=key), actor=SYSTEM, at=at)
+
+
+@transaction.atomic
+def retire_partner(*, url: str, at: datetime) -> None:
+    """Stop asking another installation, if it was named. What it signed stays."""
+    for one in queries.partners().filter(url=url):
+        named = hold_log()
+        Witness.objects.filter(pk=one.pk).update(retired_at=at)
+        record(PartnerRetired(tenant=named, subject=named, site=one.name, key=one.key), actor=SYSTEM, at=at)
+
+
+def hold_log() -> str:
+    """Keep others from changing who watches the log until the transaction ends; return its urn. Raises Refused."""
+    log = Log.objects.select_for_update().order_by("-number").first()
+    if log is None:
+        raise Refused(None, _("The log is not open yet") + f". {queries.why_closed()}")
+    return queries.urn("log", str(log.number))
 
 
 def take_unheard(reaction: str, *, most: int) -> set[str]:

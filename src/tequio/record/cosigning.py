@@ -1,7 +1,7 @@
 """Asking the witnesses for their word, all at once, and keeping what each has seen.
 
 A witness that does not answer keeps nobody waiting for longer than `TIMEOUT`: the site goes on, says how many have
-seen its tree and since when too few have, and asks again each minute.
+seen its tree and since when too few have, and asks again each minute. For a partner nobody waits at all.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ import logging
 import re
 import secrets
 from collections.abc import Iterable, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 
@@ -21,6 +21,7 @@ from tequio.kit.clock import now
 from tequio.record import models, publisher, queries
 from tequio.record.models import Installation, Log, Witness
 from tequio.record.publisher import Behind, Diverged, Published
+from tequio.record.vocab import MOST_WITNESSES
 from tequio.tlog import checkpoint, merkle, remote, submission
 from tequio.tlog.checkpoint import Checkpoint
 from tequio.tlog.note import Malformed, Note, Signature, Unverified, VerifierKey, signature_lines
@@ -38,12 +39,12 @@ _MOST_SAID = 20_000  # bytes
 _START = re.compile(r"[0-9a-f]{32}")
 # A name of the public internet: these endings never are one (RFC 6761, RFC 8375).
 _HOST = re.compile(r"(?:[a-z0-9-]+\.)+(?!(?:example|test|invalid|localhost|local|internal|arpa)$)[a-z]{2,}")
-MOST = 15  # witnesses: their keys stand in one entry
+MOST = MOST_WITNESSES
 
 
 def ask(note: Note, tree: Published) -> Sequence[Signature]:
     """Ask every witness that can be reached to sign beneath a note; return what they signed."""
-    return _ask_witnesses(Witness.objects.filter(retired_at__isnull=True).exclude(url=""), note, tree)
+    return _ask_witnesses(queries.witnesses().exclude(url=""), note, tree)
 
 
 def refresh(present: Log, *, at: datetime) -> int:
@@ -53,13 +54,59 @@ def refresh(present: Log, *, at: datetime) -> int:
     if found is None:
         return 0
     stated, note = found
-    old = Q(cosigned_at__isnull=True) | Q(cosigned_at__lt=at - timedelta(seconds=present.refresh_every))
-    lagging = Witness.objects.filter(Q(ends__lt=present.base + stated.size) | old, retired_at__isnull=True)
+    lagging = queries.witnesses().filter(_lags(present, stated.size, at))
     tree = Published(present, queries.store_of(present), stated.size, stated.root)
     more = _ask_witnesses(lagging.exclude(url=""), note, tree)
     if more:
         publisher.republish(present, Note(note.text, tuple(more)))
     return len(more)
+
+
+class Partners:
+    """Asks other installations about what is published already. Threads only talk; whoever calls keeps the answers."""
+
+    def __init__(self) -> None:
+        self._threads = ThreadPoolExecutor(max_workers=MOST)
+        self._asked: dict[Witness, tuple[Note, Published, Future[Signature | Refusal]]] = {}
+
+    def ask(self, present: Log, *, at: datetime) -> None:
+        """Begin to ask whoever lags behind, unless it is being asked or has just refused."""
+        rested = Q(error="") | Q(asked_at__lt=at - timedelta(seconds=RETRY))
+        due = [
+            one for one in queries.partners().filter(rested, _lags(present, present.size, at)) if one not in self._asked
+        ]
+        found = queries.published_checkpoint(present, publisher.signer_of(present).verifiers()) if due else None
+        if found is None:
+            return
+        stated, note = found
+        tree = Published(present, queries.store_of(present), stated.size, stated.root)
+        for one in due:
+            if one.ends < present.base + tree.size or not one.asked_at or (at - one.asked_at).total_seconds() > RETRY:
+                self._asked[one] = note, tree, self._threads.submit(_ask_partner, one, note, tree)
+
+    def collect(self) -> None:
+        """Keep the answers that have come. No refusal stops the log, whatever it shows."""
+        for one, (note, tree, asked) in list(self._asked.items()):
+            if not asked.done():
+                continue
+            del self._asked[one]
+            answer = Refusal(Why.UNREACHABLE, str(asked.exception())) if asked.exception() else asked.result()
+            if isinstance(answer, Signature) and _is_of_now(answer):
+                publisher.republish(tree.log, Note(note.text, (answer,)))
+                _note_cosignature(one, tree.size, tree.log.base + tree.size, answer)
+            else:
+                no = answer if isinstance(answer, Refusal) else _ASTRAY
+                Witness.objects.filter(pk=one.pk).update(asked_at=now(), error=f"{no.why}: {no.says!r}"[:300])
+
+
+def _ask_partner(partner: Witness, note: Note, tree: Published) -> Signature | Refusal:
+    with remote.guarded(remote.Guard(partner.url) if partner.is_private else remote.Guard()):
+        return _ask_witness(partner, note, tree)
+
+
+def _lags(present: Log, size: int, at: datetime) -> Q:
+    old = Q(cosigned_at__isnull=True) | Q(cosigned_at__lt=at - timedelta(seconds=present.refresh_every))
+    return Q(ends__lt=present.base + size) | old
 
 
 def accept(present: Log, lines: str) -> int:
@@ -69,7 +116,7 @@ def accept(present: Log, lines: str) -> int:
     """
     taken = 0
     for one in signature_lines(lines):
-        for witness in Witness.objects.filter(retired_at__isnull=True):
+        for witness in queries.witnesses():
             for row in models.Checkpoint.objects.filter(log=present, published_at__isnull=False).order_by("-size")[
                 :_RECENT
             ]:
@@ -90,7 +137,7 @@ def refuse_behind(present: Log) -> None:
     signer = publisher.signer_of(present)
     last = signer.last_signed()
     known = max(present.size, last.size if last else 0)
-    for witness in Witness.objects.filter(retired_at__isnull=True).exclude(url=""):
+    for witness in queries.witnesses().exclude(url=""):
         shown, note = _read_shown(witness, present, signer.verifiers())
         if shown is not None and shown.size > known:
             Witness.objects.filter(pk=witness.pk).update(rival=str(note))

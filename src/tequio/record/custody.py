@@ -39,10 +39,10 @@ def add_witness(*, key: str, name: str, url: str, at: datetime) -> Witness:
         raise Refused("url", _("An address begins with https:// or http://."))
     if present := queries.witnesses().filter(key=str(parsed)).first():
         return _move_witness(present, name=name or present.name, url=url or present.url)
-    if queries.witnesses().count() >= cosigning.MOST:
+    if Witness.objects.filter(retired_at=None).count() >= cosigning.MOST:
         raise Refused("key", _("A log has at most %(n)s witnesses.") % {"n": cosigning.MOST})
     _refuse_unsayable(parsed, url)
-    said = {"name": name or parsed.name, "url": url, "added_at": at, "retired_at": None}
+    said = {"name": name or parsed.name, "url": url, "added_at": at, "retired_at": None, "is_partner": False}
     witness, _is_new = Witness.objects.update_or_create(key=str(parsed), defaults=said)
     _state_policy(log, at)
     return witness
@@ -52,7 +52,9 @@ def add_witness(*, key: str, name: str, url: str, at: datetime) -> Witness:
 def retire_witness(*, key: str, at: datetime) -> None:
     """Stop counting on a witness; what it signed stays. Raises Refused if nobody here has that key."""
     log = _log_to_change()
-    if not Witness.objects.filter(key=key.strip(), retired_at__isnull=True).update(retired_at=at):
+    if queries.partners().filter(key=key.strip()).exists():
+        raise Refused("key", _("This key is another site's: run `tequio record drop-partner` with its address."))
+    if not queries.witnesses().filter(key=key.strip()).update(retired_at=at):
         raise Refused("key", _("No witness has this key."))
     left = queries.witnesses().count()
     Log.objects.filter(pk=log.pk, quorum__gt=left).update(quorum=left)

@@ -82,6 +82,32 @@ class PolicyChanged(Fact):
 
 
 @dataclass(frozen=True, kw_only=True)
+class PartnerNamed(Fact):
+    """Another installation cosigns the log, with this key from here on. It counts in no quorum."""
+
+    name = "record.partner-named"
+    topic = Topic.RULES
+    sentence = _("The public log names the key with which the site %(site)s is its witness.")
+    shown = ()
+
+    site: str
+    key: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class PartnerRetired(Fact):
+    """Another installation cosigns the log no longer."""
+
+    name = "record.partner-retired"
+    topic = Topic.RULES
+    sentence = _("The site %(site)s is a witness of the public log no longer.")
+    shown = ()
+
+    site: str
+    key: str
+
+
+@dataclass(frozen=True, kw_only=True)
 class EntryErased(Fact):
     """The personal values of an earlier entry were erased. Its bytes and its proof stay."""
 

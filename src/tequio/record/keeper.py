@@ -60,6 +60,7 @@ class Keeper:
         self.publish_at = self.refresh_at = 0.0
         self.rest_until = 0.0
         self.said: str | None = None
+        self.partners = cosigning.Partners()
 
     def round(self) -> bool:
         """Do what is due; tell whether anything was. What a person must mend is kept in the log's row, and waits."""
@@ -97,7 +98,9 @@ class Keeper:
             done += sequencer.sequence(at=at)
         present = Log.objects.order_by("-number").first()
         if present is not None:
+            self.partners.collect()
             self._publish(present, at)
+            self.partners.ask(present, at=at)
         return bool(done)
 
     def _publish(self, present: Log, at: datetime) -> None:

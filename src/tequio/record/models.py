@@ -140,6 +140,9 @@ class Witness(models.Model):
     error = models.CharField(max_length=300, blank=True)
     # The checkpoint that it follows instead, where our own key signed one that is no part of our log; else empty.
     rival = models.TextField(blank=True, default="")
+    # Another installation: asked once a checkpoint is out, and counted in no quorum (decision 0047).
+    is_partner = models.BooleanField(default=False)
+    is_private = models.BooleanField(default=False)  # a partner that may lie in a private network
 
     def __str__(self) -> str:
         return self.name

@@ -48,3 +48,6 @@ TOPICS = {
     Topic.PEOPLE: _("Institutions and who takes part"),
     Topic.RULES: _("Rules of the site and of its record"),
 }
+
+
+MOST_WITNESSES = 15  # partners included: their keys, or their signatures, stand in one entry

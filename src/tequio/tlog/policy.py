@@ -34,7 +34,7 @@ class Group:
 
 @dataclass(frozen=True)
 class Witness:
-    """Somebody outside the government who watches the log."""
+    """Somebody else who watches the log."""
 
     name: str
     key: VerifierKey
@@ -191,13 +191,17 @@ class _Reading:
         return name
 
 
-def simple(logs: Iterable[tuple[VerifierKey, str]], witnesses: Iterable[Witness], needs: int) -> Policy:
-    """Make the usual policy: so many of these witnesses; raise Malformed if that is not a policy."""
-    all_of_them = list(witnesses)
+def simple(
+    logs: Iterable[tuple[VerifierKey, str]], witnesses: Iterable[Witness], needs: int, *, beside: Iterable[Witness] = ()
+) -> Policy:
+    """Make the usual policy: so many of these witnesses, and others `beside` who do not count; raise Malformed."""
+    counted = list(witnesses)
+    all_of_them = [*counted, *beside]
     known = {one.name: one for one in all_of_them}
     if len(known) < len(all_of_them):
         raise Malformed("two witnesses have one name")
     made = Policy(tuple(logs), known)
-    if known and needs:
-        made = replace(made, groups={"quorum": Group(min(needs, len(known)), tuple(known))}, quorum="quorum")
+    if counted and needs:
+        members = tuple(one.name for one in counted)
+        made = replace(made, groups={"quorum": Group(min(needs, len(members)), members)}, quorum="quorum")
     return Policy.parse(str(made))

@@ -198,9 +198,7 @@ class Witness:
 
         Whoever cannot sign for the log does not get as far as the lock.
         """
-        stated, note, watched = self._open_checkpoint(submission.checkpoint)
-        if submission.old > stated.size:
-            raise Refused("the old size is above that of the checkpoint")
+        stated, note, watched = open_submission(submission, self.logs())
         with _hold_folder(self.folder):
             known = self._recall(watched, [note])
             if submission.old != known.size:
@@ -225,20 +223,6 @@ class Witness:
         name = f"{KEPT}/{watched.id[:16]}-{size}-contradiction.txt"
         self._store.write(name, data)
         return self.folder / name
-
-    def _open_checkpoint(self, data: bytes) -> tuple[Checkpoint, Note, Watched]:
-        try:
-            note = Note.parse(data)
-            origin = Checkpoint.parse(note.text).origin
-        except Malformed as error:
-            raise Refused(str(error)) from error
-        watched = self.logs().get(origin)
-        if watched is None:
-            raise UnknownLog("this log is not watched here")
-        try:
-            return *checkpoint.open_signed(data, watched.keys), watched
-        except Unverified as error:
-            raise UnknownKey(str(error)) from error
 
     def _recall(self, watched: Watched, met: Iterable[Note]) -> Memory:
         """Return the largest tree that this witness ever cosigned, of all that can be known here, and keep it."""
@@ -302,6 +286,24 @@ class Witness:
                 self._store.write(name, note.encode())
             paths += [self.folder / name] if (self.folder / name).exists() else []
         return paths
+
+
+def open_submission(submission: Submission, logs: Mapping[str, Watched]) -> tuple[Checkpoint, Note, Watched]:
+    """Open the checkpoint of a submission with the keys of its log; raise Refused."""
+    try:
+        origin = Checkpoint.parse(Note.parse(submission.checkpoint).text).origin
+    except Malformed as error:
+        raise Refused(str(error)) from error
+    watched = logs.get(origin)
+    if watched is None:
+        raise UnknownLog("this log is not watched here")
+    try:
+        stated, note = checkpoint.open_signed(submission.checkpoint, watched.keys)
+    except Unverified as error:
+        raise UnknownKey(str(error)) from error
+    if submission.old > stated.size:
+        raise Refused("the old size is above that of the checkpoint")
+    return stated, note, watched
 
 
 def id_of(origin: str) -> str:

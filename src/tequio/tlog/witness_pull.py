@@ -19,7 +19,7 @@ from tequio.tlog.folder import Folder
 from tequio.tlog.note import Malformed, Note, Signature, Unverified
 from tequio.tlog.remote import Remote, Unreachable
 from tequio.tlog.submission import Submission
-from tequio.tlog.tiles import CHECKPOINT, Broken, Reader
+from tequio.tlog.tiles import CHECKPOINT, Broken, Reader, Source
 from tequio.tlog.witness import Elsewhere, Memory, Watched, Witness
 from tequio.tlog.witness_page import page
 
@@ -120,7 +120,7 @@ def _prove_continuity(
         return ()
     if stated.size < known.size:
         raise _judge_smaller(log, witness, watched, known, stated, note)
-    told, proof = _prove_from_tiles(log, known.size, stated) if stated.size > known.size else (stated.root, ())
+    told, proof = prove_from_tiles(log, known.size, stated) if stated.size > known.size else (stated.root, ())
     if told != known.root:
         kept = [*witness.contradict(watched, note), *_keep_contradiction(log, witness, watched, note, stated.size)]
         raise Misbehaved(Wrong.REWROTE, "it rewrote its history", before=known.size, size=stated.size, kept=kept)
@@ -139,7 +139,7 @@ def _judge_smaller(
     return Misbehaved(wrong, "it shows less than before", before=known.size, size=stated.size, kept=kept)
 
 
-def _prove_from_tiles(log: Remote, old: int, stated: Checkpoint) -> tuple[bytes, tuple[bytes, ...]]:
+def prove_from_tiles(log: Source, old: int, stated: Checkpoint) -> tuple[bytes, tuple[bytes, ...]]:
     """Return the root that the old size has in the log's own tiles, and the proof that leads on from it."""
     reader = Reader(log, stated.size)
     try:

@@ -53,15 +53,18 @@ def answer_submission(witness: Witness, body: bytes) -> Reply:
     """Answer a submission."""
     try:
         signature = witness.cosign(Submission.parse(body))
-    except Elsewhere as other:
-        return Reply(other.status, f"{other.size}\n".encode(), SIZE_TYPE)
-    except Refused as no:
-        return Reply(no.status, f"{no}\n".encode())
-    except Malformed as no:
-        return Reply(400, f"{no}\n".encode())
+    except (Refused, Malformed) as no:
+        return answer_refusal(no)
     except (Damaged, OSError) as error:
         return _trouble_reply(error)
     return Reply(200, signature.line.encode())
+
+
+def answer_refusal(no: Refused | Malformed) -> Reply:
+    """Say why a submission is not cosigned."""
+    if isinstance(no, Elsewhere):
+        return Reply(no.status, f"{no.size}\n".encode(), SIZE_TYPE)
+    return Reply(no.status if isinstance(no, Refused) else 400, f"{no}\n".encode())
 
 
 def answer_reader(witness: Witness, path: str) -> Reply:

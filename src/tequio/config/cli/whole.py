@@ -11,6 +11,7 @@ from tequio.config.cli import (  # noqa: F401 - each adds its commands
     erasing,
     founding,
     observatory,
+    partners,
     plain,
     receiving,
     record,

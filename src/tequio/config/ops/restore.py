@@ -19,6 +19,7 @@ from tequio.config.ops import archive, migrating, rows, secret_files, serving
 from tequio.config.ops.archive import Manifest, Reader
 from tequio.config.ops.progress import Progress, silent
 from tequio.files import cli as files
+from tequio.kit import secret
 from tequio.kit.policy import Refused
 from tequio.portal import cli as portal
 from tequio.record import cli as log
@@ -27,6 +28,8 @@ from tequio.tlog.folder import settle
 
 _SHA256 = re.compile(r"[0-9a-f]{64}")
 _APART, _BEFORE = "tequio_restoring", "tequio_before_restore"
+# A backup does not know what was cosigned since: as a witness, the site goes on with new keys (decision 0047).
+_WITNESSING = "observatory_partnership"
 
 
 def read_sealed_secrets(source: Path) -> bytes:
@@ -115,6 +118,8 @@ def _fill_tables(backup: Reader, progress: Progress) -> None:
             count = rows.load_rows(table, backup.table_lines(name)) if name in manifest.rows else 0
             if count != manifest.rows.get(name, 0):
                 raise Refused("file", _("The backup lacks rows of %(table)s. Nothing was changed.") % {"table": name})
+            if name == _WITNESSING:
+                table._base_manager.update(salt=secret.make())
             progress(_("Restoring the database"), done, len(tables))
         rows.reset_sequences(tables)
 

@@ -28,6 +28,8 @@ from tequio.record.queries.log import (
     keys_of,
     list_published,
     logged_late,
+    partner_pages,
+    partners,
     policy,
     present_log,
     published_checkpoint,

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy
 
 from tequio.kit.address import is_lasting
 from tequio.kit.ids import made_at
+from tequio.kit.slot import Slot
 from tequio.record.events import KeyAdded, KeyRetired, LogOpened
 from tequio.record.models import Checkpoint, Entry, Log, Witness
 from tequio.record.queries.marks import Standing
@@ -33,6 +34,9 @@ RIVAL_ADVICE = gettext_lazy(
     "`tequio record rebuild --from` with the address of a mirror."
 )
 _KEYS = (LogOpened.name, KeyAdded.name, KeyRetired.name)
+
+# Where it is told which installations witness each other.
+partner_pages: Slot[[], str] = Slot("record.partner_pages")
 
 
 @dataclass(frozen=True)
@@ -117,8 +121,13 @@ def find_inherited() -> list[int]:
 
 
 def witnesses() -> QuerySet[Witness]:
-    """Return who watches now, the first to come first."""
-    return Witness.objects.filter(retired_at__isnull=True).order_by("added_at", "pk")
+    """Return who watches now and counts for the quorum, the first to come first."""
+    return Witness.objects.filter(retired_at=None, is_partner=False).order_by("added_at", "pk")
+
+
+def partners() -> QuerySet[Witness]:
+    """Return the other installations that cosign now."""
+    return Witness.objects.filter(retired_at=None, is_partner=True).order_by("added_at", "pk")
 
 
 def head() -> Head | None:
@@ -251,6 +260,9 @@ def logged_late(row: Entry, standing: Standing) -> datetime | None:
 def policy() -> tlog.Policy:
     """Return whom this site names as its witnesses, and how many of them it asks for."""
     logs = [(key, url_of(log)) for log in Log.objects.order_by("number") for key in keys_of(log)]
-    named = [tlog.Witness(key.name, key, one.url) for one in witnesses() for key in [VerifierKey.parse(one.key)]]
+    counted, beside = (
+        [tlog.Witness(key.name, key, one.url) for one in some for key in [VerifierKey.parse(one.key)]]
+        for some in (witnesses(), partners())
+    )
     log = present_log()
-    return tlog.simple(logs, named, log.quorum if log else 0)
+    return tlog.simple(logs, counted, log.quorum if log else 0, beside=beside)

@@ -37,7 +37,7 @@ _STANDING = """
     ),
     watch AS (
         SELECT count(*) AS watching, coalesce(sum(CASE WHEN w.ends > newest.idx THEN 1 ELSE 0 END), 0) AS seen
-        FROM record_witness w CROSS JOIN newest WHERE w.retired_at IS NULL
+        FROM record_witness w CROSS JOIN newest WHERE w.retired_at IS NULL AND NOT w.is_partner
     )
     SELECT head.seq, head.leaf_hash, newest.idx, cover.size, cover.root, watch.watching, watch.seen,
         (SELECT max(base) FROM record_log WHERE base <= newest.idx),
@@ -161,7 +161,7 @@ def newest_of(subjects: Iterable[str]) -> dict[str, Newest]:
 
 def standings(places: Collection[int]) -> dict[int | None, Standing]:
     """Return how far the entries in some places have come, and under None how far one that waits has."""
-    witnesses = list(Witness.objects.filter(retired_at__isnull=True).values_list("ends", flat=True))
+    witnesses = list(Witness.objects.filter(retired_at=None, is_partner=False).values_list("ends", flat=True))
     found: dict[int | None, Standing] = {None: Standing(watching=len(witnesses))}
     first = Checkpoint.objects.filter(published_at__isnull=False, ends__gt=OuterRef("idx")).order_by("ends")
     base = Log.objects.filter(base__lte=OuterRef("idx")).order_by("-base")

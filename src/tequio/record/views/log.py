@@ -40,6 +40,8 @@ def log(request: HttpRequest) -> HttpResponse:
         head=head,
         columns=[_("Witness"), _("Largest log that it signed"), _("When")],
         newest=newest,
+        partners=queries.partners(),
+        partner_pages=queries.partner_pages.ask(),
         why_closed=queries.why_closed(),
         root=bytes(newest.root).hex() if newest else "",
         keys=_readable_keys(head.log) if head else [],

@@ -1,0 +1,1 @@
+"""Pages for people, and the doors that partners and monitors use."""
