@@ -35,6 +35,7 @@ def add_source(
     require(can_keep_observatory(actor, jurisdiction))
     source = HistorySource(jurisdiction=jurisdiction)
     _name_source(source, name, credit, address)
+    revise_observatory(jurisdiction.pk)
     _trace_source(source, "added", actor, at)
     return source
 

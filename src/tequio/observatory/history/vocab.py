@@ -6,7 +6,8 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-MOST_MEGABYTES, MOST_ROWS, MOST_COLUMNS, MOST_CELLS = 50, 50_000, 400, 3_000_000
+# A source is replaced in one transaction, and on SQLite every other writer waits for it.
+MOST_MEGABYTES, MOST_ROWS, MOST_COLUMNS, MOST_CELLS = 50, 10_000, 400, 3_000_000
 MOST_SHEETS, MOST_PLACES, MOST_WORDS, MOST_STEPS, MOST_AREAS = 100, 3_000, 150, 200, 40
 TOP_ROWS = 30  # the headings are sought among so many
 LONGEST_CELL, LONGEST_SUMMARY, LONGEST_NAME, LONGEST_WORD = 1_000, 600, 200, 100

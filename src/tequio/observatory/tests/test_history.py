@@ -12,11 +12,13 @@ from django.test import Client
 from openpyxl import Workbook
 
 from tequio.files.queries import open_held
+from tequio.kit.actor import SYSTEM
 from tequio.observatory.history import vocab
 from tequio.observatory.history.models import HistorySource, HistoryUpload
 from tequio.observatory.models import Observatory, ObservedCommitment, ObservedPlace
 from tequio.observatory.queries import counted_commitments
 from tequio.people.tests import worlds
+from tequio.plans.actions import load_reference
 from tequio.record.models import Trail
 
 pytestmark = pytest.mark.django_db
@@ -70,7 +72,8 @@ def source(keeper):
     return HistorySource.objects.get()
 
 
-def test_the_partnerships_sheet_asks_nothing_and_is_private_until_published(keeper):
+def test_the_partnerships_sheet_asks_nothing_and_is_private_until_published(keeper, at):
+    load_reference(actor=SYSTEM, at=at)
     preview = bring(keeper, PARTNERSHIP)
     address = HistorySource.objects.get().get_absolute_url()
     assert [one[:2] for one in preview.context["remarks"]] == [(9, "no-title"), (3, "same-code")]

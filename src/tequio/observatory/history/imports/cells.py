@@ -96,7 +96,7 @@ def _read_period_end(text: str) -> date:
 
 def read_first_year(text: str) -> int | None:
     """Return the first year that a cell names."""
-    found = re.search(r"(?<!\d)(199|2[, .]?0[0-9])[0-9](?!\d)", text)
+    found = re.search(r"(?<!\d)(199|2[, .]?0[0-9])[0-9](?!\d)", fold(text))
     return int(re.sub(r"\D", "", found[0])) if found else None
 
 
