@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import tempfile
 from pathlib import Path
 from typing import NamedTuple
@@ -50,24 +49,34 @@ def read_shared_list(data: bytes) -> tuple[list[Named], list[int]]:
 
 
 def _read_sites(rows: dict[int, dict[int, str]]) -> tuple[list[Named], list[int]]:
-    rows = {
-        n: cells for n, cells in rows.items() if not re.match(r"\s*(#.|$)", "".join(cells.values())) or len(cells) > 1
-    }
-    found = {n: {at: find_public_site(text) for at, text in cells.items()} for n, cells in rows.items()}
-    first = next((n for n in rows if any(found[n].values())), None)
-    if first is None:
-        return [], []
-    above = {fold(text).strip(): (n, at) for n in rows if n < first for at, text in rows[n].items()}
-    guessed = first - 1, next(at for at, site in found[first].items() if site)
-    header, column = next((above[one] for one in _ADDRESS if one in above), guessed)
-    name, state = (
-        next((above[one][1] for one in words if one in above and above[one][1] != column), -1)
-        for words in (_NAME, _STATE)
-    )
+    start, column, headings = _find_addresses(rows)
+    others = {text: at for text, at in headings.items() if at != column}
+    name, state = (next((others[one] for one in words if one in others), -1) for words in (_NAME, _STATE))
     sites: dict[str, Named] = {}
+    skipped = []
     for number, cells in rows.items():
-        if address := found[number].get(column):
+        if number < start or "".join(cells.values()).strip()[:1] in ("", "#"):
+            continue
+        if address := find_public_site(cells.get(column, "")):
             within = cells.get(state, "").strip().zfill(2)
             key = within if within in BY_KEY else find_state_key(within)
             sites.setdefault(address, Named(address, take_text(cells.get(name), 200), key))
-    return list(sites.values()), [n for n in rows if n > header and not found[n].get(column)]
+        else:
+            skipped.append(number)
+    return list(sites.values()), skipped
+
+
+def _find_addresses(rows: dict[int, dict[int, str]]) -> tuple[int, int, dict[str, int]]:
+    """Return the row and the column at which addresses begin, and the headings above them."""
+    above: dict[str, int] = {}
+    found, start = [], 0
+    for number, cells in rows.items():
+        columns = [at for at, text in cells.items() if find_public_site(text)]
+        headed = [above[one] for one in _ADDRESS if above.get(one) in columns]
+        if headed:
+            return start, headed[0], above
+        found += [(number, at, above) for at in columns]
+        words = {fold(text).strip(): at for at, text in cells.items()}
+        if not words.keys().isdisjoint((*_ADDRESS, *_NAME)):
+            above, start = words, number + 1
+    return found[0] if found else (0, -1, {})
