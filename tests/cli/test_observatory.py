@@ -12,7 +12,6 @@ from tequio.observatory.queries import counted_commitments
 from tequio.observatory.sites import cli, keeper
 from tequio.people.tests import worlds
 from tequio.replay.manners import Pace
-from tequio.tlog.remote import TIMEOUT
 from tequio.tlog.tests.loopback import answering
 from tests.cli.installation import installation
 from tests.cli.test_serve import serving
@@ -20,6 +19,7 @@ from tests.waiting import HANG
 
 pytestmark = pytest.mark.one_database
 
+PATIENCE = 10  # seconds
 PLAN = "from tequio.plans.tests import worlds\nworlds.nuevo_leon(datetime.now(UTC))"
 REWRITE = """
 from tequio.plans.models import Milestone
@@ -28,10 +28,10 @@ Milestone.objects.filter(pk=Milestone.objects.exclude(end=None).first().pk).upda
 
 
 def slowly(address):
-    """Hand on the answers of a site, each later than a log's file is waited for."""
+    """Hand on the answers of a site, each later than the observatory bears."""
 
     def script(line, request):
-        time.sleep(TIMEOUT + 1)
+        time.sleep(PATIENCE + 3)
         with socket.create_connection(("127.0.0.1", urlsplit(address).port)) as site:
             site.sendall(request.replace(b"\r\n", b"\r\nConnection: close\r\n", 1))
             line.sendall(b"".join(iter(lambda: site.recv(65536), b"")))
@@ -41,7 +41,7 @@ def slowly(address):
 
 
 def read():
-    cli.read_all_sites()
+    print(time.time(), cli.read_all_sites())
     return dict(ObservedSite.objects.values_list("name", "standing"))
 
 
@@ -65,6 +65,8 @@ def test_each_is_named_and_none_stops_the_others(db, at, blank, tmp_path, settin
         servers["callado"].terminate()
         servers["callado"].wait(HANG)
         assert read() == {"mentiroso": "sound", "callado": "sound"}  # a whole look, and one miss
+        assert not ObservedSite.objects.get(name="mentiroso").misses
+        monkeypatch.setattr(keeper, "PACE", Pace(pause=0, longest_rest=0, grace=PATIENCE))
         homes["mentiroso"].tell(REWRITE)
         cli.observe_site(
             "nl", stack.enter_context(answering(slowly(addresses["tardado"]))).url, "tardado", is_private=True

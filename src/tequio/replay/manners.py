@@ -28,6 +28,8 @@ class Pace:
 class Manners(Guard):
     """One look at a site. Once it has a `trouble` (silent, slow, busy or long), nothing more is asked."""
 
+    timeout = 30.0
+
     def __init__(self, site: str, pace: Pace, *, is_private: bool = False) -> None:
         super().__init__(*([site] if is_private else []))
         self.pace, self.trouble, self.retry_after = pace, "", 0.0

@@ -64,6 +64,8 @@ class Answer(NamedTuple):
 class Guard:
     """How strangers are asked while `guarded`: only at public addresses, but for the hosts and ports of `private`."""
 
+    timeout = 0.0  # a longer silence that is borne, if any
+
     def __init__(self, *private: str) -> None:
         self._private = {_door_of(urlsplit(one))[1:] for one in private}
 
@@ -234,11 +236,12 @@ class _Line:
     def ask(self, method: str, url: str, body: bytes | None = None, media_type: str = "") -> Answer:
         """Ask one thing, following redirects; raise Unreachable."""
         headers = {"Accept-Encoding": "gzip", "User-Agent": _AGENTS[method], **_type_header(media_type)}
-        hurry = Hurry(self._timeout, self._whole)
+        guard = _GUARD.get()
+        hurry = Hurry(max(self._timeout, guard.timeout if guard else 0), self._whole)
         with self._lock:
             for _turn in range(MOST_REDIRECTS + 1):
                 request = partial(self._request, method, url, body, headers, hurry)
-                answer = guard.ask(url, request) if (guard := _GUARD.get()) else request()
+                answer = guard.ask(url, request) if guard else request()
                 onward = _redirect_url(url, answer, method)
                 if not onward:
                     return answer

@@ -86,7 +86,7 @@ def test_an_hour_without_news_asks_little_and_politely_and_changes_nothing(seen,
     far.asked.clear()
     revision = Observatory.objects.get().revision
     assert look(seen, replace(QUICK, pause=0.01)) == "sound"
-    assert len(far.asked) <= 16
+    assert len(far.asked) == 17
     assert all(after[0] - before[1] >= 0.01 for before, after in pairwise(far.asked))
     assert (Observatory.objects.get().revision, seen.changes.count()) == (revision, 1)
     assert seen.next_at - seen.looked_at == timedelta(hours=1)
@@ -139,10 +139,11 @@ def test_another_history_is_proven_even_where_only_the_database_was_restored(see
     assert seen.checkpoint in proof.text
 
 
-def test_another_key_is_only_believed_by_a_public_decision(world, seen, far, client, tmp_path):
-    far.log.key = SigningKey(far.log.key.name, ED25519, b"\7" * 32)
+@pytest.mark.parametrize(("log", "standing"), [("", "otherwise"), ("/2", "unverified")])
+def test_another_key_is_only_believed_by_a_public_decision(world, seen, far, client, tmp_path, log, standing):
+    far.log.key = SigningKey(far.log.key.name + log, ED25519, b"\7" * 32)
     far.sign()
-    assert look(seen) == "unverified"
+    assert look(seen) == standing
     decide(choosing.trust_anew, world, seen)
     assert look(seen) == "sound"
     assert "Lo confirmó por oficio." in client.get(seen.get_absolute_url()).text
