@@ -40,8 +40,13 @@ def slowly(address):
     return script
 
 
+def stop(server):
+    server.terminate()
+    server.wait(HANG)
+
+
 def read():
-    print(time.time(), cli.read_all_sites())
+    cli.read_all_sites()
     return dict(ObservedSite.objects.values_list("name", "standing"))
 
 
@@ -55,19 +60,20 @@ def test_each_is_named_and_none_stops_the_others(db, at, blank, tmp_path, settin
             homes[name] = home = stack.enter_context(installation(tmp_path, name, like=blank))
             home.tell(PLAN)
             home.run("record", "sequence", "--once")
-            servers[name], addresses[name] = stack.enter_context(serving(home, "--workers", "1"))
+            servers[name], addresses[name] = stack.enter_context(serving(home))
         for name in ("mentiroso", "callado"):
             cli.observe_site("nl", addresses[name], name, is_private=True)
         assert read() == {"mentiroso": "sound", "callado": "sound"}
         copied = list(counted_commitments().order_by("pk").values("title", "fate", "steps", "is_proven"))
         assert [one["is_proven"] for one in copied] == [True] * 4
 
-        servers["callado"].terminate()
-        servers["callado"].wait(HANG)
+        stop(servers["callado"])
         assert read() == {"mentiroso": "sound", "callado": "sound"}  # a whole look, and one miss
         assert not ObservedSite.objects.get(name="mentiroso").misses
         monkeypatch.setattr(keeper, "PACE", Pace(pause=0, longest_rest=0, grace=PATIENCE))
         homes["mentiroso"].tell(REWRITE)
+        stop(servers["mentiroso"])  # or it would answer from memory for a minute more
+        stack.enter_context(serving(homes["mentiroso"], "--port", str(urlsplit(addresses["mentiroso"]).port)))
         cli.observe_site(
             "nl", stack.enter_context(answering(slowly(addresses["tardado"]))).url, "tardado", is_private=True
         )

@@ -6,6 +6,7 @@ on from another one, the lists tell what it does not, and that is not `is_proven
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -13,9 +14,10 @@ from datetime import date, datetime
 from typing import Any
 
 from tequio.kit.text import tidy
+from tequio.replay.compare import places_in
 from tequio.replay.fold import Fold
 from tequio.replay.promises import Promise, Promises, read_end
-from tequio.replay.site import Site
+from tequio.replay.site import API, Site
 from tequio.tlog.remote import is_address
 
 LISTS = ("jurisdictions", "plans", "commitments", "milestones", "practices", "datasets")
@@ -50,7 +52,7 @@ class NotedSite(Site):
 
 
 def write_abstract(site: NotedSite, fold: Fold, at: datetime) -> dict[str, list[Row]] | None:
-    """Return the rows of each kind; None where a list is needed that could not be read."""
+    """Return the rows of each kind; None where a list is needed that could not be read. Raises Unreachable."""
     if fold.is_sequel and set(LISTS) - site.listed.keys() - site.lacking:
         return None
     told = {name: _read_rows(site, fold, name) for name in LISTS}
@@ -60,6 +62,8 @@ def write_abstract(site: NotedSite, fold: Fold, at: datetime) -> dict[str, list[
     proven = {} if fold.is_sequel else Promises(fold, lambda: at).known
     commitments = []
     for key, one in told["commitments"].items():
+        if fold.is_sequel and "areas" not in one:
+            one.update(_read_notes(site, fold, one))
         row = _describe_commitment(one, told["plans"].get(str(one.get("plan")), {}), steps[key])
         if key in proven:
             row |= _tell_fate(proven[key], at) | {"is_proven": True}
@@ -92,6 +96,18 @@ def _read_rows(site: NotedSite, fold: Fold, name: str) -> dict[str, Row]:
         row = {**shown.get(key, {}), **words}
         found[key] = row | {"urn": take_text(key, 200), "url": site.take_link(row.get("url"))}
     return found
+
+
+def _read_notes(site: NotedSite, fold: Fold, one: Row) -> Row:
+    """Return what only the text of a commitment of an earlier log says. It is read once: a correction is in this log."""
+    name = f"notes {one['urn']}"
+    if not fold.recall(name):
+        (words,) = (place.text for place in places_in(fold.book) if place.name == "commitments" and place.text)
+        with suppress(FileNotFoundError, LookupError, TypeError, AttributeError):
+            text = site.thing(f"{site.url}{API}/commitments/{one['id']}")["text"]
+            fold.keep(name, json.dumps({key: read(text) for key, read in words.notes.items() if callable(read)}))
+            fold.commit()
+    return dict(json.loads(fold.recall(name) or "{}"))
 
 
 def _describe_place(one: Row) -> Row:
