@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import urllib.request
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -38,8 +38,11 @@ class Site(Installation):
     def environment(self) -> dict[str, str]:
         return super().environment | {"TEQUIO_BASE_URL": self.url, "TEQUIO_LOG_ORIGIN": f"s{self.port}.example/log"}
 
-    def serve(self) -> Any:
-        return serving(self, "--port", str(self.port))
+    @contextmanager
+    def serve(self) -> Iterator[None]:
+        with serving(self, "--port", str(self.port)):
+            read(f"{self.url}/registro/testigos/")  # on a busy machine, a first page takes longer than a partner waits
+            yield
 
     def partner(self, *options: str) -> Any:
         return self.answer("record", "partners", *options)[0]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from tequio.jobs.actions import job
 from tequio.jobs.queries import Appointment
@@ -13,6 +13,8 @@ from tequio.kit.clock import now
 from tequio.observatory.witnessing import actions, imports, queries
 from tequio.observatory.witnessing.models import Partnership
 from tequio.observatory.witnessing.vocab import Stage
+
+RETRIES, PAUSE = 6, timedelta(seconds=30)  # of a handshake, before it is left to the rounds
 
 
 def offer_partnership(*, address: str, is_private: bool = False, actor: Actor, at: datetime) -> Partnership:
@@ -25,7 +27,7 @@ def join_partnership(*, link: str, is_private: bool = False, actor: Actor, at: d
     """Read an invitation, accept it, and have the other site told."""
     site, code, card = imports.read_invitation(link, is_private=is_private)
     row = actions.accept_partner(address=site, code=code, card=card, is_private=is_private, actor=actor, at=at)
-    visit_partner.enqueue(row.code)
+    visit_partner.enqueue(row.code, RETRIES)
     return row
 
 
@@ -45,10 +47,12 @@ def look_at_partner(row: Partnership, *, at: datetime) -> None:
         imports.call_partner(row)
 
 
-@job(attempts=1, queue="heavy")
-def visit_partner(code: str) -> None:
-    """Look at one partner."""
+@job(attempts=1)
+def visit_partner(code: str, retries: int = 0) -> None:
+    """Look at one partner, and soon again while it has not confirmed."""
     look_at_partner(Partnership.objects.get(code=code), at=now())
+    if retries and Partnership.objects.filter(code=code, stage=Stage.ACCEPTED).exists():
+        visit_partner.using(run_after=now() + PAUSE).enqueue(code, retries - 1)
 
 
 @job(attempts=1)
