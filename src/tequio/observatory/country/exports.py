@@ -9,14 +9,14 @@ from django.utils.translation import gettext as _
 
 from tequio.observatory.country.queries.scope import Scope, Sum
 from tequio.observatory.vocab import Fate
-from tequio.paper.spreadsheet import Column, Sheet, xlsx_to_read
+from tequio.paper.spreadsheet import Column, Sheet, Value, xlsx_to_read
 
 MOST_ROWS = 15_000
 
 
 def _tabulate_sums(name: str, sums: Iterable[Sum]) -> Sheet:
     columns = [Column(name, width=44), *(Column(str(one), "number", 18) for one in (_("Commitments"), *Fate.labels))]
-    rows = [(one.name, one.total, *one.counts, settings.BASE_URL + one.url) for one in sums]
+    rows: list[list[Value]] = [[one.name, one.total, *one.counts, settings.BASE_URL + one.url] for one in sums]
     return Sheet(name, [*columns, Column(_("See it as a list"), "link", 40)], rows)
 
 

@@ -69,7 +69,7 @@ def _show_provenance(one: ObservedCommitment) -> list[Any]:
 
 def _show_place(place: ObservedPlace) -> str:
     state = USUAL_NAMES.get(place.state_key, place.name)
-    return place.name if state == place.name else f"{place.name}, {state}"
+    return place.name if state in place.name else f"{place.name}, {state}"
 
 
 def _read_site(field: str) -> Callable[[Any], str]:

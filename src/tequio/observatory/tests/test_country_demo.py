@@ -21,7 +21,8 @@ def test_the_demo_has_each_standing_and_speaks_of_no_real_government(site, at, p
         TELLERS[what](SimpleNamespace(jurisdiction=place), told, {"actor": world.coordination, "at": at})
     assert set(ObservedSite.objects.values_list("standing", flat=True)) == set(SiteStanding.values)
     assert {(one.level, one.area_key) for one in ObservedPlace.objects.filter(is_abroad=False)} == {
-        ("municipality", "")
+        ("municipality", ""),
+        ("", ""),
     }
     assert [len(one) for one in group_repeats(place.pk)] == [4, 3]
     assert [one.by for one in resolve_ties(place.pk)] == ["urn"] * 4

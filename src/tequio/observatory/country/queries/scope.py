@@ -125,7 +125,7 @@ class Scope:
         """The ways to the origins that have a place; the state stays chosen."""
         within = f"&estado={self.state}" if self.state else ""
         return [
-            (one.label, f"{self.page}?origen={one}{within if one in OF_MEXICO else ''}")
+            (str(one.label), f"{self.page}?origen={one}{within if one in OF_MEXICO else ''}")
             for one in Origin
             if self.tallies[one]["place_count"] or one == self.origin
         ]
