@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from threading import Lock
 
 from django.conf import settings
 from django.utils.translation import gettext as _
@@ -10,8 +12,22 @@ from django.utils.translation import gettext as _
 from tequio.observatory.country.queries.scope import Scope, Sum
 from tequio.observatory.vocab import Fate
 from tequio.paper.spreadsheet import Column, Sheet, Value, xlsx_to_read
+from tequio.web.problems import Unavailable
 
 MOST_ROWS = 15_000
+_WRITING = Lock()
+
+
+@contextmanager
+def take_turn_to_write() -> Iterator[None]:
+    """Let a process write one file at a time: a country's takes seconds, and pages need the other threads."""
+    if not _WRITING.acquire(timeout=1):
+        says = _("Several people are downloading large files right now. Yours starts when one of them ends.")
+        raise Unavailable(_("Your download is waiting for its turn"), says, seconds=10)
+    try:
+        yield
+    finally:
+        _WRITING.release()
 
 
 def _tabulate_sums(name: str, sums: Iterable[Sum]) -> Sheet:

@@ -85,6 +85,7 @@ def show_country(request: Request) -> HttpResponse:
 
 
 @require_safe
+@exports.take_turn_to_write()
 def download_country(request: Request) -> HttpResponse:
     """Hand over the figures of the page, counted now so that they agree with the rows beside them."""
     scope = _choose_scope(request, count_origins(request.jurisdiction.pk))
@@ -112,7 +113,8 @@ def list_commitments(request: Request, form: str = "") -> HttpResponse:
     """List the commitments behind a figure, on a page or in a file."""
     listing = lists.offer_filters(request.GET.get("tema", ""))
     if form:
-        return download_list(request, listing, form)
+        with exports.take_turn_to_write():
+            return download_list(request, listing, form)
     narrowed = _name_filters(request, ListSearch(listing, request.GET, is_internal=False))
     return show_list(request, listing, "observatory/country/commitments.html", narrowed=narrowed)
 

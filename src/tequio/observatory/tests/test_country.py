@@ -124,6 +124,8 @@ def test_the_workbook_has_the_sums_and_the_rows(client, country, monkeypatch):
     for sheet, total in {"Estado por estado": 4, "Lugar por lugar": 4, "Agenda 2030": 5, "Por retraso": 2}.items():
         assert sum(row[1] for row in list(book[sheet].values)[1:]) == total
     assert {"Agua medida", "Atrasado", "Dejó de responder"} <= set(list(book["Compromisos"].values)[2])
+    with exports.take_turn_to_write():
+        assert client.get(f"{HERE}pais.xlsx").status_code == 503
     monkeypatch.setattr(exports, "MOST_ROWS", 3)
     book = load_workbook(io.BytesIO(client.get(f"{HERE}pais.xlsx").content))
     assert "más de 3 compromisos" in str(list(book.worksheets[-1].values))
