@@ -38,9 +38,7 @@ for address in sys.argv[1:]: observe_site("nl", address, "", is_private=True)
 def main() -> int:
     """Measure and judge."""
     peaks, is_broken = [], False
-    print(
-        f"{'round':<9}{'sites':>6}{'seconds':>9}{'CPU s':>7}{'by the job':>12}{'requests':>10}{'least gap':>11}{'MB':>5}"
-    )
+    print("round     sites  seconds  CPU s  by the job  requests  least gap   MB")
     for size in SIZES:
         with ExitStack() as stack:
             home, sites = stack.enter_context(tempfile.TemporaryDirectory()), _simulate_sites(size, stack)

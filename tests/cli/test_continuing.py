@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from tequio.replay.manners import Pace
+from tequio.replay.survey import Errand, survey_site
 from tequio.tlog.policy import Policy
 from tests import golang
 from tests.cli.installation import Installation, installation
@@ -76,6 +78,9 @@ def test_goes_on_in_one_history_at_the_same_paths(ark: Path, tmp_path: Path) -> 
         with serving(heir) as (_server, url):
             for asked in (("verify", url + page), ("monitor", url, "--state", str(tmp_path / "monitor"))):
                 assert "log-continued" in {one["code"] for one in heir.answer("record", *asked)["findings"]}
+            seen = survey_site(Errand(url, str(tmp_path / "observer"), is_private=True), Pace(pause=0))
+            assert (seen.findings, {one.get("is_proven") for one in seen.copy["commitments"]}) == ([], {None})
+            assert {(one["fate"], bool(one["areas"])) for one in seen.copy["commitments"]} == {("late", True)}
         assert "return 301" in heir.run("ark", "redirects", "nginx", TEQUIO_BASE_URL="http://uni.example")
 
         heir.run("backup", str(tmp_path / "respaldo.zip"))

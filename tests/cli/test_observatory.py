@@ -1,7 +1,6 @@
 """Three installations and an observatory: one rewrites a date, one goes silent, one is slow."""
 
 import socket
-import time
 from contextlib import ExitStack
 from urllib.parse import urlsplit
 
@@ -15,7 +14,7 @@ from tequio.replay.manners import Pace
 from tequio.tlog.tests.loopback import answering
 from tests.cli.installation import installation
 from tests.cli.test_serve import serving
-from tests.waiting import HANG
+from tests.waiting import HANG, moment
 
 pytestmark = pytest.mark.one_database
 
@@ -31,7 +30,7 @@ def slowly(address):
     """Hand on the answers of a site, each later than the observatory bears."""
 
     def script(line, request):
-        time.sleep(PATIENCE + 3)
+        moment(PATIENCE + 3)
         with socket.create_connection(("127.0.0.1", urlsplit(address).port)) as site:
             site.sendall(request.replace(b"\r\n", b"\r\nConnection: close\r\n", 1))
             line.sendall(b"".join(iter(lambda: site.recv(65536), b"")))

@@ -12,8 +12,7 @@ from django.utils.text import slugify
 from tequio.kit.actor import SYSTEM
 from tequio.observatory.country.tally import renew_tally
 from tequio.observatory.history.intake import import_table
-from tequio.observatory.sites.actions.choosing import add_site, retire_site
-from tequio.observatory.sites.actions.keeping import keep_survey
+from tequio.observatory.sites.actions import add_site, keep_survey, retire_site
 from tequio.plans.models import ActionPlan
 from tequio.replay.abstract import Row
 from tequio.replay.survey import Survey, describe_finding, report_trouble

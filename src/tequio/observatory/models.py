@@ -49,6 +49,7 @@ class ObservedSite(models.Model):
     next_at = models.DateTimeField(null=True, blank=True, db_index=True)
     began_at = models.DateTimeField(null=True, blank=True)  # a look that has not ended
     misses = models.PositiveIntegerField(default=0)  # looks in a row that came to no end
+    has_missed_whole = models.BooleanField(default=False)
     whole_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:

@@ -99,7 +99,7 @@ def _read_rows(site: NotedSite, fold: Fold, name: str) -> dict[str, Row]:
 
 
 def _read_notes(site: NotedSite, fold: Fold, one: Row) -> Row:
-    """Return what only the text of a commitment of an earlier log says. It is read once: a correction is in this log."""
+    """Return what only the text of a commitment of an earlier log says. Read once: corrections are in this log."""
     name = f"notes {one['urn']}"
     if not fold.recall(name):
         (words,) = (place.text for place in places_in(fold.book) if place.name == "commitments" and place.text)

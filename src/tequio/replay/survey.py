@@ -39,13 +39,14 @@ from tequio.tlog.tiles import CHECKPOINT
 MOST_FINDINGS = 20
 OVERTIME = 120  # seconds after which a look that should have ended is killed
 _MOST_MEMORY, _LARGEST_COPY = 1_000_000_000, 50_000_000
-_OF_WHOLE = ("figure", "late-unlisted", "file", "paper", "cell")
+_OF_WHOLE = ("figure", "late-unlisted", "file", "paper", "cell", "unfinished")
 _TROUBLES = {
     "silent": _("The site did not answer this observatory."),
     "no-log": _("No public log of Tequio was found at this address."),
     "slow": _("The site answers so slowly that the reading was given up."),
     "busy": _("The site asked to be read later."),
     "long": _("The site holds more than one reading takes in. The next one goes on with what is missing."),
+    "unfinished": _("The daily comparison of all that the site shows could not be finished twice in a row."),
     "broken": _("The reading broke off: what the site serves is too large or cannot be understood."),
 }
 _UNPROVEN = _("Not proven: %(what)s")
@@ -100,15 +101,19 @@ def survey_site(errand: Errand, pace: Pace) -> Survey:
         found.copy = None if manners.trouble else write_abstract(site, fold, clock.now())
 
     _recall_trust(state, errand)
+    why = ""  # a status, a redirect or a private network; what a socket says helps nobody
     try:
         with guarded(manners):
             watched = watch_site(site, state, asked, edition=errand.edition, now=clock.now, then=copy_verified)
     except Unreachable as error:
-        watched, manners.trouble = Watched(()), manners.trouble or manners.name_failure(error)
+        watched, why = Watched(()), "" if manners.trouble or error.__cause__ else str(error)
+        manners.trouble = manners.trouble or manners.name_failure(error)
     found.trouble = manners.trouble or next((one.code for one in watched.findings if one.code == "no-log"), "")
     found.retry_after = manners.retry_after
     found.proof = watched.evidence[0].read_text(errors="replace") if watched.evidence else ""
     found.findings = _list_findings(watched, site, found)
+    if why:
+        found.findings.append(describe_finding(unproven("silent", "%(why)s.", why=why)))
     return found
 
 

@@ -30,8 +30,8 @@ from tequio.people.queries import Request
 from tequio.tables.mexico.areas import COUNTRY
 from tequio.web.downloads import answer_file
 from tequio.web.lists import ListSearch
-from tequio.web.templatetags.tequio import WORDS
 from tequio.web.page import demo_notice, page
+from tequio.web.templatetags.tequio import WORDS
 from tequio.web.views.lists import download_list, show_list
 
 SWATCHES, PROMISES = 48, 20  # on one page

@@ -10,8 +10,7 @@ from django.utils.translation import gettext as _
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused
-from tequio.observatory.sites import keeper, queries
-from tequio.observatory.sites.actions import choosing
+from tequio.observatory.sites import actions, keeper, queries
 from tequio.observatory.vocab import SiteStanding
 from tequio.people.models import Jurisdiction
 
@@ -21,7 +20,7 @@ def observe_site(slug: str, address: str, name: str, *, is_private: bool) -> str
     place = Jurisdiction.objects.filter(slug=slug).first()
     if place is None:
         raise Refused(None, _("No place of this site has the address “%(slug)s”.") % {"slug": slug})
-    site = choosing.add_site(place=place, address=address, name=name, is_private=is_private, actor=SYSTEM, at=now())
+    site = actions.add_site(place=place, address=address, name=name, is_private=is_private, actor=SYSTEM, at=now())
     return site.get_absolute_url()
 
 

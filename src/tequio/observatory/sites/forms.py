@@ -6,7 +6,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from tequio.tables.mexico.inegi import STATES
-from tequio.web.fields import list_box
+from tequio.web.fields import NumberField, list_box
 from tequio.web.forms import RefusableForm
 
 
@@ -21,6 +21,7 @@ class SiteForm(RefusableForm):
         help_text=_("It puts on the map a municipality whose site does not name its state."),
         choices=[("", _("As the site says")), *((one.key, one.name) for one in STATES)],
         required=False,
+        widget=forms.Select(attrs={"translate": "no"}),
     )
 
 
@@ -57,7 +58,8 @@ class ReadingRulesForm(RefusableForm):
         max_length=10_000,
         widget=list_box(4),
     )
-    still_days = forms.IntegerField(
+    still_days = NumberField(
+        is_whole=True,
         label=_("Days without news after which a site stands still"),
         help_text=_("Usually 120: the Open Government Partnership asks local plans for news every four months."),
         min_value=7,

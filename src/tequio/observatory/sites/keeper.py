@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import json
 import logging
-import os
 import shutil
 import subprocess
 import sys
@@ -25,7 +24,7 @@ from tequio.kit.build import identify_build
 from tequio.kit.event import BY_NAME, Fact
 from tequio.kit.link import host_of
 from tequio.observatory.models import ObservedSite
-from tequio.observatory.sites.actions.keeping import keep_survey
+from tequio.observatory.sites.actions import keep_survey
 from tequio.observatory.sites.vocab import AT_ONCE, DAILY, WHOLE_WHILE_DOUBTED
 from tequio.observatory.vocab import PART_CODE
 from tequio.replay.manners import Pace
@@ -35,7 +34,6 @@ from tequio.tlog.folder import Folder
 log = logging.getLogger("tequio.observatory")
 
 PACE = Pace()
-_INHERITED = ("PYTHONPATH", "PYTHONDONTWRITEBYTECODE", "LD_LIBRARY_PATH", "SSL_CERT_FILE", "SSL_CERT_DIR", "TMPDIR")
 
 
 def tend_looks(at: datetime, due: datetime | None = None) -> int:
@@ -97,7 +95,7 @@ def _run_look(errand: Errand, name: str) -> None:
         [sys.executable, "-P", "-m", "tequio.replay.survey"],
         input=json.dumps(given).encode(),
         capture_output=True,
-        env={"LC_ALL": "C.UTF-8"} | {one: os.environ[one] for one in _INHERITED if one in os.environ},
+        env={"LC_ALL": "C.UTF-8", **settings.BARE_ENVIRONMENT},
         check=False,
     )
     if ended.returncode:

@@ -11,7 +11,7 @@ from tequio.tables.mexico.inegi import BY_KEY
 
 
 def locate_places(places: Sequence[Row], state_key: str) -> list[Row]:
-    """Give places INEGI's keys: by the state above them, else by that of their site, else by a name that only one has."""
+    """Give places INEGI's keys: by the state above them, else by that of their site, else by a unique name."""
     states = {
         one["key"]: find_state_key(one["name"], one.get("slug", "")) for one in places if one["level"] == Level.STATE
     }

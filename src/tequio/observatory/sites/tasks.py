@@ -14,7 +14,7 @@ from tequio.kit import reach
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.observatory.sites import keeper
-from tequio.observatory.sites.actions.choosing import keep_shared_list
+from tequio.observatory.sites.actions import keep_shared_list
 from tequio.observatory.sites.imports import Named, read_shared_list
 from tequio.observatory.sites.models import SharedList
 from tequio.observatory.sites.vocab import HOURLY, LIST_BYTES

@@ -21,8 +21,7 @@ from tequio.kit.event import json_value
 from tequio.kit.policy import require
 from tequio.observatory.models import ObservedSite
 from tequio.observatory.policies import can_keep_observatory
-from tequio.observatory.sites import forms, queries
-from tequio.observatory.sites.actions import choosing
+from tequio.observatory.sites import actions, forms, queries
 from tequio.observatory.sites.lists import SITES
 from tequio.observatory.sites.models import SharedList
 from tequio.observatory.sites.vocab import BADGES, MEANINGS, OVERDUE
@@ -36,12 +35,12 @@ from tequio.web.ways import Link
 
 _DECISIONS: dict[str, tuple[Callable[..., None], Any, Any]] = {
     "retire": (
-        choosing.retire_site,
+        actions.retire_site,
         _("Stop reading this site"),
         _("Its commitments are no longer shown or counted. It stays in the list, and you can read it again later."),
     ),
     "trust": (
-        choosing.trust_anew,
+        actions.trust_anew,
         _("Accept its key and history anew"),
         _(
             "Do this only after its people confirmed that they lost their key, changed witnesses or began again. "
@@ -49,7 +48,7 @@ _DECISIONS: dict[str, tuple[Callable[..., None], Any, Any]] = {
         ),
     ),
     "erase": (
-        choosing.erase_copy,
+        actions.erase_copy,
         _("Erase the copy of this site"),
         _("Its commitments and all its words are erased for good. If the site is gone, nothing brings them back."),
     ),
@@ -122,7 +121,7 @@ def set_reading_rules(request: Request) -> HttpResponse:
     return answer_form(
         request,
         forms.ReadingRulesForm(posted(request), initial={"lists": lists, "still_days": queries.read_still_days(place)}),
-        partial(choosing.set_reading_rules, place=place),
+        partial(actions.set_reading_rules, place=place),
         title=_("Change lists and rules"),
         back=Link(_("Shared lists of sites"), reverse("observatory:shared_lists", args=[place.slug])),
         done=_("It is saved. A new list is read within five minutes."),
@@ -136,7 +135,7 @@ def add_site(request: Request) -> HttpResponse:
     return answer_form(
         request,
         forms.NewSiteForm(posted(request)),
-        partial(choosing.add_site, place=request.jurisdiction),
+        partial(actions.add_site, place=request.jurisdiction),
         title=_("Add a site"),
         lede=_("Any Tequio site, this one too. Its name and whatever is found on it are public at once."),
         button=_("Add the site"),
@@ -153,7 +152,7 @@ def describe_site(request: Request, public_id: str) -> HttpResponse:
     return answer_form(
         request,
         forms.SiteForm(posted(request), initial={"name": site.name, "state_key": site.state_key}),
-        partial(choosing.describe_site, site=site),
+        partial(actions.describe_site, site=site),
         title=_("Change its name or state"),
         back=Link(site.name, site.get_absolute_url()),
         done=_("It is saved. The map follows at the next reading."),
@@ -184,6 +183,6 @@ def decide_site(request: Request, public_id: str, decision: str) -> HttpResponse
 def ask_for_look(request: Request, public_id: str) -> HttpResponse:
     """Have a site read soon."""
     site = _find_site(request, public_id)
-    choosing.ask_for_look(site=site, actor=request.actor, at=now())
+    actions.ask_for_look(site=site, actor=request.actor, at=now())
     messages.success(request, _("The site is in line. Come back in a quarter of an hour."))
     return redirect(site)

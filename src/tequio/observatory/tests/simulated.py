@@ -1,4 +1,4 @@
-"""Simulated sites: a real signed log, and the lists, texts and pages that follow from it, on this machine's loopback."""
+"""Simulated sites: a real signed log, and the lists, texts and pages that follow from it, on the loopback."""
 
 import json
 import threading
@@ -28,7 +28,7 @@ class Simulated(ThreadingHTTPServer):
         self.name, self.url = name, f"http://127.0.0.1:{self.server_port}"
         self.log = stories.Site(key=SigningKey(f"{name}.example/bitacora", ED25519, sha256(name.encode()).digest()))
         self.lists, self.texts, self.asked = defaultdict(dict), {}, []
-        self.delay, self.refusal, self.at = 0, None, clock.now()
+        self.refusal, self.at = None, clock.now()
 
     def add_place(self, name, level="municipality", parent=None):
         """Found a place with a plan; return the urns of both."""
@@ -111,7 +111,6 @@ class Simulated(ThreadingHTTPServer):
 class _Answering(BaseHTTPRequestHandler):
     def do_GET(self):
         began = time.monotonic()
-        time.sleep(self.server.delay)
         try:
             status, headers, body = (
                 (*self.server.refusal, b"") if self.server.refusal else (200, {}, self.server.find(self.path))

@@ -177,6 +177,15 @@ def test_what_a_whole_look_found_waits_for_the_next_and_quotes_no_citizen(seen, 
     assert [look(seen), look(seen, is_whole=True)] == ["otherwise", "sound"]
 
 
+def test_a_site_that_only_fails_whole_looks_is_not_called_sound(seen, far):
+    for standing in ("sound", "unverified"):
+        far.refusal = (503, {"Retry-After": "1"})
+        look(seen, is_whole=True)
+        far.refusal = None
+        assert look(seen) == standing
+    assert look(seen, is_whole=True) == "sound"
+
+
 def test_a_slow_site_is_left_early(seen, far):
     far.asked.clear()
     impatient = replace(QUICK, usual=0, grace=0)
@@ -211,6 +220,7 @@ def test_only_the_server_opens_a_private_network(world, far):
     site = observe(world, far)
     ObservedSite.objects.update(is_private=False)  # as a public name that leads here
     assert (look(site), far.asked) == ("unverified", [])
+    assert site.findings[-1]["es"] == "127.0.0.1 está en una red privada."
 
 
 def test_a_mirror_counts_once_and_takes_over_when_the_first_is_retired(world, seen, client):

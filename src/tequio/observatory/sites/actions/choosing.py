@@ -40,7 +40,7 @@ def add_site(
     actor: Actor,
     at: datetime,
 ) -> ObservedSite:
-    """Read one more site, given by any of its addresses. Only whoever runs the server names one in a private network."""
+    """Read one more site, by any of its addresses. Only whoever runs the server names one in a private network."""
     require(policies.can_read_sites(actor) if is_private else can_keep_observatory(actor, place))
     revise_observatory(place.pk)
     found = find_site(address)[:200] if is_private else find_public_site(address)
@@ -93,7 +93,7 @@ def retire_site(*, site: ObservedSite, reason: str, actor: Actor, at: datetime) 
 
 @transaction.atomic
 def trust_anew(*, site: ObservedSite, reason: str, actor: Actor, at: datetime) -> None:
-    """Take a site's word for its key, witnesses and history once more, as at the first look. What was found stays told."""
+    """Take a site's word for its key, witnesses and history once more. What was found stays told."""
     require(can_keep_observatory(actor, site.jurisdiction))
     site = _lock_site(site)
     if site.standing == SiteStanding.RETIRED:

@@ -16,7 +16,7 @@ from tequio.observatory.sites.verdict import join_findings, judge_site, name_fin
 from tequio.observatory.sites.vocab import DAILY, HOURLY, SECOND_TRY, ChangeKind
 from tequio.observatory.vocab import SiteStanding
 from tequio.record.actions import audit
-from tequio.replay.survey import Survey
+from tequio.replay.survey import Survey, report_trouble
 
 
 @transaction.atomic
@@ -46,8 +46,13 @@ def _end_look(site: ObservedSite, survey: Survey, at: datetime) -> None:
         site.moved_at = datetime.fromisoformat(survey.moved_at)
     if survey.copy is not None:
         site.copied_at = at
-    if survey.is_whole and survey.trouble not in ("silent", "no-log"):
-        site.whole_at = at
+    if survey.is_whole:
+        if site.has_missed_whole or not survey.trouble:
+            site.whole_at = at
+        if site.has_missed_whole and survey.trouble:  # or a site could fail only when it is looked at closely
+            (missed,) = report_trouble("unfinished").findings
+            site.findings = [one for one in site.findings if one != missed] + [missed]
+        site.has_missed_whole = bool(survey.trouble)
     site.misses = site.misses + 1 if survey.trouble else 0
     usual = at + SECOND_TRY if site.misses == 1 else (site.began_at or at) + HOURLY
     site.next_at = max(usual, at + min(timedelta(seconds=survey.retry_after), DAILY))
