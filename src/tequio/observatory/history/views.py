@@ -96,7 +96,7 @@ def walk_import(request: Request, public_id: str, step: str) -> HttpResponse:
     order = [*forms.STEPS, "preview"]
     if (first := layout.find_open_step()) in order[: order.index(step)]:
         return redirect(source.url_of(f"source_{first}"))
-    steps = [_("Worksheet"), _("Columns"), Holds.FATE.label, _("Look at it and publish")]
+    steps = [_("Sheet of the workbook"), _("Columns"), Holds.FATE.label, _("Look at it and publish")]
     more = {"source": source, "back": _link_source(source), "steps": steps, "step": order.index(step) + 1}
     if step in forms.STEPS:
         return _ask_mapping(

@@ -6,6 +6,7 @@ import hashlib
 from io import BytesIO
 
 import pytest
+from django.apps import apps
 from django.core import serializers
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
@@ -19,7 +20,6 @@ from tequio.observatory.models import Observatory, ObservedCommitment, ObservedP
 from tequio.observatory.queries import counted_commitments
 from tequio.people.tests import worlds
 from tequio.plans.actions import load_reference
-from tequio.record.models import Trail
 
 pytestmark = pytest.mark.django_db
 
@@ -103,8 +103,8 @@ def test_no_contact_outlives_the_import(keeper, django_capture_on_commit_callbac
     with django_capture_on_commit_callbacks(execute=True):
         send(preview)
 
-    for table in (HistorySource, HistoryUpload, ObservedCommitment, Trail):
-        assert "@mail.example" not in serializers.serialize("json", table.objects.all())
+    for table in apps.get_models():
+        assert "@mail.example" not in serializers.serialize("json", table._base_manager.all())
     with pytest.raises(FileNotFoundError):
         open_held(held)
 
