@@ -120,7 +120,8 @@ def test_a_handshake_may_be_cut_and_repeated(other, client):
     other.stage = "invited"
     for _again in range(2):
         assert str(other.log.vkey) in cli.accept_link(f"{other.url}{DOOR}{CODE}", is_private=True)
-    row = look(Partnership.objects.get())
+    tasks.visit_partner.call(CODE, 1)
+    row = Partnership.objects.get()
     assert "/look" in other.server.lines[-1]
     other.reply = saying("503 Away")
     assert (look(row).stage, stated()) == ("accepted", [])
@@ -138,6 +139,13 @@ def test_an_invitation_is_for_one_site_once(other, stage, partner):
     with pytest.raises(Refused):
         cli.accept_link(f"{other.url}{DOOR}{CODE}", is_private=True)
     assert not Partnership.objects.exists()
+
+
+def test_a_person_who_opens_an_invitation_finds_it_in_the_form_at_home(world, invited, client):
+    led = client.get(f"{DOOR}{invited.code}", headers={"Accept": "text/html"})["Location"]
+    assert led.startswith(f"{invited.address}/registro/")
+    client.force_login(world.coordination.user)
+    assert f'value="{invited.link}"' in client.get(led.removeprefix(invited.address)).content.decode()
 
 
 def test_an_invitation_expires(invited):

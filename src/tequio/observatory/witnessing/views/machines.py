@@ -6,6 +6,8 @@ from collections.abc import Callable
 from functools import wraps
 
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST, require_safe
 
@@ -26,15 +28,18 @@ MOST_LOOKS = 10  # that others may ask for in an hour
 _NOTHING = Reply(404, b"there is nothing here\n")
 
 
-def _door(view: Callable[..., Reply]) -> Callable[..., HttpResponse]:
+def _door(view: Callable[..., Reply | HttpResponse]) -> Callable[..., HttpResponse]:
     @csrf_exempt  # no session counts here: only signatures, and what a site shows at its own address
     @wraps(view)
     def answer(request: HttpRequest, code: str, **more: str) -> HttpResponse:
         row, headers = Partnership.objects.filter(code=code).first(), {"Cache-Control": "no-store"}
+        reply: Reply | HttpResponse
         if row and rate.is_spent(request, f"partner {code}", most=MOST_PER_MINUTE, seconds=60):
             reply, headers["Retry-After"] = Reply(429, b"wait a minute\n"), "60"
         else:
             reply = view(request, row, **more) if row else _NOTHING
+        if isinstance(reply, HttpResponse):
+            return reply
         return HttpResponse(reply.body, status=reply.status, content_type=reply.media_type, headers=headers)
 
     return answer
@@ -42,8 +47,11 @@ def _door(view: Callable[..., Reply]) -> Callable[..., HttpResponse]:
 
 @require_safe
 @_door
-def show_card(request: HttpRequest, row: Partnership) -> Reply:
-    """Say how far this side has come, and its keys."""
+def show_card(request: HttpRequest, row: Partnership) -> Reply | HttpResponse:
+    """Say how far this side has come, and its keys. A person who opens an invitation is led to accept it at home."""
+    if "text/html" in request.headers.get("Accept", ""):
+        form = row.address + reverse("observatory:accept_partner", query={"enlace": row.link})
+        return redirect(form if row.stage == Stage.INVITED else "observatory:partners")
     log, at = record.present_log(), now()
     if log is None:
         return _NOTHING

@@ -60,7 +60,7 @@ def accept_partner(request: Request) -> HttpResponse:
     require(policies.can_choose_partners(request.actor))
     return answer_form(
         request,
-        forms.InvitationLinkForm(posted(request)),
+        forms.InvitationLinkForm(posted(request), initial={"link": request.GET.get("enlace", "")}),
         tasks.join_partnership,
         title=_("Accept a site's invitation"),
         lede=_("Each site will sign the other's log, and will say in public if the other changes its past."),
