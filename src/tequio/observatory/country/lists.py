@@ -42,6 +42,22 @@ class _Carried(Filter):
         return forms.CharField(label=self.label, required=False, max_length=200, widget=forms.HiddenInput)
 
 
+class _StateSelect(forms.Select):
+    """The names of states are Spanish in every language."""
+
+    def create_option(self, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        option = super().create_option(*args, **kwargs)
+        if option["value"] in USUAL_NAMES:
+            option["attrs"]["lang"] = "es"
+        return option
+
+
+class _ByState(Filter):
+    def form_field(self) -> forms.Field:
+        choices = [("", _("The whole country")), *self.choices]
+        return forms.ChoiceField(label=self.label, choices=choices, required=False, widget=_StateSelect)
+
+
 def keep_web_address(url: str) -> str:
     """Return a stranger's address if it may be a link."""
     return "" if slip(url) else url
@@ -124,7 +140,7 @@ def offer_filters(area: str) -> PublicList:
         areas.setdefault(area, area)
     filters = (
         Filter("origen", _("Where it comes from"), Origin.choices),
-        Filter("estado", STATE, [(key, name_area(key)) for key in (COUNTRY, *STATE_KEYS)]),
+        _ByState("estado", STATE, [(key, name_area(key)) for key in (COUNTRY, *STATE_KEYS)]),
         Filter("resultado", FATE, FATE_CHOICES),
         Filter("ods", GOAL, list(goals.items())),
         Filter("tema", _("Policy area"), sorted(areas.items(), key=lambda one: fold(one[1]))),
