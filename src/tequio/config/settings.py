@@ -226,10 +226,10 @@ _OIDC_APP = {
 }
 SOCIALACCOUNT_PROVIDERS = {"openid_connect": {"APPS": [_OIDC_APP] if OIDC_URL else []}}
 MFA_TOTP_ISSUER = "Tequio"
-# Decision 0044. The addresses of the demo and of the tests are invented: nobody is asked for them.
 # All that a child process inherits which reads other sites: no secret.
 _BARE = ("PYTHONPATH", "LD_LIBRARY_PATH", "SSL_CERT_FILE", "SSL_CERT_DIR", "TMPDIR")
 BARE_ENVIRONMENT = {name: os.environ[name] for name in _BARE if name in os.environ}
+# Decision 0044. The addresses of the demo and of the tests are invented: nobody is asked for them.
 COPIES_LINKS = os.environ.get("TEQUIO_COPY_LINKS", "0" if IS_DEMO or TESTING else "1") != "0"
 # Coordination must use a second factor. The demo's passwords are printed on a screen, so there it may be skipped.
 SECOND_FACTOR_REQUIRED = not IS_DEMO and os.environ.get("TEQUIO_SECOND_FACTOR") != "0"

@@ -88,6 +88,7 @@ class Migration(migrations.Migration):
                 ('beginnings', models.PositiveSmallIntegerField(default=1)),
                 ('next_at', models.DateTimeField(blank=True, db_index=True, null=True)),
                 ('began_at', models.DateTimeField(blank=True, null=True)),
+                ('has_missed_whole', models.BooleanField(default=False)),
                 ('whole_at', models.DateTimeField(blank=True, null=True)),
                 ('jurisdiction', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='people.jurisdiction')),
             ],

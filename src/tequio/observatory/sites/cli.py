@@ -38,5 +38,5 @@ def read_all_sites() -> list[dict[str, Any]]:
             "misses": one.misses,
             "findings": [found["text"] for found in queries.say_findings(one.findings)],
         }
-        for one in queries.ranked_sites().exclude(standing=SiteStanding.RETIRED).order_by("gravity", "pk")
+        for one in queries.ranked_sites().exclude(standing=SiteStanding.RETIRED)
     ]

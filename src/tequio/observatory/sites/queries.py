@@ -30,7 +30,8 @@ _COPIED: dict[str, tuple[Any, str]] = {
 def ranked_sites() -> QuerySet[ObservedSite]:
     """Return all sites, each with the `gravity` of how it stands."""
     gravity = Case(*(When(standing=code, then=number) for number, code in enumerate(SiteStanding.values)))
-    return ObservedSite.objects.select_related("jurisdiction").defer("policy", "checkpoint").annotate(gravity=gravity)
+    sites = ObservedSite.objects.select_related("jurisdiction").defer("policy", "checkpoint")
+    return sites.annotate(gravity=gravity).order_by("gravity", "pk")
 
 
 def count_standings(place: Jurisdiction) -> list[tuple[int, Any]]:
