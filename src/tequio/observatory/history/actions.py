@@ -28,19 +28,6 @@ _AT_ONCE = 500
 
 
 @transaction.atomic
-def add_source(
-    *, jurisdiction: Jurisdiction, name: str, credit: str, address: str = "", actor: Actor, at: datetime
-) -> HistorySource:
-    """Name a source, which is private until a file of it is published."""
-    require(can_keep_observatory(actor, jurisdiction))
-    source = HistorySource(jurisdiction=jurisdiction)
-    _name_source(source, name, credit, address)
-    revise_observatory(jurisdiction.pk)
-    _trace_source(source, "added", actor, at)
-    return source
-
-
-@transaction.atomic
 def describe_source(
     *, source: HistorySource, name: str, credit: str, address: str = "", actor: Actor, at: datetime
 ) -> None:
@@ -58,9 +45,16 @@ def describe_source(
 def attach_upload(
     *, source: HistorySource, held: str, sha256: str, dated_on: date, actor: Actor, at: datetime
 ) -> HistoryUpload:
-    """Let a file wait for its import, instead of any that waited; what was answered about that one holds."""
-    source = _lock_source(source)
+    """Let a file wait for its import, instead of any that waited; what was answered about that one holds.
+
+    A source that is not saved yet is added, and is private until the file is published.
+    """
     require(can_keep_observatory(actor, source.jurisdiction))
+    if source.pk:
+        source = _lock_source(source)
+    else:
+        _name_source(source, source.name, source.credit, source.address)
+        revise_observatory(source.jurisdiction_id)
     if dated_on > source.jurisdiction.day_of(at):
         raise Refused("dated_on", _("The date of the file cannot be in the future."))
     before = queries.find_waiting_upload(source)

@@ -7,7 +7,6 @@ import zlib
 from datetime import date, datetime
 from typing import IO
 
-from django.db import transaction
 from django.utils.translation import gettext as _
 
 from tequio.files.actions import hold_bytes
@@ -41,12 +40,11 @@ def receive_workbook(
         # With an id of their own, no other upload of the same file shares these bytes, or drops them.
         held.write(zlib.compress(json.dumps({"id": ids.public_id(), "book": book}).encode(), 1))
         held.settle()
-        with transaction.atomic():
-            source = source or actions.add_source(jurisdiction=jurisdiction, **about, actor=actor, at=at)
-            upload = actions.attach_upload(
-                source=source, held=held.sha256, sha256=sha256, dated_on=dated_on, actor=actor, at=at
-            )
-            hold_bytes(path=held.path, sha256=held.sha256, actor=actor, at=at)
+        source = source or HistorySource(jurisdiction=jurisdiction, **about)
+        upload = actions.attach_upload(
+            source=source, held=held.sha256, sha256=sha256, dated_on=dated_on, actor=actor, at=at
+        )
+        hold_bytes(path=held.path, sha256=held.sha256, actor=actor, at=at)
     return upload
 
 
@@ -58,11 +56,10 @@ def open_layout(upload: HistoryUpload) -> Layout:
     return Layout(book, upload.answers, list(others.order_by("-imported_at").values_list("memory", flat=True)))
 
 
-@transaction.atomic
 def import_table(
     *, jurisdiction: Jurisdiction, file: IO[bytes], dated_on: date, actor: Actor, at: datetime, **about: str
 ) -> HistorySource:
-    """Publish a small table as a new source, taking every guess for right."""
+    """Publish a small table as a new source, taking every guess for right. One that raises questions stays waiting."""
     upload = receive_workbook(
         jurisdiction=jurisdiction, source=None, file=file, dated_on=dated_on, actor=actor, at=at, **about
     )
