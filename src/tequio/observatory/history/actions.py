@@ -21,7 +21,6 @@ from tequio.observatory.history.models import HistorySource, HistoryUpload
 from tequio.observatory.history.vocab import Holds
 from tequio.observatory.models import ObservedCommitment, ObservedPlace
 from tequio.observatory.policies import can_keep_observatory
-from tequio.people.models import Jurisdiction
 from tequio.record.actions import audit
 
 _AT_ONCE = 500
