@@ -30,14 +30,14 @@ from tequio.tlog.folder import Folder
 from tequio.tlog.growth import edge_of, grow
 from tequio.tlog.monitor import STALE, Look, Watch
 from tequio.tlog.note import Malformed, Note, VerifierKey
-from tequio.tlog.policy import Policy
+from tequio.tlog.policy import Policy, Witness
 from tequio.tlog.remote import Remote, Unreachable
 from tequio.tlog.tiles import CHECKPOINT, Broken, Reader, Source
 
 LOG = "bitacora"
 POLICY = "policy.txt"
 _SECOND_THOUGHT = 20.0  # seconds: a log is published that often, and more
-_MOST_LOGS = 50
+_MOST_LOGS, _MOST_PARTNERS = 50, 15
 
 
 @dataclass(frozen=True)
@@ -120,6 +120,7 @@ class _Watching:
         self.keys: list[VerifierKey] = []
         self.size: int | None = None
         self.origin = ""
+        self.partners: list[Witness] = []  # of today: only what the log signed is taken from them
         self.earlier: list[str] = []
 
     def report(self) -> Watched:
@@ -129,9 +130,10 @@ class _Watching:
     def trust(self) -> None:
         """Settle whose word is taken: that of a given policy or key, else of what the site said at first."""
         if self.asked.trusted:
-            self.policy = self.asked.trusted
+            self.policy, self.partners = self.asked.trusted, self.asked.trusted.partners
         else:
             given = self._given_policy()
+            self.partners = [one for one in given.partners[:_MOST_PARTNERS] if "://" not in one.name]
             kept = Folder(self.state)
             try:
                 self.policy = Policy.parse(kept.read(POLICY).decode())
@@ -181,7 +183,7 @@ class _Watching:
             return
         look = self._look(fold)
         self._add_look(look)
-        self._compare(look)
+        self._compare(look, [*self.keys, *self._stated_keys(fold)])
         if look.is_saved:
             self.findings += replay(
                 self.site,
@@ -236,7 +238,7 @@ class _Watching:
         self.findings += look.findings
         self.evidence += look.evidence
 
-    def _compare(self, look: Look) -> None:
+    def _compare(self, look: Look, keys: Sequence[VerifierKey]) -> None:
         """Compare what the site shows of its log with what its witnesses and mirrors show."""
         if look.checkpoint is None:
             return
@@ -252,10 +254,18 @@ class _Watching:
                 self.findings.append(unproven("place-silent", says, exit=exit, place=name, why=str(error)))
         if notes:
             site = {self.site.url: self.store.read(CHECKPOINT)}
-            self._add_look(self.watch.compare(site | notes, keys=self.keys, store=self.store))
+            compared = self.watch.compare(site | notes, keys=keys, store=self.store)
+            spared = {one.name for one in self.partners} - {one.name for one in self._list_counted()}
+            self.findings += [
+                replace(one, exit=0) if one.values.get("place") in spared else one for one in compared.findings
+            ]
+            self.evidence += compared.evidence
+
+    def _list_counted(self) -> list[Witness]:
+        return [one for one in self.policy.witnesses.values() if one not in self.policy.partners]
 
     def _other_places(self, stated: Checkpoint) -> Iterator[tuple[str, str, bool]]:
-        for one in self.policy.witnesses.values():
+        for one in {one.name: one for one in (*self.partners, *self._list_counted())}.values():
             if one.url:
                 yield one.name, f"{one.url.rstrip('/')}/{witness.id_of(stated.origin)}/{CHECKPOINT}", False
         for url in self.asked.compare:

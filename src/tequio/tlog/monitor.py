@@ -96,11 +96,12 @@ class Watch:
             before = [stack.enter_context(Memory(self.state, origin)) for origin in earlier]
             looking = _Looking(self.state, store, known, opened, memory, before)
             seen = signed.seen_by(opened, policy)
+            partners = {str(one.key) for one in policy.partners}
             looking.say(
                 signed.log_signed(opened),
                 signed.judge_witnesses(opened, policy),
                 *signed.list_skipped(policy),
-                *_check_freshness(seen, now, stale_after),
+                *_check_freshness({key: at for key, at in seen.items() if key not in partners}, now, stale_after),
             )
             is_saved = looking.goes_on() and policy.is_met(seen) and looking.settle(heard)
             return Look(tuple(looking.findings), opened.stated, looking.before, is_saved, tuple(looking.evidence))

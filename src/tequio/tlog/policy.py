@@ -92,6 +92,12 @@ class Policy:
         return [key for key, _url in self.logs]
 
     @property
+    def partners(self) -> list[Witness]:
+        """The other installations that witness and count in no quorum: their failing is not held against the log."""
+        counted = {self.quorum, *(name for group in self.groups.values() for name in group.members)}
+        return [one for name, one in self.witnesses.items() if name not in counted and "/bitacora/testigos/" in one.url]
+
+    @property
     def needed(self) -> int:
         """The fewest witnesses that can be enough; 0 where none is asked for."""
         return self._fewest_of(self.quorum)

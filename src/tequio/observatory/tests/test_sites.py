@@ -24,6 +24,8 @@ from tequio.replay.manners import Pace
 from tequio.replay.survey import Survey, survey_site
 from tequio.tlog.note import ED25519, SigningKey
 from tequio.tlog.tests.loopback import answering
+from tequio.tlog.tests.stories import WITNESSES
+from tequio.tlog.witness import id_of
 from tests.waiting import HANG, until
 
 QUICK = Pace(pause=0, longest_rest=0)
@@ -159,6 +161,25 @@ def test_silence_is_named_at_the_second_miss_and_the_copy_stays(seen, far, clien
     assert client.get(f"{seen.get_absolute_url()}copia.json").json()["commitments"][0]["fate"] == "late"
     far.refusal = None
     assert look(seen) == "sound"
+
+
+def test_a_partner_named_later_accuses_only_with_what_the_site_signed(seen, far):
+    files, key, honest = far.log.store.files, WITNESSES[0].verifier, list(far.log.entries)
+    files["policy.txt"] = f"witness vecino {key} {far.url}/bitacora/testigos/1\n".encode() + files["policy.txt"]
+    shown = f"testigos/1/{id_of(far.log.key.name)}/checkpoint"
+    files[shown] = b"basura"
+    assert look(seen) == "sound"
+    far.log.alter(2, at="2020-01-01T00:00:00.000Z")
+    files[shown], far.log.entries = far.log.publish(witnesses=0), honest
+    far.log.publish(witnesses=0)
+    assert look(seen) == "otherwise"
+
+
+def test_the_old_signature_of_a_partner_makes_no_log_stale(world, far):
+    files, key = far.log.store.files, WITNESSES[0].verifier
+    files["policy.txt"] = f"witness vecino {key} {far.url}/bitacora/testigos/1\n".encode() + files["policy.txt"]
+    far.log.publish(witnesses=1, at=now() - timedelta(days=9))
+    assert look(observe(world, far)) == "sound"
 
 
 def test_hiding_does_not_clear_a_site(seen, far):
