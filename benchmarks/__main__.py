@@ -19,6 +19,7 @@
 8. 20,000 and 200,000 requests for information, imported and ranked (demand.py).
 9. A chart over 100 MB, a story of ten beside datasette-dashboards, and 200 people on it (lab.py).
 10. The ark of a place with one plan and with ten, beside wget and bagit (ark.py).
+11. An observatory's round over 20 and 200 sites (observing.py).
 
 Ends with 1 if a bound is broken.
 """
@@ -48,6 +49,7 @@ OTHERS = {
     "search": "searching",
     "desk": "desk",
     "country": "country",
+    "observing": "observing",
     "import": "importing",
     "record": "recording",
     "tables": "tables",

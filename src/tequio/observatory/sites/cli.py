@@ -29,7 +29,7 @@ def read_all_sites() -> list[dict[str, Any]]:
     began = now()
     keeper.call_all(began)
     while keeper.tend_looks(now(), due=began):
-        time.sleep(0.2)
+        time.sleep(1)
     return [
         {
             "address": one.address,
