@@ -5,16 +5,18 @@ from contextlib import ExitStack
 from urllib.parse import urlsplit
 
 import pytest
+import requests
 
 from tequio.observatory.models import ObservedSite
 from tequio.observatory.queries import counted_commitments
 from tequio.observatory.sites import cli, keeper
+from tequio.observatory.tests.simulated import simulate
 from tequio.people.tests import worlds
 from tequio.replay.manners import Pace
 from tequio.tlog.tests.loopback import answering
 from tests.cli.installation import installation
 from tests.cli.test_serve import serving
-from tests.waiting import HANG, moment
+from tests.waiting import HANG, moment, until
 
 pytestmark = pytest.mark.one_database
 
@@ -89,3 +91,16 @@ def test_whoever_runs_the_server_adds_and_reads_a_site(peopled, tmp_path):
         assert "public address" in home.run("observatory", "add", "nl", nobody.url, code=1)
         assert "/nl/observatorio/sitios/" in home.run("observatory", "add", "nl", nobody.url, "--private")
         assert f"{nobody.url}: Could not be verified\n  The site did not answer" in home.run("observatory", "read")
+
+
+@pytest.mark.long
+def test_a_served_site_reads_by_itself(logged, tmp_path):
+    with installation(tmp_path, "observer", like=logged) as home, simulate("jal") as far:
+        far.promise(*far.add_place("Zapopan"), "Contratos a la vista", "2023-01-31")
+        far.sign()
+        home.run("observatory", "add", "nl", far.url, "--private")
+        with serving(home) as (_server, url):
+            until(lambda: far.asked)
+            until(
+                lambda: moment(1) or "Zapopan" in requests.get(f"{url}/nl/observatorio/compromisos/", timeout=HANG).text
+            )

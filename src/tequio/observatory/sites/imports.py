@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from tequio.kit.address import find_site, is_lasting
 from tequio.kit.text import fold
+from tequio.observatory.vocab import SiteStanding
 from tequio.replay.abstract import take_text
 from tequio.tables.limits import Limits
 from tequio.tables.mexico.areas import find_state_key
@@ -56,6 +57,8 @@ def _read_sites(rows: dict[int, dict[int, str]]) -> tuple[list[Named], list[int]
     skipped = []
     for number, cells in rows.items():
         if number < start or "".join(cells.values()).strip()[:1] in ("", "#"):
+            continue
+        if cells.get(headings.get("standing", -1)) == SiteStanding.RETIRED:  # in the list of another observatory
             continue
         if address := find_public_site(cells.get(column, "")):
             within = cells.get(state, "").strip().zfill(2)
