@@ -30,7 +30,10 @@ MEANINGS = {
         "What the site shows is not what it signed. That proves a difference, not who caused it or why. "
         "The observatory counts what was signed."
     ),
-    SiteStanding.SILENT: _("It did not answer twice in a row. What is counted of it is its last copy."),
+    SiteStanding.SILENT: _(
+        "Two readings in a row got no answer. The fault may lie in the site or in the observatory’s network. "
+        "Its last copy is counted."
+    ),
     SiteStanding.SLOW: _("Its reading could not be finished in time. It is tried again every hour."),
     SiteStanding.UNVERIFIED: _("Something could not be checked. That does not prove that anything was altered."),
     SiteStanding.STILL: _("It answers and agrees with its record, but has long published nothing about its plans."),

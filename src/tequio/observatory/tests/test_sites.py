@@ -70,6 +70,13 @@ def seen(world, far):
     return site
 
 
+def test_a_long_history_leads_to_its_next_page(world, client):
+    site = choosing.add_site(place=world.jurisdiction, address="https://lejos.example", actor=SYSTEM, at=now())
+    for _ in range(26):
+        site.changes.create(at=now(), kind="standing", was="sound", now="silent")
+    assert 'href="?page=2#historia"' in client.get(site.get_absolute_url()).text
+
+
 def test_the_copy_follows_from_the_log(seen, far):
     one = counted_commitments().get()
     assert (one.title, one.fate, one.goals, one.areas, one.year) == (
