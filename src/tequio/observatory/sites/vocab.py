@@ -41,7 +41,7 @@ MEANINGS = {
         "Its signature holds, its history continues the one that was read before, and what was compared is what it "
         "signed. That does not prove that what it reports is true."
     ),
-    SiteStanding.WAITING: _("It is in line. The first reading usually takes a few minutes."),
+    SiteStanding.WAITING: _("It is in line. A reading usually takes a few minutes."),
     SiteStanding.RETIRED: _("The coordination of this observatory stopped reading it. Nothing of it is counted."),
 }
 LIST_TROUBLES = {

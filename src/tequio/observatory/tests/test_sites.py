@@ -77,6 +77,18 @@ def test_a_long_history_leads_to_its_next_page(world, client):
     assert 'href="?page=2#historia"' in client.get(site.get_absolute_url()).text
 
 
+def test_a_made_up_site_is_not_overdue_and_stays_listed_when_erased(world, client, settings):
+    before = {"actor": SYSTEM, "at": now() - timedelta(2)}
+    site = choosing.add_site(place=world.jurisdiction, address="https://lejos.example", **before)
+    ObservedSite.objects.update(copied_at=before["at"])
+    assert "va atrasado" in client.get(site.get_absolute_url()).text
+    settings.IS_DEMO = True
+    assert "va atrasado" not in client.get(site.get_absolute_url()).text
+    decide(choosing.retire_site, world, site)
+    decide(choosing.erase_copy, world, site)
+    assert "Se borró su copia" in client.get(site.get_absolute_url()).text
+
+
 def test_the_copy_follows_from_the_log(seen, far):
     one = counted_commitments().get()
     assert (one.title, one.fate, one.goals, one.areas, one.year) == (

@@ -111,7 +111,7 @@ def erase_copy(*, site: ObservedSite, reason: str, actor: Actor, at: datetime) -
     site = _lock_site(site)
     if site.standing != SiteStanding.RETIRED:
         raise Refused(None, _("Stop reading the site before you erase its copy."))
-    is_told = site.found_in or site.checkpoint or site.beginnings > 1
+    is_told = site.found_in or site.checkpoint or site.copied_at or site.beginnings > 1
     site.places.all().delete()
     site.changes.exclude(kind__in=OF_SITE).delete()
     site.changes.update(findings=[])
