@@ -159,12 +159,13 @@ def tabulate_commitments(scope: Scope) -> spreadsheet.Sheet:
     words: dict[str, dict[Any, str]] = {
         one.name: {code: str(label) for code, label in getattr(one.type, "choices", ())} for one in columns
     }
-    words |= {"areas": scope.area_names, "is_proven": {True: str(_("Yes")), False: str(_("No"))}}
+    words |= {"goals": scope.goal_names, "areas": scope.area_names}
+    words["is_proven"] = {True: str(_("Yes")), False: str(_("No"))}
 
     def say_cell(column: Column, row: ObservedCommitment) -> Any:
         value, names = column.read_value(row), words[column.name]
         if isinstance(value, list):
-            return "; ".join(names.get(one, str(one)) for one in value)[: spreadsheet.LONGEST]
+            return "; ".join(names.get(str(one), str(one)) for one in value)[: spreadsheet.LONGEST]
         return names.get(value, value)
 
     rows = COMMITMENTS.find(scope.observer, origen=scope.origin, estado=scope.state)

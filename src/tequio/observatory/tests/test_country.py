@@ -84,6 +84,10 @@ def test_origins_are_counted_apart_and_each_figure_is_its_list(client, country):
     assert "Sin resultado conocido: 1" in client.get(f"{HERE}?origen=sitios-del-extranjero").text
 
 
+def test_nothing_kept_is_not_green(client, country):
+    assert 'class="aloud most-late"' in client.get(f"{HERE}?estado=00").text
+
+
 def test_an_empty_observatory_says_how_to_begin_and_history_alone_comes_first(client, world):
     assert "aún no se observa" in client.get(HERE).text
     assert HERE in client.get("/nl/").text
@@ -123,6 +127,7 @@ def test_the_workbook_has_the_sums_and_the_rows(client, country, monkeypatch):
     book = load_workbook(io.BytesIO(client.get(f"{HERE}pais.xlsx").content))
     for sheet, total in {"Estado por estado": 4, "Lugar por lugar": 4, "Agenda 2030": 5, "Por retraso": 2}.items():
         assert sum(row[1] for row in list(book[sheet].values)[1:]) == total
+    assert any("16. Paz, justicia e instituciones sólidas" in row for row in book["Compromisos"].values)
     assert {"Agua medida", "Atrasado", "Dejó de responder"} <= set(list(book["Compromisos"].values)[2])
     with exports.take_turn_to_write():
         assert client.get(f"{HERE}pais.xlsx").status_code == 503
