@@ -90,7 +90,7 @@ def test_two_sites_cosign_each_other_and_a_rewrite_is_refused(
         with south.serve():
             until(lambda: north.partner()["signed_here"] > before)
         with forged.serve():
-            until(lambda: "Firmó dos historias distintas" in read(f"{north.url}/nl/observatorio/testigos/"))
+            until(lambda: "Firmó dos historias distintas" in read(f"{north.url}/registro/testigos/"))
             assert not forged.is_cosigned()
             proof, _headers = urllib.request.urlretrieve(f"{link}/prueba.txt", tmp_path / "prueba.txt")
             assert "signed two histories" in north.run("record", "verify", str(proof), code=1)

@@ -27,5 +27,6 @@ def test_commitments_replications_and_the_catalogue_are_copied(world, client):
         shown = [one for one in client.get(f"/api/v1/{listed}").json()["items"] if one.get("relation", True)]
         assert shown, kind
         assert {one["key"]: one["title"] for one in copy[kind]} == {one["urn"]: one["title"] for one in shown}
+    assert all(one["whose"] for one in copy["ties"])
     late = [one for one in copy["commitments"] if one["fate"] == "late"]
     assert len(late) == len(client.get("/atrasados.csv").getvalue().splitlines()) - 1 > 0

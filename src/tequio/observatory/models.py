@@ -139,6 +139,7 @@ class ObservedTie(models.Model):
     key = models.CharField(max_length=200)
     title = models.CharField(max_length=LONGEST_TITLE)
     url = models.CharField(max_length=LONGEST_ADDRESS, blank=True)
+    whose = models.CharField(max_length=LONGEST_TITLE, blank=True)  # the institution or organisation
     relation = models.CharField(max_length=12)
     target_key = models.CharField(max_length=200, blank=True)
     target_name = models.CharField(max_length=LONGEST_TITLE, blank=True)

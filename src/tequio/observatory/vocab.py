@@ -29,7 +29,7 @@ class Fate(models.TextChoices):
     KEPT = "kept", pgettext_lazy("observed commitment", "Kept")
     KEPT_LATE = "kept-late", pgettext_lazy("observed commitment", "Kept late")
     CLAIMED = "claimed", pgettext_lazy("observed commitment", "Said to be done, not reviewed")
-    OPEN = "open", pgettext_lazy("observed commitment", "In time")
+    OPEN = "open", pgettext_lazy("observed commitment", "Under way")
     LATE = "late", pgettext_lazy("observed commitment", "Late")
     FAILED = "failed", pgettext_lazy("observed commitment", "Ended unfinished")
     UNKNOWN = "unknown", pgettext_lazy("observed commitment", "Not known")

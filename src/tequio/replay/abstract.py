@@ -75,7 +75,7 @@ def write_abstract(site: NotedSite, fold: Fold, at: datetime) -> dict[str, list[
     return {
         "places": [_describe_place(one) for one in told["jurisdictions"].values()],
         "commitments": commitments,
-        "ties": [_describe_tie(one) for one in ties],
+        "ties": [_describe_tie(one, fold) for one in ties],
         "datasets": [_describe_dataset(one) for one in told["datasets"].values()],
     }
 
@@ -151,8 +151,10 @@ def _tell_fate(promise: Promise, at: datetime) -> Row:
     return {"fate": fate, "promised_on": last.isoformat() if last else None, "days_late": late}
 
 
-def _describe_tie(one: Row) -> Row:
+def _describe_tie(one: Row, fold: Fold) -> Row:
+    named = fold.plain_word(take_text(one.get("institution")), "name")
     return _name_thing(one) | {
+        "whose": take_text(named.value if named else one.get("author")),
         "relation": one["relation"],
         "target_key": take_text(one.get("commitment"), 200),
         "target_name": take_text(one.get("commitment_name")),

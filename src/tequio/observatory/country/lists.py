@@ -179,7 +179,9 @@ def _find_ties(place: Jurisdiction, *, is_internal: bool, text: str = "", relaci
         one
         for one in resolve_ties(place.pk)
         if relacion in ("", one.tie.relation)
-        and matches_search(text, one.tie.title, _show_place(one.tie.place), one.target_title, _name_promiser(one))
+        and matches_search(
+            text, one.tie.title, one.tie.whose, _show_place(one.tie.place), one.target_title, _name_promiser(one)
+        )
     ]
     taken_up = Counter(one.target_title for one in found)
     return sorted(found, key=lambda one: (-taken_up[one.target_title], one.target_title))
@@ -223,7 +225,13 @@ TIES = PublicList(
     filters=(Filter("relacion", _("Relation"), list(RELATIONS.items())),),
     columns=(
         Column("practice", _("Practice"), value=lambda one: one.tie.title),
-        Column("place", _("Place"), value=lambda one: _show_place(one.tie.place)),
+        Column("whose", _("Who carried it out"), value=lambda one: one.tie.whose, where=FILES),
+        Column(
+            "place",
+            _("Place"),
+            value=lambda one: _show_place(one.tie.place),
+            cell=lambda one: [one.tie.whose, _show_place(one.tie.place)],
+        ),
         Column("relation", _("Relation"), str, lambda one: one.tie.relation, lambda one: RELATIONS[one.tie.relation]),
         Column("target_title", _("Commitment"), cell=_show_target),
         Column("target_place", _("Who promised it"), value=_name_promiser),

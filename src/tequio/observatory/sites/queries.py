@@ -22,7 +22,7 @@ _COPIED: dict[str, tuple[Any, str]] = {
         ObservedCommitment,
         "summary lead plan year goals areas fate promised_on days_late steps is_proven",
     ),
-    "ties": (ObservedTie, "relation target_key target_name target_url"),
+    "ties": (ObservedTie, "whose relation target_key target_name target_url"),
     "datasets": (ObservedDataset, "updated_on due_on"),
 }
 

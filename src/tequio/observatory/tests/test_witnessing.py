@@ -108,7 +108,7 @@ def submit(client, row, submission):
 
 
 def read_page(client):
-    return client.get("/nl/observatorio/testigos/").content.decode()
+    return client.get("/registro/testigos/").content.decode()
 
 
 def stated():

@@ -1,4 +1,4 @@
-"""Addresses of this subject. All but the first are the installation's, and answer where no place has an observatory."""
+"""Addresses of this subject. They are the installation's, and answer where no place has an observatory."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from django.urls import path
 from tequio.observatory.witnessing.views import machines, pages
 
 urlpatterns = [
-    path("<slug:jurisdiction>/observatorio/testigos/", pages.show_witnesses, name="witnesses"),
     path("registro/testigos/", pages.show_witnesses, name="partners"),
     path("registro/testigos/invitar/", pages.invite_partner, name="invite_partner"),
     path("registro/testigos/aceptar/", pages.accept_partner, name="accept_partner"),

@@ -25,7 +25,7 @@ from tequio.web.ways import Link
 
 @require_safe
 def show_witnesses(request: Request) -> HttpResponse:
-    """Show the partners of the installation, which are the same from each of its places."""
+    """Show the partners of the installation."""
     may_choose = bool(policies.can_choose_partners(request.actor))
     theirs = {one.url: one for one in record.partners()}
     return page(
