@@ -97,6 +97,7 @@ def test_a_file_that_the_dictionary_knows_is_among_its_tables() -> None:
     derived |= {"datos/atrasados", "inventario-por-institucion", "anexo", "proyectos-del-nucleo", "sin-respuesta"}
     # They change without any fact, so the file that is kept would be stale, or hold words that were erased.
     moving = {"datos/uso", "tasas-de-respuesta", "cuestionarios/*/resultados", "citas"}
+    moving |= {f"observatorio/{one}" for one in ("sitios", "cambios", "datos", "compromisos", "replicas")}
 
     assert known - otherwise - derived - moving <= {one.name for one in every_table()}
 

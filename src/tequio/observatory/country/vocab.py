@@ -14,7 +14,7 @@ class Origin(models.TextChoices):
 
     SITES = "sitios", _("Sites of Mexico")
     HISTORY = "historia", _("History, from workbooks")
-    SITES_ABROAD = "sitios-del-extranjero", _("Sites of other countries")
+    SITES_ABROAD = "sitios-extranjeros", _("Sites of other countries")
     ABROAD = "extranjero", _("Workbooks of other countries")
 
 

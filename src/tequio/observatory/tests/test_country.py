@@ -81,7 +81,7 @@ def test_origins_are_counted_apart_and_each_figure_is_its_list(client, country):
     assert len(read_rows(client, "?municipio=14120&origen=sitios")) == 3
     assert [one["title"] for one in read_rows(client, "?text=arboles+zapopan")] == ["Árboles contados"]
     assert [one["title"] for one in read_rows(client, "?origen=sitios&comprobado=no")] == ["Obras a la vista"]
-    assert "Sin resultado conocido: 1" in client.get(f"{HERE}?origen=sitios-del-extranjero").text
+    assert "Sin resultado conocido: 1" in client.get(f"{HERE}?origen=sitios-extranjeros").text
 
 
 def test_nothing_kept_is_not_green(client, country):
