@@ -36,6 +36,8 @@ PARTS = {one.code: one for one in part.every_part()}
 Page = tuple[str, str]  # who asks, and for which address
 # What tells of the datasets of all places; the page of addresses for programs, `connect_all`, tells of none.
 OF_SITE = {f"catalogue:{name}" for name in ("all_datasets", "catalog", "atom", "oai", "ckan", "layers_list")}
+# The log is the whole site's, and no place closes its witnesses (decision 0047).
+OF_LOG = ("/registro/testigos/", "/bitacora/testigos/")
 DCAT = "catalogue:dcat"  # a file, though it may end in .xml
 LEADING = "//@href | //@action[. != ''] | //@src | //@hx-get | //@hx-post | //text()[starts-with(., 'http')]"
 
@@ -155,7 +157,7 @@ def test_a_room_that_a_place_may_do_without_closes_whole(standing: SimpleNamespa
     nobody(
         f"{url} is not of the part {room}"
         for room, url in of_rooms
-        if room in own and not any(_is_of(url, one) for one in own[room])
+        if room in own and not url.startswith(OF_LOG) and not any(_is_of(url, one) for one in own[room])
     )
 
 
