@@ -14,6 +14,9 @@ from functools import partial
 
 import pytest
 
+from tests import allocator
+
+allocator.keep_from_children()
 gc.disable()
 atexit.register(gc.unfreeze)  # some libraries complain of whatever is still there when Python ends
 

@@ -25,7 +25,7 @@ from xml.etree import ElementTree
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))
 
-from tests import changed, golang, postgres, vnu  # noqa: E402
+from tests import allocator, changed, golang, postgres, vnu  # noqa: E402
 from tests.debian import BROWSERS, browser, install  # noqa: E402
 
 IS_CI = os.environ.get("CI", "").lower() in ("1", "true")
@@ -174,6 +174,7 @@ def _pytest(
         command += [f"--junitxml={report}", f"--basetemp={Path(home) / 'files'}", "-m", " and ".join(marks)]
         if asked.workers != "0":
             command += ["-n", asked.workers, "--dist", "worksteal"]
+            environment |= {} if asked.soak else allocator.lend()
         print(f"\n{f' {name} ':=^80}", flush=True)
         environment["TEQUIO_HOME"] = str(Path(home) / "home")
         # Hundreds of processes start: each would read every source again where the shell forbids keeping what it read.

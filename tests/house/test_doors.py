@@ -14,10 +14,11 @@ READ_WHOLE = {"events", "models"}
 
 def handed_on(module: Module) -> Iterator[tuple[ast.stmt, str]]:
     """Yield the names that a package imports and does not use itself, by the address where others find them."""
+    if module.path.name != "__init__.py" or module.step in READ_WHOLE:
+        return
     here = {node.id for node in module.nodes if isinstance(node, ast.Name)}
     names = {".".join(("tequio", *one.parts)) for one in modules()}
-    is_door = module.path.name == "__init__.py" and module.step not in READ_WHOLE
-    for node, name, imported, called in module.imports if is_door else ():
+    for node, name, imported, called in module.imports:
         is_for_others = called not in here and f"{name}.{imported}" not in names
         if is_for_others and name != "__future__":
             yield node, ".".join(("tequio", *module.parts, called))
