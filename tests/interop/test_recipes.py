@@ -110,6 +110,7 @@ def test_duckdb(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
         assert_same(table, read_csv(tmp_path / "got.csv"))
 
 
+@pytest.mark.long
 def test_qgis(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
     for table in choose_tables(demo, is_newest):
         address = copy_recipe(table, "QGIS", is_newest)

@@ -158,6 +158,7 @@ def test_gdal_reads_a_zoom_of_the_tiles_as_one_layer(layers) -> None:
         hold_against_truth(table, zoom, found)
 
 
+@pytest.mark.long
 def test_qgis_paints_each_place_where_it_is_and_chooses_it_by_its_cells(layers, tmp_path: Path) -> None:
     asked = []
     for table, told in layers:

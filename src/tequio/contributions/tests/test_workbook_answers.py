@@ -115,6 +115,7 @@ def test_importing_what_was_exported_changes_nothing(world: SimpleNamespace, sai
 
 
 @pytest.mark.one_database
+@pytest.mark.long
 def test_saved_again_by_calc_only_what_was_typed_counts(world: SimpleNamespace, tmp_path: Path) -> None:
     need("calc")
     sheets.comment(world, "".join(HOSTILE), clock.now())
