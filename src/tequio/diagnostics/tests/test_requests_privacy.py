@@ -39,7 +39,9 @@ PLANTED = (
     "QUZX800101MNLRBC09",
 )
 TRACES = re.compile(
-    r"chitl|quirarte|yaretzi|zubizarreta|\bluz\b|\bcalles?\b|\bpuente?\b(?! pea| veh)|8155501234|quzx8|191110023", re.I
+    r"(?:\bx|xo|[fb]3|(?<![a-z0-9_-]))chitl|quirarte|yaretzi|zubizarreta"
+    r"|\bluz\b|\bcalles?\b|\bpuente?\b(?! pea| veh)|8155501234|quzx800|191110023",
+    re.I,
 )
 OURS = Sieve(read_own_terms())
 
@@ -81,6 +83,13 @@ def find_traces(home: Path, *texts: str) -> list[str]:
             cursor.execute(f'SELECT * FROM "{table}"')
             found.append(str(cursor.fetchall()))
     return TRACES.findall(re.sub(r"(?i)-luz-", "", "\n".join(found)))
+
+
+def test_a_trace_is_found_in_any_spelling_but_not_in_five_letters_of_a_cipher() -> None:
+    spelled = ("Xóchitl", "XOCHITL", "XÃ³chitl", r"X\u00f3chitl", "X%C3%B3chitl", "xchitl", "|chitl|", *PLANTED)
+
+    assert [one for one in spelled if not TRACES.search(one)] == []
+    assert not TRACES.search("gAAAAk9CHitLw-QuZx8r")
 
 
 def test_planted_identities_reach_nothing(
