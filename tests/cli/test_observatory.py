@@ -51,6 +51,7 @@ def read():
     return dict(ObservedSite.objects.values_list("name", "standing"))
 
 
+@pytest.mark.long
 def test_each_is_named_and_none_stops_the_others(db, at, blank, tmp_path, settings, monkeypatch, client):
     settings.HOME = tmp_path
     monkeypatch.setattr(keeper, "PACE", Pace(pause=0, longest_rest=0))

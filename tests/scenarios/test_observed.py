@@ -14,6 +14,7 @@ __all__ = ["world"]
 
 
 @pytest.mark.one_database
+@pytest.mark.long
 def test_commitments_replications_and_the_catalogue_are_copied(world, client):
     who = {"actor": SYSTEM, "at": world.at}
     site = actions.add_site(place=world.jurisdiction, address=world.site, is_private=True, **who)
