@@ -44,6 +44,7 @@ class Server:
 
     home: Path
     control: tuple[str, ...]
+    settings: tuple[str, ...] = ()
 
     @property
     def url(self) -> str:
@@ -56,7 +57,8 @@ class Server:
 
     def start(self) -> None:
         """Start it, and wait until it answers."""
-        options = " ".join(f"-c {setting}" for setting in (*_SETTINGS, f"unix_socket_directories={self.home}"))
+        settings = (*_SETTINGS, *self.settings, f"unix_socket_directories={self.home}")
+        options = " ".join(f"-c {setting}" for setting in settings)
         _call([*self.control, "-l", str(self.home / "log"), "-o", options, "start"], self.home)
 
     def stop(self) -> None:
@@ -71,17 +73,17 @@ class Server:
 
 
 @contextmanager
-def cluster() -> Iterator[str]:
+def cluster(*settings: str) -> Iterator[str]:
     """Run a private cluster on a Unix socket and give its database URL; stop and remove it at the end.
 
     Raises NoPostgres if nothing is installed, or if root finds no account to run it as (the server refuses root).
     """
-    with server() as made:
+    with server(*settings) as made:
         yield made.url
 
 
 @contextmanager
-def server() -> Iterator[Server]:
+def server(*settings: str) -> Iterator[Server]:
     """Run a private server with one database, as `cluster` does, and give it whole."""
     programs = binaries()
     if programs is None:
@@ -92,7 +94,7 @@ def server() -> Iterator[Server]:
         as_whom = _not_root(home)
         run = [*as_whom, str(programs / "initdb"), "-D", str(data), "-U", "tequio", "-A", "trust", "-N"]
         _call([*run, "-E", "UTF8", "--locale=C.UTF-8"], home)
-        made = Server(home, (*as_whom, str(programs / "pg_ctl"), "-D", str(data), "-w", "-s"))
+        made = Server(home, (*as_whom, str(programs / "pg_ctl"), "-D", str(data), "-w", "-s"), settings)
         made.start()
         try:
             _call([str(programs / "createdb"), "-h", str(home), "-U", "tequio", "tequio"], home)

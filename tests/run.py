@@ -139,7 +139,8 @@ def _postgres(asked: argparse.Namespace, passed_on: list[str], tally: Tally, at_
         try:
             if postgres.binaries() is None:
                 install("postgresql")
-            url = at_the_end.enter_context(postgres.cluster())
+            # Each process has sites of its own there. One site on a small server: tests/cli/test_few_locks.py.
+            url = at_the_end.enter_context(postgres.cluster(f"max_locks_per_transaction={64 * int(WORKERS)}"))
         except postgres.NoPostgres as no:
             tally.skipped.append(f"PostgreSQL ({no}: apt-get install postgresql, or set TEQUIO_TEST_DATABASE_URL)")
             return

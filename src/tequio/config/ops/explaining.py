@@ -158,6 +158,10 @@ _STATES = {
     "25006": (_("The database at %(place)s can only be read"), _("name the one that takes changes in DATABASE_URL")),
     "42501": (_("%(user)s may not do this in the database %(name)s"), _("make that user its owner")),
     "53100": (_("The disk of the database at %(place)s is full"), _("make room there, and do it again")),
+    "53200": (
+        _("The database at %(place)s has no memory left, or no room for more locks"),
+        _("raise its max_locks_per_transaction or give it memory, restart it, and do it again"),
+    ),
     "53300": (_("The database at %(place)s has no connection left"), _("raise its max_connections")),
 }
 _AWAY = _("The database at %(place)s does not answer"), _("start it, or correct DATABASE_URL")

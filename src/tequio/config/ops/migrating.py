@@ -17,7 +17,7 @@ from django.db.migrations.loader import MigrationLoader
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from tequio.config.ops import advancing, building
+from tequio.config.ops import advancing, building, schemas
 from tequio.config.ops.progress import Progress, silent
 from tequio.config.rooms import FLOORS
 from tequio.kit.actor import SYSTEM
@@ -78,6 +78,7 @@ def migrate(progress: Progress = silent) -> None:
     """
     refuse_other_databases()
     progress(_("Bringing the tables up to date"))
+    schemas.drop_replaced()
     if not building.build():
         advancing.apply_pending()
     call_command("migrate", interactive=False, verbosity=0)  # what Django does after them: content types, permissions

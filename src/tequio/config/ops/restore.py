@@ -15,7 +15,7 @@ from django.db import connection, transaction
 from django.db.migrations.recorder import MigrationRecorder
 from django.utils.translation import gettext as _
 
-from tequio.config.ops import archive, migrating, rows, secret_files, serving
+from tequio.config.ops import archive, migrating, rows, schemas, secret_files, serving
 from tequio.config.ops.archive import Manifest, Reader
 from tequio.config.ops.progress import Progress, silent
 from tequio.files import cli as files
@@ -27,7 +27,6 @@ from tequio.record import queries as record
 from tequio.tlog.folder import settle
 
 _SHA256 = re.compile(r"[0-9a-f]{64}")
-_APART, _BEFORE = "tequio_restoring", "tequio_before_restore"
 # A backup does not know what was cosigned since: as a witness, the site goes on with new keys (decision 0047).
 _WITNESSING = "observatory_partnership"
 
@@ -167,41 +166,22 @@ def _fold_journal(database: Path) -> None:
 @contextmanager
 def _replace_postgresql() -> Iterator[None]:
     options = connection.settings_dict["OPTIONS"]
-    place = _fetch_value("SELECT current_schema()") or "public"
-    _execute_all(f"DROP SCHEMA IF EXISTS {_APART} CASCADE", f"CREATE SCHEMA {_APART}")  # what a killed restore left
+    place = schemas.find_current()
+    schemas.make_apart()
     connection.close_pool()  # type: ignore[attr-defined]
     connection.settings_dict["OPTIONS"] = {
         **{name: value for name, value in options.items() if name != "pool"},
-        "options": f"-c search_path={_APART}",
+        "options": f"-c search_path={schemas.APART}",
     }
     try:
         connection.close()
         yield
         connection.close()
-        quoted = connection.ops.quote_name(place)
-        _execute_all(
-            f"ALTER SCHEMA {quoted} RENAME TO {_BEFORE}",
-            f"ALTER SCHEMA {_APART} RENAME TO {quoted}",
-            f"DROP SCHEMA {_BEFORE} CASCADE",
-        )
+        schemas.put_in_place(place)
     except BaseException:
         connection.close()
-        _execute_all(f"DROP SCHEMA IF EXISTS {_APART} CASCADE")
+        schemas.drop_apart()
         raise
-
-
-def _execute_all(*statements: str) -> None:
-    """Execute statements together: all or none."""
-    with transaction.atomic(), connection.cursor() as cursor:
-        for statement in statements:
-            cursor.execute(statement)
-
-
-def _fetch_value(question: str) -> str | None:
-    with connection.cursor() as cursor:
-        cursor.execute(question)
-        row = cursor.fetchone()
-    return row[0] if row else None
 
 
 def _place_files(backup: Reader, progress: Progress) -> None:
