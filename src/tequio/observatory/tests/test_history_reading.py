@@ -81,6 +81,25 @@ def test_a_day_that_may_be_two_is_not_guessed(db):
     assert column(harvest(table, order=order), "promised_on") == [date(2020, 4, 3), date(2021, 12, 31)]
 
 
+@pytest.mark.parametrize(
+    ("others", "meant"),
+    [
+        (["2016"], date(2015, 1, 7)),
+        (["30/6/2016"], date(2015, 7, 1)),
+        (["30/6/2016 0:00"], date(2015, 7, 1)),
+        (["30/6/2016", "12/31/15"], None),
+    ],
+)
+def test_the_partnerships_habit_decides_only_where_its_column_says_nothing(db, others, meant):
+    rows = [f"CZ{n},Czech Republic,Promise {n},{day}" for n, day in enumerate(["1/7/2015", *others])]
+    read = harvest(
+        "\n".join(["Commitment Unique Identifier,Country/Locality,Commitment Title,End Date", *rows]).encode()
+    )
+    first, *rest = column(read, "promised_on")
+    assert (first, all(rest)) == (meant, True)
+    assert read.remarks == ([] if meant else [(2, "order", "1/7/2015")])
+
+
 def test_milestones_go_on_below_their_commitment_and_all_must_be_kept(db):
     rows = ["1,Abrir,a,Cumplido", ",,b,Cumplido", ",Eje 2,,", "2.1,Medir,c,Cumplido", "2.2,,d,", "3,,e,", ",Total,5,"]
     read = harvest("\n".join(["No,Compromiso,Hito,Estado", *rows]).encode())

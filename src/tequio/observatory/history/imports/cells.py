@@ -62,11 +62,11 @@ def cut_contacts(text: str) -> str:
     return " ".join(words) + " […]" * len(rest)
 
 
-def find_day_order(cells: Iterable[str]) -> str:
-    """Return the order of day and month that a column shows, if it shows one only."""
-    some = set(cells)
+def find_day_order(cells: Iterable[str], said: str = "", habit: str = "") -> str:
+    """Return the one order of day and month that a column shows, else the one `said`. No habit settles a mixed one."""
+    some = {_HOUR.sub("", one[:60]) for one in cells}
     left = [order for order, other in OTHER_ORDER.items() if not any(re.fullmatch(other, one) for one in some)]
-    return left[0] if len(left) == 1 else ""
+    return left[0] if len(left) == 1 else said or (habit if left else "")
 
 
 def read_deadlines(text: str, order: str = "") -> set[date]:

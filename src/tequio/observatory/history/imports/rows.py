@@ -80,7 +80,7 @@ class Harvest:
         whole = cells.locate_place(name) if name else None
         days = (cell for one in layout.find_columns(Holds.ENDS) for cell in layout.list_cells(one.at))
         habit = Order.MONTH_FIRST if layout.is_partnerships else ""
-        order = cells.find_day_order(days) or layout.answers.get("order") or habit
+        order = cells.find_day_order(days, layout.answers.get("order") or "", habit)
         self._locate = cache(lambda text: cells.locate_place(text[: vocab.LONGEST_NAME], whole) if text else whole)
         self._read_days = cache(lambda text: cells.read_deadlines(text, order))
         self._read_lead = cache(lambda text: cut_personal(cells.cut_contacts(text)))
