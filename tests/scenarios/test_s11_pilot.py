@@ -32,7 +32,6 @@ pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 
-@pytest.mark.long
 def test_what_neighbours_asked_for_is_tried_evaluated_and_adopted(live_server: Any, visit: Visit) -> None:
     with transaction.atomic():
         world = plans.nuevo_leon(datetime(2023, 5, 1, 17, tzinfo=UTC))
