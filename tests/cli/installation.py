@@ -122,3 +122,5 @@ things = [*ActionPlan.objects.order_by("pk"), *Commitment.objects.order_by("pk")
 for address in ["/", "/nl/", *[thing.get_absolute_url() for thing in things]]:
     print(address, Client(SERVER_NAME="localhost").get(address).content.decode())
 """
+# The names of its places.
+PLACES = "from tequio.people.models import Jurisdiction; print(*Jurisdiction.objects.all())"

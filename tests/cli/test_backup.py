@@ -21,7 +21,7 @@ import pytest
 
 from tests import warm
 from tests.chance import IS_SOAK, dice
-from tests.cli.installation import PAGES, POSTGRES, WORLD, Installation, installation
+from tests.cli.installation import PAGES, PLACES, POSTGRES, WORLD, Installation, installation
 from tests.waiting import moment
 
 pytestmark = pytest.mark.usefixtures("the_database")
@@ -160,9 +160,6 @@ def test_a_site_that_is_here_is_replaced_only_by_force_and_new_rows_follow_the_o
     assert not list(other.home.rglob("*.zip")), "the download of everything told of the site that went"
     assert same(other, kept)
     other.tell("from tequio.people.tests import worlds; worlds.mexico(at)")
-
-
-PLACES = "from tequio.people.models import Jurisdiction; print(*Jurisdiction.objects.all())"
 
 
 def forged(kept: Path, folder: Path, change: object) -> Path:

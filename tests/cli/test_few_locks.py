@@ -8,7 +8,7 @@ import psycopg
 import pytest
 
 from tests import postgres
-from tests.cli.installation import POSTGRES, Installation
+from tests.cli.installation import PLACES, POSTGRES, Installation
 
 pytestmark = [
     pytest.mark.usefixtures("the_database"),
@@ -16,7 +16,6 @@ pytestmark = [
 ]
 
 ASKED_FOR = 4000  # in docs/scaling.md
-PLACES = "from tequio.people.models import Jurisdiction; print(*Jurisdiction.objects.all())"
 LEFT = ["tequio_before_restore", "tequio_restoring"]
 
 
