@@ -2,6 +2,6 @@
 
 from tequio.kit import renames
 
-__version__ = "0.2.0.dev0"
+__version__ = "0.3.0.dev0"
 
 renames.install()
