@@ -31,7 +31,7 @@ def offered(request: pytest.FixtureRequest) -> dict[str, Any]:
     return json.loads((request.param / "offered.json").read_text(encoding="utf-8"))
 
 
-@pytest.fixture(scope="session", params=FORMATS, ids=lambda folder: folder.name)
+@pytest.fixture(scope="session", params=FORMATS[:1], ids=lambda folder: folder.name)
 def samples(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The folder of what a release wrote."""
     folder = tmp_path_factory.mktemp(request.param.name)

@@ -5,7 +5,8 @@ commands    the words of `tequio`; an option that takes a value ends with =
 addresses   the name of each address, and its route
 api         what each question to /api/v1 takes, and the fields that it answers
 settings    the variables that are read from the environment
-names       what the libraries and the rooms give: functions with their arguments (those with = may be left out)
+names       each public name of each module, with its arguments (those with = may be left out); in the libraries, and in
+            actions, queries and policies, also the methods of each class
 """
 
 from __future__ import annotations
@@ -27,9 +28,11 @@ from typing import Any, ParamSpec, TypeVar
 
 import tequio
 
-LIBRARIES = ("tables", "tlog", "replay", "paper", "plain", "kit")
+LIBRARIES = ("tables", "tlog", "replay", "paper", "plain", "kit", "planreader")
 NAMED = ("events", "models", "vocab")  # their names only: their insides are frozen by other tables, or by migrations
 DOORS = ("actions", "queries", "policies", *NAMED)
+# Importing the first sets up a server, and the names of the second depend on the environment.
+_NOT_LISTED = ("tequio.config.wsgi", "tequio.config.settings")
 _SETTING = re.compile(r"TEQUIO_[A-Z_]+|DATABASE_URL")
 
 
@@ -124,13 +127,13 @@ def migrations() -> Iterator[tuple[str, str]]:
 
 
 def names() -> Iterator[tuple[str, dict[str, str]]]:
-    """Yield each open module with what it gives; what a package hands on is said there, not in its part."""
+    """Yield each public module with what it gives; what a package hands on is said there, not in its part."""
     handed_on: set[int] = set()
     for found in walk_packages(tequio.__path__, "tequio."):
         _root, room, *steps = found.name.split(".")
         door = next((one for one in steps[:2] if one in DOORS), "")  # the subjects of a large room have their own
         is_open = room in LIBRARIES or door
-        if not is_open or "tests" in steps or any(one.startswith("_") for one in steps):
+        if found.name in _NOT_LISTED or any(one in ("tests", "migrations") or one[0] == "_" for one in steps):
             continue
         module = import_module(found.name)
         told: dict[str, str] = {}
@@ -140,11 +143,17 @@ def names() -> Iterator[tuple[str, dict[str, str]]]:
                 handed_on.add(id(thing))
             elif id(thing) in handed_on:
                 continue
-            told[name] = arguments(thing)
-            if room in LIBRARIES or door not in NAMED:
+            told[name] = arguments(thing) if is_open or _has_own_arguments(thing) else ""
+            if room in LIBRARIES or (door and door not in NAMED):
                 told |= {f"{name}.{part}": arguments(getattr(thing, part)) for part in _parts(thing)}
         if told:
             yield found.name, told
+
+
+def _has_own_arguments(thing: Any) -> bool:
+    """Tell whether our code says what a call takes: the arguments of most forms are Django's to keep."""
+    called = thing.__init__ if isinstance(thing, type) else thing
+    return isinstance(called, FunctionType) and called.__module__.startswith("tequio.")
 
 
 def defined(module: ModuleType) -> set[str]:
@@ -187,6 +196,8 @@ def arguments(thing: Any) -> str:
         stars = {one.VAR_POSITIONAL: "*", one.VAR_KEYWORD: "**"}.get(one.kind, "")
         told.append(f"{stars}{one.name}{'' if one.default is one.empty else '='}")
         kind = one.kind
+    if unnamed := sum(one.kind is one.POSITIONAL_ONLY for one in taken):
+        told.insert(unnamed, "/")
     return ", ".join(told)
 
 

@@ -19,12 +19,14 @@ from tests.released.conftest import ask
 def calls(arguments: str) -> Iterator[tuple[list[str], list[str]]]:
     """Yield the calls that were accepted, by place and by name: the shortest, the longest, and all by name."""
     told = ["*" if one[0] == "*" else one for one in arguments.split(", ") if one[:2] != "**"]
+    unnamed = told.index("/") if "/" in told else 0
+    told = [one for one in told if one != "/"]
     by_place = told[: told.index("*")] if "*" in told else told
     by_name = told[len(by_place) + 1 :]
     yield [one for one in by_place if one[-1] != "="], [one for one in by_name if one[-1] != "="]
     yield by_place, by_name
     if by_place[:1] != ["self"]:
-        yield [], by_place + by_name
+        yield by_place[:unnamed], by_place[unnamed:] + by_name
 
 
 def refusals(before: str, thing: Any) -> set[str]:
@@ -50,6 +52,8 @@ def refusals(before: str, thing: Any) -> set[str]:
         ("a, b=", lambda a, b=1, c=2: 0, True),
         ("a, *, at", lambda a, *, actor=None, at: 0, True),
         ("a, *, at", lambda a, **more: 0, True),
+        ("a, /, b", lambda a, /, b: 0, True),
+        ("a, /, b", lambda a, b, /: 0, False),
         ("a, b=", lambda a: 0, False),
         ("a, b=", lambda a, b: 0, False),
         ("a, b", lambda b, a: 0, False),
@@ -92,7 +96,7 @@ def test_is_asked_and_answered_by_programs(offered: dict[str, Any]) -> None:
 
 
 def test_has_its_address_and_its_name(offered: dict[str, Any], frozen: dict[str, Any]) -> None:
-    found = set(offered["addresses"]) - set(frozen["names"])
+    found = set(offered["addresses"]) - set(frozen["names"]) - set(dict(present.addresses()))
     for name, (arguments, path) in frozen["names"].items():
         try:
             reverse(name, kwargs=arguments)
