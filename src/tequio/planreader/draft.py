@@ -322,9 +322,17 @@ class DraftRoadmap:
     contacts: tuple[Contact, ...] = ()
 
 
+@dataclass(frozen=True, slots=True)
+class DraftSection:
+    """A field that no form asks, under the document's own heading."""
+
+    heading: Quote
+    text: Quote
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DraftCommitment:
-    """A commitment as one document tells it. Template: form-21, national-sheet or thematic-axis."""
+    """A commitment as one document tells it. Template: plain, form-21, national-sheet or thematic-axis."""
 
     template: str
     place: Place
@@ -377,6 +385,9 @@ class DraftCommitment:
     blank: tuple[str, ...] = field(default=())
     # Of open parliament; the code is the number.
     principles: tuple[Coded, ...] = ()
+    sections: tuple[DraftSection, ...] = ()
+    # What the document says was done of a commitment that has no milestones.
+    status: Coded | None = None
 
     @property
     def milestones(self) -> tuple[DraftMilestone, ...]:

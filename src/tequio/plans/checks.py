@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from itertools import pairwise
 from typing import Any
@@ -15,8 +15,9 @@ from django.utils.translation import gettext as _
 from tequio.kit.event import json_value
 from tequio.kit.slot import Slot
 from tequio.kit.when import When, when
+from tequio.people.models import Jurisdiction
 from tequio.plans import doubts, sections
-from tequio.plans.models import ActionPlan, Commitment, KeyAction, Milestone, Party
+from tequio.plans.models import ActionPlan, Commitment, FormRules, KeyAction, Milestone, Party
 from tequio.plans.vocab import TEXTS, Section, State
 
 FULL = Decimal(100)
@@ -37,6 +38,21 @@ class Check:
     milestone: Milestone | None = None
 
 
+def form_rules_of(place: Jurisdiction) -> FormRules:
+    """Return how a place writes its commitments; no query after queries.with_sheet."""
+    return getattr(place, "form_rules", None) or FormRules()
+
+
+def is_strict(commitment: Commitment) -> bool:
+    """Tell whether what a commitment's form lacks refuses its publication."""
+    return form_rules_of(commitment.plan.jurisdiction).is_strict
+
+
+def lacks_approval(commitment: Commitment) -> bool:
+    """Tell whether its form asks for the session that approved it, and none is written."""
+    return bool((commitment.template.section("approval") or {}).get("on_publishing")) and not commitment.approval
+
+
 def check_commitment(commitment: Commitment) -> list[Check]:
     """Return every finding about a commitment, blocking ones first. Prefetch with queries.with_tree for speed."""
     found = [*find_obstacles(commitment), *find_warnings(commitment), *_doubt_tree(commitment)]
@@ -45,7 +61,9 @@ def check_commitment(commitment: Commitment) -> list[Check]:
 
 def find_obstacles(commitment: Commitment) -> list[Check]:
     """Return what stands in the way of publishing a commitment; no query of its own after queries.with_sheet."""
-    found = [*_check_form(commitment), *_check_limits(commitment)]
+    if not is_strict(commitment):
+        return [*_check_order(commitment), *_check_weights(commitment)]
+    found = [*_check_order(commitment), *_check_form(commitment), *_check_limits(commitment)]
     return found + [*_check_weights(commitment), *_check_tree(commitment)]
 
 
@@ -53,7 +71,17 @@ def find_warnings(commitment: Commitment) -> list[Check]:
     """Return what is told on every way to the public; no query of its own after queries.with_sheet."""
     leaves = commitment.milestones.all()
     outside = [Check(False, "milestones", said, leaf) for leaf in leaves for said in _doubt_days(leaf, commitment)]
-    return [*_check_dates(commitment), *outside, *_check_guesses(commitment)]
+    return [*_warn_of_form(commitment), *_check_dates(commitment), *outside, *_check_guesses(commitment)]
+
+
+def _warn_of_form(commitment: Commitment) -> list[Check]:
+    """Return as warnings what a strict place would refuse."""
+    if is_strict(commitment):
+        return []
+    found = [*_check_form(commitment), *_check_limits(commitment), *_check_tree(commitment)]
+    if lacks_approval(commitment):
+        found.append(Check(False, "approval", _("It does not say which session approved it.")))
+    return [replace(one, is_blocking=False) for one in found]
 
 
 def sibling_sets(commitment: Commitment) -> list[tuple[str, Sequence[Any]]]:
@@ -77,12 +105,18 @@ def sum_weights(parts: Iterable[Any]) -> Decimal:
     return sum((part.weight for part in parts if part.weight is not None), Decimal(0))
 
 
-def _check_form(commitment: Commitment) -> list[Check]:
-    found = []
+def _check_order(commitment: Commitment) -> list[Check]:
     if commitment.start and commitment.end and commitment.end < commitment.start:
         # An imported document may say so; it is kept as it was written until somebody mends it.
-        found.append(Check(True, "period", _("It ends before it starts.")))
+        return [Check(True, "period", _("It ends before it starts."))]
+    return []
+
+
+def _check_form(commitment: Commitment) -> list[Check]:
+    found = []
     for section in commitment.template.sections:
+        if not any(map(section.get, ("required", "choose", "justified"))):
+            continue
         key = section["key"]
         name = {"number": section["number"], "label": sections.pick_translation(section["label"])}
         is_filled = sections.is_filled(commitment, key)
@@ -158,10 +192,12 @@ def _check_tree(commitment: Commitment) -> list[Check]:
     leaves = list(commitment.milestones.all())
     actions = list(commitment.key_actions.all())
     found = []
-    if not leaves:
+    if not leaves and is_strict(commitment):
         found.append(
             Check(True, "milestones", _("There is no milestone or activity: nobody could follow this commitment."))
         )
+    elif not (leaves or actions):
+        found.append(Check(False, "milestones", _("It has no milestones: it will be followed as one single step.")))
     for action in actions:
         if not any(leaf.key_action_id == action.pk for leaf in leaves):
             text = _("Key action %(label)s has no activity.") % {"label": action.label or action.order}
@@ -175,7 +211,7 @@ def _doubt_tree(commitment: Commitment) -> list[Check]:
     nobodys = {key for answer in unanswered.ask(leaves) for key in answer}
     for leaf in leaves:
         said = [_("nobody answers for it")] if leaf.pk in nobodys else []
-        said += _find_doubts(leaf, bool(actions))
+        said += _find_doubts(leaf, bool(actions), asks_means=not commitment.template.is_plain)
         found += [Check(False, "milestones", sentence, leaf) for sentence in said]
     return found
 
@@ -255,9 +291,9 @@ def _find_overlaps(actions: Sequence[KeyAction]) -> list[str]:
     ]
 
 
-def _find_doubts(leaf: Milestone, has_actions: bool) -> list[str]:
+def _find_doubts(leaf: Milestone, has_actions: bool, *, asks_means: bool) -> list[str]:
     said = []
-    if not leaf.means.all():
+    if asks_means and not leaf.means.all():
         said.append(_("no means of verification says how it is proven"))
     if leaf.ends_on is None:
         said.append(_("it has no end date, so it can never be late"))

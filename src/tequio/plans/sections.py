@@ -20,6 +20,7 @@ from tequio.plans.models import (
     Classification,
     Commitment,
     Deliverable,
+    ExtraSection,
     Goal,
     Mechanism,
     Party,
@@ -100,6 +101,7 @@ PROPOSALS = Listed("proposals", CitizenProposal, ("label", "text", "answer", "st
 MECHANISMS = Listed("mechanisms", Mechanism, ("concern", "proposal", "undertaking", "link"))
 CHANNELS = Listed("channels", Channel, ("kind", "name", "handle", "link"))
 RESULTS = Listed("results", Result, ("kind", "text"))
+EXTRA_SECTIONS = Listed("sections", ExtraSection, ("heading", "text"))
 PHASES = Listed(
     "phases", Phase, ("depth", "title", "objective", "start", "end", "precision", "roles", "agenda", "contact")
 )
@@ -129,6 +131,7 @@ SECTIONS: dict[str, Section] = {
     "monitoring": Section(lists=(MECHANISMS,)),
     "dissemination": Section(lists=(CHANNELS,)),
     "schedule": Section(("schedule",)),
+    "sections": Section(lists=(EXTRA_SECTIONS,)),
     # The tree has its own actions: one leaf at a time.
     "milestones": Section(),
     "key_actions": Section(),

@@ -191,6 +191,8 @@ SDG_TARGETS = tuple(
     for part in [*map(str, range(1, int(word.rstrip("abcd")) + 1)), *word.lstrip("0123456789")]
 )
 
+PLAIN = "plain"  # the code of the form that asks least, and is written on one page
+
 LONGEST_NAME, LONGEST_UNIT = 240, 200  # characters of a party's name, and of its unit
 
 # How long a public review lasts, in days: the least and the most that a place may set, and what holds until it does.

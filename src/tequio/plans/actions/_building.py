@@ -16,12 +16,14 @@ from tequio.planreader.findings import Finding
 from tequio.plans.actions._answering import write_parties, write_responsible
 from tequio.plans.actions._axis import write_axis_rows
 from tequio.plans.actions._directory import Directory, words_of
+from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.models import (
     ActionPlan,
     Baseline,
     Citation,
     Classification,
     Commitment,
+    ExtraSection,
     Indicator,
     KeyAction,
     Means,
@@ -81,7 +83,18 @@ def build_commitment(
     _write_lists(commitment, draft)
     _link_overlaps(_write_objectives(commitment, draft, directory), findings)
     _write_key_actions(commitment, draft, directory)
+    _write_sections(commitment, draft)
+    sync_single_steps(commitment)
+    if draft.status:
+        commitment.milestones.filter(is_single_step=True).update(stated=_read_status(draft.status))
     return commitment
+
+
+def _write_sections(commitment: Commitment, draft: reader.DraftCommitment) -> None:
+    ExtraSection.objects.bulk_create(
+        ExtraSection(commitment=commitment, order=order, heading=words_of(row.heading), text=words_of(row.text))
+        for order, row in enumerate(draft.sections, start=1)
+    )
 
 
 def _write_baselines(commitment: Commitment, draft: reader.DraftCommitment) -> None:
@@ -226,7 +239,6 @@ def _write_objective(commitment: Commitment, row: reader.DraftObjective, order: 
 def _write_milestone(
     commitment: Commitment, row: reader.DraftMilestone, directory: Directory, order: int, **place: Any
 ) -> Milestone:
-    status = _read_code(row.status)
     leaf = Milestone.objects.create(
         commitment=commitment,
         order=order,
@@ -235,7 +247,7 @@ def _write_milestone(
         **read_span(row.start, row.end),
         target=row.target.number if row.target else None,
         unit=words_of(row.unit)[:80],
-        stated={"not-started": "", "completed": "finished"}.get(status, status),
+        stated=_read_status(row.status),
         **place,
     )
     _write_means(commitment, row.means, milestone=leaf)
@@ -303,6 +315,11 @@ def _short_term_text(draft: reader.DraftCommitment) -> str:
 
 def _read_code(coded: reader.Coded | None) -> str:
     return coded.code or "" if coded else ""
+
+
+def _read_status(coded: reader.Coded | None) -> str:
+    status = _read_code(coded)
+    return {"not-started": "", "completed": "finished"}.get(status, status)
 
 
 def read_span(first: reader.Day | None, last: reader.Day | None) -> dict[str, Any]:

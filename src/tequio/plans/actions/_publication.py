@@ -14,6 +14,7 @@ from tequio.kit.policy import Refused
 from tequio.kit.reason import take_reason
 from tequio.plans import document, events
 from tequio.plans.actions._directory import list_named
+from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.models import ActionPlan, Commitment, Publication
 from tequio.plans.vocab import PublicationKind, State
 from tequio.record.actions import audit, record
@@ -104,6 +105,7 @@ def record_change(
     """
     commitment.revision += 1
     commitment.save()
+    sync_single_steps(commitment)
     tenant = commitment.plan.jurisdiction.urn
     if commitment.state != State.PUBLISHED or _is_text_published(commitment):
         trace = events.CommitmentEdited(

@@ -19,6 +19,7 @@ from tequio.people.models import Institution
 from tequio.plans import checks, events, policies, queries, sections
 from tequio.plans.actions._publication import lock_commitment, publish_text, record_change
 from tequio.plans.actions._reviewing import close_reviews
+from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.actions.parties import link_names, replace_parties
 from tequio.plans.models import ActionPlan, Commitment, LimitAcceptance, Party, Template
 from tequio.plans.vocab import PublicationKind, State
@@ -61,6 +62,7 @@ def draft_commitment(
         end=end,
         precision=precision,
     )
+    sync_single_steps(commitment)
     audit(
         events.CommitmentDrafted(
             tenant=plan.jurisdiction.urn, subject=commitment.urn, after={"title": commitment.title}
@@ -177,6 +179,7 @@ def publish_commitment(
     blocking = checks.find_obstacles(whole)
     if blocking:
         raise Refused(None, blocking[0].sentence)
+    sync_single_steps(commitment, is_publishing=True)
     close_reviews(commitment, actor=actor, at=at)
     commitment.state = State.PUBLISHED
     commitment.revision += 1
@@ -223,8 +226,7 @@ def _keep_approval(commitment: Commitment, approval: str) -> None:
     """Keep the session that approved a commitment, where its form asks it on publishing (R032)."""
     if approval.strip():
         commitment.approval = words.tidy(approval)
-    asked = commitment.template.section("approval")
-    if asked and asked.get("on_publishing") and not commitment.approval:
+    if checks.lacks_approval(commitment) and checks.is_strict(commitment):
         raise Refused("approval", _("Say which session approved it: without that it is not published."))
 
 

@@ -168,6 +168,8 @@ def save_milestone(
     node = _prepare_node(Milestone, milestone, commitment)
     _refuse_frozen_changes(commitment, node, values)
     before, after = _apply_values(node, MILESTONE, values)
+    if any(before[name] != after[name] for name in ("title", "start", "end", "key_action")):
+        node.is_single_step = False
     if node.group and node.group.objective:
         node.objective = node.group.objective
     _check_dates(node.start, node.end)

@@ -6,6 +6,7 @@ from tequio.plans.models.details import (
     Baseline,
     Citation,
     Classification,
+    ExtraSection,
     Means,
     Party,
     Resource,
@@ -19,5 +20,5 @@ from tequio.plans.models.moves import Move
 from tequio.plans.models.reviews import PublicReview, ReviewRules
 from tequio.plans.models.roadmap import Deliverable, Phase
 from tequio.plans.models.shares import Share
-from tequio.plans.models.template import Template, Term
+from tequio.plans.models.template import FormRules, Template, Term
 from tequio.plans.models.tree import Indicator, KeyAction, Milestone, MilestoneGroup, Objective

@@ -66,6 +66,21 @@ class Party(models.Model):
         return Link(f"{asked}: {where}", f"{url}#{key}" if address == "plans:edit_section" else url)
 
 
+class ExtraSection(models.Model):
+    """A text that no form asks, under a heading of its own."""
+
+    commitment = models.ForeignKey(Commitment, on_delete=models.CASCADE, related_name="sections")
+    order = models.PositiveSmallIntegerField(default=0)
+    heading = models.TextField(_("heading"))
+    text = models.TextField(_("text"))
+
+    class Meta:
+        ordering = ["order", "pk"]
+
+    def __str__(self) -> str:
+        return self.heading
+
+
 class Baseline(models.Model):
     """A starting value with its source (R010)."""
 

@@ -9,7 +9,8 @@ from django.db import models
 from django.db.models import Q
 
 from tequio.kit.language import choose_words
-from tequio.plans.vocab import Scheme
+from tequio.people.models import Jurisdiction
+from tequio.plans.vocab import PLAIN, Scheme
 
 
 class Template(models.Model):
@@ -37,9 +38,29 @@ class Template(models.Model):
         """Its name in the language of the page."""
         return choose_words(self.name_es, self.name_en)
 
+    @property
+    def is_plain(self) -> bool:
+        return self.code == PLAIN
+
     def section(self, key: str) -> dict[str, Any] | None:
         """Return the section of a key, or None where this form does not ask it."""
         return next((one for one in self.sections if one["key"] == key), None)
+
+
+class FormRules(models.Model):
+    """How a place writes its commitments; where there is no row, the defaults hold."""
+
+    jurisdiction = models.OneToOneField(Jurisdiction, on_delete=models.CASCADE, related_name="form_rules")
+    # The code of a template. Empty: people choose each time, beginning with the form of the plan's last commitment.
+    default_form = models.CharField(max_length=40, default=PLAIN, blank=True)
+    # What a form lacks refuses publication, instead of being a warning.
+    is_strict = models.BooleanField(default=False)
+
+    class Meta:
+        verbose_name_plural = "form rules"
+
+    def __str__(self) -> str:
+        return self.default_form
 
 
 class TermQuerySet(models.QuerySet["Term"]):

@@ -116,6 +116,8 @@ class Milestone(models.Model):
     stated = models.CharField(_("status in the document"), max_length=12, blank=True)
     # Another leaf whose text says nearly the same (X03).
     overlaps = models.ForeignKey("self", on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
+    # Nobody wrote it: it stands for a commitment, or a key action, that has no milestones (actions/_single_step.py).
+    is_single_step = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         ordering = ["order", "pk"]

@@ -44,6 +44,7 @@ _NAMES: dict[str, Any] = {
     "results": gettext_lazy("Results"),
     "goals": gettext_lazy("Goals"),
     "proposals": gettext_lazy("Citizen proposals"),
+    "sections": gettext_lazy("Other sections"),
     "mechanisms": gettext_lazy("Monitoring"),
     "channels": gettext_lazy("Dissemination"),
     "phases": gettext_lazy("Roadmap"),

@@ -1,7 +1,7 @@
 """Reads of plans and commitments, shaped for pages."""
 
 from tequio.kit.dictionary import Field, dictionaries
-from tequio.plans.checks import unanswered
+from tequio.plans.checks import form_rules_of, unanswered
 from tequio.plans.difference import Piece, compare_words
 from tequio.plans.queries.belonging import urns_within
 from tequio.plans.queries.brought import BroughtQuestion, imported_formats

@@ -181,6 +181,10 @@ def _add_risks(draft: DraftCommitment, content: Content) -> None:
     content.add_table((_("Number"), _("Assumption")), ([_words(one.label), _words(one.text)] for one in draft.risks))
 
 
+def _add_sections(draft: DraftCommitment, content: Content) -> None:
+    content.add_table((_("Heading"), _("Text")), ([_words(one.heading), _words(one.text)] for one in draft.sections))
+
+
 def _add_actors(draft: DraftCommitment, content: Content) -> None:
     content.add_table((_("Sector"), _("Who")), ([_words(one.sector), _words(one.text)] for one in draft.other_actors))
 
@@ -247,6 +251,7 @@ _LISTS: Mapping[str, Callable[[DraftCommitment, Content], None]] = {
     "milestones": _add_milestones,
     "objectives": _add_milestones,
     "key_actions": _add_key_actions,
+    "sections": _add_sections,
     "risks": _add_risks,
     "other_actors": _add_actors,
     "goals": _add_points("aspects"),

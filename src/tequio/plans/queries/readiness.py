@@ -20,9 +20,8 @@ class Readiness:
 
     @property
     def is_ready(self) -> bool:
-        """Say whether it can be published with a click: some forms also ask for the session that approved it."""
-        approval = self.commitment.template.section("approval") or {}
-        return not self.blocking and not (approval.get("on_publishing") and not self.commitment.approval)
+        """Say whether it can be published with a click: a strict place also asks for the session that approved it."""
+        return not self.blocking and not (checks.is_strict(self.commitment) and checks.lacks_approval(self.commitment))
 
     @property
     def others(self) -> int:

@@ -106,7 +106,7 @@ def with_sheet(commitments: QuerySet[Commitment]) -> QuerySet[Commitment]:
         "means", Prefetch("parties", parties_with_posts())
     )
     actions = KeyAction.objects.prefetch_related("means", "indicators", Prefetch("parties", parties_with_posts()))
-    return commitments.select_related("plan__jurisdiction", "template").prefetch_related(
+    return commitments.select_related("plan__jurisdiction__form_rules", "template").prefetch_related(
         "baselines",
         "citations",
         "resources",

@@ -21,3 +21,9 @@ def world(drafts: SimpleNamespace, at: datetime) -> SimpleNamespace:
     """The same, published."""
     worlds.publish(drafts, at)
     return drafts
+
+
+@pytest.fixture
+def new_place(db: None, at: datetime) -> SimpleNamespace:
+    """A place that chose no rules, with the draft of an empty plan."""
+    return worlds.new_place(at)

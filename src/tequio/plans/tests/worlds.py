@@ -29,7 +29,7 @@ from tequio.kit.month import Precision
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
 from tequio.plans import actions
-from tequio.plans.models import ActionPlan, Commitment, Milestone, Template, Term
+from tequio.plans.models import ActionPlan, Commitment, FormRules, Milestone, Template, Term
 from tequio.plans.vocab import Assured, Direction, Horizon, PartyRole, ResourceKind
 
 STRANGER = people.STRANGER
@@ -67,11 +67,21 @@ def drafts(at: datetime) -> SimpleNamespace:
 
 
 def add_drafts(world: SimpleNamespace, at: datetime) -> SimpleNamespace:
-    """Give any place that plan and those two commitments."""
+    """Give any place that plan and those two commitments; it is strict about its official forms."""
     actions.load_reference(actor=SYSTEM, at=at)
+    rules = {"default_form": "", "is_strict": True}
+    FormRules.objects.update_or_create(jurisdiction_id=world.jurisdiction.pk, defaults=rules)
     world.plan = plan(world, at)
     world.lab = lab(world, world.plan, at)
     world.sheet = sheet(world, world.plan, at)
+    return world
+
+
+def new_place(at: datetime) -> SimpleNamespace:
+    """A place that chose no rules, with the draft of an empty plan."""
+    world = people.nuevo_leon(at)
+    actions.load_reference(actor=SYSTEM, at=at)
+    world.plan = plan(world, at)
     return world
 
 

@@ -23,14 +23,14 @@ _Chosen = dict[str, QuerySet[Any]]
 
 # Public whenever the row is at which this column points.
 _BELOW: Mapping[str, str] = {
-    "jurisdiction": "people.electoralperiod people.population plans.reviewrules tracking.rules "
+    "jurisdiction": "people.electoralperiod people.population plans.reviewrules plans.formrules tracking.rules "
     "tracking.evaluationrules contributions.rules notices.reminderrule questionnaires.rules catalogue.rules "
     "catalogue.plandeadline people.oversightline people.judgingrule people.termday ark.continuation",
     "from_institution": "people.institution_successors",
     "commitment": "plans.goal plans.citizenproposal plans.mechanism plans.channel plans.result plans.objective "
     "plans.keyaction plans.milestonegroup plans.milestone plans.indicator plans.party plans.baseline plans.means "
     "plans.risk plans.resource plans.sdglink plans.valuelink plans.classification plans.citation plans.phase "
-    "plans.deliverable plans.share plans.limitacceptance plans.inheritance tracking.assessment",
+    "plans.deliverable plans.share plans.limitacceptance plans.inheritance plans.extrasection tracking.assessment",
     "party": "plans.party_posts",
     "share": "plans.share_milestones",
     "milestone": "plans.move tracking.standing tracking.statuschange tracking.moveproposal",
