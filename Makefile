@@ -4,6 +4,7 @@ PYTHON ?= $(shell /usr/bin/python3.11 -c "import ensurepip" 2>/dev/null && echo 
 VENV := .venv
 BIN := $(VENV)/bin
 STAMP := $(VENV)/.ready
+COMPILE := UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11
 CATALOGUES := $(wildcard src/tequio/*/locale/*/LC_MESSAGES/*.po)
 
 .DEFAULT_GOAL := help
@@ -13,8 +14,14 @@ help: ## List the commands
 
 venv: $(STAMP) ## Make the virtual environment with the pinned dependencies
 
-$(STAMP): requirements/dev.txt pyproject.toml build_catalogue.py build_look.py $(CATALOGUES)
-	@test -x $(BIN)/python || $(PYTHON) -m venv $(VENV)
+# By pip, not python: without python3-venv, Debian leaves an environment that has only the latter.
+$(BIN)/pip:
+	@$(PYTHON) -c "import ensurepip" 2>/dev/null || { test "$$(id -u)" = 0 && echo "Installing python3-venv…" && apt-get -qq update && \
+		DEBIAN_FRONTEND=noninteractive apt-get -qq -y install python3-venv >/dev/null; } || \
+		{ echo "Python 3.11 or later with venv is missing. On Debian, as root: apt-get install python3-venv" >&2; exit 1; }
+	@$(PYTHON) -m venv $(VENV)
+
+$(STAMP): requirements/dev.txt pyproject.toml build_catalogue.py build_look.py $(CATALOGUES) | $(BIN)/pip
 	@$(BIN)/python -c "import uv" 2>/dev/null || $(BIN)/pip install -q --require-hashes -r requirements/uv.txt
 	@# What a site runs is compiled, as pip leaves it: a shell may forbid Python to keep that, and every start would pay.
 	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --require-hashes --compile-bytecode -r requirements/base.txt
@@ -23,11 +30,11 @@ $(STAMP): requirements/dev.txt pyproject.toml build_catalogue.py build_look.py $
 	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --no-deps --no-build-isolation -e .
 	@touch $@
 
-pins: ## Pin the dependencies again, with hashes and no registry's name
-	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11 requirements/base.in -o requirements/base.txt
-	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11 requirements/dev.in -o requirements/dev.txt
-	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11 requirements/ckan.in -o requirements/ckan.txt --no-emit-package psycopg2 --no-emit-package mypy
-	@echo uv | UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11 -c requirements/dev.txt - -o requirements/uv.txt
+pins: ## Pin what pyproject.toml declares, with hashes; versions stay (ARGS="-P django" upgrades one)
+	@$(COMPILE) $(ARGS) pyproject.toml --all-extras --group dev -o requirements/dev.txt
+	@$(COMPILE) pyproject.toml --extra postgres --extra s3 -c requirements/dev.txt --no-annotate -o requirements/base.txt
+	@$(COMPILE) $(ARGS) --group ckan --no-emit-package psycopg2 --no-emit-package mypy -o requirements/ckan.txt
+	@echo uv | $(COMPILE) -c requirements/dev.txt - -o requirements/uv.txt
 
 demo: venv ## Set up the demo and serve it at http://127.0.0.1:8000 (ARGS=--no-serve stops before serving)
 	@$(BIN)/tequio demo $(ARGS)
@@ -46,6 +53,7 @@ lint: venv
 	$(BIN)/ruff format --check .
 	$(BIN)/ruff check .
 	$(BIN)/djlint --quiet --lint src
+	$(BIN)/deptry src demo
 	$(BIN)/lint-imports --no-cache
 	DATABASE_URL=sqlite:// $(BIN)/tequio manage makemigrations --check --dry-run
 	$(BIN)/python tests/catalogue.py --check

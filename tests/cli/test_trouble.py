@@ -185,7 +185,7 @@ def test_the_driver_of_the_database_is_missing(place: Installation) -> None:
     ended, _said, complained = warm.run(["-c", f"{script}; it.main()"], there.environment)
 
     assert (ended, complained.count("\n")) == (WRONG_USAGE, 1), complained
-    assert "pip install 'tequio[postgres]'" in complained
+    assert "pip install '.[postgres]'" in complained
 
 
 @pytest.mark.one_database

@@ -73,7 +73,7 @@ def _read_postgresql(rest: str, *, is_test: bool) -> dict[str, Any]:
         psycopg = import_module("psycopg")
     except ImportError:
         says = _("The driver of PostgreSQL is not installed")
-        raise _refuse(says, _("install it with: pip install 'tequio[postgres]'")) from None
+        raise _refuse(says, _("in Tequio's source folder, run: pip install '.[postgres]'")) from None
     known = {one.keyword.decode(): one.val for one in psycopg.pq.Conninfo.get_defaults()}
     for name, _value in parse_qsl(rest.partition("?")[2], keep_blank_values=True):
         if name not in known and name != "ssl":

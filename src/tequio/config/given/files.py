@@ -27,7 +27,8 @@ def read_place(environment: Mapping[str, str], home: Path) -> tuple[Path, dict[s
             _("TEQUIO_FILES names a bucket"), _("set %(names)s too"), WRONG_USAGE, {"names": ", ".join(missing)}
         )
     if find_spec("obstore") is None:
-        raise Trouble(_("TEQUIO_FILES names a bucket"), _("install tequio[s3]"), WRONG_USAGE)
+        do = _("in Tequio's source folder, run: pip install '.[s3]'")
+        raise Trouble(_("TEQUIO_FILES names a bucket"), do, WRONG_USAGE)
     place = urlsplit(given)
     if not place.hostname:
         raise Trouble(_("TEQUIO_FILES names no bucket"), _("write s3://bucket or s3://bucket/prefix"), WRONG_USAGE)

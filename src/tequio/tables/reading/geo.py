@@ -34,7 +34,7 @@ _LONGEST_MESSAGE = 2_000_000_000
 _PARTS = (".shp", ".dbf", ".shx", ".prj", ".cpg")
 
 _REFUSALS: dict[str, Says] = {
-    "no-geo": _("Maps need one more package here. Install it with: pip install 'tequio[geo]'."),
+    "no-geo": _("Maps need one more package here. In Tequio's source folder, run: pip install '.[geo]'."),
     "broken": _("The map is damaged or was cut short. Export it again."),
     "empty": _("The map has no layer with records."),
     "too-big": _("The map is too big to be read. Export fewer records, or simpler shapes."),

@@ -102,5 +102,5 @@ def _module(name: str) -> Any:
             warnings.simplefilter("ignore", FutureWarning)  # of pandas, which nothing here uses
             return importlib.import_module(name)
     except ImportError as error:
-        says = _("Spark is not installed here. Install it with: pip install 'tequio[distribuido]'")
+        says = _("Spark is not installed here. In Tequio's source folder, run: pip install '.[distribuido]'")
         raise Unreadable("spark-missing", says) from error

@@ -234,7 +234,10 @@ def test_without_the_package_it_is_told_how_to_install_it(tmp_path: Path) -> Non
 
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
 
-    assert done.stdout.strip() == "no-geo Maps need one more package here. Install it with: pip install 'tequio[geo]'."
+    assert (
+        done.stdout.strip()
+        == "no-geo Maps need one more package here. In Tequio's source folder, run: pip install '.[geo]'."
+    )
 
 
 @tries(8)

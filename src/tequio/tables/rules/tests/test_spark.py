@@ -177,4 +177,4 @@ def test_without_the_extra_it_says_how_to_install_it() -> None:
     with pytest.raises(Unreadable) as no:
         distributed._module("pysail.there_is_none")
 
-    assert "tequio[distribuido]" in str(no.value)
+    assert "pip install '.[distribuido]'" in str(no.value)
