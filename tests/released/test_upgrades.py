@@ -7,7 +7,7 @@ from pathlib import Path
 
 import psycopg
 
-from tests.cli.installation import POSTGRES, installation
+from tests.cli.installation import POSTGRES, Installation, installation
 from tests.released.looking import tables
 
 
@@ -26,3 +26,13 @@ def test_reads_what_will_happen_before_anything_does(samples: Path, the_database
         assert "style sheets" in said
         assert tables(made) == before
         assert "tequio migrate" in made.run("serve", code=3)
+
+
+def test_finds_its_places_as_strict_as_they_were(site: Installation, restored: tuple[Installation, object]) -> None:
+    code = (
+        "from tequio.people.models import Jurisdiction as J;"
+        "print(set(J.objects.values_list('form_rules__is_strict', 'form_rules__default_form')))"
+    )
+
+    for made in (site, restored[0]):
+        assert "{(True, '')}" in made.run("manage", "shell", "-c", code)

@@ -39,7 +39,8 @@ from tequio.kit.policy import Refused
 from tequio.people import actions as people
 from tequio.people.models import Jurisdiction, Tenure
 from tequio.people.queries import Officer
-from tequio.plans.models import Milestone
+from tequio.plans.actions import publish_commitment
+from tequio.plans.models import ExtraSection, FormRules, Milestone
 from tequio.plans.tests import worlds as plans
 from tequio.record import cli as log
 from tequio.record import queries as record
@@ -86,6 +87,8 @@ def live_at(home: Path, host: str) -> Iterator[None]:
 
 def tell_world() -> SimpleNamespace:
     world = plans.nuevo_leon(AT)
+    publish_commitment(commitment=plans.plain(world, AT), actor=world.coordination, at=AT)
+    FormRules.objects.all().delete()  # a place that chose no rules
     world.step = tracking.milestone(world.lab, "Reglas")
     picture, traces = io.BytesIO(), PngImagePlugin.PngInfo()
     traces.add_text("Author", "Alguien")
@@ -171,6 +174,7 @@ def test_goes_on_with_its_work_in_one_history(old: SimpleNamespace, home: Path) 
     page = read(old.step.get_absolute_url()).decode()
     assert all(one in page for one in ("Seguimos.", old.piece.proof.sha256, "Universidad del Norte continúa"))
     assert list_entries()[: len(old.entries)] == old.entries
+    assert (ExtraSection.objects.get().heading, FormRules.objects.exists()) == ("A quién sirve", False)
     assert read("/bitacora/checkpoint") == (old.log / "checkpoint").read_bytes()
     first, seal = json.loads(list_entries()[len(old.entries)]), Entry.objects.get(type="ark.ark-sealed").stated
     assert first["data"]["previous"].encode() == read("/bitacora/checkpoint")
@@ -183,6 +187,18 @@ def test_goes_on_with_its_work_in_one_history(old: SimpleNamespace, home: Path) 
     assert {"log-continued", "consent", "chain-whole"} <= codes
     for name in (one for one in held.files if one.startswith("earlier/") and one.endswith(".json")):
         assert verify.verify(bundle.Bundle({**held.files, name: held.files[name] + b" "})).exit_code == 1
+
+
+def test_stays_strict_if_the_ark_is_older_than_that_rule(
+    old: SimpleNamespace, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    read_file = Verified.read
+    # The index of 0.2.0 does not name its empty tables.
+    monkeypatch.setattr(Verified, "read", lambda ark, name: read_file(ark, name).replace(b'"empty"', b'"other"'))
+
+    rules = go_on(old.ark).jurisdiction.form_rules
+
+    assert (rules.is_strict, rules.default_form) == (True, "")
 
 
 def test_is_found_out_if_a_chain_or_the_old_log_is_changed(old: SimpleNamespace, home: Path) -> None:

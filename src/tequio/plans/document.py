@@ -102,7 +102,7 @@ def _describe_later(commitment: Commitment) -> dict[str, Any]:
     later |= {
         one.related: _list_rows(commitment, one) for one in (GOALS, PROPOSALS, MECHANISMS, CHANNELS, RESULTS, PHASES)
     }
-    later["sections"] = _list_rows(commitment, EXTRA_SECTIONS) if commitment.template.section("sections") else []
+    later["sections"] = _list_rows(commitment, EXTRA_SECTIONS)
     later["shares"] = [_describe_share(one) for one in _fetch_shares(commitment)]
     later["deliverables"] = [_describe_deliverable(one) for one in commitment.deliverables.select_related("milestone")]
     later["inheritances"] = _describe_inheritances(commitment) if commitment.is_inherited else []

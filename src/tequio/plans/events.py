@@ -261,6 +261,14 @@ class ReviewRulesChanged(Trace):
 
 
 @dataclass(frozen=True, kw_only=True)
+class FormRulesChanged(Trace):
+    """The default form of a place, and whether it is strict."""
+
+    name = "plans.form-rules-changed"
+    sentence = _("%(actor)s changed the rules of the commitment forms.")
+
+
+@dataclass(frozen=True, kw_only=True)
 class PlanDrafted(Trace):
     """A plan was opened or changed while nobody outside sees it."""
 

@@ -82,6 +82,7 @@ FIELDS: tuple[Field, ...] = (
         "Monitoring mechanisms: concern, proposal, undertaking, link",
     ),
     Field(_COMMITMENT, "channels", "list", "Difusión: kind, name, handle, link", "Channels: kind, name, handle, link"),
+    Field(_COMMITMENT, "sections", "list", "Otros apartados: heading, text", "Other sections: heading, text"),
     Field(_COMMITMENT, "origin", "text", "Foro del que deriva un eje", "Forum that an axis comes from"),
     Field(_COMMITMENT, "approval", "text", "Sesión que aprobó un eje", "Session that approved an axis"),
     Field(

@@ -187,6 +187,8 @@ def pick_translation(words: Mapping[str, str]) -> str:
 
 def rows_of(commitment: Commitment, listed: Listed) -> list[Any]:
     """Return the rows of one list, in their order; uses what was prefetched."""
+    if listed is EXTRA_SECTIONS and not commitment.template.is_plain:
+        return []
     rows: Iterable[Any] = getattr(commitment, listed.related).all()
     kept = [row for row in rows if all(getattr(row, name) == value for name, value in listed.fixed.items())]
     if listed.related == "parties":

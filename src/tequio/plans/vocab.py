@@ -225,3 +225,11 @@ TEXTS = (
 )
 # Those of them that the first public documents did not know.
 LATER = ("goal", "origin", "approval")
+
+# What each form is for, by its code.
+FORM_PURPOSES = {
+    PLAIN: _("One page: title, what is promised, who answers, and milestones with their dates."),
+    "form-21": _("For local members of the Open Government Partnership: problem, values, resources and milestones."),
+    "national-sheet": _("As in the national plan: key actions with their weights, indicators and activities."),
+    "thematic-axis": _("For a technical secretariat: one axis for each institution, with its goal and monitoring."),
+}

@@ -29,7 +29,8 @@ def write_cargo(place: Jurisdiction, _at: datetime) -> Iterator[tuple[str, Itera
         if newest == record.newest_number():
             break
     counts = {name: len(found) for name, found in rows.items() if found}
-    yield vocab.INDEX, [_write_line({"format": vocab.FORMAT, "tables": counts})]
+    empty = sorted(list_tables().keys() - counts.keys())
+    yield vocab.INDEX, [_write_line({"format": vocab.FORMAT, "tables": counts, "empty": empty})]
     yield vocab.CHECKPOINTS, (_write_line({"note": note, "at": at}) for note, at in record.list_published())
     for name in counts:
         yield f"{vocab.FOLDER}/{name}.ndjson", (_write_line(row) for _key, row in sorted(rows[name].items()))

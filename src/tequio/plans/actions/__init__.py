@@ -15,8 +15,9 @@ from tequio.plans.actions.leftovers import place_leftover, return_leftover, set_
 from tequio.plans.actions.moves import accept_dates, move_milestone
 from tequio.plans.actions.parties import link_parties
 from tequio.plans.actions.passing import pass_on_commitment
+from tequio.plans.actions.plain import save_plain_commitment
 from tequio.plans.actions.plans import change_plan, open_plan, publish_plan, withdraw_plan
-from tequio.plans.actions.reference import load_reference
+from tequio.plans.actions.reference import change_form_rules, load_reference
 from tequio.plans.actions.reviews import change_review_rules, extend_review, open_review, withdraw_review
 from tequio.plans.actions.roadmap import save_deliverables, save_roadmap
 from tequio.plans.actions.shares import save_shares

@@ -75,7 +75,7 @@ def lock_commitment(commitment: Commitment, revision: int | None) -> Commitment:
     """Lock a commitment's row and refuse to go on if somebody else saved it since `revision`."""
     found = (
         Commitment.objects.select_for_update(of=("self",))
-        .select_related("plan__jurisdiction", "template", "author")
+        .select_related("plan__jurisdiction__form_rules", "template", "author")
         .get(pk=commitment.pk)
     )
     if revision is not None and found.revision != revision:

@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from django.db import models
+from django.utils.translation import gettext as _
 
 from tequio.kit import month
 from tequio.kit.actor import Actor
@@ -15,6 +16,7 @@ from tequio.kit.when import When, align
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.actions._directory import Directory
 from tequio.plans.actions._roadmap import limit_depths
+from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.models import (
     ActionPlan,
     Commitment,
@@ -43,6 +45,9 @@ def rebuild_commitment(said: Contents, *, plan: ActionPlan, actor: Actor, at: da
     template = Template.objects.filter(code=said.template).order_by("-version").first()
     if template is None:
         raise Refused(None, f"template {said.template} is not loaded")
+    if said.lists.get("sections") and not template.is_plain:
+        text = _("“%(title)s” has other sections, which only the plain form takes: move their text to its own fields.")
+        raise Refused(None, text % {"title": said.title})
     order = plan.next_order
     commitment = Commitment(plan=plan, template=template, order=order)
     _fill_columns(commitment, said.answers)
@@ -60,6 +65,10 @@ def rebuild_commitment(said: Contents, *, plan: ActionPlan, actor: Actor, at: da
     _write_list(commitment, DELIVERABLES, given, directory)
     for order, row in enumerate(said.shares, start=1):
         _write_share(commitment, row, order, leaves, directory)
+    if template.is_plain and len(leaves) == 1:
+        same = {name: getattr(commitment, name) for name in ("title", "start", "end")}
+        commitment.milestones.filter(**same).update(is_single_step=True)
+    sync_single_steps(commitment)
     return commitment
 
 

@@ -122,9 +122,9 @@ def edit_section(
         raise Refused(None, _("This form has no such section."))
     _check_choices(asked, rows)
     before = sections.section_values(commitment, key)
-    _apply_values(commitment, section, values)
+    apply_columns(commitment, section, values)
     for listed, given in zip(section.lists, rows, strict=False):
-        _replace_list(commitment, listed, given, actor, at)
+        replace_list(commitment, listed, given, actor, at)
     after = sections.section_values(commitment, key)
     if commitment.is_published:
         _keep_publishable(commitment, key, reason=reason, is_new=after != before, actor=actor, at=at)
@@ -175,8 +175,8 @@ def publish_commitment(
         raise Refused("reason", _("Say why it is published again: the reason is published beside the change."))
     _keep_approval(commitment, approval)
     link_names(commitment)
-    whole = queries.with_tree(Commitment.objects.filter(pk=commitment.pk)).select_related("template").get()
-    blocking = checks.find_obstacles(whole)
+    whole = queries.with_tree(Commitment.objects.filter(pk=commitment.pk))
+    blocking = checks.find_obstacles(whole.select_related("template", "plan__jurisdiction__form_rules").get())
     if blocking:
         raise Refused(None, blocking[0].sentence)
     sync_single_steps(commitment, is_publishing=True)
@@ -238,7 +238,8 @@ def _check_choices(asked: Mapping[str, Any], rows: Sequence[Sequence[Any]]) -> N
         )
 
 
-def _apply_values(commitment: Commitment, section: sections.Section, values: Mapping[str, Any]) -> None:
+def apply_columns(commitment: Commitment, section: sections.Section, values: Mapping[str, Any]) -> None:
+    """Set the columns of a section, without saving."""
     for column in section.columns:
         if column in values:
             value = values[column]
@@ -259,7 +260,7 @@ def _check_dates(start: date | None, end: date | None) -> None:
         raise Refused("end", _("It cannot end before it starts."))
 
 
-def _replace_list(
+def replace_list(
     commitment: Commitment, listed: sections.Listed, given: Sequence[Mapping[str, Any]], actor: Actor, at: datetime
 ) -> None:
     """Replace a list whole."""

@@ -1,4 +1,4 @@
-"""The templates and vocabularies that come with the program."""
+"""The templates and vocabularies that come with the program, and how a place uses them."""
 
 from __future__ import annotations
 
@@ -7,11 +7,13 @@ from datetime import date, datetime
 from pathlib import Path
 
 from django.db import transaction
+from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor
-from tequio.kit.policy import require
+from tequio.kit.policy import Refused, require
+from tequio.people.models import Jurisdiction
 from tequio.plans import events, policies
-from tequio.plans.models import Template, Term
+from tequio.plans.models import FormRules, Template, Term
 from tequio.record import queries as record_queries
 from tequio.record.actions import audit
 
@@ -56,3 +58,24 @@ def load_reference(*, actor: Actor, at: datetime) -> int:
     installation = record_queries.urn("installation", record_queries.site())
     audit(events.ReferenceLoaded(tenant=installation, subject=installation), actor=actor, at=at)
     return added
+
+
+@transaction.atomic
+def change_form_rules(
+    *, jurisdiction: Jurisdiction, default_form: str, is_strict: bool, actor: Actor, at: datetime
+) -> FormRules:
+    """Set the form of new commitments in a place, and whether what a form lacks refuses publication.
+
+    With an empty `default_form` people choose each time. Raises Refused for a form that does not exist.
+    """
+    require(policies.can_manage_plans(actor, jurisdiction))
+    if default_form and not Template.objects.filter(code=default_form).exists():
+        raise Refused("default_form", _("Choose one of the forms."))
+    rules, _is_new = FormRules.objects.get_or_create(jurisdiction=jurisdiction)
+    after = {"default_form": default_form, "is_strict": is_strict}
+    before = {name: getattr(rules, name) for name in after}
+    rules.default_form, rules.is_strict = default_form, is_strict
+    rules.save()
+    urn = jurisdiction.urn
+    audit(events.FormRulesChanged(tenant=urn, subject=urn, before=before, after=after), actor=actor, at=at)
+    return rules

@@ -165,6 +165,22 @@ def save_milestone(
     """
     commitment = lock_commitment(commitment, revision)
     require(policies.can_edit_commitment(actor, commitment))
+    node, before, after = write_milestone(commitment, milestone, values, means, parties, actor=actor, at=at)
+    record_change(commitment, "milestones", reason=reason, before=before, after=after, actor=actor, at=at)
+    return node
+
+
+def write_milestone(
+    commitment: Commitment,
+    milestone: Milestone | None,
+    values: Mapping[str, Any],
+    means: Rows | None,
+    parties: Rows | None,
+    *,
+    actor: Actor,
+    at: datetime,
+) -> tuple[Milestone, dict[str, Any], dict[str, Any]]:
+    """Write a milestone of a locked commitment; return it, and its values before and after."""
     node = _prepare_node(Milestone, milestone, commitment)
     _refuse_frozen_changes(commitment, node, values)
     before, after = _apply_values(node, MILESTONE, values)
@@ -172,14 +188,14 @@ def save_milestone(
         node.is_single_step = False
     if node.group and node.group.objective:
         node.objective = node.group.objective
-    _check_dates(node.start, node.end)
+    if "start" in values or "end" in values:  # dates that a document reversed hold back nothing else
+        _check_dates(node.start, node.end)
     _check_weight(node, commitment.milestones.filter(key_action=node.key_action).exclude(pk=node.pk))
     node.save()
     _replace_means(commitment, means, milestone=node)
     if parties is not None:
         replace_parties(commitment, parties, Section.MILESTONE, of=node, actor=actor, at=at)
-    record_change(commitment, "milestones", reason=reason, before=before, after=after, actor=actor, at=at)
-    return node
+    return node, before, after
 
 
 @transaction.atomic

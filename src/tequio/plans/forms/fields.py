@@ -51,7 +51,9 @@ class ReasonForm(Plain):
 class PublishForm(ReasonForm):
     """What publishing asks: a reason the second time and, in some forms, the session that approved it."""
 
-    def __init__(self, *args: Any, is_approval_needed: bool, approval: str = "", **kwargs: Any) -> None:
+    def __init__(
+        self, *args: Any, is_approval_needed: bool, approval: str = "", is_strict: bool = True, **kwargs: Any
+    ) -> None:
         super().__init__(*args, **kwargs)
         if is_approval_needed:
             self.fields["approval"] = forms.CharField(
@@ -60,4 +62,5 @@ class PublishForm(ReasonForm):
                 widget=forms.Textarea(attrs={"rows": 2}),
                 max_length=500,
                 initial=approval,
+                required=is_strict,
             )

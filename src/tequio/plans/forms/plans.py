@@ -120,13 +120,13 @@ class DraftForm(AuthorForm):
     end = WhenField(label=_("End"), required=False, is_end=True, help_text=_("As 01/2023, or as 10/12/2019."))
     field_order = ("template", "title", "number", "start", "end", "author")
 
-    def __init__(self, data: Any = None, *, plan: ActionPlan, templates: Any, authors: Any) -> None:
-        last = plan.commitments.order_by("order").last()
-        number = str(plan.next_order)
-        usual = {"template": last.template_id if last else None, "number": number}
+    def __init__(self, data: Any = None, *, plan: ActionPlan, templates: Any, authors: Any, code: str = "") -> None:
+        used = plan.commitments.order_by("order").values_list("template", flat=True)
+        chosen = templates.filter(code=code).values_list("pk", flat=True) if code else used
+        usual = {"template": chosen.last(), "number": str(plan.next_order)}
         super().__init__(data, authors=authors, initial=usual)
         self.fields["template"].queryset = templates  # type: ignore[attr-defined]
-        self.fields["template"].label_from_instance = lambda one: one.name  # type: ignore[attr-defined]
+        self.fields["template"].label_from_instance = lambda one: one.label  # type: ignore[attr-defined]
         span = {"start": when(plan.start, plan.precision), "end": when(plan.end, plan.precision)}
         self.fields["start"].help_text = _("The plan runs from %(start)s to %(end)s.") % span
 

@@ -10,7 +10,7 @@ from django.db.models import Q
 
 from tequio.kit.language import choose_words
 from tequio.people.models import Jurisdiction
-from tequio.plans.vocab import PLAIN, Scheme
+from tequio.plans.vocab import FORM_PURPOSES, PLAIN, Scheme
 
 
 class Template(models.Model):
@@ -37,6 +37,16 @@ class Template(models.Model):
     def name(self) -> str:
         """Its name in the language of the page."""
         return choose_words(self.name_es, self.name_en)
+
+    @property
+    def purpose(self) -> str:
+        """What it is for, in a sentence; empty for a form that an installation added."""
+        return str(FORM_PURPOSES.get(self.code, ""))
+
+    @property
+    def label(self) -> str:
+        """Its name and what it is for, where it is chosen."""
+        return f"{self.name}. {self.purpose}" if self.purpose else self.name
 
     @property
     def is_plain(self) -> bool:

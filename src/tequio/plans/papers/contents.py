@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import QuerySet, prefetch_related_objects
 
 from tequio.kit.when import when
 from tequio.plans import sections
@@ -82,11 +82,19 @@ def list_name(listed: Listed) -> str:
 def with_contents(commitments: QuerySet[Commitment]) -> QuerySet[Commitment]:
     """Add all that `gather_contents` reads, in a fixed number of queries."""
     rows = [listed.related for listed in lists_by_name().values() if listed.related not in _ON_THE_SHEET]
+    rows.remove("sections")  # only plain commitments have any: list_contents asks for them
     rows += ["phases", "deliverables", "shares__jurisdiction", "shares__institution", "shares__milestones"]
     found = with_sheet(commitments)
     for name in dict.fromkeys(rows):
         found = found.prefetch_related(name)
     return found
+
+
+def list_contents(commitments: QuerySet[Commitment]) -> list[Contents]:
+    """Return what some commitments say, in a fixed number of queries."""
+    found = list(with_contents(commitments))
+    prefetch_related_objects([one for one in found if one.template.is_plain], "sections")
+    return [gather_contents(one) for one in found]
 
 
 def gather_contents(commitment: Commitment) -> Contents:

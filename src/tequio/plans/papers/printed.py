@@ -82,7 +82,7 @@ def build_plan(
         blocks += [Heading(" ".join(part for part in (f"{one.number}." if one.number else "", one.title) if part))]
         blocks += [Paragraph(text) for text in (one.lede, one.text) if text]
         parts = {part.key: part for part in queries.parts_of(one)}
-        for key in ("milestones", "key_actions"):
+        for key in ("milestones", "key_actions", "sections"):
             if key in parts:
                 blocks += [block for heading in parts[key].headings for block in _heading_blocks(heading, 2)]
     return Paper(
@@ -172,6 +172,7 @@ def _add_acronym(cell: str) -> str:
 def _heading_blocks(heading: TreeHeading, level: int = 2) -> Iterator[Block]:
     if heading.title:
         yield Heading(heading.title, level)
+    yield from (Paragraph(text) for text in heading.text.split("\n\n") if text.strip())
     about = [f"{label}: {value}" for label, value in heading.about if value]
     if about:
         yield Items(tuple(about))

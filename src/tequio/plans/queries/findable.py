@@ -38,7 +38,7 @@ def _read_documents(urns: Iterable[str]) -> Iterator[Document]:
     if ids["commitment"]:
         found = commitments_visible_to(SYSTEM).filter(public_id__in=ids["commitment"])
         groups = Classification.objects.filter(term__scheme=Scheme.VULNERABLE_GROUP).select_related("term")
-        parts = ("parties", "objectives", "key_actions", Prefetch("classifications", groups))
+        parts = ("parties", "objectives", "key_actions", "sections", Prefetch("classifications", groups))
         yield from map(_describe_commitment, found.prefetch_related(*parts))
     if ids["milestone"]:
         leaves = (
@@ -89,6 +89,7 @@ def _describe_commitment(one: Commitment) -> Document:
     said += [link.term.name_es for link in one.classifications.all()]
     said += [objective.text for objective in one.objectives.all()]
     said += [f"{action.title}\n{action.objective}" for action in one.key_actions.all()]
+    said += [f"{section.heading}\n{section.text}" for section in one.sections.all()]
     place = one.plan.jurisdiction
     text = "\n".join(filter(None, [*said, place.name]))
     where = f"{one.plan.name}, {place.name}"

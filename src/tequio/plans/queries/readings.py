@@ -38,6 +38,7 @@ SOURCES: Mapping[str, tuple[str, ...]] = {
     "resources": ("resources",),
     "resources_assured": ("resources_assured",),
     "additional": ("additional_information", "plan_citations", "law_citations"),
+    "sections": ("sections",),
     "risks": ("risks",),
     "verification": ("verification",),
     "summary": ("executive_summary",),

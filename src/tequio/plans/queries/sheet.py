@@ -56,11 +56,12 @@ class LeafLine:
 
 @dataclass(frozen=True)
 class Heading:
-    """What stands above some milestones: an objective, or a key action with its definition."""
+    """What stands above some milestones: an objective, or a key action with its definition. Or above a text."""
 
     title: str
     about: list[tuple[str, str]]
     groups: list[tuple[str, list[LeafLine]]]
+    text: str = ""
 
 
 @dataclass
@@ -126,7 +127,8 @@ def with_sheet(commitments: QuerySet[Commitment]) -> QuerySet[Commitment]:
 def parts_of(commitment: Commitment) -> list[Part]:
     """Return every section of a commitment's template in order. Fetch it with with_sheet for speed."""
     accepted = {one.section: one for one in commitment.acceptances.all()}
-    return [_build_part(commitment, section, accepted.get(section["key"])) for section in commitment.template.sections]
+    parts = (_build_part(commitment, one, accepted.get(one["key"])) for one in commitment.template.sections)
+    return [part for part in parts if part.key != "sections" or not part.is_empty]
 
 
 def _build_part(commitment: Commitment, section: Mapping[str, Any], accepted: LimitAcceptance | None) -> Part:
@@ -152,6 +154,8 @@ def _build_part(commitment: Commitment, section: Mapping[str, Any], accepted: Li
         rows = sections.rows_of(commitment, listed)
         if listed.related == "classifications":
             part.answers += [row.term.name for row in rows]
+        elif listed is sections.EXTRA_SECTIONS:
+            part.headings += [Heading(row.heading, [], [], row.text) for row in rows]
         elif rows:
             part.tables.append(TABLES[listed.related](rows))
     if key in _TREES:
@@ -161,7 +165,8 @@ def _build_part(commitment: Commitment, section: Mapping[str, Any], accepted: Li
 
 def _period_answer(commitment: Commitment) -> list[str]:
     if not (commitment.start and commitment.end):
-        return []
+        days = ((_("Start"), commitment.start), (_("End"), commitment.end))
+        return [f"{name}: {format_date(day, commitment.precision)}" for name, day in days if day]
     span = " – ".join(format_date(day, commitment.precision) for day in (commitment.start, commitment.end))
     length = ngettext("%(n)s month", "%(n)s months", commitment.months or 0) % {"n": commitment.months or 0}
     return [f"{span} ({length})"]

@@ -213,5 +213,4 @@ TABLES: Mapping[str, Callable[[Any], Table]] = {
     "mechanisms": _mechanism_table,
     "channels": _channel_table,
     "results": _result_table,
-    "sections": lambda rows: build_table((_("Heading"), _("Text")), ([one.heading, one.text] for one in rows)),
 }

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from datetime import date, datetime
 
-from django.db.models import Q, QuerySet
+from django.db.models import Case, Q, QuerySet, When
 
 from tequio.kit.actor import Actor
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.plans.models import ActionPlan, Commitment, ImportedDocument, Publication, Template, Term
 from tequio.plans.queries.reviews import is_review_public
-from tequio.plans.vocab import PublicationKind, State
+from tequio.plans.vocab import PLAIN, PublicationKind, State
 
 
 def publications_of(thing: ActionPlan | Commitment) -> QuerySet[Publication]:
@@ -52,9 +52,9 @@ def is_public(publication: Publication) -> bool:
 
 
 def templates() -> QuerySet[Template]:
-    """Return the forms to choose from: the newest version of each."""
+    """Return the forms to choose from: the newest version of each, the plain one first."""
     newest = dict(Template.objects.order_by("code", "version").values_list("code", "pk"))
-    return Template.objects.filter(pk__in=newest.values())
+    return Template.objects.filter(pk__in=newest.values()).order_by(Case(When(code=PLAIN, then=0), default=1), "code")
 
 
 def documents_waiting(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[ImportedDocument]:

@@ -123,6 +123,21 @@ def section(
     )
 
 
+def plain(world: SimpleNamespace, at: datetime, *, is_bare: bool = False) -> Commitment:
+    """A plain draft with a section and two milestones, one without a date; a bare one has nothing but its title."""
+    save = partial(actions.save_plain_commitment, plan=world.plan, actor=world.coordination, at=at)
+    if is_bare:
+        return save(values={"title": "Cien plazas"})
+    return save(
+        values={"title": "Calles con luz", "text": "Cambiar las luminarias."},
+        lists={
+            "government": [{"name": world.institutions.culture.name}],
+            "sections": [{"heading": "A quién sirve", "text": "A quienes caminan de madrugada."}],
+        },
+        milestones=[{"values": {"title": "Censo", "end": date(2023, 3, 1)}}, {"values": {"title": "Mapa"}}],
+    )
+
+
 def lab(world: SimpleNamespace, plan: ActionPlan, at: datetime, title: str = "Datos para decidir juntas") -> Commitment:
     """A draft on the 21-field form, with everything that publishing asks for."""
     by = world.liaison

@@ -13,7 +13,8 @@ from tequio.plans.models import ActionPlan, Commitment
 
 def plan_of(request: Request, public_id: str) -> ActionPlan:
     """Return a plan of this place; 404 for whom it does not exist."""
-    return get_object_or_404(queries.plans_of(request.jurisdiction, request.actor), public_id=public_id)
+    visible = queries.plans_of(request.jurisdiction, request.actor).select_related("jurisdiction__form_rules")
+    return get_object_or_404(visible, public_id=public_id)
 
 
 def commitment_of(request: Request, public_id: str) -> Commitment:
@@ -30,7 +31,7 @@ def sheet_of(request: Request, public_id: str) -> Commitment:
 def editable_commitment(request: Request, public_id: str) -> Commitment:
     """Return a commitment that whoever asks may change, with its tree; 403 with the reason if they may only see it."""
     visible = queries.with_tree(queries.commitments_of(request.jurisdiction, request.actor))
-    found = get_object_or_404(visible, public_id=public_id)
+    found = get_object_or_404(visible.select_related("plan__jurisdiction__form_rules"), public_id=public_id)
     require(policies.can_edit_commitment(request.actor, found))
     return found
 

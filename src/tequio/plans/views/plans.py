@@ -23,8 +23,9 @@ from tequio.plans.forms.plans import AuthorForm, DraftForm, PlanForm
 from tequio.plans.forms.publishing import PublishPlanForm
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.views.asked import commitment_of, plan_of
+from tequio.plans.views.plain import answer_plain_form
 from tequio.plans.views.workshop import link_warnings, overview_url, review_url, section_url
-from tequio.plans.vocab import State, Version
+from tequio.plans.vocab import PLAIN, State, Version
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
@@ -123,13 +124,23 @@ def withdraw_plan(request: Request, public_id: str) -> HttpResponse:
 
 
 def draft_commitment(request: Request, public_id: str) -> HttpResponse:
-    """Start a commitment: choose its form, write its title."""
+    """Start a commitment: on the form that is asked for (?ficha=), or else on that of the place."""
     plan = plan_of(request, public_id)
     require(policies.can_draft_commitment(request.actor, plan))
-    may_manage = policies.can_manage_plans(request.actor, request.jurisdiction)
+    may_manage = bool(policies.can_manage_plans(request.actor, request.jurisdiction))
+    code = request.GET.get("ficha") or queries.form_rules_of(plan.jurisdiction).default_form
+    if code != PLAIN or "template" in request.POST:
+        return _choose_form(request, plan, code, may_manage=may_manage)
+    author = None if may_manage else _own_institution(request)
+    others = queries.templates().exclude(code=PLAIN)
+    return answer_plain_form(request, plan, author=author, others=others, may_manage=may_manage)
+
+
+def _choose_form(request: Request, plan: ActionPlan, code: str, *, may_manage: bool) -> HttpResponse:
+    authors = _possible_authors(request)
     return answer_form(
         request,
-        DraftForm(posted(request), plan=plan, templates=queries.templates(), authors=_possible_authors(request)),
+        DraftForm(posted(request), plan=plan, templates=queries.templates(), authors=authors, code=code),
         partial(actions.draft_commitment, plan=plan, author=_own_institution(request)),
         title=_("Add a commitment"),
         lede=_(
@@ -140,9 +151,7 @@ def draft_commitment(request: Request, public_id: str) -> HttpResponse:
         button=_("Open the draft"),
         back=_workshop_link(plan) if may_manage else Link(plan.name, plan.get_absolute_url()),
         done=_("The draft is open. Nobody outside sees it."),
-        then=lambda made: redirect(
-            _first_page_url(made, is_handed_over=bool(may_manage) and made.author_id is not None)
-        ),
+        then=lambda made: redirect(_first_page_url(made, is_handed_over=may_manage and made.author_id is not None)),
     )
 
 

@@ -27,6 +27,10 @@ def edit_section(request: Request, public_id: str, key: str) -> HttpResponse:
     found = editable_commitment(request, public_id)
     if found.template.section(key) is None or key in sections.TREES:
         raise Http404
+    return redirect(section_url(found, key)) if found.template.is_plain else _answer_chapter(request, found, key)
+
+
+def _answer_chapter(request: Request, found: Commitment, key: str) -> HttpResponse:
     more = request.POST.get("more", "")
     chapter = ChapterForm(
         posted(request),

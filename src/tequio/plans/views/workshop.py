@@ -19,6 +19,7 @@ from tequio.plans.forms.fields import PublishForm, ReasonForm
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.views.asked import sheet_of
 from tequio.plans.views.beside import pieces_beside
+from tequio.plans.views.plain import answer_plain_form
 from tequio.plans.vocab import State
 from tequio.web.forms import posted
 from tequio.web.page import page
@@ -29,25 +30,32 @@ from tequio.web.ways import Link
 def edit_commitment(request: Request, public_id: str) -> HttpResponse:
     """Show where each section stands and what comes next."""
     found = _editable_sheet(request, public_id)
+    context = _describe_standing(request, found)
+    if found.template.is_plain:
+        return answer_plain_form(request, found.plan, found, **context)
     parts = queries.parts_of(found)
-    found_checks = _split_checks(found)
     return page(
         request,
         "plans/workshop.html",
         commitment=found,
         rows=[{"part": part, "url": section_url(found, part.key)} for part in parts],
-        **found_checks,
         done=sum(part.state == "filled" for part in parts),
-        following=next_step(found, [row["check"] for row in found_checks["blocking"]]),
-        may_publish=policies.can_publish_commitment(request.actor, found),
-        may_delete=policies.can_delete_draft(request.actor, found),
-        review_url=review_url(found),
+        following=next_step(found, [row["check"] for row in context["blocking"]]),
         may_accept=policies.can_accept_limit(request.actor, found),
-        beside=pieces_beside(found),
-        documents=queries.documents_open_to(request.actor, request.jurisdiction)
-        .filter(commitments=found)
-        .defer("body"),
+        **context,
     )
+
+
+def _describe_standing(request: Request, found: Commitment) -> dict[str, Any]:
+    """Return what stands around any form: its doubts, what its document left over, and the ways to publish it."""
+    documents = queries.documents_open_to(request.actor, request.jurisdiction)
+    return _split_checks(found) | {
+        "may_publish": policies.can_publish_commitment(request.actor, found),
+        "may_delete": policies.can_delete_draft(request.actor, found),
+        "review_url": review_url(found),
+        "beside": pieces_beside(found),
+        "documents": documents.filter(commitments=found).defer("body"),
+    }
 
 
 def accept_limit(request: Request, public_id: str, key: str) -> HttpResponse:
@@ -127,6 +135,7 @@ def _publish_form(request: Request, found: Commitment) -> PublishForm:
         is_needed=found.state == State.WITHDRAWN,
         is_approval_needed=bool(asked.get("on_publishing")),
         approval=found.approval,
+        is_strict=checks.is_strict(found),
     )
 
 
@@ -138,6 +147,8 @@ def overview_url(commitment: Commitment) -> str:
 def section_url(commitment: Commitment, key: str) -> str:
     """Return the place where a section is written."""
     place = [commitment.plan.jurisdiction.slug, commitment.public_id]
+    if commitment.template.is_plain and commitment.template.section(key):
+        return f"{overview_url(commitment)}#{key}"
     if key in sections.TREES:
         return reverse("plans:tree", args=place)
     return reverse("plans:edit_section", args=[*place, key]) + f"#{key}"
@@ -145,7 +156,7 @@ def section_url(commitment: Commitment, key: str) -> str:
 
 def node_url(commitment: Commitment, check: checks.Check) -> str:
     """Return the page where a doubt is mended."""
-    if check.milestone is None:
+    if check.milestone is None or commitment.template.is_plain:
         return section_url(commitment, check.key)
     place = [commitment.plan.jurisdiction.slug, commitment.public_id]
     return reverse("plans:edit_node", args=[*place, "hito", check.milestone.pk])

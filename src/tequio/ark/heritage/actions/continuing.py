@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from tequio.ark.heritage import policies
 from tequio.ark.heritage.actions import _unpacking
 from tequio.ark.heritage.events import ArkContinued, RelicErased, RelicErasedAgain
+from tequio.ark.heritage.imports.rows import predates_table
 from tequio.ark.heritage.models import Continuation, Relic
 from tequio.ark.heritage.queries.findable import name_relics
 from tequio.ark.heritage.queries.relics import list_relics
@@ -24,6 +25,7 @@ from tequio.people import actions as people
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import institution_called
 from tequio.people.vocab import COORDINATION, Sector
+from tequio.plans import actions as plans
 from tequio.record.actions import audit, record
 from tequio.record.vocab import Basis
 from tequio.tlog.note import Malformed
@@ -40,6 +42,8 @@ def continue_ark(
     old_url, ended = find_site(str(ark.about["base_url"])), ark.logs[-1][1]
     if place is None or not old_url:
         raise Malformed("the ark lacks its place, or the address of its site")
+    if predates_table(ark, "plans.formrules"):  # as a migration does for the places of a database
+        plans.change_form_rules(jurisdiction=place, default_form="", is_strict=True, actor=actor, at=at)
     heir = _find_heir(place, institution, sector, actor, at)
     account = people.open_account(email=email, password=password, actor=actor, at=at)
     # An office of its own: nothing that it does passes for the earlier coordination's.

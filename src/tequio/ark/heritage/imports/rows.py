@@ -50,6 +50,12 @@ def read_tables(ark: Verified) -> Iterator[tuple[Table, list[Any]]]:
         yield known[name], rows
 
 
+def predates_table(ark: Verified, name: str) -> bool:
+    """Tell whether the version that wrote an ark did not have a table yet; for tables added after 0.2.0."""
+    (index,) = _read_lines(ark, vocab.INDEX)
+    return name not in index["tables"] and name not in index.get("empty", ())
+
+
 def read_checkpoints(ark: Verified) -> dict[str, datetime]:
     """Return when the old site says that it published each checkpoint."""
     return {str(one["note"]): datetime.fromisoformat(one["at"]) for one in _read_lines(ark, vocab.CHECKPOINTS)}
