@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import argparse
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -32,6 +33,8 @@ IS_CI = os.environ.get("CI", "").lower() in ("1", "true")
 NOTHING_COLLECTED = 5
 # One more than there are processors: somebody always waits for a browser, a server or a command.
 WORKERS = str((os.cpu_count() or 1) + 1)
+# What tests call and the smallest Debian lacks, each with its package.
+TOOLS = {"git": "git", "ps": "procps", "curl": "curl", "openssl": "openssl"}
 IN_MEMORY, SPARE = Path("/dev/shm"), 8 * 1024**3
 
 
@@ -65,6 +68,8 @@ def main(argv: list[str]) -> int:
     signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's job in the background would not hear it
     if not asked.soak:
         _stay_in_memory()
+    if missing := [package for program, package in TOOLS.items() if not shutil.which(program)]:
+        install(*missing)
     tally = Tally()
     started = time.monotonic()
     with ExitStack() as at_the_end:

@@ -239,7 +239,7 @@ def mailbox() -> Iterator[Mailbox]:
 @pytest.mark.soak
 @pytest.mark.skipif(not IS_SOAK, reason="takes minutes: the check tries wheel, proxy, cron and recovery apart")
 def test_from_a_wheel_to_another_machine(wheel: Path, tmp_path: Path, mailbox: Mailbox, name_server: None) -> None:
-    program, port, front = install_wheel(wheel, tmp_path / "fresh"), free_port(), tmp_path / "front"
+    program, port, front = install_wheel(wheel, tmp_path / "fresh", "postgres"), free_port(), tmp_path / "front"
     options = [word for name, value in FOUNDING.items() for word in (f"--{name}", value)]
     with ExitStack() as at_the_end:
         first, second = (

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 import subprocess
 import sys
@@ -23,12 +24,26 @@ def build_wheel(folder: Path) -> Path:
     return built
 
 
-def install_wheel(wheel: Path, fresh: Path) -> Path:
-    """Install it into a new environment; return the command `tequio` there."""
+def commit_tree(folder: Path) -> Path:
+    """Make a clone whose last commit holds the tracked files as they are now."""
+    subprocess.run(["git", "clone", "-q", "--no-hardlinks", ROOT, folder], check=True)
+    git = ["git", "-C", folder, "-c", "user.name=Test", "-c", "user.email=test@example.org"]
+    if changes := subprocess.check_output(["git", "diff-index", "--binary", "HEAD"], cwd=ROOT):
+        subprocess.run([*git, "apply", "--index"], input=changes, check=True)
+        subprocess.run([*git, "commit", "-q", "--no-gpg-sign", "-m", "Work in progress"], check=True)
+    return folder
+
+
+def read_pins(text: str) -> set[str]:
+    """Return each `name==version` of a list of requirements, with its name normalised."""
+    found = re.findall(r"(?m)^([\w.-]+)(==\S+)", text)
+    return {re.sub(r"[_.]", "-", name.lower()) + version for name, version in found}
+
+
+def install_wheel(wheel: Path, fresh: Path, extra: str = "") -> Path:
+    """Install it into an empty environment with only what it declares, as pinned; return the command `tequio` there."""
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", str(fresh)], check=True)
-    uv = [str(Path(sysconfig.get_path("scripts")) / "uv"), "pip", "install", "--offline", "--no-deps", "-q"]
-    subprocess.run([*uv, "--python", str(fresh / "bin" / "python"), str(wheel)], check=True)
-    # Its dependencies are those of this run; the package itself can only come from the wheel.
-    (packages,) = fresh.glob("lib/*/site-packages")
-    (packages / "dependencies.pth").write_text(sysconfig.get_path("purelib"))
+    uv = [Path(sysconfig.get_path("scripts")) / "uv", "pip", "install", "-q", "--python", fresh / "bin" / "python"]
+    wanted = f"{wheel}[{extra}]" if extra else wheel
+    subprocess.run([*uv, "-c", "requirements/base.txt", wanted], cwd=ROOT, check=True)
     return fresh / "bin" / "tequio"

@@ -116,6 +116,7 @@ TWINS = [
     ("README.md", "LEEME.md"),
     ("docs/what-it-does.md", "docs/que-hace.md"),
     ("docs/operating.md", "docs/operacion.md"),
+    ("docs/upgrading.md", "docs/actualizar.md"),
 ]
 COMMAND = re.compile(r"(?<![\w/.])tequio((?: [a-z][a-z-]+)*)([^`\n#]*)")
 SETTING = re.compile(r"\b(?:TEQUIO_[A-Z_]+|DATABASE_URL)\b")

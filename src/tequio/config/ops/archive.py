@@ -130,8 +130,12 @@ def create_backup(target: Path, manifest: Manifest) -> Iterator[Writer]:
     if target.exists():
         raise Refused("file", _("%(file)s exists already. Give the backup another name.") % {"file": target})
     target.parent.mkdir(parents=True, exist_ok=True)
-    # It holds personal data: from its first byte on, only its owner reads it (mkstemp makes it so).
-    handle, name = tempfile.mkstemp(dir=target.parent, prefix=f".{target.name}.", suffix=".partial")
+    try:
+        # It holds personal data: from its first byte on, only its owner reads it (mkstemp makes it so).
+        handle, name = tempfile.mkstemp(dir=target.parent, prefix=f".{target.name}.", suffix=".partial")
+    except PermissionError as error:
+        error.filename = str(target.parent.absolute())  # nobody knows the temporary name
+        raise
     partial = Path(name)
     try:
         with os.fdopen(handle, "wb") as file:

@@ -99,11 +99,18 @@ def _forbidden(place: Path) -> Trouble:
         user = pwd.getpwuid(os.geteuid()).pw_name
     except KeyError:
         user = str(os.geteuid())
-    says, do = (
-        _("%(place)s is closed to the account %(user)s"),
-        _("use the account that serves the site, or give it the file"),
-    )
-    return Trouble(says, do, values={"place": str(place), "user": user})
+    says, values = _("%(place)s is closed to the account %(user)s"), {"place": str(place), "user": user}
+    if settings.configured and _owns_home() and not Path(os.path.abspath(place)).is_relative_to(settings.HOME):
+        do = _("the site's commands run as that account, also for root: give it access, or use a path in %(home)s")
+        return Trouble(says, do, values=values | {"home": str(settings.HOME)})
+    return Trouble(says, _("use the account that serves the site, or give it the file"), values=values)
+
+
+def _owns_home() -> bool:
+    try:
+        return Path(settings.HOME).stat().st_uid == os.geteuid()
+    except OSError:
+        return False
 
 
 def _explain_sqlite(error: Any) -> Trouble | None:
