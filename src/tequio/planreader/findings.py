@@ -51,6 +51,9 @@ class Finding:
 SEVERITIES: Mapping[str, Severity] = {
     "file-empty": Severity.ERROR,
     "file-unreadable": Severity.ERROR,
+    "matrix-no-plan": Severity.ERROR,
+    "matrix-only-activities": Severity.ERROR,
+    "matrix-too-large": Severity.ERROR,
     "template-unknown": Severity.ERROR,
 } | dict.fromkeys(
     (
@@ -63,6 +66,8 @@ SEVERITIES: Mapping[str, Severity] = {
         "hidden-sheet",
         "hidden-words",
         "hyphen-joined",
+        "matrix-other-sheets",
+        "matrix-row-aside",
         "means-kind-unknown",
         "passage-attached",
         "picture-not-read",
@@ -157,6 +162,36 @@ SENTENCES: Mapping[str, Promise] = {
     ),
     "label-repeated": _("Two milestones show the number “%(label)s”. Both are kept: renumber one if it is a mistake."),
     "macros-ignored": _("The file holds macros. They were not run and are not needed."),
+    "matrix-day-first": _(
+        "Dates such as “%(said)s” were read with the day first. If not so, change it in the preview."
+    ),
+    "matrix-month-first": _(
+        "Dates such as “%(said)s” were read with the month first. If not so, change it in the preview."
+    ),
+    "matrix-no-activities": _(
+        "Some commitments have several rows, and no column was read as their activities: choose it in the preview."
+    ),
+    "matrix-no-plan": _(
+        "This file does not look like a plan: no commitments were found. If it is one, say in the preview which "
+        "column holds them."
+    ),
+    "matrix-only-activities": _(
+        "This file does not look like a plan: it lists activities, and no commitments. If it is one, say in the "
+        "preview which column holds them; it may be that of the activities."
+    ),
+    "matrix-other-sheets": _("These sheets were not read: %(said)s."),
+    "matrix-person-left-out": _(
+        "What looks like a person's name was left out of who answers. If it is an institution, read its column as "
+        "“Responsible institution”."
+    ),
+    "matrix-row-aside": _("Totals, notes and signatures were left out."),
+    "matrix-row-inherited": _("A row that names no commitment was put under the one above it: check that it is so."),
+    "matrix-row-loose": _("A row belongs to no commitment. It is kept beside the nearest draft, private."),
+    "matrix-text-masked": _("A name, e-mail or telephone was hidden in text that will be public: read it again."),
+    "matrix-too-large": _(
+        "A matrix can have %(rows)s rows, %(columns)s columns and %(commitments)s commitments, and this one has "
+        "more. Divide it in parts."
+    ),
     "means-kind-unknown": _("“%(said)s” announces no known kind of evidence: choose one."),
     "means-missing": _("This row has no means of verification: say how it will be shown that it was done."),
     "milestone-outside-horizon": _(

@@ -14,6 +14,9 @@ from tequio.planreader.citations import doubt_address, doubtful_hosts, links
 from tequio.planreader.contacts import everybody, withhold
 from tequio.planreader.draft import DraftCommitment, DraftPerson, DraftRoadmap, Place, Quote
 from tequio.planreader.findings import Finding
+from tequio.planreader.matrix import reader as matrices
+from tequio.planreader.matrix.layout import Layout
+from tequio.planreader.matrix.sheets import read_sheets
 from tequio.planreader.notes import Notes
 from tequio.planreader.tree import leaves
 
@@ -34,6 +37,7 @@ class Reading:
     headings: tuple[Quote, ...]
     leftovers: tuple[Leftover, ...]
     roadmap: DraftRoadmap | None = None
+    matrix: matrices.Matrix | None = None
 
     @property
     def is_read(self) -> bool:
@@ -41,13 +45,49 @@ class Reading:
         return not any(finding.code == "file-unreadable" for finding in self.findings)
 
 
-def read(data: bytes, name: str) -> Reading:
-    """Read a file; whatever it holds, nothing is raised, and nothing is lost that can be seen in it."""
+def read(data: bytes, name: str, layout: Layout | None = None) -> Reading:
+    """Read a file; whatever it holds, nothing is raised, and nothing is lost that can be seen in it.
+
+    `layout` is one that an earlier reading of the same file gave, perhaps changed: the file is then read as a matrix.
+    """
     try:
-        whole = mail.read_mail(data) if mail.is_saved_mail(data) else reading.read(data).visible
+        is_mail = mail.is_saved_mail(data)
+        whole = mail.read_mail(data) if is_mail else reading.read(data).visible
+        sheets = [] if is_mail else read_sheets(data, whole)
     except Unreadable as no:
         nothing = Finding("file-unreadable", Place(1, 1), {"reason": no.reason})
         return Reading(name, text.read(b""), None, 0.0, (), (nothing,), (), ())
+    is_prose = whole.kind == "text" and not name.lower().endswith((".csv", ".tsv"))
+    if not sheets or (is_prose and not layout and not matrices.is_pasted_table(sheets[0])):
+        return read_forms(whole, name)
+    matrix = matrices.read_matrix(sheets, layout)
+    if layout is None and (matrices.is_form(matrix) or _has_official_marks(whole, matrix)):
+        forms = read_forms(whole, name)
+        if forms.template:
+            return forms
+    return _describe_matrix(matrix, whole, name)
+
+
+def _has_official_marks(whole: Document, matrix: matrices.Matrix) -> bool:
+    """Say whether a spreadsheet begins like one of the other templates; a few of their words stand in any plan."""
+    top = replace(whole, lines=whole.body.lines[:1000], tables=())
+    return max(each.score(top) for each in (national, axis, roadmap)) >= (2 * ENOUGH if matrix.drafts else ENOUGH)
+
+
+def _describe_matrix(matrix: matrices.Matrix, whole: Document, name: str) -> Reading:
+    """A matrix gives account by columns, in its layout; only the rows of no commitment are left over."""
+    document = replace(whole, lines=matrix.lines, aside={}, tables=(), links=(), stressed=frozenset())
+    findings = sorted(_distinct(matrix.notes.findings), key=lambda finding: (finding.place, finding.code))
+    findings += _about_file(document, matrices.TEMPLATE)
+    rows = [Quote(line.text, Place(line.number, line.number)) for line in document.lines]
+    placed = tuple(row for row in rows if row.place.first not in matrix.loose)
+    rest = tuple(Leftover(row.place, row.text) for row in rows if row.place.first in matrix.loose)
+    template, score = (matrices.TEMPLATE, 1.0) if matrix.drafts else (None, 0.0)
+    return Reading(name, document, template, score, matrix.drafts, tuple(findings), placed, rest, matrix=matrix)
+
+
+def read_forms(whole: Document, name: str) -> Reading:
+    """Read an opened document as forms or prose, never as a matrix."""
     document = whole.body
     template, score = _recognise(document)
     drafts: list[DraftCommitment] = []

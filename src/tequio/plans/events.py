@@ -307,6 +307,14 @@ class LimitAccepted(Trace):
 
 
 @dataclass(frozen=True, kw_only=True)
+class DocumentLayoutChanged(Trace):
+    """Somebody chose another sheet of a matrix, or another meaning for its columns."""
+
+    name = "plans.document-layout-changed"
+    sentence = _("%(actor)s changed how the columns of a document are read.")
+
+
+@dataclass(frozen=True, kw_only=True)
 class DocumentKept(Trace):
     """A document was uploaded to import."""
 

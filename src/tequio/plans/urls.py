@@ -95,6 +95,7 @@ urlpatterns: list[URLPattern] = [
     _private_path("compromisos", r"editar/(?P<key>[a-z_]+)/", sections.edit_section, "edit_section"),
     path("<slug:jurisdiction>/importar/", documents.documents, name="import"),
     path("<slug:jurisdiction>/importar/todos/", folder.import_all, name="import_all"),
+    path("<slug:jurisdiction>/importar/plantilla.xlsx", documents.matrix_template, name="matrix_template"),
     _private_path("importar", "", documents.preview, "preview"),
     _private_path("importar", "descartar/", documents.drop_document, "drop_document"),
     _private_path("importar", "deshacer/", documents.undo_import, "undo_import"),

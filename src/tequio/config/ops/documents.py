@@ -45,9 +45,12 @@ def write_drafts(read: Sequence[Read], *, plan: str) -> list[Commitment]:
     """Write what the documents say as drafts of a plan: all of them or none."""
     chosen = find_plan(plan)
     made: list[Commitment] = []
-    for path, body, _reading in read:
+    for path, body, reading in read:
         at = now()
         kept = plans.keep_document(jurisdiction=chosen.jurisdiction, body=body, name=path.name, actor=SYSTEM, at=at)
+        if reading.matrix and kept.account.get("layout") not in (None, reading.matrix.layout.as_json()):
+            says = _("%(file)s waits in the site with its columns read in another way: confirm it there.")
+            raise Refused(None, says % {"file": path})
         made += plans.confirm_document(document=kept, plan=chosen, actor=SYSTEM, at=at)
     return made
 
@@ -60,6 +63,7 @@ def report_json(read: Sequence[Read], made: Sequence[Commitment]) -> dict[str, A
                 "file": str(path),
                 "template": reading.template,
                 "commitments": len(reading.drafts),
+                "drafts": documents.list_drafts(body, reading),
                 "findings": [
                     {
                         "code": one.code,
@@ -71,7 +75,7 @@ def report_json(read: Sequence[Read], made: Sequence[Commitment]) -> dict[str, A
                 ],
                 "left_over": [{"lines": [one.place.first, one.place.last]} for one in reading.leftovers],
             }
-            for path, _body, reading in read
+            for path, body, reading in read
         ],
         "written": [{"id": one.public_id, "title": one.title} for one in made],
     }
@@ -82,6 +86,7 @@ def report_lines(read: Sequence[Read], made: Sequence[Commitment]) -> Iterator[s
     for path, _body, reading in read:
         for one in reading.findings:
             yield f"{path}:{one.place.first}: {one.severity}: {one.sentence}"
+        yield from (f"{path}: {line}" for line in documents.describe_columns(reading))
         count = len(reading.drafts)
         says = ngettext("%(file)s: %(n)d commitment, %(doubts)d findings",
                         "%(file)s: %(n)d commitments, %(doubts)d findings", count)  # fmt: skip

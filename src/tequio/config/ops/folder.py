@@ -18,6 +18,7 @@ from tequio.paper import folder
 from tequio.paper.package import Unreadable
 from tequio.plans import actions as plans
 from tequio.plans import cli as documents
+from tequio.plans import queries
 from tequio.plans.models import ActionPlan
 
 
@@ -31,6 +32,7 @@ class Outcome:
     commitments: int = 0
     findings: dict[str, int] = field(default_factory=dict)
     reason: str = ""
+    drafts: list[dict[str, Any]] = field(default_factory=list)
 
 
 def is_folder(paths: Sequence[Path]) -> bool:
@@ -107,8 +109,11 @@ def _import_document(name: str, source: Path | bytes | Unreadable, plan: ActionP
     title = PurePosixPath(name.rpartition(":")[2]).name
     try:
         kept = plans.keep_document(jurisdiction=plan.jurisdiction, body=body, name=title, actor=SYSTEM, at=at)
-        account = dict(kept.account)
+        account = {key: value for key, value in kept.account.items() if key != "layout"}
         outcome = Outcome(name, "waiting", account.pop("template"), account.pop("commitments"), account)
+        reading = queries.read_document(kept)
+        outcome.drafts = documents.list_drafts(body, reading)
+        outcome.reason = "" if outcome.drafts else _explain_empty(reading)
         if outcome.commitments:
             plans.confirm_document(document=kept, plan=plan, actor=SYSTEM, at=at)
             outcome.state = "written"
@@ -124,4 +129,9 @@ def _preview_document(name: str, body: bytes) -> Outcome:
         findings[str(one.severity)] = findings.get(str(one.severity), 0) + 1
     if not reading.is_read:
         return Outcome(name, "refused", reason=reading.findings[0].sentence)
-    return Outcome(name, "read", reading.template, len(reading.drafts), findings)
+    drafts = documents.list_drafts(body, reading)
+    return Outcome(name, "read", reading.template, len(reading.drafts), findings, _explain_empty(reading), drafts)
+
+
+def _explain_empty(reading: documents.Reading) -> str:
+    return reading.findings[0].sentence if reading.matrix and not reading.drafts else ""

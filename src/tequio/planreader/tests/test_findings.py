@@ -14,6 +14,7 @@ from tequio.planreader import sdg
 from tequio.planreader.draft import Day, Place
 from tequio.planreader.findings import FIELDS, SENTENCES, SEVERITIES, Finding, Severity
 from tequio.planreader.recognise import read
+from tequio.planreader.tests import matrices
 from tequio.planreader.tests.accounts import unaccounted
 from tequio.planreader.tests.documents import NAMES, own
 from tequio.planreader.tests.test_parties import form
@@ -51,6 +52,8 @@ def test_our_documents_raise_every_doubt() -> None:
         tables_of_milestones(),
     )
     raised |= {finding.code for one in (named, *(read(data, "x") for data in others)) for finding in one.findings}
+
+    raised |= {finding.code for one in matrices.read_doubtful() for finding in one.findings}
 
     assert raised == set(SENTENCES)
 

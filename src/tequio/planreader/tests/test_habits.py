@@ -48,28 +48,23 @@ def test_a_workbook_with_a_commitment_in_each_row() -> None:
     assert [told(draft) for draft in reading.drafts] == [
         {
             "title": "Gasto en una página",
-            "text": "Gasto en una página",
-            "problem": "Nadie lo entiende",
             "start": "02/2031",
             "end": "03/2031",
             "government": "Tesorería Municipal",
         },
         {
             "title": "Mapa de luminarias",
-            "text": "Mapa de luminarias",
-            "problem": "Calles a oscuras",
             "start": "04/2031",
             "end": "05/2031",
             "government": "Obras Públicas",
         },
     ]
-    first, second = reading.leftovers
     mails = [[each.text for person in draft.people for each in person.contacts] for draft in reading.drafts]
     assert mails == [["a@muni.example"], ["b@muni.example"]]
-    assert "F7" in first.text
-    assert "F8" in second.text
-    assert "F8" not in first.text
-    assert "Nadie lo entiende" not in first.text
+    assert [{one.heading.text: one.text.text for one in draft.sections} for draft in reading.drafts] == [
+        {"Tema": "EJE 1. CUENTAS", "Problema que atiende": "Nadie lo entiende", "Folio": "F7"},
+        {"Tema": "EJE 2. CALLES", "Problema que atiende": "Calles a oscuras", "Folio": "F8"},
+    ]
 
 
 def test_a_list_whose_commitments_have_several_rows() -> None:

@@ -18,6 +18,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
 from tequio.planreader import recognise
 from tequio.planreader.draft import Quote
+from tequio.planreader.matrix.layout import Layout
 from tequio.plans import events, policies, queries
 from tequio.plans.actions._building import build_commitment
 from tequio.plans.actions._rebuilding import rebuild_commitment
@@ -25,7 +26,7 @@ from tequio.plans.actions._roadmap import store_roadmap
 from tequio.plans.actions.leftovers import keep_leftovers
 from tequio.plans.actions.plans import open_plan
 from tequio.plans.models import ActionPlan, Commitment, ImportedDocument
-from tequio.plans.papers.received import read_own_file
+from tequio.plans.papers.matrix import read_own_upload
 from tequio.plans.papers.workbook import describe_faults
 from tequio.record.actions import audit
 
@@ -69,6 +70,18 @@ def keep_document(
 
 
 @transaction.atomic
+def change_layout(*, document: ImportedDocument, layout: Layout, actor: Actor, at: datetime) -> ImportedDocument:
+    """Store how a waiting matrix is read: its preview shows that, and confirming it writes that."""
+    document = _lock_document(document)
+    require(policies.can_confirm_document(actor, document))
+    document.account = _describe_upload(bytes(document.body), document.name, layout)
+    document.save(update_fields=["account"])
+    place = document.jurisdiction.urn
+    audit(events.DocumentLayoutChanged(tenant=place, subject=place), actor=actor, at=at)
+    return document
+
+
+@transaction.atomic
 def confirm_document(
     *, document: ImportedDocument, plan: ActionPlan | Mapping[str, Any], actor: Actor, at: datetime
 ) -> list[Commitment]:
@@ -77,10 +90,10 @@ def confirm_document(
     `plan` is one that exists, or what open_plan takes for a new one. Whoever confirms it for an institution is its
     author. Raises Refused if the document says no commitment, or if its plan is of another place.
     """
-    document = (
-        ImportedDocument.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=document.pk)
-    )
+    shown, document = document.account.get("layout"), _lock_document(document)
     require(policies.can_confirm_document(actor, document))
+    if shown != document.account.get("layout"):
+        raise Refused(None, _("Somebody changed how the columns are read. Open the preview again before you confirm."))
     if not isinstance(plan, ActionPlan):
         plan = open_plan(jurisdiction=document.jurisdiction, values=plan, actor=actor, at=at)
     if plan.jurisdiction_id != document.jurisdiction_id:
@@ -110,20 +123,22 @@ def drop_document(*, document: ImportedDocument, actor: Actor, at: datetime) -> 
 
     Raises Denied once it was imported: then it is the source of a commitment.
     """
-    document = (
-        ImportedDocument.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=document.pk)
-    )
+    document = _lock_document(document)
     require(policies.can_confirm_document(actor, document))
     place = document.jurisdiction.urn
     document.delete()
     audit(events.DocumentDropped(tenant=place, subject=place), actor=actor, at=at)
 
 
+def _lock_document(document: ImportedDocument) -> ImportedDocument:
+    return ImportedDocument.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=document.pk)
+
+
 def _read_formats(document: ImportedDocument, made: Sequence[Commitment]) -> list[dict[str, Any]]:
     """Return the questions of the indicator formats that came with each axis, with the words that the document says."""
     drafts = (
         recognise.read(bytes(document.body), document.name).drafts
-        if read_own_file(bytes(document.body)) is None
+        if "layout" not in document.account and read_own_upload(bytes(document.body)) is None
         else ()
     )
     return [
@@ -148,35 +163,41 @@ def _single_line(said: Quote | None) -> str:
     return " ".join(said.text.split()) if said else ""
 
 
-def _describe_upload(body: bytes, name: str) -> dict[str, Any]:
+def _describe_upload(body: bytes, name: str, layout: Layout | None = None) -> dict[str, Any]:
     """Say what a document is and how much is doubted in it. Raises Refused if it cannot be previewed."""
     if not body.strip():
         raise Refused("document", _("The file is empty."))
     if len(body) > LIMIT:
         raise Refused("document", _("The file is larger than 5 MB. Divide it in parts and try again."))
-    reading = recognise.read(body, name)
+    reading = recognise.read(body, name, layout)
     if not reading.is_read:
         raise Refused("document", reading.findings[0].sentence)
     if len(reading.document.lines) > MOST_LINES:
         raise Refused("document", _("The file has more lines than any form has. Divide it in parts and try again."))
-    own = read_own_file(body)
+    own = read_own_upload(body)
     if own is not None:
         return {"template": own.kind, "commitments": len(own.contents), "error": len(own.faults)}
     counts = Counter(str(finding.severity) for finding in reading.findings)
+    if reading.matrix:
+        counts["questions"] = len({one.code for one in reading.findings if one.severity != "info"})
+        stored = reading.matrix.layout.as_json()
+        return {"template": reading.template or "", "commitments": len(reading.drafts), "layout": stored, **counts}
     counts["questions"] = queries.count_questions(reading)
     return {"template": reading.template or "", "commitments": len(reading.drafts) + bool(reading.roadmap), **counts}
 
 
 def _write_commitments(document: ImportedDocument, plan: ActionPlan, actor: Actor, at: datetime) -> list[Commitment]:
     """Write what a document says: to the last value where it is a form or workbook of ours, else as understood."""
-    own = read_own_file(bytes(document.body))
+    own = read_own_upload(bytes(document.body))
     if own is not None:
         if own.faults:
             raise Refused(None, describe_faults(own.faults))
         made = [rebuild_commitment(said, plan=plan, actor=actor, at=at) for said in own.contents]
         comments = [said.comments for said in own.contents]
     else:
-        reading = recognise.read(bytes(document.body), document.name)
+        reading = queries.read_document(document)
+        if reading.matrix and not reading.drafts:
+            raise Refused(None, f"{document.name}: {reading.findings[0].sentence}")
         made = [build_commitment(draft, reading.findings, plan=plan, actor=actor, at=at) for draft in reading.drafts]
         # Who wrote each is private, and stays in the document.
         comments = [[comment.text.text for comment in draft.comments] for draft in reading.drafts]

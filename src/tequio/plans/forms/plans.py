@@ -157,10 +157,10 @@ class UploadForm(Plain):
     documents = FilesField(
         label=_("Documents"),
         help_text=_(
-            "Word (.docx), Excel (.xlsx), LibreOffice (.odt, .ods), e-mail (.eml) or text (.txt), up to 5 MB each; or "
-            "a folder as one .zip. You can choose or drop several."
+            "Word (.docx), Excel (.xlsx), CSV, LibreOffice (.odt, .ods), e-mail (.eml) or text (.txt), up to 5 MB "
+            "each; or a folder as one .zip. You can choose or drop several."
         ),
-        widget=SeveralFiles(attrs={"accept": ".docx,.odt,.xlsx,.ods,.eml,.txt,.zip,text/plain"}),
+        widget=SeveralFiles(attrs={"accept": ".docx,.odt,.xlsx,.ods,.csv,.tsv,.eml,.txt,.zip,text/plain"}),
         required=False,
     )
     pasted = forms.CharField(
@@ -197,8 +197,16 @@ class ConfirmForm(Plain):
         empty_label=_("Choose a plan"),
     )
 
-    def __init__(self, data: Any = None, *, plans: Any, may_open: bool, chosen: ActionPlan | None = None) -> None:
-        super().__init__(data, initial={"plan": chosen})
+    def __init__(
+        self,
+        data: Any = None,
+        *,
+        plans: Any,
+        may_open: bool,
+        chosen: ActionPlan | None = None,
+        suggested: dict[str, str] | None = None,
+    ) -> None:
+        super().__init__(data, initial={"plan": chosen, **(suggested or {})})
         self.fields["plan"].queryset = plans  # type: ignore[attr-defined]
         if not may_open:
             self.fields["plan"].required = True
@@ -206,10 +214,28 @@ class ConfirmForm(Plain):
         self.fields["name"] = forms.CharField(label=_("Or the name of a new plan"), max_length=200, required=False)
         self.fields["start"] = WhenField(label=_("Start of the new plan"), required=False, help_text=_("As 2022."))
         self.fields["end"] = WhenField(label=_("End of the new plan"), required=False, is_end=True)
+        # One query serves the list, and tells a place's first plan.
+        choices = [(one.pk, str(one)) for one in plans]
+        self.fields["plan"].widget.choices = [("", _("A new plan") if suggested else _("Choose a plan")), *choices]
+        if not choices:
+            self.fields["plan"].widget = forms.HiddenInput()
+            self.fields["name"].label = _("Name of the plan")
+            for name in ("name", "start", "end"):
+                self.fields[name].is_needed = True  # type: ignore[attr-defined]
+
+    def typed_values(self) -> dict[str, str]:
+        """Return what was changed in the form, right or wrong, to fill it in again; a plan by its public id."""
+        self.is_valid()
+        names = [name for name in ("name", "start", "end") if name in self.data]
+        typed = {name: self.data[name][:200] for name in names if self.data[name] != self.initial.get(name, "")}
+        plan = self.cleaned_data.get("plan")
+        return typed | (
+            {"plan": plan.public_id if plan else ""} if "plan" in self.data and "plan" in self.changed_data else {}
+        )
 
     def clean(self) -> dict[str, Any]:
         values: dict[str, Any] = super().clean() or {}
-        if values.get("plan") and values.get("name"):
+        if values.get("plan") and values.get("name") and "name" in self.changed_data:
             raise forms.ValidationError({"name": _("You chose a plan and named a new one: leave only one of them.")})
         if values.get("plan") is None:
             if not values.get("name"):

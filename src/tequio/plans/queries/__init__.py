@@ -17,6 +17,7 @@ from tequio.plans.queries.leftovers import (
     words_column,
     words_list,
 )
+from tequio.plans.queries.matrix import matrix_context, read_document, suggest_plan, summarise_drafts
 from tequio.plans.queries.moves import (
     Dates,
     awaited_dates,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Any
 
 from django.contrib import messages
 from django.http import HttpResponse
@@ -20,9 +21,11 @@ from tequio.people.queries import Request
 from tequio.planreader import recognise
 from tequio.plans import actions, policies, queries
 from tequio.plans.forms.fields import Plain
+from tequio.plans.forms.matrix import LayoutForm
 from tequio.plans.forms.plans import ConfirmForm, UploadForm
 from tequio.plans.models import Commitment, ImportedDocument
-from tequio.plans.papers.received import read_own_file
+from tequio.plans.papers.matrix import read_own_upload, render_template
+from tequio.web.downloads import answer_file
 from tequio.web.forms import posted
 from tequio.web.page import page
 
@@ -51,39 +54,68 @@ def plan_query(request: Request) -> str:
     return "?" + urlencode({"plan": request.GET["plan"]}) if request.GET.get("plan") else ""
 
 
-def form_to_confirm(request: Request) -> ConfirmForm:
-    """Return what asks in which plan a document is written."""
+def form_to_confirm(request: Request, suggested: dict[str, str] | None = None) -> ConfirmForm:
+    """Return what asks in which plan a document is written; `suggested` fills in a new one."""
     may_open = bool(policies.can_manage_plans(request.actor, request.jurisdiction))
     plans = queries.plans_of(request.jurisdiction, request.actor)
     came_from = request.GET.get("plan")
     chosen = next((one for one in plans if one.public_id == came_from), None) if came_from else None
-    return ConfirmForm(posted(request), plans=plans, may_open=may_open, chosen=chosen)
+    typed = {name: request.GET[name] for name in ("name", "start", "end") if name in request.GET}
+    new = {} if chosen else (suggested or {}) | typed
+    return ConfirmForm(posted(request), plans=plans, may_open=may_open, chosen=chosen, suggested=new)
 
 
 def preview(request: Request, public_id: str) -> HttpResponse:
-    """Show a document with everything that was read and doubted; write it only when confirmed. Then, what it became."""
+    """Show what was read, and write it when confirmed. Then, what it became."""
     document = _find_document(request, public_id)
     if document.confirmed_at:
         return _show_import(request, document)
     require(policies.can_confirm_document(request.actor, document))
-    form = form_to_confirm(request)
-    if form.is_valid():
+    own = read_own_upload(bytes(document.body))
+    reading = None if own else queries.read_document(document)
+    form = form_to_confirm(request, queries.suggest_plan(reading) if reading else None)
+    layout = _layout_form(request, reading)
+    if layout and layout.is_bound and (layout.has_changed() or "reread" in request.POST):
+        if layout.is_valid():
+            return _change_layout(request, document, layout, form)
+        form.clear_errors()
+    elif form.is_valid():
         with form.showing_refusals():
             made = actions.confirm_document(document=document, plan=form.plan_or_values, actor=request.actor, at=now())
             return _answer_import(request, made)
-    return _show_reading(request, document, form)
-
-
-def _show_reading(request: Request, document: ImportedDocument, form: ConfirmForm) -> HttpResponse:
-    own = read_own_file(bytes(document.body))
-    if own is not None:
+    if reading is None:
         return page(request, "plans/preview_own.html", document=document, form=form, own=own)
-    reading = recognise.read(bytes(document.body), document.name)
+    return _show_reading(request, reading, document=document, form=form, layout=layout)
+
+
+def _layout_form(request: Request, reading: recognise.Reading | None) -> LayoutForm | None:
+    if reading is None or reading.matrix is None:
+        return None
+    return LayoutForm(request.POST if "header" in request.POST else None, matrix=reading.matrix)
+
+
+def _change_layout(request: Request, document: ImportedDocument, layout: LayoutForm, form: ConfirmForm) -> HttpResponse:
+    """Show what the changed columns give, whichever button was pressed, with what was typed of the plan."""
+    if layout.has_changed():
+        actions.change_layout(document=document, layout=layout.layout, actor=request.actor, at=now())
+    messages.info(request, _("It was read again. Look at the result, and confirm it if it is right."))
+    typed = request.GET.dict() | form.typed_values()
+    return redirect(request.path + (f"?{urlencode(typed)}" if typed else ""))
+
+
+def _show_reading(request: Request, reading: recognise.Reading, **shown: Any) -> HttpResponse:
     titles = [draft.title.text for draft in reading.drafts if draft.title]
     among = queries.commitments_of(request.jurisdiction, request.actor)
-    known = queries.commitments_called(titles, among=among)
-    told = queries.preview_context(reading)
-    return page(request, "plans/preview.html", document=document, form=form, known=known.items(), **told)
+    shown["known"] = queries.commitments_called(titles, among=among).items()
+    if reading.matrix:
+        return page(request, "plans/preview_matrix.html", **shown, **queries.matrix_context(reading, reading.matrix))
+    return page(request, "plans/preview.html", **shown, **queries.preview_context(reading))
+
+
+def matrix_template(request: Request) -> HttpResponse:
+    """Give a matrix to fill in."""
+    require(policies.can_import(request.actor, request.jurisdiction))
+    return answer_file("xlsx", "plantilla-del-plan", render_template(), is_open=False)
 
 
 def undo_import(request: Request, public_id: str) -> HttpResponse:
