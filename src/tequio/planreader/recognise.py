@@ -18,6 +18,7 @@ from tequio.planreader.matrix import reader as matrices
 from tequio.planreader.matrix.layout import Layout
 from tequio.planreader.matrix.sheets import read_sheets
 from tequio.planreader.notes import Notes
+from tequio.planreader.prose import reader as prose
 from tequio.planreader.tree import leaves
 
 # Below this part of its headings a document is something else that happens to share some words.
@@ -93,7 +94,7 @@ def read_forms(whole: Document, name: str) -> Reading:
     drafts: list[DraftCommitment] = []
     findings = list(_about_file(whole, template))
     headings: list[Quote] = []
-    readers = {form21.TEMPLATE: form21.read, national.TEMPLATE: national.read, axis.TEMPLATE: axis.read}
+    readers = {each.TEMPLATE: each.read for each in (form21, national, axis, prose)}
     route: DraftRoadmap | None = None
     if template == roadmap.TEMPLATE:
         found, notes = roadmap.read(document)
@@ -117,6 +118,8 @@ def read_forms(whole: Document, name: str) -> Reading:
 def _recognise(document: Document) -> tuple[str | None, float]:
     scores = {each.TEMPLATE: each.score(document) for each in (form21, national, axis, roadmap)}
     template = max(scores, key=lambda name: scores[name])
+    if prose.is_plain(document, scores[template]):
+        return prose.TEMPLATE, 1.0
     return (template if scores[template] >= ENOUGH else None), scores[template]
 
 
