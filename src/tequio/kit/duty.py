@@ -24,6 +24,7 @@ class Duty:
     about: Any = ""
     step: Any = ""
     is_awaited: bool = False
+    is_late_unreported: bool = False  # a step whose last day passed without a report
 
     def is_late(self, on: date) -> bool:
         """Tell whether its last day has passed."""

@@ -108,6 +108,7 @@ class ObservedCommitment(models.Model):
     fate = models.CharField(max_length=10, choices=Fate.choices, default=Fate.UNKNOWN)
     promised_on = models.DateField(null=True, blank=True)
     days_late = models.PositiveIntegerField(default=0)  # on the day of the copy
+    is_late_unreported = models.BooleanField(default=False)  # late, and no step that missed its date has a report
     steps = models.JSONField(default=list, blank=True)  # each with key, title, status and ends_on
     is_proven = models.BooleanField(default=False)  # it follows from a log that was verified
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from django.db import models
-from django.utils.translation import pgettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 PART_CODE = "observatory"
 STILL_DAYS = 120  # OGP Local asks that a plan's website be updated at least every four months
@@ -33,3 +33,7 @@ class Fate(models.TextChoices):
     LATE = "late", pgettext_lazy("observed commitment", "Late")
     FAILED = "failed", pgettext_lazy("observed commitment", "Ended unfinished")
     UNKNOWN = "unknown", pgettext_lazy("observed commitment", "Not known")
+
+
+# Where only the fate is known, as in a sum: "late" takes in what passed its date without a report.
+FATE_WORDS = {**dict(Fate.choices), Fate.LATE.value: gettext_lazy("Late or unreported")}

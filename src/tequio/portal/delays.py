@@ -18,7 +18,7 @@ from tequio.portal import states
 from tequio.portal.queries import late
 from tequio.tracking import queries as tracking
 from tequio.tracking.models import Evidence
-from tequio.tracking.vocab import STANDING_CODES, UNREPORTED, Alert, Outcome
+from tequio.tracking.vocab import LATE_UNREPORTED, LATE_UNREPORTED_FIELD, STANDING_CODES, Alert, Outcome
 from tequio.web.downloads import Record
 
 BATCH = 200
@@ -70,6 +70,9 @@ FIELDS = in_files("atrasados.csv, atrasados.xlsx", (
                 "Dónde se ve su evidencia.", "Where its evidence is seen."),
     _name_field("responsible_url", "text", "Página de quien responde / Page of who answers",
                 "La de la primera institución.", "That of the first institution."),
+    LATE_UNREPORTED_FIELD,
+    _name_field("steps_late_unreported", "integer", "Pasos vencidos sin informe / Overdue steps without a report",
+                "La parte de steps_late de la que nadie informó.", "The part of steps_late that nobody reported on."),
 ))
 STEP_FIELDS = in_files("pasos-atrasados.csv, atrasados.xlsx", (
     *_WHERE,
@@ -77,7 +80,7 @@ STEP_FIELDS = in_files("pasos-atrasados.csv, atrasados.xlsx", (
     *_DELAY,
     _name_field("status", "text", "Cómo va / How it stands",
                 "Lo último que se reportó.", "What was reported last.",
-                (*STANDING_CODES, (Alert.NO_REPORT.value, UNREPORTED))),
+                (*STANDING_CODES, (Alert.NO_REPORT.value, LATE_UNREPORTED))),
     _name_field("evidence", "text", "Evidencia / Evidence",
                 "Cada evidencia aceptada, con su dirección.", "Each accepted piece, with its address."),
     *_PROOF,
@@ -107,6 +110,8 @@ def describe_commitments(keys: Sequence[int], *, site: str, at: datetime) -> Ite
                 "counted_on": verdict.on,
                 "evidence_url": site + row.evidence_url,
                 "responsible_url": next((site + one.url for one in verdict.answerers if one.url), ""),
+                "is_late_unreported": verdict.is_late_unreported,
+                "steps_late_unreported": verdict.unreported,
             }
 
 
@@ -157,19 +162,24 @@ def write_workbook(keys: Sequence[int], *, site: str, source: str, at: datetime)
     ]
     meanings = dict.fromkeys(f"{one.title} ({one.name}): {one.meaning}" for one in (*FIELDS, *STEP_FIELDS))
     notes = [_("The same list, as it stands today: %(address)s") % {"address": source}, *meanings]
-    return spreadsheet.xlsx_to_read(sheets, title=_("Everything that is late"), notes=notes, notes_name=_("Dictionary"))
+    return spreadsheet.xlsx_to_read(
+        sheets, title=_("Everything late or unreported"), notes=notes, notes_name=_("Dictionary")
+    )
 
 
 def _lay_sheet(name: str, fields: Sequence[Field], records: Iterable[Record]) -> spreadsheet.Sheet:
     columns = []
     for one in fields:
-        kind = "link" if one.name.endswith("url") else {"integer": "number"}.get(one.type, one.type)
+        kind = "link" if one.name.endswith("url") else {"integer": "number", "boolean": "text"}.get(one.type, one.type)
         width = 60 if one.name in ("commitment", "step", "evidence") else 32 if kind in ("text", "link") else 0
         columns.append(spreadsheet.Column(one.title, kind, max(width, len(one.title) + 4)))
     words = {one.name: {code: str(label) for code, label in one.codes} for one in fields}
-    rows = [[_say_in_words(record[one.name], words[one.name]) for one in fields] for record in records]
+    worded = ({**one, "outcome": str(LATE_UNREPORTED)} if one.get("is_late_unreported") else one for one in records)
+    rows = [[_say_in_words(record[one.name], words[one.name]) for one in fields] for record in worded]
     return spreadsheet.Sheet(name, columns, rows)
 
 
 def _say_in_words(value: spreadsheet.Value, words: dict[str, str]) -> spreadsheet.Value:
+    if isinstance(value, bool):
+        return _("yes") if value else _("no")
     return words.get(value, value)[: spreadsheet.LONGEST] if isinstance(value, str) else value

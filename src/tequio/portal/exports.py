@@ -14,6 +14,7 @@ from tequio.kit.duty import Duty
 from tequio.paper import ical, spreadsheet
 from tequio.portal import queries
 from tequio.tracking.queries import Verdict
+from tequio.tracking.vocab import LATE_UNREPORTED_FIELD
 
 GROUP_FIELDS = (
     column("group", "text", "Grupo que el compromiso nombra", "Group that it names", heading=("Grupo", "Group")),
@@ -23,10 +24,11 @@ GROUP_FIELDS = (
     column("verdict", "text", "Cómo va hoy", "How it stands today", heading=("Cómo va", "How it stands")),
     column("answerers", "text", "Quién responde por él", "Who answers for it", heading=("Responde", "Who answers")),
     column("url", "text", "Dirección de su página", "Address of its page", heading=("Dirección", "Address")),
+    LATE_UNREPORTED_FIELD,
 )
 
 
-def group_records(rows: Iterable[tuple[Verdict, Sequence[str]]], site: str) -> list[dict[str, str]]:
+def group_records(rows: Iterable[tuple[Verdict, Sequence[str]]], site: str) -> list[dict[str, str | bool]]:
     """Return one record of GROUP_FIELDS for each group of each commitment; `site` is where addresses begin."""
     return [
         {
@@ -34,9 +36,10 @@ def group_records(rows: Iterable[tuple[Verdict, Sequence[str]]], site: str) -> l
             "place": verdict.commitment.plan.jurisdiction.name,
             "plan": verdict.commitment.plan.name,
             "commitment": verdict.commitment.title,
-            "verdict": verdict.word,
+            "verdict": str(verdict.code.label),
             "answerers": "; ".join(str(one.text) for one in verdict.answerers),
             "url": site + verdict.commitment.get_absolute_url(),
+            "is_late_unreported": verdict.is_late_unreported,
         }
         for verdict, groups in rows
         for group in groups

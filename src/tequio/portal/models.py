@@ -63,6 +63,8 @@ class CommitmentTally(models.Model):
     time_zone = models.CharField(max_length=64)
     # The last day on which it is in time, unless something happens; NEVER where no day can make it late.
     due_on = models.DateField()
+    # The same by its reported steps alone: between the two days it is past its date without a report.
+    reported_due_on = models.DateField(default=NEVER)
     is_kept = models.BooleanField()
     # Names and texts without accents or capitals.
     place_words = models.CharField(max_length=240)
@@ -72,9 +74,9 @@ class CommitmentTally(models.Model):
 
     class Meta:
         indexes = [
-            models.Index(fields=["due_on", "commitment"], name="portal_tally_due"),
-            models.Index(fields=["state", "due_on", "commitment"], name="portal_tally_state"),
-            models.Index(fields=["place_words", "due_on", "commitment"], name="portal_tally_place"),
+            models.Index(fields=["due_on", "-reported_due_on", "commitment"], name="portal_tally_due"),
+            models.Index(fields=["state", "due_on", "-reported_due_on", "commitment"], name="portal_tally_state"),
+            models.Index(fields=["place_words", "due_on", "-reported_due_on", "commitment"], name="portal_tally_place"),
         ]
 
     def __str__(self) -> str:
@@ -89,16 +91,21 @@ class PlaceTally(models.Model):
     time_zone = models.CharField(max_length=64)
     words = models.CharField(max_length=240)
     due_on = models.DateField()
+    reported_due_on = models.DateField(default=NEVER)
     commitments = models.PositiveIntegerField()
     kept = models.PositiveIntegerField()
     # The keys of as many of its commitments as a page can show, the most delayed first.
     first = models.JSONField(default=list)
 
     class Meta:
-        ordering = ["due_on", "-commitments", "words", "jurisdiction_id"]
+        ordering = ["due_on", "-reported_due_on", "-commitments", "words", "jurisdiction_id"]
         indexes = [
-            models.Index(fields=["due_on", "-commitments", "words", "jurisdiction"], name="portal_place_due"),
-            models.Index(fields=["state", "due_on", "-commitments", "words"], name="portal_place_state"),
+            models.Index(
+                fields=["due_on", "-reported_due_on", "-commitments", "words", "jurisdiction"], name="portal_place_due"
+            ),
+            models.Index(
+                fields=["state", "due_on", "-reported_due_on", "-commitments", "words"], name="portal_place_state"
+            ),
         ]
 
     def __str__(self) -> str:
@@ -114,6 +121,7 @@ class StateTally(models.Model):
     commitments = models.PositiveIntegerField()
     kept = models.PositiveIntegerField()
     late = models.PositiveIntegerField()
+    unreported = models.PositiveIntegerField(default=0)  # a part of `late`
     counted_on = models.DateField()
 
     class Meta:

@@ -40,6 +40,11 @@ FACES: dict[str, tuple[str, str, Sequence[Sequence[Point]]]] = {
     "in-progress": ("#3f6aa6", PAPER, [[(-1, 0), (1, 0)]]),
     "stuck": ("#e3a62f", INK, [[(-0.45, -0.9), (-0.45, 0.9)], [(0.45, -0.9), (0.45, 0.9)]]),
     "incomplete": ("#a83245", PAPER, [[(-0.8, -0.8), (0.8, 0.8)], [(0.8, -0.8), (-0.8, 0.8)]]),
+    "unreported": (
+        "#e0d8ca",
+        INK,
+        [[(-0.6, -0.5), (-0.3, -1), (0.3, -1), (0.6, -0.5), (0, 0), (0, 0.4)], [(0, 0.7), (0, 1.1)]],
+    ),
     "not-started": ("#e0d8ca", "#8d8376", []),
 }
 _FRET = [(0, 16), (0, 0), (22, 0), (22, 10), (11, 10), (11, 16), (40, 16)]
@@ -131,7 +136,8 @@ def _draw_in_one_column(canvas: Canvas, card: Card) -> None:
     _x, y = canvas.write((LEFT, 86), card.title, ("heading", 38), INK, most=2)
     size = 68 if len(card.headline) < 30 else 48 if len(card.headline) < 46 else 40
     _x, y = canvas.write((LEFT, y + 14), card.headline, ("heading", size), DYES.get(card.dye, INK))
-    _x, y = canvas.write((LEFT, y + 8), card.detail, ("text", 28), COCHINEAL if card.is_warning else INK, most=2)
+    font = ("text", 28 if len(card.detail) < 140 else 23)
+    _x, y = canvas.write((LEFT, y + 8), card.detail, font, COCHINEAL if card.is_warning else INK, most=2)
     _x, y = canvas.write((LEFT, y + 4), card.answerers, ("bold", 28), INK)
     for row in card.rows:
         top = max(y + 18, FOOT - 240)
@@ -142,8 +148,10 @@ def _draw_in_one_column(canvas: Canvas, card: Card) -> None:
 def _draw_in_columns(canvas: Canvas, card: Card) -> None:
     right = MIDDLE - 56
     _x, y = canvas.write((LEFT, 92), card.title, ("heading", 36), INK, right, most=3)
-    _x, y = canvas.write((LEFT, y + 20), card.headline, ("heading", 48), DYES.get(card.dye, INK), right, most=3)
-    canvas.write((LEFT, y + 14), card.detail, ("text", 27), COCHINEAL if card.is_warning else INK, right, most=3)
+    large, small = (48, 27) if len(card.headline) < 55 and len(card.detail) < 90 else (34, 22)
+    _x, y = canvas.write((LEFT, y + 20), card.headline, ("heading", large), DYES.get(card.dye, INK), right, most=3)
+    lines = max(3, int((FOOT - 60 - y) / (small * 1.32)))
+    canvas.write((LEFT, y + 14), card.detail, ("text", small), COCHINEAL if card.is_warning else INK, right, lines)
     _x, y = canvas.write((MIDDLE, 98), card.caption, ("bold", 22), INK, most=2)
     if card.course:
         _draw_course(canvas, card.course, y + 44)

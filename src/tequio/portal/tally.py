@@ -9,7 +9,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from django.conf import settings
@@ -80,7 +80,7 @@ def read_sums(at: datetime) -> tuple[list[StateTally], bool]:
     for one in sums:
         if (one.state, one.time_zone) in outdated:
             one.counted_on = _day_in(one.time_zone, at)
-            one.late = _count_late(one.state, one.time_zone, one.counted_on)
+            one.late, one.unreported = _count_late(one.state, one.time_zone, one.counted_on)
     return sums, is_behind
 
 
@@ -184,6 +184,7 @@ def _tally_commitment(verdict: tracking.Verdict, names: str) -> CommitmentTally:
         state=states.find_key(place),
         time_zone=place.time_zone,
         due_on=strip.due_on if strip.days else NEVER,
+        reported_due_on=verdict.on - timedelta(days=verdict.reported_delay) if verdict.reported_delay else NEVER,
         is_kept=verdict.is_kept,
         place_words=_fold_name(place),
         plan_words=fold(plan.name),
@@ -209,10 +210,14 @@ def _tally_places(keys: Collection[int]) -> Iterable[PlaceTally]:
         )
         for place in Jurisdiction.objects.filter(pk__in=keys).select_related("parent__parent")
     }
-    counted = CommitmentTally.objects.filter(jurisdiction__in=keys).order_by("due_on", "is_kept", "commitment_id")
-    for place, key, due_on, is_kept in counted.values_list("jurisdiction", "commitment", "due_on", "is_kept"):
+    counted = CommitmentTally.objects.filter(jurisdiction__in=keys).order_by(
+        "due_on", "-reported_due_on", "is_kept", "commitment_id"
+    )
+    columns = ("jurisdiction", "commitment", "due_on", "reported_due_on", "is_kept")
+    for place, key, due_on, reported_due_on, is_kept in counted.values_list(*columns):
         row = found[place]
         row.due_on = min(row.due_on, due_on)
+        row.reported_due_on = min(row.reported_due_on, reported_due_on)
         row.commitments += 1
         row.kept += is_kept
         if len(row.first) < STRIPS:
@@ -227,8 +232,12 @@ def _sum_state(state: str, zone: str, today: date) -> None:
         places=Count("pk"), commitments=Sum("commitments"), kept=Sum("kept")
     )
     if sums["places"]:
-        StateTally.objects.create(**here, **sums, late=_count_late(state, zone, today), counted_on=today)
+        late, unreported = _count_late(state, zone, today)
+        StateTally.objects.create(**here, **sums, late=late, unreported=unreported, counted_on=today)
 
 
-def _count_late(state: str, zone: str, today: date) -> int:
-    return CommitmentTally.objects.filter(state=state, time_zone=zone, due_on__lt=today).count()
+def _count_late(state: str, zone: str, today: date) -> tuple[int, int]:
+    """Count the commitments that are past a date, and the unreported among them."""
+    found = CommitmentTally.objects.filter(state=state, time_zone=zone, due_on__lt=today)
+    counts = found.aggregate(late=Count("pk"), unreported=Count("pk", filter=Q(reported_due_on__gte=today)))
+    return counts["late"], counts["unreported"]

@@ -16,7 +16,7 @@ from typing import Any
 from tequio.kit.text import tidy
 from tequio.replay.compare import places_in
 from tequio.replay.fold import Fold
-from tequio.replay.promises import Promise, Promises, read_end
+from tequio.replay.promises import UNREPORTED, Promise, Promises, read_end
 from tequio.replay.site import API, Site
 from tequio.tlog.remote import is_address
 
@@ -66,10 +66,10 @@ def write_abstract(site: NotedSite, fold: Fold, at: datetime) -> dict[str, list[
             one.update(_read_notes(site, fold, one))
         row = _describe_commitment(one, told["plans"].get(str(one.get("plan")), {}), steps[key])
         if key in proven:
-            row |= _tell_fate(proven[key], at) | {"is_proven": True}
+            row |= _tell_fate(proven[key], row["steps"], at) | {"is_proven": True}
         elif fold.is_sequel:
             with suppress(LookupError, TypeError, ValueError, OverflowError):
-                row |= _tell_fate(Promise(read_end(one), steps[key], one.get("shares") or ()), at)
+                row |= _tell_fate(Promise(read_end(one), steps[key], one.get("shares") or ()), row["steps"], at)
         commitments.append(row)
     ties = [one for one in told["practices"].values() if one.get("relation") in ("replicates", "complements")]
     return {
@@ -145,10 +145,17 @@ def _describe_commitment(one: Row, plan: Row, steps: Mapping[str, Row]) -> Row:
     }
 
 
-def _tell_fate(promise: Promise, at: datetime) -> Row:
+def _tell_fate(promise: Promise, steps: list[Row], at: datetime) -> Row:
     fate, last = promise.list_outcomes(at)[0], promise.promised_on
     late = promise.count_days_late(at) if fate == "late" else 0
-    return {"fate": fate, "promised_on": last.isoformat() if last else None, "days_late": late}
+    unreported = {key for key in promise.steps if promise.list_unreported(at, key)[0]}
+    return {
+        "fate": fate,
+        "promised_on": last.isoformat() if last else None,
+        "days_late": late,
+        UNREPORTED: promise.list_unreported(at)[0],
+        "steps": [one | {UNREPORTED: one["key"] in unreported} for one in steps],
+    }
 
 
 def _describe_tie(one: Row, fold: Fold) -> Row:

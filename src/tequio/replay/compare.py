@@ -17,6 +17,7 @@ from tequio.kit.tongue import Phrase
 from tequio.kit.tongue import gettext_noop as _
 from tequio.replay.fold import DISCLOSED, Book, Fold, Thing, Way, Word, key_of, number_key
 from tequio.replay.papers import shows_words
+from tequio.replay.promises import UNREPORTED
 from tequio.replay.site import API, Site
 from tequio.replay.values import canonical_text, cited_hash, dig, find_difference, value_text
 from tequio.replay.words import name_row
@@ -101,6 +102,8 @@ class Compared:
     papers: list[Download] = field(default_factory=list)
     others: Counter[str] = field(default_factory=Counter)
     names: dict[str, tuple[str, str]] = field(default_factory=dict)
+    # What rows say and no fact states, each as the difference that it would be: figures.py judges them.
+    derived: list[Difference] = field(default_factory=list)
 
 
 def places_in(book: Book) -> list[Place]:
@@ -205,6 +208,9 @@ class Comparison:
         else:
             self._compare_words(place, item, thing, where)
             self._compare_entry(thing, item, where["url"])
+            if UNREPORTED in item:
+                shown = json.dumps(item[UNREPORTED])
+                self.told.derived.append(Difference("figure", place.name, key, UNREPORTED, shown=shown, **where))
 
     def _may_be_part(self, place: Place, item: _Object) -> bool:
         """Tell whether a row may stand in a text that could not be read."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from tequio.kit.tongue import Phrase
 from tequio.kit.tongue import gettext_noop as _
@@ -80,6 +80,9 @@ def compare_figures(figures: Figures, promises: Promises, told: Compared) -> int
                 shown, is_ahead = value_text(value), bool(told.ahead)
                 one = Difference("figure", LIST, urn, f"all_{name}", allowed[0], shown, url=url, is_ahead=is_ahead)
                 told.differences.append(one)
+    for one in told.derived:
+        if (allowed := promises.allow(one.thing, one.field)) and one.shown not in allowed:
+            told.differences.append(replace(one, recorded=allowed[0], shown=value_text(one.shown)))
     if figures.late is not None:
         told.differences += _compare_late(figures.late, figures.late_url, promises, told)
     return sum(map(len, figures.said.values())) + len(figures.late or ())

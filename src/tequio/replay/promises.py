@@ -18,7 +18,8 @@ from tequio.replay.fold import Fold, Thing
 
 LIST = "commitments"
 EVERYWHERE = ""  # what a page names instead of a urn, where it counts the whole site
-COUNTS = ("commitments", "kept", "late")
+COUNTS = ("commitments", "kept", "late", "unreported")
+UNREPORTED = "is_late_unreported"
 # Days are judged in the zone of a place, for which the site's word is not taken: any day that it is on earth will do.
 _ZONES = (timedelta(hours=-12), timedelta(hours=14))
 _KEPT, _ENDED = frozenset({"finished"}), frozenset({"finished", "claim"})
@@ -26,7 +27,18 @@ _COARSE = {"overdue": "late", **{code: code for code in ("late", "kept", "kept-l
 _OPEN = "open"
 # All of a site's steps are in memory at once, so only with these words.
 _NEEDED = frozenset(
-    {"end", "precision", "jurisdiction", "status", "ends_on", "first_ends_on", "finished_on", "finished_at", "since"}
+    {
+        "end",
+        "precision",
+        "jurisdiction",
+        "status",
+        "ends_on",
+        "first_ends_on",
+        "finished_on",
+        "finished_at",
+        "since",
+        "is_confirmed",
+    }
 )
 _Words = Mapping[str, Any]
 
@@ -63,6 +75,21 @@ class Promise:
         surely, maybe = (self.due_on is not None and self.due_on < _day_in(zone, at) for zone in _ZONES)
         return surely, maybe
 
+    def list_unreported(self, at: datetime, step: str = "") -> list[bool]:
+        """Tell whether it, or one step, is past its date without a report: on each day that it is on earth."""
+        days = [_day_in(zone, at) for zone in (_ZONES[0], timedelta(), _ZONES[1])]
+        if step:
+            end = _read_day(self.steps[step].get("ends_on"))
+            return [end is not None and end < day and not self.steps[step].get("is_confirmed") for day in days]
+        return [self._is_unreported(day) for day in days]
+
+    def _is_unreported(self, day: date) -> bool:
+        if self.due_on is None or day <= self.due_on:
+            return False
+        owed = [one for one in self.steps.values() if one["status"] not in _ENDED]
+        missed = [one for one in owed if (_read_day(one.get("ends_on")) or day) < day]
+        return not any(one.get("is_confirmed") for one in missed or owed)
+
     def count_days_late(self, at: datetime) -> int:
         """Return for how many days it has been late everywhere on earth."""
         return max(0, (_day_in(_ZONES[0], at) - self.due_on).days) if self.due_on else 0
@@ -79,7 +106,12 @@ class Promise:
 
     def check(self, at: datetime) -> object:
         """Work out all that is asked of it, so that words which are no dates or statuses raise now."""
-        return self.promised_on, self.due_on, self.list_outcomes(at)
+        return (
+            self.promised_on,
+            self.due_on,
+            self.list_outcomes(at),
+            [self.list_unreported(at, one) for one in self.steps],
+        )
 
     @property
     def _is_given_up(self) -> bool:
@@ -109,9 +141,11 @@ class Promises:
         self.fold, self.now = fold, now
         self.known: dict[str, Promise] = {}
         self.unknown: set[str] = set()
+        self._commitment_of: dict[str, str] = {}
         steps: dict[str, dict[str, _Words]] = defaultdict(dict)
         for one in fold.list_things("milestones"):
             steps[one.under][one.key] = self._read_words(one)
+            self._commitment_of[one.key] = one.under
         for one in fold.list_things(LIST):
             if fold.is_public(one.under):
                 self._add(one, steps[one.key])
@@ -124,6 +158,9 @@ class Promises:
             here = [one for one in self.known.values() if urn in (EVERYWHERE, one.place)]
             least, most = self._count(here, field)
             return [str(count) for count in range(least, most + len(self.unknown) + 1)]
+        if field == UNREPORTED and (promise := self.known.get(self._commitment_of.get(urn, urn))):
+            step = urn if urn in promise.steps else ""
+            return [str(one).lower() for one in promise.list_unreported(self.now(), step)]
         if urn in self.known and field == "outcome":
             return self.known[urn].list_outcomes(self.now())
         if urn in self.known and field == "promised_on":
@@ -135,6 +172,9 @@ class Promises:
             at = self.now()
             late = [one.is_late(at) for one in promises]
             return sum(surely for surely, _maybe in late), sum(maybe for _surely, maybe in late)
+        if field == "unreported":
+            days = [one.list_unreported(self.now()) for one in promises]
+            return sum(map(all, days)), sum(map(any, days))
         count = sum(one.is_kept for one in promises) if field == "kept" else len(promises)
         return count, count
 

@@ -125,6 +125,8 @@ _FIELDS = {
     "all_commitments": _("how many commitments there are"),
     "all_kept": _("how many commitments are kept"),
     "all_late": _("how many commitments are late"),
+    "all_unreported": _("how many commitments are past their date without a report"),
+    "is_late_unreported": _("past its date without a report"),
     "aliases": _("other names"),
     "answer_by": _("last day to answer"),
     "answered": _("how many answered"),

@@ -41,6 +41,7 @@ class Bar:
     done: date | None = None
     heading: str = ""
     remark: str = ""
+    is_late_unreported: bool = False
 
     @property
     def name(self) -> str:
@@ -90,9 +91,13 @@ def draw(bars: Sequence[Bar], *, on: date, words: Mapping[str, Any]) -> str:
     )
 
 
+def _format_status(bar: Bar, words: Mapping[str, Any]) -> str:
+    return f"{bar.word}, {str(words['late']).lower()}" if bar.is_late and not bar.is_late_unreported else bar.word
+
+
 def describe_bar(bar: Bar, words: Mapping[str, Any]) -> str:
     """Say a row in words: its name, its status, and its planned and actual months."""
-    parts = [f"{bar.name}: {bar.word}" + (f", {str(words['late']).lower()}" if bar.is_late else "")]
+    parts = [f"{bar.name}: {_format_status(bar, words)}"]
     if bar.start or bar.end:
         parts.append(_span_text(words["planned"], bar.start or bar.end, bar.end or bar.start, words))
     else:
@@ -174,7 +179,7 @@ def _draw_row(bar: Bar, y: int, scale: _Scale, on: date, words: Mapping[str, Any
 
 def _draw_label(bar: Bar, y: int, scale: _Scale, words: Mapping[str, Any]) -> str:
     """Write the name above the bar, cut where it would not fit, and the status in words: colour alone says nothing."""
-    said = f"{bar.word}, {str(words['late']).lower()}" if bar.is_late else bar.word
+    said = _format_status(bar, words)
     day = bar.start or bar.end
     x = scale.x_of(day) if day else EDGE
     on_right = x > scale.width / 2

@@ -19,7 +19,7 @@ from tequio.evidence.vocab import EvidenceState
 from tequio.files import queries as files
 from tequio.gatherings import queries as gatherings
 from tequio.jobs import queries as jobs
-from tequio.kit import finding, urn
+from tequio.kit import clock, finding, urn
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import Field, dictionaries, in_files
 from tequio.kit.part import Part, parts
@@ -49,13 +49,14 @@ from tequio.tracking.formats.models import IndicatorFormat
 from tequio.tracking.links import queries as links
 from tequio.tracking.links import tasks
 from tequio.tracking.links.slots import fill_links
-from tequio.tracking.models import Evidence, Standing
+from tequio.tracking.models import Evidence
 from tequio.tracking.queries import figures, rows
 from tequio.tracking.queries.citing import cite_dataset
 from tequio.tracking.queries.findable import findable_evidence
+from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.lists import public
 from tequio.tracking.queries.word_page import commitments_within, say_words_in_short, tell_word
-from tequio.tracking.vocab import STANDING_WORDS, Status
+from tequio.tracking.vocab import LATE_UNREPORTED, STANDING_WORDS
 from tequio.web.printouts import printers
 
 PLACE_PAGES = frozenset(
@@ -167,11 +168,14 @@ def fill_pages() -> None:
 
 
 def leaf_states(milestones: Iterable[int]) -> dict[int, str]:
-    """Say how some milestones stand, in words, for the official form; unreported ones have not started."""
-    wanted = list(milestones)
-    codes = dict.fromkeys(wanted, Status.NOT_STARTED.value)
-    codes |= {one.milestone_id: one.code for one in Standing.objects.filter(milestone__in=wanted)}
-    return {key: str(STANDING_WORDS[code]) for key, code in codes.items()}
+    """Say how some milestones stand, in words, for the official form, which begins with "not started"."""
+    found = Milestone.objects.filter(pk__in=list(milestones)).order_by()
+    at, words = clock.now(), {}
+    for leaf in found.select_related("standing", "key_action", "commitment__plan__jurisdiction"):
+        row = DatedRow(leaf, rows.standing_of(leaf), leaf.commitment.plan.jurisdiction.day_of(at))
+        is_unreported = row.is_late_unreported and leaf.commitment.is_published
+        words[leaf.pk] = str(LATE_UNREPORTED if is_unreported else STANDING_WORDS[row.standing.code])
+    return words
 
 
 def dictionary() -> list[Field]:
@@ -276,7 +280,8 @@ def progress_blocks(commitment: Commitment, at: datetime) -> list[Block]:
     late = [row for row in rows.leaves_of(commitment, at=at) if row.is_late]
     verdict = queries.verdicts_of([commitment], at=at)[commitment.pk]
     blocks: list[Block] = [Heading(_("How it is going")), Paragraph(verdict.sentence), Paragraph(told)]
-    if late:
-        names = [row.milestone.short + (f" ({why})" if (why := row.reason_of_delay) else "") for row in late]
-        blocks += [Paragraph(_("Late:")), Items(tuple(names))]
+    for heading, is_unreported in ((f"{LATE_UNREPORTED}:", True), (_("Late:"), False)):
+        if own := [row for row in late if row.is_late_unreported == is_unreported]:
+            names = [row.milestone.short + (f" ({why})" if (why := row.reason_of_delay) else "") for row in own]
+            blocks += [Paragraph(heading), Items(tuple(names))]
     return blocks

@@ -18,7 +18,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from tequio.kit.language import lower_months
 from tequio.kit.month import Precision
 from tequio.kit.when import When, when
-from tequio.tracking.vocab import Outcome, Status
+from tequio.tracking.vocab import LATE_UNREPORTED, Outcome, Status
 
 HEADLINES = {
     Outcome.FAILED: gettext_lazy("It was not kept."),
@@ -62,6 +62,33 @@ def count_days_late(last_day: date | None, status: str, on: date) -> int:
     return max(0, (on - last_day).days) if last_day and status != Status.FINISHED else 0
 
 
+def is_late_unreported(*, is_late: bool, is_reported: bool) -> bool:
+    """Tell whether a step is past its last day and nobody has reported on it.
+
+    People read LATE_UNREPORTED of it, never "late" or "not started". Sums, colours and orders count it as late, with
+    all its days, and it loses every tie: keeping quiet gains nothing.
+    """
+    return is_late and not is_reported
+
+
+def format_unreported(count: int, *, is_more: bool = False) -> str:
+    """Write how many steps or commitments passed their date unreported; `is_more`: late ones were named before."""
+    if is_more:
+        said = ngettext("%(n)s more is past its date, no report", "%(n)s more are past their date, no report", count)
+    else:
+        said = ngettext("%(n)s is past its date, no report", "%(n)s are past their date, no report", count)
+    return said % {"n": f"{count:,}"} if count else ""
+
+
+def format_late_steps(late: int, unreported: int) -> str:
+    """Write in sentences how many steps are past their date; `unreported` is a part of `late`."""
+    if reported := late - unreported:
+        said = ngettext("%(n)d step is late.", "%(n)d steps are late.", reported) % {"n": reported}
+        return f"{said} {format_unreported(unreported, is_more=True)}." if unreported else said
+    said = ngettext("%(n)s step is past its date, no report.", "%(n)s steps are past their date, no report.", late)
+    return said % {"n": f"{late:,}"} if late else ""
+
+
 @dataclass(frozen=True)
 class Step:
     """A milestone, as far as the rules need it. `first_end` is its end as agreed first, if that moved."""
@@ -88,6 +115,10 @@ class Step:
         """Count the days since its last one, while it is not finished."""
         return count_days_late(self.end.last if self.end else None, self.status, on)
 
+    def is_late_unreported(self, on: date) -> bool:
+        """Tell whether its last day has passed without a report."""
+        return is_late_unreported(is_late=self.days_late(on) > 0, is_reported=self.is_reported)
+
     def is_postponed(self, on: date) -> bool:
         """Tell whether it is unfinished past the day that was agreed first."""
         return self.first_end is not None and self.first_end.last < on and not self.is_finished
@@ -108,6 +139,8 @@ class Case:
     is_enough_kept: bool = False
     is_enough_claimed: bool = False
     enough_on: date | None = None
+    # False words unreported steps as late ones, for a column that was released so.
+    separates_unreported: bool = True
 
     @property
     def steps(self) -> int:
@@ -124,6 +157,30 @@ class Case:
     @cached_property
     def late(self) -> int:
         return sum(one.days_late(self.on) > 0 for one in self.parts)
+
+    @cached_property
+    def unreported(self) -> int:
+        """How many of its late steps nobody has reported on."""
+        return sum(one.is_late_unreported(self.on) for one in self.parts) if self.separates_unreported else 0
+
+    @cached_property
+    def reported_delay(self) -> int:
+        """Its delay by the open steps that somebody reported on."""
+        days = [one.days_late(self.on) for one in self.parts if one.is_reported and not one.is_finished]
+        if not days or not self.delay:
+            return 0
+        return max(days) if self.late else self.delay
+
+    @property
+    def is_delay_unreported(self) -> bool:
+        """Nobody reported on the first date that it missed, from which its days count."""
+        return self.delay > self.reported_delay
+
+    @property
+    def is_late_unreported(self) -> bool:
+        """It missed a date, and no step that did has a report."""
+        is_reported = self.reported_delay > 0 or not self.separates_unreported
+        return is_late_unreported(is_late=self.delay > 0, is_reported=is_reported)
 
     @cached_property
     def days_late(self) -> int:
@@ -161,7 +218,7 @@ class Case:
     @property
     def word(self) -> str:
         """The answer in a word or two, for lists."""
-        return str(self.code.label)
+        return str(LATE_UNREPORTED if self.is_late_unreported else self.code.label)
 
     @property
     def dye(self) -> str:
@@ -178,12 +235,17 @@ class Case:
 
     @property
     def headline(self) -> str:
-        return str(HEADLINES[self.code])
+        if not self.is_late_unreported:
+            return str(HEADLINES[self.code])
+        if self.unreported in (0, self.steps) or (self._is_past and not self._is_reported):
+            return f"{LATE_UNREPORTED}."
+        return format_late_steps(self.late, self.unreported)
 
     @property
     def detail(self) -> str:
         """When it was due, and how far it is."""
-        said = "; ".join(filter(None, [self._say_when(), self._say_how_far()]))
+        unreported = format_unreported(self.unreported) if self.reported_delay else ""
+        said = "; ".join(filter(None, [self._say_when(), self._say_how_far(), unreported]))
         return f"{said[:1].upper()}{said[1:]}."
 
     def _judge_unfinished(self) -> Outcome:
@@ -254,8 +316,8 @@ class Case:
         """Say the one thing more that the headline needs: what is late, else what waits for its review."""
         if self.steps == 1:
             return ""
-        if self.code == Outcome.LATE:
-            return ngettext("and %(n)s is late", "and %(n)s are late", self.late) % {"n": self.late}
+        if self.code == Outcome.LATE and (late := self.late - self.unreported):
+            return ngettext("and %(n)s is late", "and %(n)s are late", late) % {"n": late}
         waiting = ngettext("and %(n)s is under review", "and %(n)s are under review", self.claimed)
         return waiting % {"n": self.claimed} if self.claimed else ""
 

@@ -6,6 +6,7 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from tequio.kit.dictionary import column
 from tequio.people.vocab import Sector
 from tequio.plans.vocab import PartyRole, Section, ShareRole
 
@@ -26,6 +27,8 @@ STANDING_WORDS = {**{one.value: one.label for one in Status}, CLAIM: _("Reported
 STANDING_CODES = tuple(STANDING_WORDS.items())
 # What people read instead of the initial "not started", which is no report.
 UNREPORTED = _("No report")
+# And once its last day has passed, instead of "late" (verdict.is_late_unreported).
+LATE_UNREPORTED = _("Past its date, no report")
 
 # What may not be reported without saying why.
 NEEDS_REASON = frozenset({Status.STUCK})
@@ -171,3 +174,13 @@ class Left(models.TextChoices):
     FINISHED = "finished", _("Finished before the succession")
     LATE = "late", _("Already late at the succession")
     OPEN = "open", _("Still in time at the succession")
+
+
+# The column that files add for it, of a step or a commitment.
+LATE_UNREPORTED_FIELD = column(
+    "is_late_unreported",
+    "boolean",
+    "Pasó su fecha y nadie informó de lo vencido; las demás columnas lo cuentan como atrasado",
+    "Its date passed and nobody reported on what was due; the other columns count it as late",
+    heading=("Pasó su fecha, sin informe", "Past its date, no report"),
+)

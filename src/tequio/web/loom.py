@@ -14,6 +14,7 @@ NARROWEST = 8
 # Each glyph is drawn in a square of 16: what the colour says, said again by a shape.
 GLYPHS: Mapping[str, str] = {
     "not-started": '<circle cx="8" cy="8" r="4.5"/>',
+    "unreported": '<path d="M5 5a3 3 0 1 1 4.5 2.6Q8 8.5 8 10.5M8 12.5V15"/>',
     "in-progress": '<path d="M2.5 8h11"/>',
     "stuck": '<path d="M5.5 3v10M10.5 3v10"/>',
     "incomplete": '<path d="M3.5 3.5l9 9M12.5 3.5l-9 9"/>',
@@ -34,12 +35,19 @@ class Thread:
     is_late: bool = False
     is_claim: bool = False
     is_accepted: bool = False
+    is_late_unreported: bool = False
+
+    @property
+    def is_reported_late(self) -> bool:
+        return self.is_late and not self.is_late_unreported
 
     @property
     def face(self) -> str:
         """Return what the thread looks like: its status, or that it is only claimed, or accepted by a second person."""
         if self.is_accepted:
             return "accepted"
+        if self.is_late_unreported:
+            return "unreported"
         return "claim" if self.is_claim or self.status == "finished" else self.status
 
 
@@ -66,14 +74,14 @@ def count_columns(rows: Iterable[Row]) -> int:
 def describe_thread(thread: Thread, words: Mapping[str, str]) -> str:
     """Say a thread's state in words."""
     said = words.get(thread.face, thread.face)
-    return f"{said}, {words['late'].lower()}" if thread.is_late else said
+    return f"{said}, {words['late'].lower()}" if thread.is_reported_late else said
 
 
 def summary(rows: Iterable[Row], words: Mapping[str, str]) -> str:
     """Say the whole loom in one sentence: how many threads of each state, in the order of `words`."""
     threads = [thread for row in rows for thread in row.threads]
     counts = Counter(thread.face for thread in threads)
-    late = sum(thread.is_late for thread in threads)
+    late = sum(thread.is_reported_late for thread in threads)
     parts = [f"{words[face].lower()}: {counts[face]}" for face in words if counts[face]]
     if late:
         parts.append(f"{words['late'].lower()}: {late}")

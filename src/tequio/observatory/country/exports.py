@@ -10,7 +10,7 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from tequio.observatory.country.queries.scope import Scope, Sum
-from tequio.observatory.vocab import Fate
+from tequio.observatory.vocab import FATE_WORDS
 from tequio.paper.spreadsheet import Column, Sheet, Value, xlsx_to_read
 from tequio.web.problems import Unavailable
 
@@ -31,7 +31,10 @@ def take_turn_to_write() -> Iterator[None]:
 
 
 def _tabulate_sums(name: str, sums: Iterable[Sum]) -> Sheet:
-    columns = [Column(name, width=44), *(Column(str(one), "number", 18) for one in (_("Commitments"), *Fate.labels))]
+    columns = [
+        Column(name, width=44),
+        *(Column(str(one), "number", 18) for one in (_("Commitments"), *FATE_WORDS.values())),
+    ]
     rows: list[list[Value]] = [[one.name, one.total, *one.counts, settings.BASE_URL + one.url] for one in sums]
     return Sheet(name, [*columns, Column(_("See it as a list"), "link", 40)], rows)
 

@@ -27,7 +27,7 @@ from tequio.people.models import Jurisdiction
 from tequio.tables.mexico.areas import COUNTRY
 from tequio.tables.mexico.inegi import USUAL_NAMES
 from tequio.web.lists import FILES, PAGE, Address, Badge, Column, Filter, PublicList, Rows
-from tequio.web.templatetags.tequio import day
+from tequio.web.templatetags.tequio import day, format_delay, status_word
 from tequio.web.ways import Link, Way
 
 ABOVE = (Way(_("Observatory"), "observatory:country"),)
@@ -65,6 +65,8 @@ def keep_web_address(url: str) -> str:
 
 def show_fate(one: ObservedCommitment) -> list[Any]:
     """Say what became of a commitment, and how late it is."""
+    if one.is_late_unreported:
+        return [Badge(status_word("unreported"), "late"), format_delay(one.days_late, is_unreported=True)]
     badge = Badge(one.get_fate_display(), "done" if one.fate in KEPT else "late" if one.fate in OWED else "")
     if one.fate != Fate.LATE or not one.days_late:
         return [badge]
@@ -129,6 +131,7 @@ COMMITMENTS = PublicList(
         Column("source_fate", _("In the source’s own words"), where=FILES),
         Column("original", _("Original page"), Address, lambda one: keep_web_address(one.url), where=FILES),
         Column("url", _("Page"), Address, lambda one: settings.BASE_URL + one.get_absolute_url(), where=FILES),
+        Column("is_late_unreported", _("Past its date, no report"), bool, where=FILES),
     ),
 )
 

@@ -6,7 +6,7 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from tequio.observatory.vocab import Fate
+from tequio.observatory.vocab import FATE_WORDS, Fate
 
 
 class Origin(models.TextChoices):
@@ -24,7 +24,7 @@ NONE = "-"  # the goal or the policy area of a commitment that names none
 FATES = tuple(Fate.values)
 KEPT, OWED = (Fate.KEPT, Fate.KEPT_LATE), (Fate.LATE, Fate.FAILED)
 FATE_GROUPS = {"done": KEPT, "owed": OWED}
-FATE_CHOICES = [("done", _("Kept, in time or late")), ("owed", _("Late or unfinished")), *Fate.choices]
+FATE_CHOICES = [("done", _("Kept, in time or late")), ("owed", _("Overdue or unfinished")), *FATE_WORDS.items()]
 # The classes of each fate's thread.
 THREADS: dict[str, str] = {
     Fate.KEPT: "accepted",

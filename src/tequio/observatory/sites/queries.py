@@ -12,7 +12,7 @@ from tequio.kit.language import choose_words
 from tequio.observatory.models import Observatory, ObservedCommitment, ObservedSite, ObservedTie
 from tequio.observatory.sites.models import ObservedChange, ObservedDataset
 from tequio.observatory.sites.vocab import OF_SITE, ChangeKind
-from tequio.observatory.vocab import STILL_DAYS, Fate, SiteStanding
+from tequio.observatory.vocab import FATE_WORDS, STILL_DAYS, SiteStanding
 from tequio.people.models import Jurisdiction
 from tequio.replay.abstract import Row
 from tequio.web.templatetags.tequio import day, status_word
@@ -20,7 +20,7 @@ from tequio.web.templatetags.tequio import day, status_word
 _COPIED: dict[str, tuple[Any, str]] = {
     "commitments": (
         ObservedCommitment,
-        "summary lead plan year goals areas fate promised_on days_late steps is_proven",
+        "summary lead plan year goals areas fate promised_on days_late steps is_proven is_late_unreported",
     ),
     "ties": (ObservedTie, "whose relation target_key target_name target_url"),
     "datasets": (ObservedDataset, "updated_on due_on"),
@@ -69,9 +69,10 @@ def _say_value(kind: str, value: str) -> str:
         return "—"
     if kind.endswith("_on"):
         return day(date.fromisoformat(value))
-    codes: dict[str, Any] = {ChangeKind.STANDING: SiteStanding, ChangeKind.FATE: Fate}
-    if kind in codes:
-        return str(codes[kind](value).label)
+    if kind == ChangeKind.FATE:
+        return str(FATE_WORDS[value])
+    if kind == ChangeKind.STANDING:
+        return str(SiteStanding(value).label)
     return status_word(value) if kind == ChangeKind.STATUS else value
 
 

@@ -5,7 +5,7 @@ The tally says which and in what order; what is told of each commitment is its v
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -23,6 +23,7 @@ from tequio.portal import states
 from tequio.portal.models import CommitmentTally, PlaceTally, StateTally
 from tequio.portal.queries.joined import find_joined
 from tequio.tracking import queries as tracking
+from tequio.web.templatetags.tequio import format_delay
 
 # A page holds so many places, and they share so many commitments: it costs the same however many there are.
 ROWS, STRIPS = 6, 18
@@ -39,6 +40,15 @@ class Sums:
     commitments: int = 0
     kept: int = 0
     late: int = 0
+    unreported: int = 0  # a part of `late`
+
+    @property
+    def reported_late(self) -> int:
+        return self.late - self.unreported
+
+    @property
+    def unreported_in_words(self) -> str:
+        return tracking.format_unreported(self.unreported, is_more=self.reported_late > 0)
 
     @property
     def dye(self) -> str:
@@ -51,8 +61,16 @@ class Sums:
     def in_words(self) -> str:
         if not self.commitments:
             return _("nothing published")
-        said = {"late": f"{self.late:,}", "all": f"{self.commitments:,}"}
-        return ngettext("%(late)s of %(all)s is late", "%(late)s of %(all)s are late", self.late) % said
+        counts = {"late": f"{self.reported_late or self.late:,}", "all": f"{self.commitments:,}"}
+        if self.unreported and not self.reported_late:
+            said = ngettext(
+                "%(late)s of %(all)s is past its date, no report",
+                "%(late)s of %(all)s are past their date, no report",
+                self.late,
+            )
+            return said % counts
+        said = ngettext("%(late)s of %(all)s is late", "%(late)s of %(all)s are late", self.reported_late)
+        return "; ".join(filter(None, [said % counts, self.unreported_in_words]))
 
 
 @dataclass(frozen=True)
@@ -80,11 +98,12 @@ class Strip:
         due, today = self.due_on, self.verdict.on
         months = (today.year - due.year) * 12 + today.month - due.month - (today.day < due.day)
         if months < 3:
-            return ngettext("%(n)s day late", "%(n)s days late", self.days) % {"n": self.days}
+            return format_delay(self.days, self.verdict.is_delay_unreported)
         years, months = divmod(months, 12)
         parts = [ngettext("%(n)s year", "%(n)s years", years) % {"n": years}] if years else []
         parts += [ngettext("%(n)s month", "%(n)s months", months) % {"n": months}] if months else []
-        return _("%(time)s late") % {"time": list_words(parts, _("and"))}
+        said = _("due %(time)s ago") if self.verdict.is_delay_unreported else _("%(time)s late")
+        return said % {"time": list_words(parts, _("and"))}
 
 
 @dataclass(frozen=True)
@@ -104,7 +123,9 @@ class Band:
 
 def add_up(counted: Iterable[StateTally], state: str = "") -> Sums:
     """Return the sums of the whole site, or of one state."""
-    rows = [(one.places, one.commitments, one.kept, one.late) for one in counted if state in ("", one.state)]
+    rows = [
+        (one.places, one.commitments, one.kept, one.late, one.unreported) for one in counted if state in ("", one.state)
+    ]
     return Sums(*map(sum, zip(*rows, strict=True)))
 
 
@@ -121,14 +142,14 @@ def find_day(counted: Iterable[StateTally]) -> date | None:
     return max((one.counted_on for one in counted), default=None)
 
 
-def keep_late(counted: Iterable[StateTally], days: int = 1) -> Q:
+def keep_late(counted: Iterable[StateTally], days: int = 1, column: str = "due_on") -> Q:
     """Keep the tallied commitments that are at least so many days late, each on the day of its place."""
     zones: dict[date, set[str]] = defaultdict(set)
     for one in counted:
         zones[one.counted_on - timedelta(days=days)].add(one.time_zone)
-    found = Q(due_on__lte=max(zones, default=date.min))
+    found = Q((f"{column}__lte", max(zones, default=date.min)))
     for last in sorted(zones)[:-1]:  # where midnight is still to come
-        found &= ~Q(time_zone__in=sorted(zones[last]), due_on__gt=last)
+        found &= ~Q((f"{column}__gt", last), time_zone__in=sorted(zones[last]))
     return found
 
 
@@ -162,13 +183,14 @@ def weave(places: Iterable[PlaceTally], counted: Sequence[StateTally], *, at: da
     shown = _share_strips(rows)
     strips = judge_commitments([key for keys in shown.values() for key in keys], at=at)
     late = CommitmentTally.objects.filter(keep_late(counted), jurisdiction__in=list(named))
-    counts = Counter(dict(late.values_list("jurisdiction").annotate(Count("pk"))))
+    unreported = Count("pk", filter=~keep_late(counted, column="reported_due_on"))
+    counts = {key: both for key, *both in late.values_list("jurisdiction").annotate(Count("pk"), unreported=unreported)}
     joined = find_joined(list(named))
     return [
         Band(
             place=named[row.pk],
             within=states.name_within(named[row.pk], row.state),
-            sums=Sums(1, row.commitments, row.kept, counts[row.pk]),
+            sums=Sums(1, row.commitments, row.kept, *counts.get(row.pk, ())),
             strips=[strips[key] for key in shown[row.pk] if key in strips],
             joined=len({one.commitment_id for one in joined[row.pk]}),
         )

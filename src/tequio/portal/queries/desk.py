@@ -43,12 +43,12 @@ AWAITED, OLD = "awaited", "old"
 OLD_DAYS = 30  # what is late for longer is folded: it hides what can still be saved
 GROUPS: dict[str, Any] = {
     AWAITED: _("Somebody waits for you"),
-    LATE: _("Late"),
+    LATE: _("Overdue"),
     WEEK: _("This week"),
     MONTH: _("This month"),
     LATER: _("Later"),
     UNDATED: _("Without a date"),
-    OLD: _("Late for over a month"),
+    OLD: _("Overdue for over a month"),
     DRAFT: _("Drafts"),
 }
 

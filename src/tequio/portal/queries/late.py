@@ -22,9 +22,9 @@ from tequio.tracking.models import Evidence
 
 PER_PAGE = 10
 ORDERS = {
-    "": ("due_on", "commitment_id"),
-    "reciente": ("-due_on", "-commitment_id"),
-    "lugar": ("place_words", "due_on", "commitment_id"),
+    "": ("due_on", "-reported_due_on", "commitment_id"),
+    "reciente": ("-due_on", "-reported_due_on", "-commitment_id"),
+    "lugar": ("place_words", "due_on", "-reported_due_on", "commitment_id"),
 }
 
 

@@ -72,6 +72,7 @@ class MilestoneOut(Thing):
     )
     note: str = Field(description="Note or reason of the last report")
     is_late: bool = Field(description="Past its last day and not finished, today in its place")
+    is_late_unreported: bool = Field(description="It is_late and nobody reported on it: it may or may not be done")
     weight: Decimal | None = Field(description="Weight among its siblings (%); null: all alike")
     target: Decimal | None = Field(description="Numeric target")
     unit: str = Field(description="Unit of the target")
@@ -240,6 +241,7 @@ def _standing_fields(row: queries.LeafRow) -> dict[str, Any]:
         "finished_on": row.standing.finished_on,
         "note": row.note,
         "is_late": row.is_late,
+        "is_late_unreported": row.is_late_unreported,
         "value": row.value,
         "accepted_value": row.accepted_value,
         "evidence": PiecesOut(submitted=row.submitted_count, accepted=row.accepted_count, returned=row.returned_count),

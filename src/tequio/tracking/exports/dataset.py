@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from django.db.models import QuerySet
@@ -21,7 +22,7 @@ from tequio.tracking.models import Evidence
 from tequio.tracking.queries.evidence import accepted_and_public
 from tequio.tracking.queries.inherited import find_turns
 from tequio.tracking.queries.periods import periods_of, public_leaves
-from tequio.tracking.vocab import Left, Outcome
+from tequio.tracking.vocab import LATE_UNREPORTED_FIELD, Left, Outcome
 from tequio.web.downloads import Record
 
 _PLAN, _COMMITMENT = tables.MILESTONE_FIELDS[:2]
@@ -43,7 +44,7 @@ _COMMITMENT_FIELDS = (
     _STARTS,
     _ENDS,
     column("outcome", "code", "Cómo va", "How it stands", codes=Outcome.choices),
-    column("answer", "text", "Si se cumplió, como lo dice su página", "Whether it was kept, as its page says"),
+    column("answer", "text", "Si se cumplió, en una frase", "Whether it was kept, in a sentence"),
     column("responsible", "text", "Quién responde, separados por ;", "Who answers, split by ;"),
     column("steps", "integer", "Pasos (hitos o actividades)", "Steps (milestones or activities)"),
     column("steps_kept", "integer", "Pasos con evidencia aceptada", "Steps with accepted evidence"),
@@ -51,6 +52,13 @@ _COMMITMENT_FIELDS = (
     column("days_late", "integer", "Días de atraso", "Days late"),
     column("text", "text", "Texto del compromiso", "Text of the commitment"),
     column("problem", "text", "Problema público que atiende", "Public problem that it addresses"),
+    LATE_UNREPORTED_FIELD,
+    column(
+        "steps_late_unreported",
+        "integer",
+        "Pasos vencidos sin informe; parte de steps_late",
+        "Overdue steps without a report; part of steps_late",
+    ),
 )
 _PARTY_FIELDS = (
     _COMMITMENT,
@@ -149,7 +157,7 @@ def _read_commitments(plan: ActionPlan, at: datetime) -> Iterator[Record]:
             "starts_on": one.start,
             "ends_on": one.ends_on,
             "outcome": verdict.code.value,
-            "answer": verdict.sentence,
+            "answer": replace(verdict, separates_unreported=False).sentence,
             "responsible": "; ".join(str(named.text) for named in verdict.answerers),
             "steps": verdict.steps,
             "steps_kept": verdict.kept,
@@ -157,6 +165,8 @@ def _read_commitments(plan: ActionPlan, at: datetime) -> Iterator[Record]:
             "days_late": verdict.delay,
             "text": one.text or one.action or one.goal,
             "problem": one.problem,
+            "is_late_unreported": verdict.is_late_unreported,
+            "steps_late_unreported": verdict.unreported,
         }
 
 

@@ -7,8 +7,9 @@ from typing import Any
 
 from tequio.kit.dictionary import column
 from tequio.plans.models import Move
+from tequio.tracking.exports.tables import _tell_silence
 from tequio.tracking.models import Assessment
-from tequio.tracking.queries import AnyAlert, Tracks, Workload
+from tequio.tracking.queries import AnyAlert, Tracks, Workload, list_closed_steps
 from tequio.tracking.vocab import STANDING_CODES, Alert, Completion, EarlyResults, Opening, Severity, Track
 from tequio.web.downloads import Record
 
@@ -75,7 +76,7 @@ WORKLOAD_FIELDS = (
     column("institution", "id", "Su identificador, si está en el directorio", "Its id, if the directory has it"),
     column("milestones", "integer", "Hitos a su cargo", "Milestones that it answers for"),
     column("finished", "integer", "Reportados como finalizados", "Reported as finished"),
-    column("late", "integer", "Atrasados", "Late"),
+    column("late", "integer", "Atrasados o sin informe", "Late or unreported"),
     column("moved", "integer", "Con fecha recorrida", "With a date moved later"),
     column("without_evidence", "integer", "Sin evidencia", "Without evidence"),
     column("without_report", "integer", "Sin reporte", "Without a report"),
@@ -97,6 +98,12 @@ WORKLOAD_FIELDS = (
         heading=("A tiempo, pero reportados después", "In time, but told later"),
     ),
     column("inherited_late", "integer", "Heredados con atraso; se cuentan aparte", "Inherited late; counted apart"),
+    column(
+        "late_unreported",
+        "integer",
+        "Pasaron su fecha, sin informe; parte de late",
+        "Past their date, no report; part of late",
+    ),
 )
 ALERT_FIELDS = (
     *_MILESTONE,
@@ -118,9 +125,10 @@ SNAPSHOT_FIELDS = (
         "Estatus al cierre, como en la tabla de hitos",
         "Status at closing, as among milestones",
         codes=STANDING_CODES,
+        tell=_tell_silence("is_confirmed"),
     ),
     column("is_confirmed", "boolean", "Alguien lo había reportado", "Somebody had reported it"),
-    column("is_late", "boolean", "Estaba atrasado", "It was late"),
+    column("is_late", "boolean", "Había pasado su fecha", "It was past its date"),
     column("days_late", "integer", "Días de atraso", "Days late"),
     column("value", "decimal", "Valor alcanzado", "Value reached"),
     column("starts_on", "date", "Primer día previsto", "First planned day"),
@@ -199,6 +207,7 @@ def workloads(found: Iterable[Workload]) -> list[Record]:
             "mean_days": one.punctuality.mean_days,
             "told_later": one.punctuality.told_later,
             "inherited_late": len(one.arrears),
+            "late_unreported": one.late_unreported_count,
         }
         for one in found
     ]
@@ -226,7 +235,7 @@ def snapshot(body: Mapping[str, Any]) -> list[Record]:
     """Return the milestones of a snapshot as records of SNAPSHOT_FIELDS."""
     return [
         {"finished_at": None, **one, "milestone": one["id"], "reasons": "; ".join(one["reasons"])}
-        for one in body["milestones"]
+        for one in list_closed_steps(body)
     ]
 
 

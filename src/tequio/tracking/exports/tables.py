@@ -11,12 +11,16 @@ from tequio.kit import share
 from tequio.kit.dictionary import Field, column
 from tequio.tracking.models import StatusChange
 from tequio.tracking.queries import CommitmentProgress, LeafRow, LineDetail
-from tequio.tracking.vocab import STANDING_CODES, UNREPORTED, Cause
+from tequio.tracking.vocab import LATE_UNREPORTED, LATE_UNREPORTED_FIELD, STANDING_CODES, UNREPORTED, Cause
 from tequio.web.downloads import Record
 
 
 def _tell_silence(is_reported: str) -> Callable[[Record], str]:
-    return lambda record: str(UNREPORTED) if record["status"] and not record[is_reported] else ""
+    def tell(record: Record) -> str:
+        word = LATE_UNREPORTED if record.get("is_late_unreported") else UNREPORTED
+        return str(word) if record["status"] and not record[is_reported] else ""
+
+    return tell
 
 
 def _describe_kinds(name: str, es: str, en: str) -> Field:
@@ -81,7 +85,7 @@ MILESTONE_FIELDS = (
         "boolean",
         "Pasó su último día y no está finalizado",
         "Past its last day and not finished",
-        heading=("Atrasado", "Late"),
+        heading=("Atrasado o sin informe", "Late or unreported"),
     ),
     column("days_late", "integer", "Días de retraso", "Days late"),
     column("target", "decimal", "Meta numérica, si la tiene", "Numeric target, if any"),
@@ -111,6 +115,7 @@ MILESTONE_FIELDS = (
         "For whom it counts; a succession moves nothing past",
     ),
     column("inherited_from", "text", "Quién respondía antes de una sucesión", "Who answered before a succession"),
+    LATE_UNREPORTED_FIELD,
 )
 
 _FRACTION = "fraction"
@@ -321,6 +326,7 @@ def _milestone_record(row: LeafRow) -> Record:
         "plan_name": leaf.commitment.plan.name,
         "counts_for": "; ".join(one.name for one in row.counts_for),
         "inherited_from": "; ".join(one.former.name for one in row.turns),
+        "is_late_unreported": row.is_late_unreported,
     }
 
 

@@ -61,7 +61,7 @@ class CommitmentSearch(TextSearch):
         required=False,
         choices=[
             ("", _("in any status")),
-            (LATE, _("Late")),
+            (LATE, _("Late or unreported")),
             *((one.value, one.label) for one in Status if one != Status.NOT_STARTED),
         ],
     )
@@ -166,7 +166,12 @@ class OwnSearch(TextSearch):
     status = forms.ChoiceField(
         label=_("How it stands"),
         required=False,
-        choices=[("", _("All")), (OPEN, _("Not finished")), *Status.choices],
+        choices=[
+            ("", _("All")),
+            (OPEN, _("Not finished")),
+            (Status.NOT_STARTED.value, _("Not started or no report")),
+            *Status.choices[1:],
+        ],
     )
 
     def narrow_milestones(self, found: QuerySet[Milestone]) -> QuerySet[Milestone]:

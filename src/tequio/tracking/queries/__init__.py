@@ -113,7 +113,7 @@ from tequio.tracking.queries.sides import (
     plan_workload_aspect,
     workload_aspect,
 )
-from tequio.tracking.queries.snapshots import Comparison, compare_snapshots, link_gaps, snapshot_of
+from tequio.tracking.queries.snapshots import Comparison, compare_snapshots, link_gaps, list_closed_steps, snapshot_of
 from tequio.tracking.queries.steps import Objection, find_objections, list_steps
 from tequio.tracking.queries.talk import origins_aspect, plan_questions_aspect, plan_review_aspect, questions_aspect
 from tequio.tracking.queries.tracks import (
@@ -132,4 +132,4 @@ from tequio.tracking.queries.tracks import (
 from tequio.tracking.queries.unjudged import unjudged_duties
 from tequio.tracking.queries.verdicts import Verdict, link_answerers, verdicts_of
 from tequio.tracking.queries.weaving import loom
-from tequio.tracking.verdict import find_end
+from tequio.tracking.verdict import find_end, format_unreported

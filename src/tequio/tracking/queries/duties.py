@@ -66,6 +66,7 @@ def _milestone_duty(row: LeafRow) -> Duty:
         due=one.ends_on,
         about=one.commitment.title,
         step=_("Report on it"),
+        is_late_unreported=row.is_late_unreported,
     )
 
 

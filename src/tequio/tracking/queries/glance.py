@@ -18,6 +18,7 @@ from tequio.plans.vocab import State
 from tequio.tracking import progress
 from tequio.tracking.queries.figures import Measured, figures_of
 from tequio.tracking.queries.verdicts import Verdict, verdicts_of
+from tequio.tracking.verdict import format_late_steps, format_unreported
 from tequio.tracking.vocab import Outcome
 
 _WORST_FIRST = {code: place for place, code in enumerate(Outcome)}
@@ -25,12 +26,18 @@ _WORST_FIRST = {code: place for place, code in enumerate(Outcome)}
 
 @dataclass(frozen=True)
 class Score:
-    """Of some commitments: how many there are, are kept, are late, and wait for the review of their evidence."""
+    """Of some commitments: how many there are, are kept, are late, and wait for the review of their evidence.
+
+    `unreported` is the part of `late` that passed its date without a report; sentences count the two apart.
+    """
 
     count: int
     kept: int
     late: int
     claimed: int
+    unreported: int = 0
+    steps: int = 0
+    claimed_steps: int = 0
 
     @property
     def dye(self) -> str:
@@ -39,39 +46,75 @@ class Score:
 
     @property
     def headline(self) -> str:
-        """How many are kept."""
+        """How many are kept; while none is, how many are reported as finished."""
         if self.kept == self.count:
             said = ngettext("Its one commitment is kept.", "All its %(all)s commitments are kept.", self.count)
         elif self.kept:
             said = ngettext(
                 "%(n)s of its %(all)s commitments is kept.", "%(n)s of its %(all)s commitments are kept.", self.kept
             )
+        elif self.claimed == self.count:
+            said = ngettext(
+                "Its one commitment is reported as finished, not verified yet.",
+                "All its %(all)s commitments are reported as finished, not verified yet.",
+                self.count,
+            )
+        elif self.claimed:
+            said = ngettext(
+                "%(n)s of its %(all)s commitments is reported as finished, not verified yet.",
+                "%(n)s of its %(all)s commitments are reported as finished, not verified yet.",
+                self.claimed,
+            )
+        elif self.unreported:
+            said = ngettext(
+                "Its one commitment does not count as kept.",
+                "None of its %(all)s commitments counts as kept.",
+                self.count,
+            )
         else:
             said = ngettext("Its one commitment is not kept.", "None of its %(all)s commitments is kept.", self.count)
-        return said % {"n": f"{self.kept:,}", "all": f"{self.count:,}"}
+        return said % {"n": f"{self.kept or self.claimed:,}", "all": f"{self.count:,}"}
 
     @property
     def lateness(self) -> str:
-        """How many are late; nothing once all are kept."""
-        if self.late == self.count:
-            said = ngettext("It is running late.", "All %(n)s are running late.", self.late)
-        elif self.late:
-            said = ngettext("%(n)s is running late.", "%(n)s are running late.", self.late)
-        elif self.kept == self.count:
+        """How many are late, and how many passed their date unreported; nothing once all are finished."""
+        late = self.late - self.unreported
+        if self.kept + self.claimed == self.count:
             return ""
-        else:
+        if not self.late:
             return _("It is not running late.") if self.count == 1 else _("None is running late.")
-        return said % {"n": f"{self.late:,}"}
+        if self.unreported == self.count:
+            said = ngettext("It is past its date, no report.", "All %(n)s are past their date, no report.", self.count)
+            return said % {"n": f"{self.count:,}"}
+        if late == self.count:
+            said = ngettext("It is running late.", "All %(n)s are running late.", late)
+        else:
+            said = ngettext("%(n)s is running late.", "%(n)s are running late.", late) if late else ""
+        unreported = f"{format_unreported(self.unreported, is_more=late > 0)}." if self.unreported else ""
+        return " ".join(filter(None, [said % {"n": f"{late:,}"}, unreported]))
 
     @property
     def waiting(self) -> str:
-        """How many are said to be kept, and nobody has checked it yet."""
-        said = ngettext(
-            "%(n)s is said to be done, and awaits its review.",
-            "%(n)s are said to be done, and await their review.",
-            self.claimed,
-        )
-        return said % {"n": f"{self.claimed:,}"} if self.claimed else ""
+        """What the two sentences leave out: what nobody has checked yet, and the rest of a mixed count."""
+        found = []
+        if self.kept and self.claimed:
+            said = ngettext(
+                "%(n)s is said to be done, and awaits its review.",
+                "%(n)s are said to be done, and await their review.",
+                self.claimed,
+            )
+            found.append(said % {"n": f"{self.claimed:,}"})
+        if self.unreported and (rest := self.count - self.kept - self.claimed - self.late):
+            said = ngettext("The other one is not overdue.", "The other %(n)s are not overdue.", rest)
+            found.append(said % {"n": f"{rest:,}"})
+        if self.claimed_steps and not self.kept and self.claimed < self.count:
+            said = ngettext(
+                "%(n)s of %(all)s steps is reported as finished, not verified yet.",
+                "%(n)s of %(all)s steps are reported as finished, not verified yet.",
+                self.claimed_steps,
+            )
+            found.append(said % {"n": f"{self.claimed_steps:,}", "all": f"{self.steps:,}"})
+        return " ".join(found)
 
     @property
     def sentence(self) -> str:
@@ -93,6 +136,10 @@ class Glance(Measured):
     @property
     def late_steps(self) -> int:
         return sum(one.late for one in self.verdicts)
+
+    @property
+    def late_steps_in_words(self) -> str:
+        return format_late_steps(self.late_steps, sum(one.unreported for one in self.verdicts))
 
 
 def glance_at_plans(plans: Iterable[ActionPlan], *, at: datetime) -> list[Glance]:
@@ -117,9 +164,17 @@ def _select_published(plans: list[int]) -> QuerySet[Commitment]:
 
 
 def sort_by_delay(verdicts: Iterable[Verdict]) -> list[Verdict]:
-    """Put the longest delay first; then the worst news; then as in the plan."""
+    """Put the longest delay first; then what nobody reported; then the worst news; then as in the plan."""
     return sorted(
-        verdicts, key=lambda one: (-one.delay, _WORST_FIRST[one.code], one.commitment.order, one.commitment.pk)
+        verdicts,
+        key=lambda one: (
+            -one.delay,
+            one.reported_delay,
+            -one.unreported if one.delay else 0,
+            _WORST_FIRST[one.code],
+            one.commitment.order,
+            one.commitment.pk,
+        ),
     )
 
 
@@ -130,4 +185,7 @@ def score_verdicts(verdicts: Sequence[Verdict]) -> Score:
         kept=sum(one.is_kept for one in verdicts),
         late=sum(one.delay > 0 for one in verdicts),
         claimed=sum(one.code == Outcome.CLAIMED for one in verdicts),
+        unreported=sum(one.is_late_unreported for one in verdicts),
+        steps=sum(one.steps for one in verdicts),
+        claimed_steps=sum(one.claimed for one in verdicts),
     )

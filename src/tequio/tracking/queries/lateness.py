@@ -14,7 +14,7 @@ from django.utils.translation import ngettext
 
 from tequio.plans.models import Milestone
 from tequio.tracking.models import Standing
-from tequio.tracking.verdict import count_days_late
+from tequio.tracking.verdict import count_days_late, is_late_unreported
 from tequio.tracking.vocab import Status
 
 
@@ -83,6 +83,14 @@ class DatedRow:
     @property
     def is_late(self) -> bool:
         return is_late(self.milestone, self.standing, on=self.on)
+
+    @property
+    def is_late_unreported(self) -> bool:
+        return is_late_unreported(is_late=self.is_late, is_reported=self.standing.is_confirmed)
+
+    @property
+    def is_reported_late(self) -> bool:
+        return self.is_late and not self.is_late_unreported
 
     @property
     def is_overdue(self) -> bool:

@@ -16,6 +16,7 @@ from tequio.tracking.models import Evidence, StatusChange
 from tequio.tracking.vocab import Status
 
 # An activity without dates has its key action's. The databases sort empty dates apart, so the order says where.
+_IS_REPORTED = Coalesce("standing__is_confirmed", False)
 _LAST_DAY = Coalesce("end", "key_action__end")
 
 
@@ -46,7 +47,7 @@ def late_milestones(*, at: datetime, jurisdiction: Jurisdiction | None = None) -
     for place in places:
         late |= Q(commitment__plan__jurisdiction__time_zone=place.time_zone) & _past_deadline(place.day_of(at))
     found = public_milestones(jurisdiction=jurisdiction).filter(late).exclude(standing__status=Status.FINISHED)
-    return found.order_by(_LAST_DAY.desc(nulls_last=True), "pk")
+    return found.order_by(_LAST_DAY.desc(nulls_last=True), _IS_REPORTED, "pk")
 
 
 def overdue_milestones(*, at: datetime, jurisdiction: Jurisdiction) -> QuerySet[Milestone]:
@@ -54,7 +55,7 @@ def overdue_milestones(*, at: datetime, jurisdiction: Jurisdiction) -> QuerySet[
     today = jurisdiction.day_of(at)
     found = public_milestones(jurisdiction=jurisdiction).exclude(standing__status=Status.FINISHED)
     overdue = Q(original_ends_on__lt=today) | Q(original_ends_on__isnull=True) & _past_deadline(today)
-    return found.filter(overdue).order_by(_LAST_DAY.desc(nulls_last=True), "pk")
+    return found.filter(overdue).order_by(_LAST_DAY.desc(nulls_last=True), _IS_REPORTED, "pk")
 
 
 def milestones_without_evidence(*, jurisdiction: Jurisdiction | None = None) -> QuerySet[Milestone]:

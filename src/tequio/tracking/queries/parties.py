@@ -16,6 +16,7 @@ from tequio.tracking.progress import Figures, Line
 from tequio.tracking.queries.figures import CommitmentProgress
 from tequio.tracking.queries.inherited import Turn, credit_step
 from tequio.tracking.queries.rows import LeafRow
+from tequio.tracking.verdict import format_late_steps
 from tequio.tracking.vocab import Status
 
 
@@ -40,6 +41,15 @@ class Workload:
     @property
     def late_count(self) -> int:
         return sum(row.is_late for row in self.rows)
+
+    @property
+    def late_unreported_count(self) -> int:
+        return sum(row.is_late_unreported for row in self.rows)
+
+    @property
+    def due_count(self) -> int:
+        """Of how many its punctuality is shown: leaving a late end unreported must not improve it."""
+        return self.punctuality.finished + self.late_count
 
     @property
     def unproven_count(self) -> int:
@@ -73,6 +83,8 @@ class Punctuality:
     days: int
     # Of those on time, how many only by a day that was told after that date.
     told_later: int = 0
+    # What is past its date and not finished, in sentences.
+    unfinished: str = ""
 
     @property
     def percent(self) -> int | None:
@@ -94,10 +106,12 @@ class Punctuality:
 
 def punctuality(rows: Iterable[LeafRow]) -> Punctuality:
     """Compare agreed and actual ends of what is finished and had a date."""
+    rows = list(rows)
+    unfinished = format_late_steps(sum(row.is_late for row in rows), sum(row.is_late_unreported for row in rows))
     ended = [(row, row.days_from_agreed) for row in rows if row.finished_on]
     days = [one for _row, one in ended if one is not None]
     later = sum(row.is_in_time_as_told_later for row, _days in ended)
-    return Punctuality(len(days), sum(one <= 0 for one in days), sum(days), later)
+    return Punctuality(len(days), sum(one <= 0 for one in days), sum(days), later, unfinished)
 
 
 def workloads(

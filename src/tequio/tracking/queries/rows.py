@@ -24,7 +24,7 @@ from tequio.tracking.queries.answering import Answerer, find_parties
 from tequio.tracking.queries.inherited import Turn, find_credited, find_inheritances, find_turns
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind
-from tequio.tracking.vocab import SEVERITY, STANDING_WORDS, UNREPORTED, Alert, Cause, Severity, Status
+from tequio.tracking.vocab import LATE_UNREPORTED, SEVERITY, STANDING_WORDS, UNREPORTED, Alert, Cause, Severity, Status
 from tequio.web.ways import Link
 
 # Where no kind is announced, one piece of any kind is asked for.
@@ -81,6 +81,8 @@ class LeafRow(DatedRow):
     @property
     def word(self) -> str:
         """How it stands, for people: where nobody reported, nobody knows that it has not started."""
+        if self.is_late_unreported:
+            return str(LATE_UNREPORTED)
         return str(STANDING_WORDS[self.code] if self.is_confirmed else UNREPORTED)
 
     @property

@@ -18,7 +18,8 @@ from tequio.tracking.queries.figures import CommitmentProgress, plan_progress
 from tequio.tracking.queries.periods import Owed, missing_reports, owed_in, public_leaves
 from tequio.tracking.queries.rows import LeafRow, leaves
 from tequio.tracking.queries.tracks import Tracks, tracks_from
-from tequio.tracking.vocab import STANDING_WORDS, Completion, Track
+from tequio.tracking.verdict import is_late_unreported
+from tequio.tracking.vocab import LATE_UNREPORTED, STANDING_WORDS, UNREPORTED, Completion, Track
 from tequio.web.ways import Link
 
 # What of a milestone and of a commitment is compared between two snapshots.
@@ -45,12 +46,19 @@ class Changed:
     commitment: str
     before: Mapping[str, Any]
     after: Mapping[str, Any]
+    # Of a milestone, how it stood each time, in words.
+    standings: tuple[str, ...] = ()
 
     @property
     def column_changes(self) -> list[tuple[Any, Any, Any]]:
         """What moved, in words: column, before, after."""
         pairs = [(name, self.before.get(name), now) for name, now in self.after.items()]
-        return [(COLUMNS[name], _value_in_words(name, was), _value_in_words(name, now)) for name, was, now in pairs]
+        found = [(COLUMNS["status"], self.standings[0], self.standings[1])] if len(set(self.standings)) > 1 else []
+        return found + [
+            (COLUMNS[name], _value_in_words(name, was), _value_in_words(name, now))
+            for name, was, now in pairs
+            if not (found and name in ("status", "is_late"))
+        ]
 
     @property
     def is_new(self) -> bool:
@@ -98,8 +106,23 @@ def compare_snapshots(before: Mapping[str, Any], after: Mapping[str, Any]) -> Co
     """Say what moved from one snapshot to another: pure, so that anybody can do it with the two files."""
     return Comparison(
         _find_changes(before["commitments"], after["commitments"], TRACKED),
-        _find_changes(before["milestones"], after["milestones"], COMPARED),
+        _find_changes(list_closed_steps(before), list_closed_steps(after), COMPARED),
     )
+
+
+def list_closed_steps(body: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the milestones of a snapshot with `is_late_unreported`, which follows from what every release wrote."""
+    return [
+        one | {"is_late_unreported": is_late_unreported(is_late=one["is_late"], is_reported=one["is_confirmed"])}
+        for one in body["milestones"]
+    ]
+
+
+def _format_standing(step: Mapping[str, Any]) -> str:
+    if not step["is_confirmed"]:
+        return str(LATE_UNREPORTED if step["is_late_unreported"] else UNREPORTED)
+    word = str(STANDING_WORDS[step["status"]])
+    return f"{word}, {COLUMNS['is_late'].lower()}" if step["is_late"] else word
 
 
 def link_gaps(body: Mapping[str, Any]) -> list[tuple[Mapping[str, Any], Link]]:
@@ -139,8 +162,9 @@ def _find_changes(
         if was and now:
             moved = [name for name in columns if left[name] != right[name]]
             left, right = {name: left[name] for name in moved}, {name: right[name] for name in moved}
-        if left or right:
-            found.append(Changed(key, shown["title"], shown.get("commitment", key), left, right))
+        standings = tuple(_format_standing(one) for one in (was, now) if one and "status" in columns)
+        if left or right or len(set(standings)) > 1:
+            found.append(Changed(key, shown["title"], shown.get("commitment", key), left, right, standings))
     return found
 
 

@@ -59,7 +59,15 @@ class Verdict(Case):
     @property
     def threads(self) -> list[Thread]:
         return [
-            Thread(one.status, "", is_late=one.days_late(self.on) > 0, is_claim=one.is_claim, is_accepted=one.is_kept)
+            Thread(
+                one.status,
+                "",
+                "",
+                one.days_late(self.on) > 0,
+                one.is_claim,
+                one.is_kept,
+                one.is_late_unreported(self.on),
+            )
             for one in self.parts
         ]
 
@@ -67,6 +75,8 @@ class Verdict(Case):
     def since(self) -> str:
         """From which day its delay counts: that may be long before its own end."""
         said = _("its most delayed step was due on %(day)s") if self.days_late else _("it was due on %(day)s")
+        if self.days_late and self.is_delay_unreported:
+            said = _("its oldest unreported step was due on %(day)s")
         return said % {"day": f"{self.on - timedelta(days=self.delay):%d/%m/%Y}"}
 
     @property

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from datetime import date
 
 from tequio.tracking.queries.figures import CommitmentProgress
-from tequio.tracking.queries.lateness import is_late
+from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.rows import LeafRow, by_heading, heading_of, standing_of
 from tequio.web.loom import Row, Thread
 
@@ -24,6 +24,7 @@ def _make_thread(row: LeafRow) -> Thread:
         is_late=row.is_late,
         is_claim=row.is_claim,
         is_accepted=row.is_finished,
+        is_late_unreported=row.is_late_unreported,
     )
 
 
@@ -34,10 +35,12 @@ def small_loom(measured: CommitmentProgress, *, on: date) -> list[Row]:
     groups: dict[tuple[int | None, int | None], tuple[str, list[Thread]]] = {}
     for leaf in leaves:
         standing = standing_of(leaf)
+        row = DatedRow(leaf, standing, on)
         thread = Thread(
             status=standing.status,
             title="",
-            is_late=is_late(leaf, standing, on=on),
+            is_late=row.is_late,
+            is_late_unreported=row.is_late_unreported,
             is_claim=standing.is_claim,
             is_accepted=standing.is_finished,
         )

@@ -27,7 +27,7 @@ from tequio.tracking.queries.inherited import Turn, credit_step, find_inheritanc
 from tequio.tracking.queries.lists import public
 from tequio.tracking.queries.rules import Answerers, find_answerers
 from tequio.tracking.queries.verdicts import STEP_ORDER
-from tequio.tracking.verdict import count_days_late, find_end
+from tequio.tracking.verdict import count_days_late, find_end, format_unreported, is_late_unreported
 from tequio.tracking.vocab import Status
 from tequio.web.loom import Thread
 
@@ -59,6 +59,10 @@ class OwedStep(NamedTuple):
     def is_kept(self) -> bool:
         """Finished, with its evidence accepted by a second person."""
         return self.status == Status.FINISHED and not self.is_claim
+
+    @property
+    def is_late_unreported(self) -> bool:
+        return is_late_unreported(is_late=self.days_late > 0, is_reported=not self.is_silent)
 
     @property
     def milestone(self) -> Milestone:
@@ -98,7 +102,15 @@ class Tally:
     @cached_property
     def late(self) -> list[OwedStep]:
         """The most overdue first."""
-        return sorted((one for one in self.steps if one.days_late), key=lambda one: -one.days_late)
+        return sorted((one for one in self.steps if one.days_late), key=lambda one: (-one.days_late, not one.is_silent))
+
+    @cached_property
+    def unreported(self) -> list[OwedStep]:
+        return [one for one in self.late if one.is_late_unreported]
+
+    @cached_property
+    def reported_late(self) -> list[OwedStep]:
+        return [one for one in self.late if not one.is_late_unreported]
 
     @cached_property
     def unproven(self) -> list[OwedStep]:
@@ -110,14 +122,18 @@ class Tally:
 
     @property
     def threads(self) -> list[Thread]:
-        return [Thread(one.status, "", "", one.days_late > 0, one.is_claim, one.is_kept) for one in self.steps]
+        return [
+            Thread(one.status, "", "", one.days_late > 0, one.is_claim, one.is_kept, one.is_late_unreported)
+            for one in self.steps
+        ]
 
     @property
     def in_short(self) -> str:
         """How many are kept and how many late; nothing of no step."""
-        kept, late = len(self.kept_steps), len(self.late)
+        kept, late = len(self.kept_steps), len(self.reported_late)
         said = ngettext("%(n)s of %(all)s step kept", "%(n)s of %(all)s steps kept", len(self.steps))
         rest = ngettext(", %(n)s late", ", %(n)s late", late) % {"n": f"{late:,}"} if late else ""
+        rest += f"; {format_unreported(len(self.unreported))}" if self.unreported else ""
         return said % {"n": f"{kept:,}", "all": f"{len(self.steps):,}"} + rest if self.steps else ""
 
 
@@ -178,7 +194,7 @@ class Word(Tally):
     def _say_what_lacks(self) -> str:
         if len(self.kept_steps) == len(self.steps):
             return _("Somebody else accepted the evidence.")
-        late, unproven, claimed = len(self.late), len(self.unproven), self.claims
+        late, unproven, claimed = len(self.reported_late), len(self.unproven), self.claims
         counted = (
             (late, ngettext("%(n)s is late", "%(n)s are late", late)),
             (unproven, ngettext("%(n)s has no evidence", "%(n)s have no evidence", unproven)),
@@ -187,6 +203,9 @@ class Word(Tally):
         parts = [
             (words % {"n": f"{count:,}"}).replace(" ", "\N{NO-BREAK SPACE}", 1) for count, words in counted if count
         ]
+        if self.unreported:
+            rest = f" {list_words(parts, _('and'))}." if parts else ""
+            return f"{format_unreported(len(self.unreported))}.{rest}"
         in_time = _("None of these is late") if self.arrears else _("Nothing is late")
         return list_words(parts if late else [in_time, *parts], _("and")) + "."
 
@@ -263,6 +282,7 @@ def _rank_stake(stake: Stake) -> tuple[int, ...]:
     commitment, days = stake.commitment, stake.late[0].days_late if stake.late else 0
     return (
         -days,
+        -len(stake.unreported),
         not stake.steps,
         not stake.is_lead,
         -commitment.plan.start.toordinal(),

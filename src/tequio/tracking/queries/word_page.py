@@ -22,7 +22,7 @@ from tequio.web.page import sharing
 COMMITMENTS_PER_PAGE, STEPS_PER_PAGE = 10, 20
 # By the word of the address: which steps of a Word, and what they are called.
 _LISTS = {
-    "atrasados": ("late", _("Late (%(n)s)")),
+    "atrasados": ("late", _("Late or unreported (%(n)s)")),
     "sin-evidencia": ("unproven", _("Without evidence (%(n)s)")),
     "cumplidos": ("kept_steps", _("Kept (%(n)s)")),
     "heredados": ("inherited", _("Inherited in time (%(n)s)")),

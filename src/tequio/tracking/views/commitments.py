@@ -86,6 +86,7 @@ def progress(request: Request, public_id: str, slug: str) -> HttpResponse:
         return moved
     measured = queries.progress_of([found])[found.pk]
     pieces = queries.accepted_pieces([one.pk for one in measured.milestones.values()])
+    steps = queries.list_steps(measured, on=found.plan.jurisdiction.day_of(clock.now()))
     horizons = [(Horizon(code).label, figures) for code, figures in queries.by_horizon(measured).items() if code]
     return page(
         request,
@@ -93,7 +94,8 @@ def progress(request: Request, public_id: str, slug: str) -> HttpResponse:
         commitment=found,
         progress=measured,
         details=[(one, pieces.get(one.milestone.pk, ()) if one.milestone else ()) for one in measured.details],
-        loom=queries.loom(queries.list_steps(measured, on=found.plan.jurisdiction.day_of(clock.now()))),
+        loom=queries.loom(steps),
+        unreported={row.milestone.pk for row in steps if row.is_late_unreported},
         horizons=horizons if len(horizons) > 1 else [],
         **commitment_addresses(found),
         mark=record.about(found.urn),

@@ -23,6 +23,7 @@ def gantt_bars(rows: Iterable[queries.LeafRow]) -> list[gantt.Bar]:
             code=row.code,
             word=row.word,
             is_late=row.is_late,
+            is_late_unreported=row.is_late_unreported,
             heading=row.heading,
             began=row.began_on,
             done=row.finished_on,

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Page, Paginator
-from django.db.models import QuerySet, prefetch_related_objects
+from django.db.models import Count, Q, QuerySet, prefetch_related_objects
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -23,6 +23,7 @@ from tequio.plans import queries as plan_queries
 from tequio.plans.models import Milestone
 from tequio.tracking import exports, policies, queries
 from tequio.tracking.forms import MilestoneSearch, OwnSearch, QuickReportForm, TextSearch
+from tequio.tracking.verdict import format_late_steps
 from tequio.tracking.views.downloads import csv_address, hand_over_records
 from tequio.web.page import page
 from tequio.web.ways import Link
@@ -31,10 +32,11 @@ PER_PAGE = 25
 PER_DESK = 10
 _WORDS: dict[str, dict[str, Any]] = {
     "late": {
-        "title": _("What is late"),
-        "explanation": _("Milestones past their last day that are not finished. The most recent deadline comes first."),
+        "title": _("What is late or unreported"),
+        "explanation": _(
+            "Milestones past their last day and not reported as finished. The most recent deadline comes first."
+        ),
         "nothing": _("Nothing is late"),
-        "counted": ngettext_lazy("%(n)d step is late.", "%(n)d steps are late.", "n"),
     },
     "overdue": {
         "title": _("What is past its original date"),
@@ -131,7 +133,7 @@ def _show_list(request: Request, kind: str, found: QuerySet[Milestone]) -> HttpR
     if request.GET.get("formato") == "csv":
         records = exports.milestones(queries.leaves(found, at=at))
         return hand_over_records("csv", f"{request.jurisdiction.slug}-{kind}", exports.MILESTONE_FIELDS, records)
-    shown = Paginator(found, PER_PAGE).get_page(request.GET.get("page"))
+    shown, counted = _count_and_paginate(request, kind, found)
     return page(
         request,
         "tracking/list.html",
@@ -142,8 +144,19 @@ def _show_list(request: Request, kind: str, found: QuerySet[Milestone]) -> HttpR
         csv_url=csv_address(request),
         here=reverse(f"tracking:{kind}", args=[request.jurisdiction.slug]) + _search_query(request),
         tabs=_name_lists(request),
-        **_WORDS[kind] | {"counted": _WORDS[kind]["counted"] % {"n": shown.paginator.count}},
+        **_WORDS[kind] | {"counted": counted},
     )
+
+
+def _count_and_paginate(request: Request, kind: str, found: QuerySet[Milestone]) -> tuple[Page[Milestone], str]:
+    """Return the page asked for and the sentence that counts the whole list; one query counts for both."""
+    counts = found.aggregate(all=Count("pk"), reported=Count("pk", filter=Q(standing__is_confirmed=True)))
+    pages = Paginator(found, PER_PAGE)
+    pages.count = count = counts["all"]
+    shown = pages.get_page(request.GET.get("page"))
+    if kind == "late":
+        return shown, format_late_steps(count, count - counts["reported"])
+    return shown, _WORDS[kind]["counted"] % {"n": count}
 
 
 def _name_lists(request: Request) -> list[tuple[Any, str]]:

@@ -209,6 +209,7 @@ def _show_period(request: Request, period: Period, **bound: Any) -> HttpResponse
     context: dict[str, Any] = {"plan": period.plan, "period": period, "mark": record.about(period.plan.urn)}
     if period.is_closed:
         body = period.snapshot.body
+        context["steps"] = queries.list_closed_steps(body)
         return page(request, "tracking/period_closed.html", body=body, missing=queries.link_gaps(body), **context)
     owed, today = queries.owed_in(period, at=at), period.plan.jurisdiction.day_of(at)
     mine = _find_owed(request, period, at) if policies.can_send_report(request.actor, period, at) else None

@@ -16,7 +16,7 @@ from tequio.plans.models import Commitment
 from tequio.tracking import queries, timeline
 from tequio.tracking.vocab import Status
 from tequio.web.loom import glyph
-from tequio.web.templatetags.tequio import period, status_word, thousands
+from tequio.web.templatetags.tequio import format_delay, period, status_word
 from tequio.web.ways import Link
 
 _HELD_BACK = (Status.STUCK, Status.INCOMPLETE)
@@ -91,7 +91,7 @@ def _explain_marks(spans: Collection[timeline.Span]) -> list[tuple[str, str]]:
     marks = (
         ("bar", _("Time that was promised"), any(one.end for one in spans)),
         ("moved", _("Time added later"), any(one.is_postponed for one in spans)),
-        ("tail", _("Delay: it grows each day"), any(one.is_late for one in spans)),
+        ("tail", _("Time past its date: it grows each day"), any(one.is_late for one in spans)),
         ("tail over", _("Ended late"), any(one.has_ended_late for one in spans)),
     )
     return [(look, words) for look, words, is_there in marks if is_there]
@@ -112,15 +112,16 @@ def _make_line(
     objection: queries.Objection | None,
 ) -> StepLine:
     leaf, days = row.milestone, row.days_late
+    face = "unreported" if row.is_late_unreported else span.face
     return StepLine(
         name=f"{leaf.label.rstrip('.')}. {leaf.short}" if leaf.label else leaf.short,
         url=leaf.get_absolute_url(),
         urn=leaf.urn,
         value=row.code,
-        face=span.face,
-        glyph=mark_safe(glyph(span.face)),
-        status=status_word(span.face) if row.is_confirmed else _("No report"),
-        delay=ngettext("%(n)s day late", "%(n)s days late", days) % {"n": thousands(days)} if days else "",
+        face=face,
+        glyph=mark_safe(glyph(face)),
+        status=status_word(span.face) if row.is_confirmed else row.word,
+        delay=format_delay(days, row.is_late_unreported) if days else "",
         facts=[*_say_dates(row), *_say_proof(row)],
         note=row.note if speaker else "",
         speaker=speaker,

@@ -19,7 +19,7 @@ from django.template.defaulttags import url as parse_url
 from django.utils import formats
 from django.utils.html import conditional_escape, format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
-from django.utils.translation import get_language, gettext_lazy
+from django.utils.translation import get_language, gettext_lazy, ngettext
 from django.utils.translation import gettext as _
 
 from tequio.kit import text
@@ -46,6 +46,7 @@ WORDS = {
     "stuck": gettext_lazy("Stuck"),
     "incomplete": gettext_lazy("Incomplete"),
     "not-started": gettext_lazy("Not started"),
+    "unreported": gettext_lazy("Past its date, no report"),
 }
 
 
@@ -151,6 +152,14 @@ def glyph(name: str) -> SafeString:
 def status_word(code: str) -> str:
     """Return the words of a status."""
     return str(WORDS.get(code, code))
+
+
+@register.filter
+def format_delay(days: int, is_unreported: bool) -> str:
+    """Write the days since a missed date. Without a report nobody knows that they are a delay."""
+    if is_unreported:
+        return ngettext("due %(n)s day ago", "due %(n)s days ago", days) % {"n": thousands(days)}
+    return ngettext("%(n)s day late", "%(n)s days late", days) % {"n": thousands(days)}
 
 
 @register.filter

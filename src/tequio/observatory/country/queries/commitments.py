@@ -67,7 +67,7 @@ def find_commitment_keys(observer: int, asked: Mapping[str, str]) -> list[int]:
     """Return the keys of the commitments that a search asks for, the most delayed first."""
     text = asked.get("text", "")
     coded = {field: asked[word] for word, field in (("ods", "goals"), ("tema", "areas")) if asked.get(word)}
-    rows = narrow_commitments(observer, asked).order_by("-days_late", "place_id", "pk")
+    rows = narrow_commitments(observer, asked).order_by("-days_late", "-is_late_unreported", "place_id", "pk")
     return [
         one["pk"]
         for one in rows.values("pk", *coded, *(_SEARCHED if text else ())).iterator()

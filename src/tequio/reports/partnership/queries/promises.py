@@ -223,5 +223,5 @@ CELLS: Mapping[str, Callable[[LeafRow], str]] = {
     "end": _say_end,
     "means": lambda row: _say_means(row.milestone),
     "responsible": lambda row: "; ".join(dict.fromkeys(one.name for one in row.parties or row.responsible)),
-    "status": lambda row: _join_parts(row.word, row.is_late and _("Late"), by=". "),
+    "status": lambda row: _join_parts(row.word, row.is_reported_late and _("Late"), by=". "),
 }

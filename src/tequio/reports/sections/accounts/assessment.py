@@ -125,9 +125,14 @@ def tell_next(scope: Scope) -> Iterator[Told]:
     """List what was still owed, and what falls due in the half-year that follows."""
     look, limit = look_back(scope), read_days(scope).last + _AHEAD
     owed = [row for row in look.rows if row.status != Status.FINISHED]
-    late = [row for row in owed if row.is_late]
+    late = [row for row in owed if row.is_reported_late]
+    unreported = [row for row in owed if row.is_late_unreported]
     coming = [row for row in owed if not row.is_late and row.ends_on and row.ends_on <= limit]
-    for key, heading, rows in (("late", _("Late milestones"), late), ("next", _("Due within six months"), coming)):
+    for key, heading, rows in (
+        ("unreported", _("Past their date, no report"), unreported),
+        ("late", _("Late milestones"), late),
+        ("next", _("Due within six months"), coming),
+    ):
         yield count_figure(key, heading, len(rows), is_shown=False)
         if rows:
             yield Heading(heading)

@@ -80,7 +80,12 @@ def tell_missing(scope: Scope) -> Iterator[Told]:
             lacking.append(_say_unsent(one.filled))
             yield Gap(lacking[-1], write_address(one.filled.format.get_absolute_url()))
     said = _("The milestone “%(title)s” was due on %(day)s, and was not finished.")
-    lacking += [said % {"title": row.milestone.short, "day": day(row.ends_on)} for row in look.rows if row.is_late]
+    unreported = _("The milestone “%(title)s” is past its date (%(day)s), no report.")
+    lacking += [
+        (unreported if row.is_late_unreported else said) % {"title": row.milestone.short, "day": day(row.ends_on)}
+        for row in look.rows
+        if row.is_late
+    ]
     if look.commitments:
         yield Figure("missing", _("What is missing"), str(len(lacking)), is_shown=False)
         yield Items(tuple(lacking)) if lacking else Paragraph(_("Nothing that was due is missing."))

@@ -44,7 +44,8 @@ def tell_word(scope: Scope) -> Iterator[Told]:
     counted = (
         ("steps", _("Steps that it answers for"), word.steps),
         ("kept", _("Steps kept"), word.kept_steps),
-        ("late", _("Late steps"), word.late),
+        ("late", _("Late steps"), word.reported_late),
+        ("unreported", _("Past their date, no report"), word.unreported),
         ("unproven", _("Steps without evidence"), word.unproven),
     )
     yield from (count_figure(key, label, len(own), is_shown=bool(word.steps)) for key, label, own in counted)
@@ -91,7 +92,8 @@ def tell_open(scope: Scope) -> Iterator[Told]:
         return
     word, look = _recall_word(scope, body)
     lists = (
-        ("late", _("Late steps"), [one for one in word.late if not one.left_late]),
+        ("unreported", _("Past their date, no report"), [one for one in word.unreported if not one.left_late]),
+        ("late", _("Late steps"), [one for one in word.reported_late if not one.left_late]),
         ("left", _("Already late at the succession"), [one for one in word.late if one.left_late]),
         ("arrears", _("Inherited late"), [one for one in word.arrears if one.status != Status.FINISHED]),
         ("claims", _("Reported, under review"), [one for one in word.steps if one.is_claim]),

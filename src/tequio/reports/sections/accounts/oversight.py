@@ -37,14 +37,19 @@ def tell_late(scope: Scope) -> Iterator[Told]:
     """List the milestones and the agreements that were late at the end of the period, whenever they fell due."""
     late = [row for row in look_back(scope).rows if row.is_late]
     agreements = meetings.find_late_agreements(scope)
-    yield count_figure("milestones", _("Late milestones"), len(late), is_shown=bool(late))
+    lists = (
+        ("unreported", _("Past their date, no report"), [row for row in late if row.is_late_unreported]),
+        ("milestones", _("Late milestones"), [row for row in late if row.is_reported_late]),
+    )
+    yield from (count_figure(key, heading, len(rows), is_shown=bool(rows)) for key, heading, rows in lists)
     yield count_figure("agreements", _("Late agreements"), len(agreements), is_shown=bool(agreements))
     if not late and not agreements:
         yield Paragraph(_("Nothing that was due is missing."))
-    if late:
-        yield Heading(_("Late milestones"))
-        yield from steps.lay_owed(late)
-        yield from steps.find_gaps(late)
+    for _key, heading, rows in lists:
+        if rows:
+            yield Heading(heading)
+            yield from steps.lay_owed(rows)
+    yield from steps.find_gaps(late)
     if agreements:
         yield Heading(_("Late agreements"))
         yield meetings.lay_agreements(scope, agreements)

@@ -32,10 +32,14 @@ from tequio.web.templatetags.tequio import day, percent
 def count_progress(recalled: Sequence[Past], key: str = "", *, is_shown: bool = True) -> list[Figure]:
     """Return how far some commitments got: verified and reported apart. `key` begins the key of each figure."""
     measured, late = measure_together(recalled), sum(one.verdict.late for one in recalled)
+    unreported = sum(one.verdict.unreported for one in recalled)
     return [
         Figure(f"{key}verified", _("Verified progress"), percent(measured.verified), is_shown),
         Figure(f"{key}reported", _("Reported progress"), percent(measured.reported), is_shown),
-        count_figure(f"{key}late", _("Late milestones"), late, is_shown=is_shown),
+        count_figure(f"{key}late", _("Late milestones"), late - unreported, is_shown=is_shown),
+        count_figure(
+            f"{key}unreported", _("Past their date, no report"), unreported, is_shown=is_shown and unreported > 0
+        ),
     ]
 
 
@@ -53,8 +57,15 @@ def tell_score(recalled: Sequence[Past], key: str = "") -> Iterator[Told]:
         name = name_commitment(one.commitment)
         yield from (Figure(each.key, f"{each.label}: {name}", each.value, False) for each in figures)
         rows.append((name, one.verdict.word, *(each.value for each in figures)))
-    columns = (_("Commitment"), _("Status"), _("Verified"), _("Reported"), _("Late milestones"))
-    yield table(columns, rows, (4, 1.6, 1.2, 1.2, 1.2))
+    columns = (
+        _("Commitment"),
+        _("Status"),
+        _("Verified"),
+        _("Reported"),
+        _("Late milestones"),
+        _("Past their date, no report"),
+    )
+    yield table(columns, rows, (3.2, 1.6, 1.3, 1.3, 1.3, 1.3))
 
 
 def tell_commitment(past: Past, reasons: Mapping[str, Sequence[str]]) -> Iterator[Told]:

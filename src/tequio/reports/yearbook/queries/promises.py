@@ -29,7 +29,7 @@ class Line:
 
     @property
     def has_changed(self) -> bool:
-        return self.then.code != self.today.code
+        return self.then.word != self.today.word
 
 
 @dataclass(frozen=True)
@@ -65,7 +65,7 @@ class Promises:
     def late(self) -> list[Line]:
         """All that were late, of this year or of an earlier one."""
         found = (one for one in (*self.lines, *self.older) if one.then.delay > 0)
-        return sorted(found, key=lambda one: -one.then.delay)
+        return sorted(found, key=lambda one: (-one.then.delay, one.then.reported_delay))
 
     @property
     def owed(self) -> list[Line]:
@@ -119,8 +119,21 @@ class Promises:
 
     @property
     def lateness(self) -> str:
-        """How many were late, and how many of them came from earlier years; nothing where none was left to keep."""
-        own, older = self.score.late, len(self.late) - self.score.late
+        """How many were late, how many of them came from earlier years, and how many had no report."""
+        return self._append_unreported(self._format_ended_late())
+
+    def _count_reported_late(self) -> tuple[int, int]:
+        return self.score.late - self.score.unreported, sum(one.then.reported_delay > 0 for one in self.older)
+
+    def _append_unreported(self, late: str) -> str:
+        older = sum(one.then.is_late_unreported for one in self.older)
+        said = tracking.format_unreported(self.score.unreported + older, is_more=bool(late))
+        if older:
+            said += " " + _("(%(n)s from earlier years)") % {"n": f"{older:,}"}
+        return f"{late} {said}.".strip() if said else late
+
+    def _format_ended_late(self) -> str:
+        own, older = self._count_reported_late()
         if own and older:
             said = _("Counting %(n)s more from earlier years, %(all)s ended the year late.")
         elif older:
@@ -132,16 +145,18 @@ class Promises:
         elif own:
             said = ngettext("%(n)s ended the year late.", "%(n)s ended the year late.", own)
         else:
-            return "" if self.score.kept == self.score.count else _("Nothing was late.")
+            return "" if self.late or self.score.kept == self.score.count else _("Nothing was late.")
         return said % {"n": f"{older or own:,}", "all": f"{own + older:,}"}
 
     @property
     def running_lateness(self) -> str:
         """The same of a year that is not over."""
-        own, older = self.score.late, len(self.late) - self.score.late
-        if not older:
+        own, older = self._count_reported_late()
+        if len(self.late) == self.score.late:
             return self.score.lateness if self.lines else ""
-        if own:
+        if not older:
+            said = ngettext("%(n)s is running late.", "%(n)s are running late.", own) if own else ""
+        elif own:
             said = _("Counting %(n)s more from earlier years, %(all)s are running late.")
         else:
             said = ngettext(
@@ -149,7 +164,7 @@ class Promises:
                 "%(n)s commitments of earlier years are running late.",
                 older,
             )
-        return said % {"n": f"{older:,}", "all": f"{own + older:,}"}
+        return self._append_unreported(said % {"n": f"{older or own:,}", "all": f"{own + older:,}"})
 
     @property
     def waiting(self) -> str:

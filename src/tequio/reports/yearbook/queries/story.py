@@ -18,7 +18,7 @@ from tequio.people.models import Jurisdiction
 from tequio.plans.models import Milestone
 from tequio.reports.yearbook.queries.happenings import NO_MONTH, Happenings, read_happenings
 from tequio.reports.yearbook.queries.promises import Due, Promises, find_beginning, judge_year, read_promises
-from tequio.tracking.queries import History
+from tequio.tracking.queries import History, format_unreported
 from tequio.web.loom import Thread
 from tequio.web.templatetags.tequio import WORDS
 
@@ -70,15 +70,17 @@ class Month:
         count, threads = len(self.steps), self.threads
         proven, claimed = sum(one.is_accepted for one in threads), sum(one.is_claim for one in threads)
         late, moved = sum(one.is_late for one in threads), sum(due.is_postponed for due, _milestone in self.steps)
+        unreported = sum(one.is_late_unreported for one in threads)
         fates = (
             (ngettext("%(n)s proven", "%(n)s proven", proven), proven),
             (ngettext("%(n)s awaiting review", "%(n)s awaiting review", claimed), claimed),
-            (ngettext("%(n)s running late", "%(n)s running late", late), late),
+            (ngettext("%(n)s running late", "%(n)s running late", late - unreported), late - unreported),
             (ngettext("%(n)s moved to a later date", "%(n)s moved to a later date", moved), moved),
             (ngettext("%(n)s unfinished", "%(n)s unfinished", rest := count - proven - claimed - late - moved), rest),
         )
         due = ngettext("%(n)s step fell due", "%(n)s steps fell due", count) % {"n": f"{count:,}"}
-        return f"{due}: " + ", ".join(words % {"n": f"{number:,}"} for words, number in fates if number)
+        counted = ", ".join(words % {"n": f"{number:,}"} for words, number in fates if number)
+        return f"{due}: " + "; ".join(filter(None, [counted, format_unreported(unreported)]))
 
 
 @dataclass(frozen=True)
@@ -181,7 +183,9 @@ class Story:
     @property
     def legend(self) -> list[tuple[str, str]]:
         """The looks of its threads, each with its words and how many have it."""
-        counts = Counter(one.face for one in self.threads) + Counter("late" for one in self.threads if one.is_late)
+        counts = Counter(one.face for one in self.threads) + Counter(
+            "late" for one in self.threads if one.is_reported_late
+        )
         words = {**WORDS, "not-started": _("Not started or no report"), "late": _("Late")}
         return [(face, f"{words[face]}: {counts[face]:,}") for face in words if counts[face]]
 
@@ -195,7 +199,12 @@ class Story:
         return [
             Figure(f"{begun:,}", ngettext("commitment began", "commitments began", begun), "prometido"),
             Figure(f"{kept:,}", ngettext("commitment kept", "commitments kept", kept), "cumplido", "done" * bool(kept)),
-            Figure(f"{late:,}", ngettext("commitment late", "commitments late", late), "atrasado", "late" * bool(late)),
+            Figure(
+                f"{late:,}",
+                ngettext("commitment late or unreported", "commitments late or unreported", late),
+                "atrasado",
+                "late" * bool(late),
+            ),
             Figure(proven, steps, "meses", "none" * (not due)),
             Figure(f"{met:,}", ngettext("gathering held", "gatherings held", met), "encuentros"),
             Figure(f"{opened:,}", ngettext("dataset opened", "datasets opened", opened), "abierto"),
