@@ -22,6 +22,7 @@ from tequio.portal.models import NEVER, CommitmentTally, PlaceTally, StateTally
 from tequio.record import keeper
 from tequio.replay import figures, pages
 from tequio.replay.promises import Promise, coarsen
+from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.tests import worlds
 from tequio.tracking.verdict import Case, Step
 from tests.scenarios.altering import Change, edit
@@ -35,6 +36,11 @@ LATER = datetime(2026, 6, 12, 15, 0, tzinfo=UTC)  # every date of the plan has p
 LIES: list[tuple[str, Callable[[Any], Change], set[tuple[str, str]]]] = [
     ("more are kept", lambda w: edit(one(StateTally, late__gt=0), kept=2), {("figure", "all_kept")}),
     ("none is late", lambda w: edit(one(StateTally, late__gt=0), late=0), {("figure", "all_late")}),
+    (
+        "silence is miscounted",
+        lambda w: edit(one(StateTally, late__gt=0), unreported=0),
+        {("figure", "all_unreported")},
+    ),
     ("more were promised", lambda w: edit(one(StateTally, late__gt=0), commitments=9), {("figure", "all_commitments")}),
     (
         "a place promised nothing",
@@ -68,6 +74,18 @@ def test_each_lie_about_what_is_kept_or_late_is_named(world: SimpleNamespace) ->
 
             assert {(said["code"], said["field"]) for said in named(found)} == expected, words
             assert found.exit_code == 1
+
+
+def test_silence_that_the_api_or_a_page_hides_is_named(world: SimpleNamespace, monkeypatch: Any) -> None:
+    monkeypatch.setattr(DatedRow, "is_late_unreported", False)
+    monkeypatch.setattr(Case, "is_late_unreported", False)
+    with clock.frozen(LATER):
+        found = named(look(world, pages=100))
+
+    assert {said["field"] for said in found} == {"is_late_unreported"}
+    things = {said["thing"] for said in found}
+    assert things >= {world.silent.urn, world.sheet.urn}
+    assert not things & {world.under_way.urn, world.lab.urn}
 
 
 def test_what_was_kept_late_cannot_pass_for_kept_in_time(world: SimpleNamespace) -> None:
@@ -129,10 +147,10 @@ def test_pages_say_to_programs_all_that_the_monitor_compares(world: SimpleNamesp
         return {field for thing, field, _value in pages.read(Client().get(url).content.decode()) if thing == urn}
 
     lab, leaf = world.lab.get_absolute_url(), world.finished.get_absolute_url()
-    assert marks("/?page=1", "") == {"commitments", "kept", "late"}
-    assert marks("/?page=1", world.jurisdiction.urn) == {"commitments", "late"}
+    assert marks("/?page=1", "") == {"commitments", "kept", "late", "unreported"}
+    assert marks("/?page=1", world.jurisdiction.urn) == {"commitments", "late", "unreported"}
     assert marks("/atrasados/", "") == {"late"}
-    assert marks(lab, world.lab.urn) == {"title", "outcome", "promised_on"}
+    assert marks(lab, world.lab.urn) == {"title", "outcome", "promised_on", "is_late_unreported"}
     assert all(marks(lab, step.urn) == {"status"} for step in (world.finished, world.under_way, world.silent))
     assert marks(leaf, world.finished.urn) == {"title", "status", "ends_on"}
     assert marks(leaf, world.piece.urn) == {"sha256", "submitted_at", "kind", "institution", "reviewed_at", "reviewer"}
@@ -142,7 +160,8 @@ TODAY = datetime(2024, 6, 15, 11, 0, tzinfo=UTC)
 PAST, NEXT = When(date(2020, 12, 1), "month"), When(date(2024, 12, 5), "day")
 DONE = Step("finished", is_reported=True, finished_on=date(2020, 11, 3))
 STANDINGS = (
-    *(Step(status) for status in ("not-started", "stuck", "incomplete")),
+    Step(),
+    *(Step(status, is_reported=True) for status in ("stuck", "incomplete")),
     DONE,
     replace(DONE, finished_on=date(2021, 3, 9)),
     replace(DONE, is_claim=True),
@@ -154,7 +173,7 @@ STEPS = [replace(step, end=end, first_end=first) for step, (end, first) in produ
 def tell_step(step: Step) -> dict[str, Any]:
     days = {"ends_on": step.end and step.end.last, "first_ends_on": step.first_end and step.first_end.last}
     told = {name: day and str(day) for name, day in (days | {"finished_on": step.finished_on}).items()}
-    return told | {"status": "claim" if step.is_claim else step.status}
+    return told | {"status": "claim" if step.is_claim else step.status, "is_confirmed": step.is_reported}
 
 
 @pytest.mark.parametrize("end", [None, PAST, NEXT])
@@ -165,6 +184,7 @@ def test_the_monitor_and_the_site_judge_alike(end: When | None) -> None:
 
         assert set(promise.list_outcomes(TODAY)) == {coarsen("outcome", case.code)}, steps
         assert promise.promised_on == (case.promised and case.promised.last), steps
+        assert set(promise.list_unreported(TODAY)) == {case.is_late_unreported}, steps
         missed = promise.due_on if all(promise.is_late(TODAY)) else None
         assert missed == (case.on - timedelta(days=case.delay) if case.delay else None), steps
 

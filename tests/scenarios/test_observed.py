@@ -31,3 +31,5 @@ def test_commitments_replications_and_the_catalogue_are_copied(world, client):
     assert all(one["whose"] for one in copy["ties"])
     late = [one for one in copy["commitments"] if one["fate"] == "late"]
     assert len(late) == len(client.get("/atrasados.csv").getvalue().splitlines()) - 1 > 0
+    unreported = {one["urn"] for one in client.get("/api/v1/milestones").json()["items"] if one["is_late_unreported"]}
+    assert {step["key"] for one in late for step in one["steps"] if step["is_late_unreported"]} == unreported != set()

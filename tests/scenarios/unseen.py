@@ -211,7 +211,7 @@ UNHELD = {
     "instruments": {"is_shown": _DERIVED},
     "lessons": {"precision": _DERIVED},
     "materials": {"file is_open": _DERIVED},
-    "milestones": {"is_late responsible status_name": _DERIVED},
+    "milestones": {"is_late is_late_unreported responsible status_name": _DERIVED},
     "moves": {"days first_ends_on": _DERIVED},
     "networks": {"results": _DERIVED},
     "occasions": {"kind on precision state": _DERIVED},

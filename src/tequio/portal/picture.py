@@ -195,7 +195,12 @@ def _draw_thread(canvas: Canvas, face: str, corner: Point, size: Point, *, is_la
 
 def _draw_legend(canvas: Canvas, legend: Sequence[tuple[str, str]]) -> None:
     x, y, size = float(LEFT), FOOT - 46, min(19, 29 - 2 * len(legend))
-    for face, words in legend:
+    is_long = sum(_load_font("text", size).getlength(words) / _FINER + 28 + size for _face, words in legend) > RIGHT
+    if is_long:
+        y, size = FOOT - 54, 17
+    for number, (face, words) in enumerate(legend):
+        if is_long and number == len(legend) // 2:
+            x, y = LEFT, y + 26
         if face == "late":
             canvas.fill([(x, y + 17), (x + 22, y + 23)], COCHINEAL)
         else:

@@ -244,8 +244,7 @@ class Case:
     @property
     def detail(self) -> str:
         """When it was due, and how far it is."""
-        unreported = format_unreported(self.unreported) if self.reported_delay else ""
-        said = "; ".join(filter(None, [self._say_when(), self._say_how_far(), unreported]))
+        said = "; ".join(filter(None, [self._say_when(), self._say_how_far(), self._format_mixed()]))
         return f"{said[:1].upper()}{said[1:]}."
 
     def _judge_unfinished(self) -> Outcome:
@@ -311,6 +310,14 @@ class Case:
         else:
             far = ngettext("%(n)s of %(all)s steps is done", "%(n)s of %(all)s steps are done", self.kept)
         return " ".join(filter(None, [far % counts, self._say_the_rest()]))
+
+    def _format_mixed(self) -> str:
+        """Where late steps stand beside unreported ones, count what the rest of the detail has not."""
+        if not (self.unreported and self.reported_delay):
+            return ""
+        if self.code == Outcome.LATE:
+            return format_unreported(self.unreported)
+        return format_late_steps(self.late, self.unreported).rstrip(".")
 
     def _say_the_rest(self) -> str:
         """Say the one thing more that the headline needs: what is late, else what waits for its review."""

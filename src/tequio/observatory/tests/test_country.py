@@ -217,3 +217,17 @@ def test_crawlers_read_pages_and_no_combination_of_filters(client, site):
 
 def test_one_late_among_thousands_keeps_its_thread():
     assert (share_threads([5000, 0, 1]), share_threads([2, 0, 1]), share_threads([0])) == ([20, 0, 1], [2, 0, 1], [0])
+
+
+def test_silence_is_named_and_ranks_worse_than_a_reported_delay(world, client):
+    promise(add_place(world, "Zapopan", state_key="14"), "Informado", "late", days_late=30)
+    steps = [{"key": "a", "title": "Medir", "status": "not-started", "ends_on": None, "is_late_unreported": True}]
+    town = add_place(world, "Celaya", state_key="11")
+    quiet = promise(town, "Callado", "late", days_late=30, is_late_unreported=True, steps=steps)
+
+    assert [(one["title"], one["fate"]) for one in read_rows(client, "")] == [
+        ("Callado", "late"),
+        ("Informado", "late"),
+    ]
+    assert client.get(quiet.get_absolute_url()).text.partition("<main")[2].count("Pasó su fecha, sin informe") == 2
+    assert set(re.findall(r"<a [^>]*?(\w+-late|most-kept|unjudged)", client.get(HERE).text)) == {"most-late"}

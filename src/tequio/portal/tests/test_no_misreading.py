@@ -64,19 +64,23 @@ def test_silence_is_not_told_as_not_started(world: SimpleNamespace, at: datetime
     worlds.report(told, "not-started", world.liaison, at, note="Falta la firma")
 
     assert [one["status"] for one in read_csv("/pasos-atrasados.csv?q=decidir")] == ["not-started", "no-report"]
-    for step, word in ((told, "No iniciado"), (silent, "Sin informe")):
+    for step, word in ((told, "No iniciado"), (silent, "Pasó su fecha, sin informe")):
         status = Client().get(step.get_absolute_url()).content.decode().split('data-value="not-started">')[1]
         assert status.split("</span>")[0].strip().endswith(word)
         for name in ("hitos", "avance"):
             rows = read_book(f"{world.plan.get_absolute_url()}{name}.csv?formato=xlsx")
-            assert [row["Estatus"] for row in rows if row["Hito o actividad"] == step.title] == [word]
+            assert [row["Estatus"] for row in rows if row["Hito o actividad"] == step.title] == [
+                "Sin informe" if (step, name) == (silent, "avance") else word
+            ]
     for address in ("/", "/nl/", "/nl/tarjeta/"):
         assert "sin empezar o sin informe" in read(address).lower()
         assert "no iniciado:" not in Client().get(address).content.decode().lower()
 
 
 @pytest.mark.parametrize("address", ["/atrasados/", "/nl/"])
-def test_days_of_delay_say_since_when_they_count(world: SimpleNamespace, address: str) -> None:
+def test_days_of_delay_say_since_when_they_count(world: SimpleNamespace, address: str, at: datetime) -> None:
+    assert "su primer paso sin informe venció el 28/02/2023" in read(address)
+    worlds.report(worlds.milestone(world.lab, "Reglas"), "in-progress", world.liaison, at)
     assert "104 días de retraso su paso más atrasado venció el 28/02/2023" in read(address)
 
 
@@ -125,7 +129,7 @@ def test_a_card_counts_every_step_and_warns_of_what_is_late(world: SimpleNamespa
     card = find_card(found_place(world, "Jalisco", at, *[date(2021, 1, 1)] * 6), "", "", at=at)
 
     assert card is not None
-    assert [words for _face, words in card.legend] == ["Sin empezar o sin informe: 6", "Atrasado: 6"]
+    assert [words for _face, words in card.legend] == ["Pasó su fecha, sin informe: 6"]
     assert (len(card.rows), card.dye, card.is_warning) == (4, "", True)
 
 

@@ -47,6 +47,24 @@ def add_commitment(world: SimpleNamespace, title: str) -> Commitment:
             " 1 se reporta como terminado y espera su revisión.",
         ),
         ((0, 0, 0, 0), ""),
+        ((1, 0, 1, 0, 1), "Su único compromiso no cuenta como cumplido. Pasó su fecha, sin informe."),
+        ((5, 0, 5, 0, 5), "Ninguno de sus 5 compromisos cuenta como cumplido. Los 5 pasaron su fecha, sin informe."),
+        (
+            (10, 2, 5, 0, 4),
+            "2 de sus 10 compromisos están cumplidos. 1 va atrasado. 4 más pasaron su fecha, sin informe."
+            " Los otros 3 no han vencido.",
+        ),
+        ((2, 0, 0, 2, 0, 9, 9), "Sus 2 compromisos se reportan terminados, aún sin verificar."),
+        (
+            (10, 0, 7, 3, 7, 59, 40),
+            "3 de sus 10 compromisos se reportan terminados, aún sin verificar. 7 pasaron su fecha, sin informe."
+            " 40 de 59 pasos se reportan terminados; falta verificarlos.",
+        ),
+        (
+            (2, 0, 0, 0, 0, 9, 7),
+            "Ninguno de sus 2 compromisos está cumplido. Ninguno va atrasado."
+            " 7 de 9 pasos se reportan terminados; falta verificarlos.",
+        ),
     ],
 )
 def test_say_every_count_in_its_right_number(counts: tuple[int, ...], said: str) -> None:
@@ -58,7 +76,12 @@ def test_answer_first_and_list_the_longest_delay_first(world: SimpleNamespace, c
     kept = add_commitment(world, "Lo cumplido")
     worlds.finish(worlds.add_steps(kept, 1)[0], world.coordination, world.monitoring, at)
     draft = plans.lab(world, world.plan, at, title="Lo que viene")
-    said = ["1 of its 3 commitments is kept. 2 are running late.", world.sheet.title, world.lab.title, kept.title]
+    said = [
+        "1 of its 3 commitments is kept. 2 are past their date, no report.",
+        world.sheet.title,
+        world.lab.title,
+        kept.title,
+    ]
 
     for url in ("/nl/", world.plan.get_absolute_url()):
         text = read(client, url)

@@ -51,9 +51,10 @@ def assert_right(at: datetime) -> None:
     public = [one for one in Commitment.objects.all() if tracking.is_public(one)]
     live = {key: cloth.Strip(one) for key, one in tracking.verdicts_of(public, at=at).items()}
     delayed = sorted((one.due_on, key) for key, one in live.items() if one.days)
+    unreported = sum(one.verdict.is_late_unreported for one in live.values())
     kept = sum(one.verdict.is_kept for one in live.values())
 
-    assert cloth.add_up(counted) == cloth.Sums(Jurisdiction.objects.count(), len(live), kept, len(delayed))
+    assert cloth.add_up(counted) == cloth.Sums(Jurisdiction.objects.count(), len(live), kept, len(delayed), unreported)
     assert list(late.find_late(counted)) == [key for _due, key in delayed]
     for key, words in CommitmentTally.objects.values_list("pk", "answerer_words"):
         leading = [line for line in words.splitlines() if "\t" not in line]

@@ -114,14 +114,21 @@ def test_what_happens_after_a_period_changes_nothing_of_its_reports(world: Simpl
     assert figures("axis_progress", world.of_axis) == {
         f"{key}-verified": "14%",
         f"{key}-reported": "29%",
-        f"{key}-late": "2",  # one of them was due on the period's last day
+        f"{key}-unreported": "1",
+        f"{key}-late": "1",  # one of them was due on the period's last day
     }
     assert rows_of("axis_progress", world.of_axis)["Convenios con aliadas"][1:] == ("Stuck\nLate", "Falta una firma.")
     assert rows_of("plan_moves", world.of_plan).popitem()[1][:3] == ("31/03/2023", "31/05/2023", "Llovió.")
     assert figures("axis_progress", replace(world.of_axis, **SECOND))[f"{key}-verified"] == "43%"
     assert rows_of("plan_voices", replace(world.of_plan, **SECOND))[f"1. {world.lab}"][1] == "Limited"
     assert world.institutions.culture.name in rows_of("place_late", world.half)["Convenios con aliadas"][0]
-    assert figures("institution_word", world.of_body) == {"steps": "7", "kept": "1", "late": "2", "unproven": "5"}
+    assert figures("institution_word", world.of_body) == {
+        "steps": "7",
+        "kept": "1",
+        "late": "1",
+        "unreported": "1",
+        "unproven": "5",
+    }
     assert figures("institution_kept", replace(world.of_body, **SECOND)) == {"kept": "2", "pieces": "2"}
 
 
@@ -174,7 +181,9 @@ def test_an_axis_tells_its_answers_its_accepted_evidence_and_what_lacks(world: S
     assert "waits for its review" in told
     assert "reservada" not in told + printed("axis_progress", world.of_axis)
     assert "has no evidence" in printed("axis_missing", world.of_axis)
-    assert "“Reglas de convivencia de la mesa” was due on 28/02/2023" in printed("axis_missing", world.of_axis)
+    assert "“Reglas de convivencia de la mesa” is past its date (28/02/2023), no report" in printed(
+        "axis_missing", world.of_axis
+    )
     later = replace(world.of_axis, **SECOND)
     assert "No indicator format" in printed("axis_formats", later)
     assert "“2023-1”, due on 12/06/2023, lies outside" in repr(tell("axis_formats", later))
@@ -282,7 +291,7 @@ def test_each_kind_is_published_and_printed_in_spanish(world: SimpleNamespace, a
     expected = {
         "axis": (world.lab, "envió este formato el 12/06/2023"),
         "study": (diagnostics.publish(world, area.diagnosis, at), "Capacitar cada año."),
-        "oversight": (None, "Ninguno de sus 2 compromisos está cumplido."),
+        "oversight": (None, "Ninguno de sus 2 compromisos cuenta como cumplido."),
         "self-assessment": (world.plan, "Las tres voces"),
         "institution": (world.institutions.culture, "Responde por 7 pasos"),
     }

@@ -106,11 +106,14 @@ def test_a_step_says_that_it_is_late_and_what_was_agreed_first(world: SimpleName
         own["next_steps"].text,
         fill("evaluacion-final", world.lab, later)["progress"].facts_text,
     ):
-        assert "Directorio de aliadas: Sin informe. Atrasado; plazo: 03/2023." in said
+        assert "Directorio de aliadas: Pasó su fecha, sin informe; plazo: 03/2023." in said
         assert f"Convenios con aliadas: Sin informe; plazo: {first}." in said
     for code in ("compromiso-local", "compromiso-2022", "compromiso-2015"):
         said = fill(code, world.lab, later)["milestones"].text
-        assert (said.count(first), said.count("Atrasado")) == (1, 2 if code == "compromiso-local" else 0)
+        assert (said.count(first), said.count("Pasó su fecha, sin informe")) == (
+            1,
+            2 if code == "compromiso-local" else 0,
+        )
         with clock.frozen(later):
             (draft,) = read(ask(code, world.lab, shape="docx").content, "ficha.docx").drafts
         assert "(2023, 9, " in repr(draft.milestones[2].end)

@@ -79,7 +79,7 @@ def test_a_year_does_not_change_with_what_happened_after_it(world: SimpleNamespa
     assert past.judge_at(on(2024, 12, 31))[world.lab.pk].parts[2].end.last == date(2024, 5, 31)
     page = read("/nl/anuario/2023/")
     assert [say(page, f"//*[@{where}]") for where in ("id='meses'", "class='split yearly'")] == before
-    assert "commitment had not been kept. Counting 1 more from earlier years, 2 ended the year late." in say(page)
+    assert "kept. 1 ended the year late. 1 more is past its date, no report (1 from earlier years)." in say(page)
     assert "Today: Kept late" in say(page, "//*[@id='atrasado']")
     assert "Its one commitment was kept." in say(read("/nl/anuario/2025/"))
     assert world.lab.title not in say(read("/nl/anuario/2026/"))
@@ -88,11 +88,11 @@ def test_a_year_does_not_change_with_what_happened_after_it(world: SimpleNamespa
 def test_what_was_due_on_the_last_day_and_not_done_ended_the_year_late(world: SimpleNamespace) -> None:
     Milestone.objects.filter(commitment=world.lab).update(end=date(2023, 12, 1))
 
-    assert "Counting 1 more from earlier years, 2 ended the year late." in say(read("/nl/anuario/2023/"))
+    assert "2 are past their date, no report (1 from earlier years)." in say(read("/nl/anuario/2023/"))
     with clock.frozen(on(2023, 12, 31)):
         running = say(read("/nl/anuario/2023/"))
     assert "The year is not over. This is how it stands on 31/12/2023." in running
-    assert "is not kept. 1 commitment of earlier years is running late." in running  # the sheet alone
+    assert "is not kept. 1 is past its date, no report (1 from earlier years)." in running  # the sheet alone
 
 
 def test_the_year_ends_at_the_midnight_of_its_place(world: SimpleNamespace) -> None:
@@ -113,9 +113,9 @@ def test_an_end_that_was_told_later_was_not_late_and_not_yet_proven(world: Simpl
 
     told = say(read("/nl/anuario/2024/"))
 
-    assert "not been kept. 1 commitment of earlier years ended the year late. 1 is said to have been done" in told
-    assert "1 commitment late In all of 2023: 2" in told  # the sheet
-    assert "Counting 1 more from earlier years, 2 ended the year late." in say(read("/nl/anuario/2023/"))
+    assert "not been kept. 1 is past its date, no report (1 from earlier years). 1 is said to have been done" in told
+    assert "1 commitment late or unreported In all of 2023: 2" in told  # the sheet
+    assert "2 are past their date, no report (1 from earlier years)." in say(read("/nl/anuario/2023/"))
 
 
 def test_each_number_leads_to_its_list_and_so_does_that_of_the_year_before(world: SimpleNamespace) -> None:
@@ -203,7 +203,7 @@ def test_the_pages_ask_as_often_however_much_there_is(world: SimpleNamespace) ->
 
 
 def test_what_is_late_since_an_earlier_year_is_still_late(world: SimpleNamespace) -> None:
-    assert "2 commitments late In all of 2024: 2" in say(read("/nl/anuario/2025/"))
+    assert "2 commitments late or unreported In all of 2024: 2" in say(read("/nl/anuario/2025/"))
 
     page = read("/nl/anuario/2026/")
     assert page.xpath("//*[@id='atrasado']//h3/a/text()") == [world.sheet.title, world.lab.title]
@@ -245,6 +245,8 @@ def test_a_gathering_that_is_known_only_by_its_year_stands_in_no_month(world: Si
 def test_the_answer_counts_as_many_late_as_the_figure_and_leads_to_what_is_late_today(
     world: SimpleNamespace, today: datetime, year: int, said: str, count: int
 ) -> None:
+    for step in Milestone.objects.filter(commitment__in=(world.lab, world.sheet)):
+        following.report(step, "in-progress", world.coordination, on(2021, 1, 4))
     with clock.frozen(today):
         page = read(f"/nl/anuario/{year}/")
 
@@ -260,7 +262,7 @@ def test_a_step_falls_due_also_in_the_year_to_which_it_was_moved(world: SimpleNa
 
     page = read("/nl/anuario/2025/")
     assert "0 of 1 steps that fell due" in say(page)
-    assert "March 1 step fell due: 1 running late" in say(page, "//*[@id='meses']")
+    assert "March 1 step fell due: 1 is past its date, no report" in say(page, "//*[@id='meses']")
     assert "November" not in say(read("/nl/anuario/2024/"), "//*[@id='meses']"), "moved again before its day came"
 
     planning.move_milestone(end=date(2026, 11, 30), at=on(2025, 6, 3), **move)

@@ -79,7 +79,7 @@ class Score:
     def lateness(self) -> str:
         """How many are late, and how many passed their date unreported; nothing once all are finished."""
         late = self.late - self.unreported
-        if self.kept + self.claimed == self.count:
+        if self.count in (self.kept, self.claimed):
             return ""
         if not self.late:
             return _("It is not running late.") if self.count == 1 else _("None is running late.")

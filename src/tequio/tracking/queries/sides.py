@@ -83,7 +83,7 @@ def workload_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspec
 
 def plan_workload_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | None:
     """Lead to the load of each institution."""
-    sentence = _("What each institution carries, what is late and how punctual it has been.")
+    sentence = _("What each institution carries, what is overdue and how punctual it has been.")
     return Aspect(_("Who answers for how much"), sentence, _page_address("plan_workload", plan))
 
 

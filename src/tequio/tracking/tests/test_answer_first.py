@@ -53,9 +53,9 @@ def test_the_answer_follows_the_title_in_either_language(world: SimpleNamespace)
 
     spanish, english = (texts(read(world.lab, one).xpath("//h1")[0].getnext(), "answer") for one in ("es-mx", "en"))
 
-    assert spanish[0].startswith("Todavía no se cumple y va con retraso. Debe terminar ")
+    assert spanish[0].startswith("1 hito pasó su fecha, sin informe. Debe terminar ")
     assert spanish[0].endswith(f"Responde: {who}.")
-    assert english[0].startswith("Not kept yet, and running late. It is due ")
+    assert english[0].startswith("1 step is past its date, no report. It is due ")
     assert english[0].endswith(f"Who answers: {who}.")
 
 
@@ -66,7 +66,7 @@ def test_each_milestone_stands_once_and_a_late_one_has_its_tail(world: SimpleNam
         assert page.text_content().count(leaf.title) == 1
     late = line_of(page, worlds.milestone(world.lab, "Directorio"))
     assert late.find_class("tail")
-    assert "días de retraso" in late.text_content()
+    assert "venció hace 73 días" in late.text_content()
 
 
 def test_what_holds_a_step_back_is_quoted_as_text_with_who_said_it(world: SimpleNamespace) -> None:
@@ -165,6 +165,6 @@ def test_a_list_of_steps_tells_silence_from_a_report_that_it_has_not_started(
         (line,) = page.xpath("//li[.//a[@href=$url]]", url=leaf.get_absolute_url())
         return texts(line, "status")
 
-    assert read_status() == ["Sin informe"]
+    assert read_status() == ["Pasó su fecha, sin informe"]
     worlds.report(leaf, "not-started", world.liaison, that_day, note="Falta la firma.")
     assert read_status() == ["No iniciado"]

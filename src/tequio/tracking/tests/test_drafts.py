@@ -44,7 +44,7 @@ def test_its_page_judges_nothing_and_leads_on_to_writing(
     assert "late" not in answer.classes
     assert answer.getnext().xpath("a/@href") == [edit]
     assert all(len(column) for column in draft.find_class("split")[0])
-    assert "Todavía no se cumple." in public.get_element_by_id("answer").text_content()
+    assert "Pasó su fecha, sin informe." in public.get_element_by_id("answer").text_content()
     assert "Corregir su texto" in public.text_content()
 
 

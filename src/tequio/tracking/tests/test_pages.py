@@ -100,7 +100,7 @@ def test_a_milestone_says_who_answers_in_order_and_what_is_missing(world, client
 
     assert text.index(str(world.institutions.culture.name)) < text.index(world.institutions.civil_society.name)
     assert "Still missing: Directory, Minutes" in text
-    assert "73 days late" in text
+    assert "due 73 days ago" in text
     assert "Report how it stands" not in text
 
 

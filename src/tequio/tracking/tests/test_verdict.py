@@ -62,8 +62,8 @@ SAID = [
     ),
     (
         case(SILENT, SILENT, end=PAST),
-        "Todavía no se cumple. Debía terminar en diciembre de 2020; nadie ha informado avances.",
-        "It is not kept yet. It was due in December 2020; nobody has reported on it.",
+        "Pasó su fecha, sin informe. Debía terminar en diciembre de 2020; nadie ha informado avances.",
+        "Past its date, no report. It was due in December 2020; nobody has reported on it.",
     ),
     (
         case(KEPT, KEPT, replace(GOING, end=PAST), GOING, end=NEXT),

@@ -81,9 +81,10 @@ def test_answers_first_with_its_steps_kept_late_and_unproven(world: SimpleNamesp
         said = read_page(world.culture)
 
     assert (
-        "Responde por 7 pasos y ha cumplido 1. 5 están atrasados, 5 no tienen evidencia y 1 espera revisión. Pregúntale"
+        "Responde por 7 pasos y ha cumplido 1. 5 pasaron su fecha, sin informe."
+        " 5 no tienen evidencia y 1 espera revisión. Pregúntale"
     ) in said
-    assert "1 de 7 pasos cumplidos, 5 atrasados." in said
+    assert "1 de 7 pasos cumplidos; 5 pasaron su fecha, sin informe." in said
     assert "Dirección, Unidad de Datos" in said
 
 
@@ -266,4 +267,7 @@ def test_asks_no_more_with_ten_times_the_steps_and_the_questions(world: SimpleNa
 
 def test_stands_in_short_in_the_directory(world: SimpleNamespace, at: datetime) -> None:
     with clock.frozen(at.replace(year=2025)):
-        assert "1 de 7 pasos cumplidos, 5 atrasados" in Client().get("/nl/instituciones/").content.decode()
+        assert (
+            "1 de 7 pasos cumplidos; 5 pasaron su fecha, sin informe"
+            in Client().get("/nl/instituciones/").content.decode()
+        )

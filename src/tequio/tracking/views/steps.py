@@ -98,7 +98,7 @@ def _explain_marks(spans: Collection[timeline.Span]) -> list[tuple[str, str]]:
 
 
 def _make_span(row: queries.LeafRow) -> timeline.Span:
-    face = "accepted" if row.is_finished else row.code
+    face = "accepted" if row.is_finished else "unreported" if row.is_late_unreported else row.code
     leaf = row.milestone
     start = leaf.begins_on or (leaf.commitment.start if row.ends_on else None)  # its time ran since the promise began
     return timeline.Span(face, start, row.ends_on, leaf.original_ends_on, row.finished_on, row.is_late)
@@ -112,14 +112,13 @@ def _make_line(
     objection: queries.Objection | None,
 ) -> StepLine:
     leaf, days = row.milestone, row.days_late
-    face = "unreported" if row.is_late_unreported else span.face
     return StepLine(
         name=f"{leaf.label.rstrip('.')}. {leaf.short}" if leaf.label else leaf.short,
         url=leaf.get_absolute_url(),
         urn=leaf.urn,
         value=row.code,
-        face=face,
-        glyph=mark_safe(glyph(face)),
+        face=span.face,
+        glyph=mark_safe(glyph(span.face)),
         status=status_word(span.face) if row.is_confirmed else row.word,
         delay=format_delay(days, row.is_late_unreported) if days else "",
         facts=[*_say_dates(row), *_say_proof(row)],

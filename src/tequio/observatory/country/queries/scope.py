@@ -16,7 +16,7 @@ from tequio.observatory.country.queries.places import STATE_KEYS, name_area
 from tequio.observatory.country.vocab import DELAYS, FATES, KEPT, OF_MEXICO, OF_SITES, OWED, THREADS, Origin
 from tequio.observatory.models import ObservedSite
 from tequio.observatory.queries import counted_places
-from tequio.observatory.vocab import Fate, SiteStanding
+from tequio.observatory.vocab import FATE_WORDS, Fate, SiteStanding
 from tequio.people.models import Jurisdiction
 from tequio.tables.mexico.areas import COUNTRY
 
@@ -54,6 +54,11 @@ class Sum:
     def fates(self) -> list[tuple[Fate, str, int]]:
         """The fates that it has, each with its thread and its number."""
         return [(fate, THREADS[fate], count) for fate, count in zip(Fate, self.counts, strict=True) if count]
+
+    @property
+    def legend(self) -> list[tuple[Fate, str, str, int]]:
+        """The same, each with its words."""
+        return [(fate, str(FATE_WORDS[fate]), thread, count) for fate, thread, count in self.fates]
 
 
 @dataclass
