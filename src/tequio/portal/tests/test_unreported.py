@@ -56,7 +56,12 @@ def test_every_page_of_a_plan_without_reports_says_so(world: SimpleNamespace, at
     things = [one.get_absolute_url() for one in (world.plan, world.lab, world.institutions.culture)]
     names = ("tracking:gantt", "tracking:commitment_progress", "tracking:commitment_workload", "plans:sheet")
     urls = [
-        *("/?page=1", "/nl/", "/nl/tarjeta/", "/nl/atrasados/", "/nl/anuario/2024/", *things),
+        "/?page=1",
+        "/nl/",
+        "/nl/tarjeta/",
+        "/nl/atrasados/",
+        "/nl/anuario/2024/",
+        *things,
         *(f"{one}tarjeta/" for one in things),
         *(reverse(name, args=["nl", world.lab.public_id, world.lab.slug]) for name in names),
         f"{things[2]}?ver=pasos",

@@ -105,7 +105,7 @@ class Tally:
         return sorted((one for one in self.steps if one.days_late), key=lambda one: (-one.days_late, not one.is_silent))
 
     @cached_property
-    def unreported(self) -> list[OwedStep]:
+    def unreported_steps(self) -> list[OwedStep]:
         return [one for one in self.late if one.is_late_unreported]
 
     @cached_property
@@ -133,7 +133,7 @@ class Tally:
         kept, late = len(self.kept_steps), len(self.reported_late)
         said = ngettext("%(n)s of %(all)s step kept", "%(n)s of %(all)s steps kept", len(self.steps))
         rest = ngettext(", %(n)s late", ", %(n)s late", late) % {"n": f"{late:,}"} if late else ""
-        rest += f"; {format_unreported(len(self.unreported))}" if self.unreported else ""
+        rest += f"; {format_unreported(len(self.unreported_steps))}" if self.unreported_steps else ""
         return said % {"n": f"{kept:,}", "all": f"{len(self.steps):,}"} + rest if self.steps else ""
 
 
@@ -203,9 +203,9 @@ class Word(Tally):
         parts = [
             (words % {"n": f"{count:,}"}).replace(" ", "\N{NO-BREAK SPACE}", 1) for count, words in counted if count
         ]
-        if self.unreported:
-            rest = f" {list_words(parts, _('and'))}." if parts else ""
-            return f"{format_unreported(len(self.unreported))}.{rest}"
+        if self.unreported_steps:
+            rest = " " + list_words(parts, _("and")) + "." if parts else ""
+            return f"{format_unreported(len(self.unreported_steps))}.{rest}"
         in_time = _("None of these is late") if self.arrears else _("Nothing is late")
         return list_words(parts if late else [in_time, *parts], _("and")) + "."
 
@@ -282,7 +282,7 @@ def _rank_stake(stake: Stake) -> tuple[int, ...]:
     commitment, days = stake.commitment, stake.late[0].days_late if stake.late else 0
     return (
         -days,
-        -len(stake.unreported),
+        -len(stake.unreported_steps),
         not stake.steps,
         not stake.is_lead,
         -commitment.plan.start.toordinal(),

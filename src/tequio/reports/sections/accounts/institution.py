@@ -45,7 +45,7 @@ def tell_word(scope: Scope) -> Iterator[Told]:
         ("steps", _("Steps that it answers for"), word.steps),
         ("kept", _("Steps kept"), word.kept_steps),
         ("late", _("Late steps"), word.reported_late),
-        ("unreported", _("Past their date, no report"), word.unreported),
+        ("unreported", _("Past their date, no report"), word.unreported_steps),
         ("unproven", _("Steps without evidence"), word.unproven),
     )
     yield from (count_figure(key, label, len(own), is_shown=bool(word.steps)) for key, label, own in counted)
@@ -92,7 +92,7 @@ def tell_open(scope: Scope) -> Iterator[Told]:
         return
     word, look = _recall_word(scope, body)
     lists = (
-        ("unreported", _("Past their date, no report"), [one for one in word.unreported if not one.left_late]),
+        ("unreported", _("Past their date, no report"), [one for one in word.unreported_steps if not one.left_late]),
         ("late", _("Late steps"), [one for one in word.reported_late if not one.left_late]),
         ("left", _("Already late at the succession"), [one for one in word.late if one.left_late]),
         ("arrears", _("Inherited late"), [one for one in word.arrears if one.status != Status.FINISHED]),
