@@ -18,6 +18,7 @@ from django.utils.module_loading import import_string
 from tequio.jobs.vocab import Patience
 from tequio.kit.clock import now
 from tequio.kit.heard import Heard
+from tequio.kit.renames import present_address
 from tequio.record.actions import listeners
 from tequio.record.leaf import Stated
 from tequio.record.models import Delivery, Trail
@@ -82,6 +83,7 @@ def _hand_over(row: Delivery) -> None:
 
 def _import_reaction(event: str, name: str) -> Callable[[Heard], None]:
     """Import a reaction, but only one that the registry names: a row of the table is not trusted with an import."""
+    name = present_address(name)  # the row may have waited through an upgrade
     if name not in listeners.get(event, ()):
         raise LookupError(f"{name} does not react to {event}")
     reaction: Callable[[Heard], None] = import_string(name)

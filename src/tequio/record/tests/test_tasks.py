@@ -158,6 +158,18 @@ def test_two_workers_that_see_the_same_row_take_it_once(site: str, at: datetime)
     assert not tasks._claim_delivery(seen_by_other)
 
 
+def test_a_row_reaches_a_reaction_that_moved_while_it_waited(
+    site: str, at: datetime, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    ring(at)
+    Delivery.objects.update(reaction="tequio.bells.reactions.listen")
+    monkeypatch.setattr("tequio.kit.renames.MOVED", {"tequio.bells.reactions": __name__})
+
+    tasks.deliver()
+
+    assert (len(heard), Delivery.objects.count()) == (1, 0)
+
+
 def test_a_row_cannot_name_a_function_that_is_not_a_registered_reaction(site: str, at: datetime) -> None:
     ring(at)
     Delivery.objects.update(reaction="os.getcwd")
