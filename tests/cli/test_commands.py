@@ -83,10 +83,10 @@ def test_help_names_every_command_and_the_exit_codes(machine: Installation) -> N
 
 @pytest.mark.one_database
 def test_it_says_its_version(machine: Installation) -> None:
-    from tequio import __version__
+    from tequio.config.version import parse_version, read_version
 
-    assert machine.run("version") == f"tequio {__version__}\n"
-    assert machine.answer("version") == {"tequio": __version__}
+    assert machine.run("version") == f"tequio {read_version()}\n"
+    assert machine.answer("version") == parse_version(read_version())
 
 
 @pytest.mark.one_database

@@ -38,7 +38,7 @@ def test_it_installs_into_a_fresh_environment_and_founds_a_site(wheel: Path, tmp
 
     from tequio import __version__
 
-    assert run("version") == f"tequio {__version__}\n"
+    assert run("version") == f"tequio {__version__}+unknown\n"  # built from a copy without git
     (tmp_path / "places.csv").write_text("code,name\n01001,Aguascalientes\n19039,Monterrey\n")
     assert "2 rows" in run("data", "check", "places.csv")
     assert '"site": "nl"' in run("init", *OPTIONS, "--json")

@@ -120,6 +120,7 @@ def recovery_key(
 def _print_backup(sentence: str, file: Path, held: Any, as_json: bool) -> None:
     counts = {"file": str(file), "rows": sum(held.rows.values()), "files": len(held.files)}
     if as_json:
-        typer.echo(json.dumps({**counts, "site": held.site, "made_at": held.made_at, "missing": held.missing}))
+        about = {"site": held.site, "made_at": held.made_at, "missing": held.missing, "tequio": held.tequio}
+        typer.echo(json.dumps(counts | about))
     else:
         typer.echo(sentence % counts)

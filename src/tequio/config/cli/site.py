@@ -13,9 +13,10 @@ from tequio.config.cli.frame import REFUSED, Json, _, command, read_settings, re
 
 @command(_("Say which version this is."))
 def version(as_json: Json = False) -> None:
-    from tequio import __version__
+    from tequio.config.version import parse_version, read_version
 
-    typer.echo(json.dumps({"tequio": __version__}) if as_json else f"tequio {__version__}")
+    exact = read_version()
+    typer.echo(json.dumps(parse_version(exact)) if as_json else f"tequio {exact}")
 
 
 @command(_("Bring this installation up to this version. Doing it again changes nothing."))

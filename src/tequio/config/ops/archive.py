@@ -54,7 +54,7 @@ class Manifest:
     """What a backup holds."""
 
     site: str
-    tequio: str
+    tequio: str  # the exact version. Not a field beside it: released versions refuse one that they do not know
     made_at: str
     database: str
     migrations: list[tuple[str, str]]

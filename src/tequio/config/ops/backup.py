@@ -11,11 +11,11 @@ from django.conf import settings
 from django.db import connection
 from django.utils.translation import gettext as _
 
-import tequio
 from tequio.config.languages import folders
 from tequio.config.ops import archive, recovery, rows, secret_files
 from tequio.config.ops.archive import Manifest, Writer
 from tequio.config.ops.progress import Progress, silent
+from tequio.config.version import read_version
 from tequio.files import queries as files
 from tequio.files.models import Blob
 from tequio.kit.clock import now
@@ -74,7 +74,7 @@ def _write_backup(target: Path, with_secret: bool, progress: Progress) -> Manife
     with rows.snapshot():
         manifest = Manifest(
             site=record.site(),
-            tequio=tequio.__version__,
+            tequio=read_version(),
             made_at=now().isoformat(),
             database=connection.vendor,
             migrations=rows.applied_migrations(),

@@ -8,7 +8,8 @@ from django.db import DatabaseError
 from django.utils.translation import gettext as _
 
 from tequio.config.ops.checks import addresses, clock, copies, database, files, keys, languages, log, mail, worker
-from tequio.config.ops.finding import Finding, Level, fault
+from tequio.config.ops.finding import Finding, Level, fault, fine
+from tequio.config.version import read_version
 from tequio.record import queries as record
 
 Check = Callable[[], Iterator[Finding]]
@@ -42,7 +43,8 @@ def examine(*, every_file: bool = False) -> list[Finding]:
         checks += WITH_DATABASE
         if every_file:
             checks = tuple(files.check_every_file if one is files.check_files else one for one in checks)
-    return [*found, *(finding for check in checks for finding in _run_check(check))]
+    found += [finding for check in checks for finding in _run_check(check)]
+    return [*found, fine("version", f"tequio {read_version()}")]
 
 
 def find_missing() -> list[Finding]:
