@@ -59,10 +59,18 @@ def _shape(ask: Ask, name: str) -> set[Any]:
     return {*ask.execute(_COLUMNS, [name]), *around}
 
 
-def rows(place: Installation) -> dict[str, list[str]]:
-    """Return every row of every table."""
+def columns(place: Installation) -> dict[str, list[str]]:
+    """Return the columns of each table."""
     with opened(place) as ask:
-        return {name: sorted(_written(row) for row in ask.execute(f'SELECT * FROM "{name}"')) for name in names(ask)}
+        described = {name: ask.execute(f'SELECT * FROM "{name}" LIMIT 0').description for name in names(ask)}
+    return {name: [one[0] for one in found] for name, found in described.items()}
+
+
+def rows(place: Installation, only: dict[str, list[str]] | None = None) -> dict[str, list[str]]:
+    """Return every row of every table, or `only` some columns of some tables."""
+    listed = {name: ", ".join(f'"{one}"' for one in found) for name, found in (only or columns(place)).items()}
+    with opened(place) as ask:
+        return {name: sorted(map(_written, ask.execute(f'SELECT {listed[name]} FROM "{name}"'))) for name in listed}
 
 
 def _written(row: Iterable[Any]) -> str:

@@ -5,6 +5,7 @@ commands    the words of `tequio`; an option that takes a value ends with =
 addresses   the name of each address, and its route
 api         what each question to /api/v1 takes, and the fields that it answers
 settings    the variables that are read from the environment
+jobs        what a row of the queue may name, with its arguments
 names       each public name of each module, with its arguments (those with = may be left out); in the libraries, and in
             actions, queries and policies, also the methods of each class
 """
@@ -44,6 +45,7 @@ def offered() -> dict[str, Any]:
         "api": dict(api()),
         "settings": sorted(settings()),
         "migrations": dict(migrations()),
+        "jobs": dict(sorted(jobs())),
         "names": dict(sorted(names())),
     }
 
@@ -124,6 +126,17 @@ def migrations() -> Iterator[tuple[str, str]]:
     """Yield each migration of ours with the hash of its text."""
     for path in sorted(Path(tequio.__path__[0]).glob("*/migrations/[0-9]*.py")):
         yield f"{path.parts[-3]}.{path.stem}", sha256(path.read_bytes()).hexdigest()
+
+
+def jobs() -> Iterator[tuple[str, str]]:
+    """Yield each job with its arguments, also those of private modules: one may wait while a site is upgraded."""
+    from django_tasks.base import Task
+
+    for found in walk_packages(tequio.__path__, "tequio."):
+        if found.name not in _NOT_LISTED and not {"tests", "migrations", "__main__"} & set(found.name.split(".")):
+            for thing in list(vars(import_module(found.name)).values()):
+                if issubclass(type(thing), Task):
+                    yield thing.module_path, arguments(thing.func)
 
 
 def names() -> Iterator[tuple[str, dict[str, str]]]:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import json
+import tarfile
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from tequio.config.version import read_version
 from tests.cli.installation import Installation
 from tests.released.conftest import ask
 
@@ -40,6 +42,8 @@ def test_does_what_it_did(site: Installation, samples: Path, tmp_path: Path) -> 
     said: dict[str, Any] = {
         " ".join(words[:2]): one["said"] for one, (_code, words) in zip(answers, lines, strict=True)
     }
+    with tarfile.open(again[1]) as backup:
+        assert json.load(backup.extractfile("manifest.json"))["tequio"] == read_version()
     assert json.loads(said["record check"]) == []
     assert json.loads(said["data query"]) == [{"n": 200}]
     assert [Path(one).suffix for one in json.loads(said["export " + again[2]])]

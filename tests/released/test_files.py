@@ -24,7 +24,8 @@ from tequio.tlog.folder import Folder
 from tequio.tlog.policy import Policy
 from tequio.tlog.tiles import audit
 from tests.cli.installation import Installation
-from tests.released.conftest import ask
+from tests.released.conftest import ask, since
+from tests.released.monitor import has_source
 
 ASKED = "SELECT municipio, count(*) AS obras, sum(monto) AS monto FROM data GROUP BY municipio ORDER BY municipio"
 
@@ -66,7 +67,7 @@ def test_is_read_typed_and_published_alike(samples: Path, tmp_path: Path) -> Non
 
     as_csv(version.database, tmp_path / "now.csv")
 
-    # That release emptied “n/d” in a column of text, where it now stays as the file has it.
+    # The first release emptied “n/d” in a column of text, where it now stays as the file has it.
     then = [{**row, "estado": row["estado"] or "n/d"} for row in rows(samples / "table" / "version.csv")]
     assert rows(tmp_path / "now.csv") == then
     assert version.rows == 200
@@ -98,6 +99,22 @@ def test_is_a_record_that_the_site_still_keeps_to(
     found = ask("watching.py", site, told)
 
     assert found["code"] == 0, found["lines"]
+
+
+@since("v2")
+@pytest.mark.long
+@pytest.mark.one_database
+def test_is_a_record_that_its_own_monitor_finds_kept_after_the_upgrade(
+    release: str, site: Installation, frozen: dict[str, Any]
+) -> None:
+    if not has_source(release):
+        pytest.skip("this clone lacks the commit of the release")
+    told = {"at": frozen["at"], "origin": site.environment["TEQUIO_LOG_ORIGIN"], "pages": 500, "release": release}
+
+    found = ask("watching.py", site, told)
+
+    assert found["code"] == 0, "\n".join(found["lines"])
+    assert "Everything that was compared agrees." in found["lines"]
 
 
 @pytest.mark.parametrize("kind", ["docx", "txt"])

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-import tarfile
 from pathlib import Path
 from typing import Any
 
@@ -11,6 +9,7 @@ import pytest
 
 from tests.cli.installation import Installation, installation
 from tests.released import offered as present
+from tests.released.conftest import since
 from tests.released.looking import tables
 
 # Two migrations as they were first committed, those that mend them, and the tables that differed.
@@ -40,14 +39,15 @@ def test_is_never_edited(offered: dict[str, Any]) -> None:
     assert edited == [], "sites have run it: write the next one instead"
 
 
-def test_that_was_edited_before_leaves_the_same_tables(site: Installation, samples: Path, tmp_path: Path) -> None:
+@since("v1", until="v1")
+def test_that_was_edited_before_leaves_the_same_tables(
+    site: Installation, manifest: dict[str, Any], tmp_path: Path
+) -> None:
     if MENDS - dict(present.migrations()).keys():
         pytest.skip("the first release does not mend it yet")
-    with tarfile.open(samples / "backup.tar") as backup:
-        held = json.load(backup.extractfile("manifest.json"))  # type: ignore[arg-type]
     with installation(tmp_path, "older") as older:
         older.home.mkdir()
-        older.tell(OLDER.format(first=FIRST, migrations=held["migrations"]))
+        older.tell(OLDER.format(first=FIRST, migrations=manifest["migrations"]))
         before, expected = tables(older), tables(site)
 
         assert all(before[one] != expected[one] for one in DIFFERED), "it was the same before: this shows nothing"

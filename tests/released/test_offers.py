@@ -96,7 +96,7 @@ def test_is_asked_and_answered_by_programs(offered: dict[str, Any]) -> None:
 
 
 def test_has_its_address_and_its_name(offered: dict[str, Any], frozen: dict[str, Any]) -> None:
-    found = set(offered["addresses"]) - set(frozen["names"]) - set(dict(present.addresses()))
+    found = set(offered["addresses"]) - set(frozen["names"])
     for name, (arguments, path) in frozen["names"].items():
         try:
             reverse(name, kwargs=arguments)

@@ -5,24 +5,31 @@ from __future__ import annotations
 import csv
 import json
 import re
-import tarfile
 from collections.abc import Iterator
 from io import StringIO
-from pathlib import Path
 from typing import Any
 
 import pytest
 
+from tests.chance import IS_SOAK
 from tests.cli.installation import Installation
 from tests.released.conftest import ask
-from tests.released.looking import rows
+from tests.released.looking import columns, rows
 
 # Words that explain data to people: they may be said better.
 WORDED = ("description_es", "description_en")
 # Where Django writes down every table that there is: a new one adds rows.
 OF_EACH_TABLE = {"django_content_type", "auth_permission"}
-# The rows that an upgrade adds: the legal role, the principles of open parliament, and the trace of loading those.
-ADDED = {"people_role": 1, "plans_term": 10, "record_trail": 1}
+# The rows that an upgrade adds: the legal role, the principles of open parliament, the plain form, and the trace of
+# loading those.
+ADDED = {
+    "v1": {"people_role": 1, "plans_term": 10, "plans_template": 1, "record_trail": 1},
+    "v2": {"plans_template": 1, "record_trail": 1},
+}
+# They count the very visit that asks for them, whenever a timer writes it down: only their columns are compared.
+USAGE = ("/datos/uso.csv", "/datos/uso.json")
+# Of these only the status is compared, and they are slow to make.
+PAPERS = ("application/pdf", "application/vnd.openxmlformats")
 
 # Words of the Partnership's table in the first release, and what stands for each now.
 OGP_WORDS = {
@@ -52,6 +59,8 @@ def lost(old: Any, new: Any, place: str = "") -> Iterator[str]:
 
 def read(answer: dict[str, Any]) -> Any:
     """Return what an answer says, in the form in which it can be compared."""
+    if answer["path"].endswith(USAGE):
+        return next(csv.reader(StringIO(answer["text"]))) if answer["form"] == "text/csv" else None
     if answer["form"] == "text/csv":
         return list(csv.DictReader(StringIO(answer["text"])))
     return json.loads(answer["text"]) if answer["form"].endswith("json") and "text" in answer else None
@@ -101,35 +110,42 @@ def words_in(told: Any) -> Iterator[str]:
         yield told
 
 
-def test_answers_every_visitor_as_it_did(site: Installation, frozen: dict[str, Any]) -> None:
+@pytest.mark.soak
+def test_answers_every_visitor_as_it_did(release: str, site: Installation, frozen: dict[str, Any]) -> None:
     # What the interface says of itself is held by test_offers.py, field by field.
-    then = [without_guesses(one) for one in frozen["answers"] if not one["path"].endswith("openapi.json")]
+    then = [one for one in frozen["answers"] if not one["path"].endswith("openapi.json")]
+    if release == "v1":
+        then = list(map(without_guesses, then))
+    elif not IS_SOAK:
+        papers = [one for one in then if one["form"].startswith(PAPERS)]
+        then = [one for one in then if one not in papers] + papers[::8]
     now = ask("walking.py", site, {"at": frozen["at"], "paths": [one["path"] for one in then]})
     stored = {word for one in then for word in words_in(read(one))}
     found = []
     for old, new in zip(then, now, strict=True):
-        found += [f"{old['path']}{one}" for one in lost(without_unanswered(with_signed_visitors(read(old))), read(new))]
+        said = without_unanswered(with_signed_visitors(read(old))) if release == "v1" else read(old)
+        found += [f"{old['path']}{one}" for one in lost(said, read(new))]
         found += [
             f"{old['path']} is {new[what]}, no {old[what]}" for what in ("status", "form") if old[what] != new[what]
         ]
         found += [f"{old['path']} lacks {one}" for one in old.get("heading", ()) if one in stored - {*new["heading"]}]
     assert len(stored) > 100
-    assert found == []
+    assert found == [], "\n".join(found)
 
 
 def test_comes_back_from_its_backup_row_by_row(
-    restored: tuple[Installation, dict[str, Any]], site: Installation, samples: Path
+    release: str, restored: tuple[Installation, dict[str, Any]], upgraded: Installation, manifest: dict[str, Any]
 ) -> None:
-    place, said = restored
-    with tarfile.open(samples / "backup.tar") as backup:
-        held = json.load(backup.extractfile("manifest.json"))  # type: ignore[arg-type]
+    (place, said), held = restored, manifest
 
     files = [name for name in held["members"] if name.startswith("files/")]
 
     assert (said["rows"], said["files"], said["missing"]) == (sum(held["rows"].values()), len(files), [])
-    now, expected = rows(place), rows(site)
+    compared = columns(upgraded)
+    compared["observatory_partnership"].remove("salt")  # a restored site witnesses with new keys
+    now, expected = rows(place, compared), rows(upgraded, compared)
     more = {name: len(now[name]) - count for name, count in held["rows"].items() if name not in OF_EACH_TABLE}
-    assert {name: count for name, count in more.items() if count} == ADDED
+    assert {name: count for name, count in more.items() if count} == ADDED[release]
     for trail in (now["record_trail"], expected["record_trail"]):  # each was upgraded at its own instant
         newest = max(trail, key=lambda row: int(row[1:].partition(",")[0]))
         assert "plans.reference-loaded" in newest

@@ -2,27 +2,36 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
+from typing import Any
 
-import psycopg
+from tests.cli.installation import Installation, installation
+from tests.released import offered as present
+from tests.released.conftest import since
+from tests.released.looking import columns, rows, tables
 
-from tests.cli.installation import POSTGRES, Installation, installation
-from tests.released.looking import tables
+
+@since("v2")
+def test_keeps_every_stored_value(original: Installation, upgraded: Installation) -> None:
+    # What the portal keeps is worked out from the rest, at each upgrade.
+    released = {table: names for table, names in columns(original).items() if not table.startswith("portal_")}
+
+    before, after = rows(original, released), rows(upgraded, released)
+
+    assert sum(map(len, before.values())) > 1000
+    assert {table: changed for table in before if (changed := set(before[table]) - set(after[table]))} == {}
 
 
-def test_reads_what_will_happen_before_anything_does(samples: Path, the_database: None, tmp_path: Path) -> None:
-    with installation(tmp_path, "before") as made:
-        shutil.copytree(samples / "home", made.home)
-        if POSTGRES:
-            (made.home / "tequio.sqlite3").unlink()
-            with psycopg.connect(made.database_url) as server:
-                server.execute((samples / "postgresql.sql").read_bytes())
+def test_reads_what_will_happen_before_anything_does(
+    original: Installation, offered: dict[str, Any], tmp_path: Path
+) -> None:
+    pending = dict(present.migrations()).keys() - offered["migrations"].keys()
+    with installation(tmp_path, "before", like=original) as made:
         before = tables(made)
 
         said = made.run("migrate", "--dry-run")
 
-        assert "changes to the tables: " in said
+        assert [name for name in pending if name not in said] == []
         assert "style sheets" in said
         assert tables(made) == before
         assert "tequio migrate" in made.run("serve", code=3)

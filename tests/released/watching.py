@@ -3,7 +3,8 @@
 
     TEQUIO_HOME=… python tests/released/watching.py < told.json
 
-`told.json` holds the instant of its story, the name of its log and a folder to remember in.
+`told.json` holds the instant of its story, the name of its log and a folder to remember in. With a `release`, it is
+that release's monitor that looks.
 """
 
 from __future__ import annotations
@@ -15,6 +16,8 @@ import threading
 from datetime import datetime
 from pathlib import Path
 from wsgiref.simple_server import WSGIRequestHandler, make_server
+
+from monitor import run_monitor
 
 
 class Quiet(WSGIRequestHandler):
@@ -39,9 +42,15 @@ def main() -> None:
         threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
         asked = Asked(pages=told["pages"], per_minute=100_000)
         with clock.frozen(datetime.fromisoformat(told["at"])):
-            found = watch(url, Path(told["folder"]), asked, edition=__version__, now=clock.now)
+            if "release" in told:
+                words = [url, "--pages", str(told["pages"])]
+                done = run_monitor(told["release"], words, told["at"], capture_output=True, text=True)
+                answer = {"code": done.returncode, "lines": (done.stdout + done.stderr).splitlines()}
+            else:
+                found = watch(url, Path(told["folder"]), asked, edition=__version__, now=clock.now)
+                answer = {"code": found.exit_code, "size": found.size, "lines": found.lines()}
         server.shutdown()
-    print(json.dumps({"code": found.exit_code, "size": found.size, "lines": found.lines()}))
+    print(json.dumps(answer))
 
 
 if __name__ == "__main__":

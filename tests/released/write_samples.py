@@ -1,8 +1,9 @@
 """Write what a release leaves behind, for all later ones to read. Run it once, in a checkout of that release:
 
-    cd CHECKOUT && make venv && .venv/bin/python PATH/TO/tests/released/write_samples.py PATH/TO/tests/released/v2
+    cd CHECKOUT && make venv && .venv/bin/python PATH/TO/tests/released/write_samples.py PATH/TO/tests/released/v3
 
 It tells the world of `tests/contracts/world.py` to a new installation, through the actions of the release itself.
+No worker runs, so its jobs and deliveries stay waiting. It is written for the newest release: adapt it to the next.
 """
 
 from __future__ import annotations
@@ -10,12 +11,13 @@ from __future__ import annotations
 import csv
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
 import tarfile
 import tempfile
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -25,18 +27,24 @@ CHECKOUT = Path.cwd()
 sys.path.insert(0, str(CHECKOUT))
 AT = datetime(2023, 6, 12, 15, tzinfo=UTC)
 LATER = AT + timedelta(hours=2)
-# What `tequio migrate` makes again.
-MADE_AGAIN = ("static",)
+# What a site makes again.
+MADE_AGAIN = ("static", "copies")
+# Recurring jobs of these rooms wait too. None of them asks another server.
+RECURRING = tuple(f"tequio.{room}." for room in ("notices", "portal", "record", "sendings", "files"))
 
 
 def main(into: Path) -> None:
     """Write every sample of a release into a folder of its own."""
+    if changed := _run(["git", "status", "--porcelain"]):
+        raise SystemExit(f"This checkout is not the release as it was committed:\n{changed}")
     into.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix="tequio-samples-") as folder:
         made = Path(folder) / "made"
         home = made / "home"
         os.environ |= {
             "TEQUIO_HOME": str(home),
+            "TEQUIO_LOG_ORIGIN": "log.example/bitacora",
+            "TEQUIO_COPY_LINKS": "0",
             "LC_ALL": "C.UTF-8",
             "DJANGO_SETTINGS_MODULE": "tequio.config.settings",
         }
@@ -51,9 +59,12 @@ def main(into: Path) -> None:
         _postgresql(made)
         for name in MADE_AGAIN:
             shutil.rmtree(home / name)
+        (home / "backup.json").unlink()  # it names this folder
+        _write(made / "release.json", {"commit": _run(["git", "rev-parse", "HEAD"]).strip()})
         with tarfile.open(into / "samples.tar.xz", "w:xz", preset=9) as packed:
-            for part in sorted(made.iterdir()):
-                packed.add(part, arcname=part.name, filter=_nobodys)
+            # Files of one kind beside each other: they pack smaller.
+            for part in sorted(made.rglob("*"), key=lambda path: (path.is_file(), path.suffix, path.name)):
+                packed.add(part, arcname=str(part.relative_to(made)), recursive=False, filter=_nobodys)
     (into / "offered.json").write_text(_run([sys.executable, str(HERE / "offered.py")]), encoding="utf-8")
 
 
@@ -65,6 +76,7 @@ def _tell(made: Path) -> dict[str, Any]:
     from django.db import connection, transaction
     from django.test import Client
 
+    from tequio.ark import cli as arks
     from tequio.kit import clock
     from tequio.portal import cli as search
     from tequio.record import cli as log
@@ -73,9 +85,13 @@ def _tell(made: Path) -> dict[str, Any]:
     with clock.frozen(AT), transaction.atomic():
         world = worlds.build(AT)
         _judge(world)
+        _report_progress(world)
+        _enqueue_recurring()
         search.rebuild_search()
+        search.count_commitments()
     with clock.frozen(AT + timedelta(hours=1)):
         log.settle()
+        assert not arks.write_ark(world.jurisdiction.slug, made / "ark").failures
     with clock.frozen(LATER):
         asked = _addresses(world)
         bundle = Client(SERVER_NAME="localhost").get(asked["names"]["record:bundle"][1])
@@ -88,7 +104,7 @@ def _judge(world: SimpleNamespace) -> None:
     """Add evidence of both kinds in each state, and files with what somebody said."""
     from tequio.contributions import actions as contributions
     from tequio.people.tests.worlds import STRANGER
-    from tequio.tracking import actions
+    from tequio.tracking.formats import actions
     from tequio.tracking.tests import worlds as tracking
 
     for judged in (tracking.accept, tracking.give_back):
@@ -110,6 +126,46 @@ def _judge(world: SimpleNamespace) -> None:
     )
 
 
+def _report_progress(world: SimpleNamespace) -> None:
+    """Close a period over steps that are finished, stuck, under way and overdue without a report; open the next."""
+    from tequio.tracking import actions
+    from tequio.tracking.queries import Span
+    from tequio.tracking.tests import worlds as tracking
+
+    tracking.finish(tracking.milestone(world.lab, "Reglas"), world.liaison, world.coordination, AT)
+    tracking.report(world.slow, "in-progress", world.liaison, AT, "Va a la mitad.")
+    _report_by_form(world)
+    reasons = {one.public_id: "Faltó personal." for one in type(world.milestone).objects.all()}
+    actions.send_report(period=world.period, reasons=reasons, summary="Vamos tarde.", actor=world.liaison, at=AT)
+    by = {"actor": world.coordination, "at": AT}
+    actions.close_period(period=world.period, reason="Venció el plazo.", **by)
+    coming = Span("Segundo semestre", date(2023, 6, 11), date(2023, 12, 31), date(2024, 1, 1), date(2024, 1, 20))
+    actions.lay_periods(plan=world.plan, spans=[coming], **by)
+
+
+def _report_by_form(world: SimpleNamespace) -> None:
+    """Report as a browser does, which leaves a session and a form that was sent."""
+    from django.test import Client
+    from django.urls import reverse
+
+    browser, step = Client(SERVER_NAME="localhost"), world.milestone
+    browser.force_login(world.liaison.user)
+    name = re.findall(r'name="sent_once" value="([^"]+)"', browser.get(step.get_absolute_url()).text)[0]
+    address = reverse("tracking:report_status", args=[world.jurisdiction.slug, step.public_id, step.slug])
+    typed = {"sent_once": name, "report-status": "stuck", "report-note": "Falta el convenio."}
+    assert browser.post(address, typed).status_code == 302
+
+
+def _enqueue_recurring() -> None:
+    """Write down when each recurring job is due, and put some in line."""
+    from tequio.jobs import queries, worker
+
+    worker.keep_appointments(AT)
+    for appointment in (one for timetable in queries.timetables.ask() for one in timetable):
+        if appointment.name.startswith(RECURRING):
+            appointment.job.enqueue()
+
+
 def _addresses(world: SimpleNamespace) -> dict[str, Any]:
     """Fill every line of the tables of pages: what a visitor may read is asked, the others keep their address."""
     from django.urls import reverse
@@ -122,7 +178,8 @@ def _addresses(world: SimpleNamespace) -> dict[str, Any]:
             given = {name: value for name, value in filled.items() if not name.startswith("?")}
             path = reverse(row["name"], kwargs=given)
             names.setdefault(row["name"], [given, path])
-            if row["method"] == "GET" and row["anonymous"] == "200" and len(given) == len(filled):
+            is_public = row["anonymous"] == "200" or row["name"] == "tracking:snapshot_json"  # all three closed here
+            if row["method"] == "GET" and is_public and len(given) == len(filled):
                 paths.append(path)
     return {"names": names, "paths": list(dict.fromkeys(paths))}
 
