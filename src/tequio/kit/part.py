@@ -22,7 +22,7 @@ class Part:
     `routes` says which pages are its own: `encuentros` is all that stands below `/<place>/encuentros/`, and
     `planes/formatos` what stands below `/<place>/planes/<one>/formatos/`. `holds` tells whether a place has something
     there. It works only together with the part that it `needs`; if it `follows` that, also in a place that chose
-    its parts before this one came.
+    its parts before this one came. One that `is_basic` is on in a new municipality, too.
     """
 
     code: str
@@ -32,6 +32,7 @@ class Part:
     holds: Callable[[Any], bool]
     needs: str = ""
     follows: bool = False
+    is_basic: bool = False
 
     def is_off(self, unused: Collection[str]) -> bool:
         """Tell whether a place does without it, or without what it follows."""
@@ -90,6 +91,6 @@ class _Leading(Protocol):
 L = TypeVar("L", bound=_Leading)
 
 
-def keep_used(links: Iterable[L]) -> list[L]:
+def keep_used(links: Iterable[L | None]) -> list[L]:
     """Return what leads somewhere, out of all that rooms answer."""
-    return [one for one in links if leads_on(one.url)]
+    return [one for one in links if one is not None and leads_on(one.url)]

@@ -28,6 +28,24 @@ _POST = re.compile(
     r"|president[ea]|(?:encargad|tesorer|sindic|comisionad)[oa]|regidora?|responsable|analista|enlace de"
     r"|(?:sub)?gerent[ea]|(?:delegad|consejer|diputad)[oa]|(?:asesor|auditor|rector|supervisor)a?|alcalde(?:sa)?)\b"
 )
+# What kind of office it is, and of which government: people leave these words out, or shorten them.
+_OFFICE = re.compile(
+    r"(?:sub)?(?:direccion|secretaria)|coordinacion|departamento|jefatura|unidad|oficina|area|instituto|sistema"
+    r"|ministerio|general|municipal|estatal|h"
+)
+# The “Secretaría del Ayuntamiento” is not the “Ayuntamiento”.
+_WHOLE = frozenset(["ayuntamiento", "gobierno", "municipio", "estado"])
+_SHORTENED = {
+    "dir": "direccion",
+    "sria": "secretaria",
+    "sec": "secretaria",
+    "coord": "coordinacion",
+    "depto": "departamento",
+    "dpto": "departamento",
+    "inst": "instituto",
+    "gral": "general",
+    "mpal": "municipal",
+}
 # From here on, two names are worth somebody's look.
 ALIKE = 0.82
 
@@ -56,9 +74,18 @@ def likeness(one: str, other: str) -> float:
 
 def is_alike(one: str, other: str) -> bool:
     """Tell whether two names may be the same, so that somebody looks: never whether they are."""
+    if is_shortened(one, other):
+        return True
     if abs(len(one) - len(other)) > max(len(one), len(other)) / 2:
         return False
     return likeness(one, other) >= ALIKE
+
+
+def is_shortened(one: str, other: str) -> bool:
+    """Tell whether one name is the other without its kind of office: “Obras Públicas”, “Dir. de Obras Públicas”."""
+    short, long = sorted(({_SHORTENED.get(word, word) for word in key(name).split()} for name in (one, other)), key=len)
+    is_telling = not all(map(_OFFICE.fullmatch, short - _WHOLE))
+    return is_telling and short <= long and all(map(_OFFICE.fullmatch, long - short))
 
 
 def names_person(text: str) -> bool:

@@ -1,4 +1,4 @@
-"""The only change of this room: that a handover list was taken leaves a trace."""
+"""That a handover list was taken leaves a trace."""
 
 from __future__ import annotations
 

@@ -20,3 +20,13 @@ class HandoverTaken(Trace):
     tenure: str
     form: str
     count: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class LaunchStepSaved(Trace):
+    """A step of a plan's guided launch was done."""
+
+    name = "portal.launch-step-saved"
+    sentence = _("%(actor)s saved a step of the launch of %(subject)s: %(step)s.")
+
+    step: str

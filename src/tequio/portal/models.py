@@ -1,4 +1,4 @@
-"""What the site search and the pages of all places know: which public things there are, not what they say."""
+"""What the site search and the pages of all places know of public things, and what a launch has noted so far."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any
 from django.db import models
 
 from tequio.people.models import Jurisdiction
-from tequio.plans.models import Commitment
+from tequio.plans.models import ActionPlan, Commitment
 
 NEVER = date.max
 # A copy neither locks nor protects what it repeats: nothing that was public once is ever deleted.
@@ -129,3 +129,17 @@ class StateTally(models.Model):
 
     def __str__(self) -> str:
         return f"{self.state} {self.time_zone}"
+
+
+class Launch(models.Model):
+    """PRIVATE. What the coordination answered on the way to publishing a plan; publishing applies and deletes it."""
+
+    plan = models.OneToOneField(ActionPlan, primary_key=True, on_delete=models.CASCADE, related_name="+")
+    saved_steps = models.JSONField(default=list)
+    # By the public id of a milestone: its status ("" for none), and the ISO day on which it was finished ("" for none).
+    progress = models.JSONField(default=dict)
+    # 0: publishing fixes no reporting periods.
+    period_months = models.PositiveSmallIntegerField(default=0)
+
+    def __str__(self) -> str:
+        return f"{self.plan_id}: {self.saved_steps}"

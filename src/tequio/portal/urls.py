@@ -6,6 +6,7 @@ from django.urls import path, re_path
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.portal import api
+from tequio.portal.launch import urls as launch
 from tequio.portal.views import cards, cloth, crawlers, data, desk, front, groups, search
 
 app_name = "portal"
@@ -25,6 +26,7 @@ urlpatterns = [
     path("escritorio/calendario/<str:token>.ics", desk.calendar_ics, name="calendar_ics"),
     re_path(rf"^{_TENURE}/$", desk.handover, name="handover"),
     re_path(rf"^{_TENURE}/archivo/$", desk.take_handover, name="take_handover"),
+    *launch.urlpatterns,
     path("buscar/", search.search, name="search"),
     path("buscar.json", search.search_json, name="search_json"),
     path("<slug:jurisdiction>/buscar/", search.search, name="search_place"),

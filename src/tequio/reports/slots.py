@@ -35,6 +35,7 @@ PART = Part(
     _("Write reports from the data of the site, fill in the Partnership's forms, and tell each year."),
     ("informes", "alianza", "anuario"),
     lambda place: queries.all_reports().filter(jurisdiction=place).exists(),
+    is_basic=True,
 )
 
 

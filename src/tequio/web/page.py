@@ -30,7 +30,7 @@ footer: Slot[[HttpRequest], list[tuple[Any, str]]] = Slot("web.footer")
 
 # Filled by the rooms: given a jurisdiction, each answers the way to what it keeps there. The front page of the place
 # shows them, and the desk of its coordination.
-place_aspects: Slot[[Any], Aspect] = Slot("web.place_aspects")
+place_aspects: Slot[[Any], Aspect | None] = Slot("web.place_aspects")
 
 # Filled by the rooms: given a jurisdiction and its day, each answers, in one query, what is open to anybody there.
 place_invitations: Slot[[Any, date], list[Invitation]] = Slot("web.place_invitations")

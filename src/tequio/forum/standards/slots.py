@@ -39,7 +39,9 @@ def list_duties(officer: people.Officer, at: datetime) -> list[Duty]:
     ]
 
 
-def _lead_here(place: Jurisdiction) -> Aspect:
+def _lead_here(place: Jurisdiction) -> Aspect | None:
+    if not place.follows_ogp:
+        return None
     says = _("What the Partnership asks of this place, what is due next, and the evidence.")
     return Aspect(_("Minimum requirements"), says, reverse("forum:standards", args=[place.slug]))
 

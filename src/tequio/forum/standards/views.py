@@ -19,6 +19,8 @@ from tequio.web.page import page
 def show_standards(request: Request) -> HttpResponse:
     """Show what is due next, and each requirement with its light and its evidence."""
     place = request.jurisdiction
+    if not place.follows_ogp:
+        return page(request, "forum/standards/no_member.html")
     board, pack = queries.read_board(place, place.day_of(now())), next(iter(packs.ask(place)), "")
     told: dict[str, Any] = {"board": board, "lamps": board.lamps, "pack": pack, "warning": WARNING_DAYS}
     return page(request, "forum/standards/standards.html", **told)

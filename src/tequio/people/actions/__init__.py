@@ -55,6 +55,12 @@ from tequio.people.actions.organisations import (
     withdraw_organisation,
     write_organisation_link,
 )
-from tequio.people.actions.places import change_image, change_jurisdiction, choose_parts, create_jurisdiction
+from tequio.people.actions.places import (
+    change_image,
+    change_jurisdiction,
+    choose_parts,
+    create_jurisdiction,
+    set_ogp_membership,
+)
 from tequio.people.actions.relays import answer_relay, write_relay_link, write_to_account, write_to_organisation
 from tequio.people.actions.removals import remove_institution, remove_post

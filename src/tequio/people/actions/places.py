@@ -19,7 +19,13 @@ from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
 from tequio.people import policies, queries
 from tequio.people.checks import check_slug
-from tequio.people.events import ImageChanged, JurisdictionChanged, JurisdictionFounded, PartsChosen
+from tequio.people.events import (
+    ImageChanged,
+    JurisdictionChanged,
+    JurisdictionFounded,
+    OgpMembershipStated,
+    PartsChosen,
+)
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import MOST_HOLIDAYS, RETENTION_DAYS, REVIEWERS, Level
 from tequio.record.actions import record
@@ -132,6 +138,19 @@ def choose_parts(*, jurisdiction: Jurisdiction, used: Iterable[str], actor: Acto
     changed.save()
     fact = PartsChosen(tenant=changed.urn, subject=changed.urn, unused_parts=tuple(changed.unused_parts))
     record(fact, actor=actor, at=at)
+    return changed
+
+
+@transaction.atomic
+def set_ogp_membership(*, jurisdiction: Jurisdiction, is_member: bool, actor: Actor, at: datetime) -> Jurisdiction:
+    """Say whether a place belongs to the Open Government Partnership; if not, its requirements do not score it."""
+    changed = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    require(policies.can_change_jurisdiction(actor, changed))
+    if changed.is_ogp_member == is_member:
+        return changed
+    changed.is_ogp_member = is_member
+    changed.save()
+    record(OgpMembershipStated(tenant=changed.urn, subject=changed.urn, is_member=is_member), actor=actor, at=at)
     return changed
 
 

@@ -33,6 +33,7 @@ class JurisdictionOut(Thing):
     reviewers_of_coordination: list[str] = Field(description="Roles that may review that of the coordination")
     retention_days: int = Field(description="Days for which private traces are kept")
     unused_parts: list[str] = Field(description="Parts of the site whose pages it does without")
+    is_ogp_member: bool | None = Field(description="Whether it is in the Open Government Partnership; null if unsaid")
 
 
 @router.get(
@@ -72,6 +73,7 @@ def _describe_places(request: HttpRequest, rows: Sequence[Jurisdiction]) -> list
             reviewers_of_coordination=one.reviewers_of_coordination,
             retention_days=one.retention_days,
             unused_parts=one.unused_parts,
+            is_ogp_member=one.is_ogp_member,
         )
         for one in rows
     ]

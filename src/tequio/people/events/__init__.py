@@ -64,6 +64,7 @@ from tequio.people.events.people import (
     OfficeChosen,
     OfficeEnded,
     OfficeGranted,
+    OgpMembershipStated,
     PartsChosen,
     PostAdded,
     PostsMerged,

@@ -85,6 +85,19 @@ class PartsChosen(Fact):
 
 
 @dataclass(frozen=True, kw_only=True)
+class OgpMembershipStated(Fact):
+    """A place said whether it belongs to the Open Government Partnership."""
+
+    name = "people.ogp-membership-stated"
+    topic = Topic.RULES
+    sentence = _("%(actor)s stated whether %(subject)s belongs to the Open Government Partnership: %(is_member)s.")
+    tellers: ClassVar[Mapping[str, Any]] = {"is_member": lambda said: gettext("yes") if said else gettext("no")}
+    shown = (Shown("jurisdictions", says={"is_ogp_member": "is_member"}),)
+
+    is_member: bool
+
+
+@dataclass(frozen=True, kw_only=True)
 class InstitutionAdded(Fact):
     """A public body, organisation or group joined the directory."""
 

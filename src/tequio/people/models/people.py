@@ -51,6 +51,8 @@ class Jurisdiction(models.Model):
     unused_parts = models.JSONField(default=list)
     # By the code of a term (vocab.TERMS), the first day of its new word here; null while the old one goes on.
     term_days = models.JSONField(default=dict)
+    # Whether it belongs to the Open Government Partnership; null until it says.
+    is_ogp_member = models.BooleanField(null=True, blank=True)
 
     class Meta:
         ordering = ["name"]
@@ -70,6 +72,11 @@ class Jurisdiction(models.Model):
     @property
     def urn(self) -> str:
         return record.urn("jurisdiction", self.public_id)
+
+    @property
+    def follows_ogp(self) -> bool:
+        """The Partnership's requirements and forms apply, unless it said that it is no member."""
+        return self.is_ogp_member is not False
 
     def day_of(self, at: datetime) -> date:
         """Return the day that an instant belongs to here."""

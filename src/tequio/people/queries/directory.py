@@ -179,9 +179,20 @@ class Suggestion:
     is_post: bool
 
     @property
+    def is_likely(self) -> bool:
+        """One name is the other, shortened."""
+        return any(
+            names.is_shortened(one, other) for one in _list_names(self.kept) for other in _list_names(self.merged)
+        )
+
+    @property
     def merge_options(self) -> list[tuple[Institution | Post, Institution | Post]]:
         """Which one could stay, and which would go."""
         return [(self.kept, self.merged), (self.merged, self.kept)]
+
+
+def _list_names(row: Institution | Post) -> list[str]:
+    return [row.label, *row.aliases] if isinstance(row, Post) else row.names
 
 
 def suggestions_of(jurisdiction: Jurisdiction) -> list[Suggestion]:
@@ -196,7 +207,7 @@ def suggestions_of(jurisdiction: Jurisdiction) -> list[Suggestion]:
     for post in posts.select_related("institution").order_by("pk"):
         beside[post.institution_id].append(post)
     for together in beside.values():
-        alike = _find_similar_pairs((one, [one.label, *one.aliases]) for one in together)
+        alike = _find_similar_pairs((one, _list_names(one)) for one in together)
         pairs += [Suggestion(kept, merged, True) for kept, merged in alike]
     return pairs
 

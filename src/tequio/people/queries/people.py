@@ -214,8 +214,8 @@ def name_site() -> str:
 
 
 def unused_at_first(level: str) -> list[str]:
-    """Return the parts of the site that a new place does without: a municipality, all that it may; others, none."""
-    return sorted(one.code for one in every_part()) if level == Level.MUNICIPALITY else []
+    """Return the parts that a new place does without: a municipality, all but the basic ones; others, none."""
+    return sorted(one.code for one in every_part() if not one.is_basic) if level == Level.MUNICIPALITY else []
 
 
 def place_called(urn: str) -> Jurisdiction | None:

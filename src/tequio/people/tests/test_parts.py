@@ -51,7 +51,9 @@ def test_a_part_is_refused_without_the_one_that_it_needs(one: part.Part, world: 
         use(world, at, ALL - {one.needs})
 
 
-@pytest.mark.parametrize(("level", "unused"), [("municipality", sorted(ALL)), ("state", []), ("country", [])])
+@pytest.mark.parametrize(
+    ("level", "unused"), [("municipality", sorted(ALL - {"reports"})), ("state", []), ("country", [])]
+)
 def test_a_municipality_starts_small(level: str, unused: list[str], world: SimpleNamespace, at: datetime) -> None:
     founded = actions.create_jurisdiction(name="Apodaca", slug="apodaca", level=level, actor=SYSTEM, at=at)
 

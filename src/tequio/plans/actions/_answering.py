@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from tequio.planreader import draft as reader
-from tequio.plans.actions._directory import Directory, keep_title, words_of
+from tequio.plans.actions._directory import Directory, keep_title, section_for_sector, words_of
 from tequio.plans.models import (
     Commitment,
     Party,
@@ -46,9 +46,10 @@ def write_responsible(
     rows: Iterable[reader.DraftResponsible], directory: Directory, commitment: Commitment, section: str, **owner: Any
 ) -> None:
     """Write who answers for a milestone or a key action."""
+    listed_as = section_for_sector(commitment, section)
     for order, row in enumerate(rows, start=1):
         name, unit = words_of(row.agency), words_of(row.unit)[:200]
-        institution = directory.find_or_add_institution(name, section, row.acronym) if name else None
+        institution = directory.find_or_add_institution(name, listed_as, row.acronym) if name else None
         party = Party.objects.create(
             commitment=commitment,
             section=section,

@@ -129,6 +129,11 @@ def keep_title(party: Party, title: str) -> None:
         party.unit = ", ".join(part for part in (party.unit, title) if part)[:LONGEST_UNIT]
 
 
+def section_for_sector(commitment: Commitment, section: str) -> str:
+    """Return the list by which a new name's sector is guessed: a plain milestone names the office that reports."""
+    return Section.GOVERNMENT if section == Section.MILESTONE and commitment.template.is_plain else section
+
+
 def _guess_sector(name: str, section: str) -> str:
     for sector, words in _SECTORS:
         if re.search(words, fold(name)):

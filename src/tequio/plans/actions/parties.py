@@ -15,7 +15,7 @@ from tequio.kit.text import fold, tidy
 from tequio.people.models import Post
 from tequio.people.queries import InstitutionNames
 from tequio.plans import policies
-from tequio.plans.actions._directory import Directory
+from tequio.plans.actions._directory import Directory, section_for_sector
 from tequio.plans.actions._publication import lock_commitment, record_change
 from tequio.plans.models import Commitment, KeyAction, Milestone, Party, Share
 from tequio.plans.vocab import Section
@@ -35,6 +35,28 @@ def link_parties(*, commitment: Commitment, actor: Actor, at: datetime) -> Commi
     reason = _("The directory has by now an institution that this commitment names.")
     after = {"institutions": linked}
     record_change(commitment, "parties", reason=reason, before={}, after=after, actor=actor, at=at)
+    return commitment
+
+
+@transaction.atomic
+def rename_merged_parties(*, commitment: Commitment, actor: Actor, at: datetime) -> Commitment:
+    """Let a draft name the institution that was kept, wherever it names one that was merged into it."""
+    commitment = lock_commitment(commitment, None)
+    require(policies.can_edit_commitment(actor, commitment))
+    parties = list(commitment.parties.select_related("institution__merged_into").prefetch_related("posts"))
+    before = {"names": [one.name for one in parties]}
+    seen = set()
+    for party in parties:
+        if party.institution and party.institution.merged_into:
+            party.institution = party.institution.current
+            party.name = party.institution.name
+            party.save()
+        row = (party.section, party.key_action_id, party.milestone_id, _describe_party(party, party.posts.all()))
+        if row in seen:
+            party.delete()
+        seen.add(row)
+    after = {"names": [one.name for one in parties if one.pk]}
+    record_change(commitment, "parties", reason="", before=before, after=after, actor=actor, at=at)
     return commitment
 
 
@@ -123,4 +145,4 @@ def _find_institution(directory: Directory, party: Party) -> Any:
     """Return the institution that a party names; whoever only is among the other actors is not added for it."""
     if party.section == Section.OTHER:
         return directory.find_institution(party.name)
-    return directory.find_or_add_institution(party.name, party.section)
+    return directory.find_or_add_institution(party.name, section_for_sector(party.commitment, party.section))

@@ -31,6 +31,7 @@ class PublishPlanForm(ReasonForm):
         super().__init__(data, is_needed=is_needed)
         self._ready = ready
         self.fields["commitments"].choices = [(one.public_id, one.title) for one in ready]  # type: ignore[attr-defined]
+        self.initial["commitments"] = [one.public_id for one in ready]
         if not ready:
             del self.fields["commitments"]
         if not asks_version:

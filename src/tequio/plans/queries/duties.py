@@ -56,8 +56,8 @@ def _draft_duty(one: ActionPlan | Commitment, place: str) -> Duty:
     return Duty(
         uid=f"{one.urn}#draft",
         kind="draft",
-        what=str(one),
-        url=reverse("plans:edit_plan" if is_plan else "plans:edit_commitment", args=[place, one.public_id]),
+        what=_("Launch “%(name)s”") % {"name": one} if is_plan else str(one),
+        url=reverse("portal:launch" if is_plan else "plans:edit_commitment", args=[place, one.public_id]),
         about=_("Plan") if isinstance(one, ActionPlan) else one.plan.name,
         step=_("Go on"),
     )

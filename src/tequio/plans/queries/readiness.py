@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import cached_property
 
 from tequio.plans import checks
 from tequio.plans.models import ActionPlan, Commitment
@@ -22,6 +23,11 @@ class Readiness:
     def is_ready(self) -> bool:
         """Say whether it can be published with a click: a strict place also asks for the session that approved it."""
         return not self.blocking and not (checks.is_strict(self.commitment) and checks.lacks_approval(self.commitment))
+
+    @cached_property
+    def warnings(self) -> list[checks.Check]:
+        """What is told before it becomes public, and stops nothing."""
+        return checks.find_warnings(self.commitment)
 
     @property
     def others(self) -> int:

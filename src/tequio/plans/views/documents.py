@@ -17,6 +17,7 @@ from tequio.kit.clock import now
 from tequio.kit.policy import Denied, Refused, require
 from tequio.paper import folder
 from tequio.paper.package import Unreadable
+from tequio.people.policies import coordinates
 from tequio.people.queries import Request
 from tequio.planreader import recognise
 from tequio.plans import actions, policies, queries
@@ -25,6 +26,7 @@ from tequio.plans.forms.matrix import LayoutForm
 from tequio.plans.forms.plans import ConfirmForm, UploadForm
 from tequio.plans.models import Commitment, ImportedDocument
 from tequio.plans.papers.matrix import read_own_upload, render_template
+from tequio.plans.vocab import State
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted
 from tequio.web.page import page
@@ -180,7 +182,10 @@ def _answer_import(request: Request, made: list[Commitment]) -> HttpResponse:
     messages.success(request, text % {"n": len(made)})
     if len(made) == 1:
         return redirect("plans:edit_commitment", request.jurisdiction.slug, made[0].public_id)
-    return redirect(made[0].plan)
+    plan = made[0].plan
+    if made[0].template.is_plain and plan.state != State.WITHDRAWN and coordinates(request.actor, plan.jurisdiction_id):
+        return redirect("portal:launch_institutions", request.jurisdiction.slug, plan.public_id)
+    return redirect(plan)
 
 
 def _find_document(request: Request, public_id: str) -> ImportedDocument:

@@ -62,13 +62,22 @@ def edit_plan(request: Request, public_id: str) -> HttpResponse:
             )
             messages.success(request, _("The plan was saved."))
             return redirect("plans:edit_plan", request.jurisdiction.slug, public_id)
+    return page(request, "plans/plan_edit.html", form=form, plan=plan, **_describe_plan(request, plan))
+
+
+def _describe_plan(request: Request, plan: ActionPlan) -> dict[str, Any]:
+    """Return what stands in a plan, and the way to the public: its drafts take the guided one."""
     commitments = queries.commitments_visible_to(request.actor).filter(plan=plan).order_by("order", "pk")
-    context: dict[str, Any] = {"commitments": commitments, "review_url": review_url(plan)}
-    context["reviewed"] = set(
-        queries.public_reviews().filter(commitment__plan=plan).values_list("commitment", flat=True)
-    )
-    context["may_delete"] = policies.can_delete_plan(request.actor, plan)
-    return page(request, "plans/plan_edit.html", form=form, plan=plan, **context)
+    has_drafts = any(one.state == State.DRAFT for one in commitments)
+    route = "portal:launch" if has_drafts and plan.state != State.WITHDRAWN else "plans:publish_plan"
+    return {
+        "commitments": commitments,
+        "has_drafts": has_drafts,
+        "publish_url": reverse(route, args=[request.jurisdiction.slug, plan.public_id]),
+        "review_url": review_url(plan),
+        "reviewed": set(queries.public_reviews().filter(commitment__plan=plan).values_list("commitment", flat=True)),
+        "may_delete": policies.can_delete_plan(request.actor, plan),
+    }
 
 
 def publish_plan(request: Request, public_id: str) -> HttpResponse:

@@ -146,6 +146,7 @@ def _open_draft(report: Report, details: Mapping[str, str], actor: Actor) -> Dra
         outline = [
             one | {name: _(one[name]) for name in ("heading", "prompt") if name in one} | {"is_hidden": False}
             for one in kind.chapters
+            if report.jurisdiction.follows_ogp or one.get("section") != "period_requirements"
         ]
         usual = {
             "title": f"{kind.name}: {Truncator(report.about).chars(180)}"

@@ -14,8 +14,10 @@ from tequio.tracking import queries as tracking
 
 
 def _lead_to_forms(plan: ActionPlan, anchor: str = "") -> Aspect | None:
+    if not (plan.is_published and plan.jurisdiction.follows_ogp):
+        return None
     url = reverse("reports:partnership", args=[plan.jurisdiction.slug, plan.public_id]) + anchor
-    return Aspect(_("The Partnership's forms"), _("Filled in from what is public."), url) if plan.is_published else None
+    return Aspect(_("The Partnership's forms"), _("Filled in from what is public."), url)
 
 
 def _lead_from_commitment(commitment: Commitment, _actor: Actor, _at: datetime) -> Aspect | None:

@@ -29,6 +29,8 @@ _LIMITS = {str(one): one * MEGABYTE for one in range(1, MOST_MEGABYTES + 1)}
 @require_safe
 def download_pack(request: Request) -> HttpResponseBase:
     """Hand over the pack in a language (`idioma`), of one requirement (`requisito`), within a limit (`mb`)."""
+    if not request.jurisdiction.follows_ogp:
+        raise Http404
     offered = {_name_language(code): code for code, _name in settings.LANGUAGES}
     asked = (request.GET.get("idioma") or translation.get_language()).lower().replace("_", "-")
     language = offered.get(asked) or offered.get(asked.partition("-")[0])

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from decimal import Decimal
 
 from django.db import transaction
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence.vocab import EvidenceKind
@@ -19,9 +20,7 @@ from tequio.tracking import policies, progress, queries
 from tequio.tracking.actions import _telling
 from tequio.tracking.events import DatedStatusReported, StatusReported
 from tequio.tracking.models import Standing
-from tequio.tracking.vocab import NEEDS_REASON, Cause, Status
-
-_EARLY = timedelta(days=366)  # work may begin before its plan does, but not so long before
+from tequio.tracking.vocab import NEEDS_REASON, PRIOR_STATUSES, Cause, Status
 
 
 @transaction.atomic
@@ -63,19 +62,48 @@ def report_status(
     is_same = was.is_confirmed and (standing.code, standing.value) == (was.code, was.value)
     if is_same and not note and not begins and not (happened_on and status == Status.FINISHED):
         raise Refused("status", _("It already says so: change the status, or add a note."))
+    _save_report(standing, was, happened_on, begins=begins, actor=actor, at=at)
+    return standing
+
+
+@transaction.atomic
+def report_prior_status(
+    *, milestone: Milestone, status: str, finished_on: date | None = None, actor: Actor, at: datetime
+) -> Standing:
+    """Say how a milestone stood when its plan came to this site: the coordination's word, as its first report.
+
+    Finished needs no evidence here, and stays a claim until somebody hands it in and somebody else accepts it.
+    """
+    milestone = _telling.lock_milestone(milestone)
+    require(policies.can_report_on_everything(actor, milestone.commitment.plan.jurisdiction))
+    require(policies.can_report_status(actor, milestone))
+    standing = _telling.load_standing(milestone)
+    if standing.pk or status not in PRIOR_STATUSES:
+        raise Refused("status", _("Report this on the page of the milestone."))
+    was = _telling.copy_standing(standing)
+    standing.status, standing.is_claim, standing.is_confirmed = status, status == Status.FINISHED, True
+    standing.note = gettext("Noted by the coordination when the plan came to this site.")
+    standing.value = _choose_value(milestone, was, status, None)
+    day = _choose_day(standing, was, finished_on, at) if standing.is_claim else None
+    _save_report(standing, was, day, begins=False, actor=actor, at=at)
+    return standing
+
+
+def _save_report(
+    standing: Standing, was: Standing, happened_on: date | None, *, begins: bool, actor: Actor, at: datetime
+) -> None:
     _telling.save_standing(
         standing, was=was, cause=Cause.REPORT, actor=actor, at=at, happened_on=happened_on, begins=begins
     )
-    fields = _telling.event_fields(milestone) | {
+    fields = _telling.event_fields(standing.milestone) | {
         "institution": _telling.officer(actor).office.institution.urn,
         "was": was.code,
         "status": standing.code,
         "value": standing.value,
-        "note": hash_text(note) if note else None,
+        "note": hash_text(standing.note) if standing.note else None,
     }
     fact = DatedStatusReported(**fields, happened_on=happened_on, begins=begins) if happened_on else None
     record(fact or StatusReported(**fields), actor=actor, at=at)
-    return standing
 
 
 def _today(milestone: Milestone, at: datetime) -> date:
@@ -86,16 +114,7 @@ def _choose_day(standing: Standing, was: Standing, happened_on: date | None, at:
     """Return the day that a report says; None if it says none, or only repeats the day on which it was finished."""
     if happened_on is None:
         return None
-    milestone = standing.milestone
-    if happened_on > _today(milestone, at):
-        raise Refused("happened_on", _("That day has not come yet: write the day on which it happened."))
-    begins_on = min(filter(None, (milestone.commitment.plan.start, milestone.first_begins_on)))
-    if happened_on < begins_on - _EARLY:
-        raise Refused(
-            "happened_on",
-            _("That is more than a year before its work was to begin, on %(day)s: check the year.")
-            % {"day": f"{begins_on:%d/%m/%Y}"},
-        )
+    queries.check_reported_day(standing.milestone, happened_on, at)
     repeats = was.status == standing.status == Status.FINISHED and happened_on == standing.finished_day
     return None if repeats else happened_on
 

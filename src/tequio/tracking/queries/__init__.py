@@ -87,6 +87,7 @@ from tequio.tracking.queries.periods import (
     suggested_periods,
 )
 from tequio.tracking.queries.personal import personal_judgements
+from tequio.tracking.queries.prior import check_reported_day, preview_verdicts
 from tequio.tracking.queries.promise import promise_of
 from tequio.tracking.queries.rows import (
     ANY_KIND,

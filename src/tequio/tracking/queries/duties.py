@@ -32,7 +32,9 @@ MILESTONE, UNREPORTED, RETURNED, REVIEW, NOBODY = "milestone", "unreported", "re
 
 def duties(actor: Officer, at: datetime) -> list[Duty]:
     """Return what an office owes here: its open milestones, what came back to it, what waits for its review."""
-    owed = [_milestone_duty(row) for row in leaves(open_milestones_of(actor), at=at)]
+    rows = leaves(own_milestones(actor).exclude(standing__status__in=OVER, standing__is_claim=False), at=at)
+    owed = [_milestone_duty(row) for row in rows if not row.is_claim]
+    owed += [_evidence_duty(row.milestone) for row in rows if row.is_claim and row.missing_kinds]
     owed += [
         mend_piece(piece, piece.milestone.commitment, f"{piece.milestone.get_absolute_url()}#evidence")
         for piece in returned_to(actor)
@@ -67,6 +69,18 @@ def _milestone_duty(row: LeafRow) -> Duty:
         about=one.commitment.title,
         step=_("Report on it"),
         is_late_unreported=row.is_late_unreported,
+    )
+
+
+def _evidence_duty(one: Milestone) -> Duty:
+    """Ask for the evidence of what was noted as finished when its plan came to this site."""
+    return Duty(
+        uid=f"{one.urn}#prove",
+        kind=MILESTONE,
+        what=_("Reported as finished, and its evidence is missing: %(title)s") % {"title": one.short},
+        url=one.get_absolute_url() + "#evidence",
+        about=one.commitment.title,
+        step=_("Hand in evidence"),
     )
 
 

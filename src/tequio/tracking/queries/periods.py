@@ -169,15 +169,15 @@ def earliest_deadline(plan: ActionPlan, at: datetime) -> date:
     return plan.jurisdiction.day_of(at) + timedelta(days=max(1, rules_of(plan.jurisdiction).report_days))
 
 
-def suggested_periods(plan: ActionPlan, at: datetime | None = None) -> list[Span]:
+def suggested_periods(plan: ActionPlan, at: datetime | None = None, *, months: int = 0) -> list[Span]:
     """Cut a plan into periods as its place's rules say (half-years, if it set nothing), leaving out those it has.
 
-    What is over by `at` (now, if left out) gets the same days to report, from then on.
+    What is over by `at` (now, if left out) gets the same days to report, from then on. `months` is another length.
     """
     rules, earliest = rules_of(plan.jurisdiction), earliest_deadline(plan, at or clock.now())
     taken = [(one.starts_on, one.ends_on) for one in periods_of(plan)]
     last = month.last_day(plan.end.year, plan.end.month) if plan.precision != month.Precision.DAY else plan.end
-    found, start, length = [], plan.start, max(1, rules.period_months)
+    found, start, length = [], plan.start, max(1, months or rules.period_months)
     while start <= last:
         turn = (start.month - 1) // length * length + length  # its last month, counted from January
         end = min(month.last_day(start.year + (turn - 1) // 12, (turn - 1) % 12 + 1), last)

@@ -105,6 +105,8 @@ class Board:
 
 def list_standings(place: Jurisdiction, today: date) -> list[Standing]:
     """Return what all rooms say, by the numbers of the requirements; those of OGP Local last, and not of a country."""
+    if not place.follows_ogp:
+        return []
     off, elsewhere = (
         list_off(place.unused_parts),
         _("This place does not use the part of the site that would prove it."),

@@ -1,0 +1,1 @@
+"""The guided launch: from the drafts of a plan to its first public page."""
