@@ -55,6 +55,22 @@ def test_a_confirmed_import_writes_drafts_of_the_plan(place: Installation, plans
     assert place.tell(COUNT) == f"{commitments + 2} {documents + 2}\n"
 
 
+def test_a_matrix_lists_its_drafts_and_a_table_that_is_no_plan_creates_nothing(
+    place: Installation, plans: list[str], tmp_path: Path
+) -> None:
+    matrix, wells = tmp_path / "matriz.csv", tmp_path / "pozos.csv"
+    matrix.write_text("Compromiso;Actividad\nAgua;Medir\n;Publicar\nCalles;Contar\n")
+    wells.write_text("Pozo,Cloro\nNorte,3\n")
+    drafts = [{"title": "Agua", "milestones": 2}, {"title": "Calles", "milestones": 1}]
+    before = place.tell(COUNT)
+
+    assert place.answer("import", str(matrix))["documents"][0]["drafts"] == drafts
+    assert "pozos.csv: " in place.run("import", str(wells), "--plan", plans[1], "--confirm", code=1)
+    assert place.tell(COUNT) == before
+    folder = place.answer("import", str(tmp_path), "--plan", plans[1], "--confirm")
+    assert [(one["state"], one["drafts"]) for one in folder] == [("written", drafts), ("waiting", [])]
+
+
 def test_a_document_that_cannot_be_imported_takes_the_others_back(
     place: Installation, plans: list[str], tmp_path: Path
 ) -> None:

@@ -24,7 +24,7 @@ from tequio.planreader.matrix.sheets import Cells
 from tequio.planreader.matrix.table import Table
 from tequio.planreader.notes import Notes
 
-_BULLET = re.compile(r"^(?:[•·▪●*–-] ?|[a-z]\) )")
+_BULLET = re.compile(r"^(?:[•·▪●] ?|[*–-](?: |(?=[^\W\d]))|[a-z]\) )")
 _SECTIONS = {
     "government": (M.INSTITUTION, M.RESPONSIBLE),
     "nongovernment": (M.SOCIETY,),
@@ -65,6 +65,7 @@ class Drafter:
             for at, said in {(at, said) for _line, at, said in self._cells(rows, M.PRIVATE, *PARTIES)}
         }
         self.mask = Mask(person for named in self.named.values() for person in named.persons)
+        self.figures = {at for at in self.meanings if holds_figures(table.heading(at), table.values(at))}
         # Columns that are filled at most in the first row of a commitment speak of all of it.
         self.once = set(self.meanings) - {at for one in groups for cells in list(one.rows.values())[1:] for at in cells}
 
@@ -227,7 +228,7 @@ class Drafter:
         is_shared = is_everywhere and len({said for _step, _line, said in found}) == 1
         lines = []
         for step, line, said in found:
-            is_figure = re.fullmatch(r"[\d.,]+", said) and ("." in said or holds_figures(self.table.heading(at)))
+            is_figure = re.fullmatch(r"[\d.,]+", said) and ("." in said or at in self.figures)
             words = said if is_figure and said.count(".") < 2 else self._hide(said, line)
             about = "" if is_shared else " ".join(self.mask.apply(step.text).split()).rstrip(".")
             about = about if len(about) <= 80 else about[:80].rpartition(" ")[0] + "…"

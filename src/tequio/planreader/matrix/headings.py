@@ -43,7 +43,9 @@ SINGLE = (M.TITLE, M.NUMBER, M.ACTIVITY, M.LABEL, M.STATUS, *DATES)  # at most o
 SURE = 8  # the rank of a heading that says "commitment" or "activity" in so many words
 EITHER = 4  # the rank of one that is the activity beside a commitment, and else the commitment
 
-_SMALL = re.compile(r"\b(?:de|del|la|el|los|las|of|the|do|da|dos|das|a|o|y|e|and|or|para|por|en|al|su|s|es)\b")
+_SMALL = re.compile(
+    r"\b(?:de|del|la|el|los|las|of|the|do|da|dos|das|a|o|y|e|and|or|(?:para|por)(?! que)|en|al|su|s|es)\b"
+)
 _PLEDGE = r"(?:compromiss?os?|commitments?|pledges?|promess?as?|promises?)"
 _STEP = (
     r"(?:hitos?|ac?tividade?s?|milestones?|activit(?:y|ies)|marcos?(?! (?:legal|normativo|juridico|logico))"
@@ -112,9 +114,11 @@ _NAMES = (
     (M.ACTIVITY, SURE, rf"{_ABOUT} {_STEP}|{_STEP} {_ABOUT}|{_STEP} (?:con|with|que) .*|sub ?(?:{_STEP}|{_ACTION})"),
     (M.LABEL, 2, _STEP),
     (M.ACTIVITY, EITHER, _named(rf"(?:{_ABOUT} )?{_ACTION}(?: {_ABOUT})?")),
-    (M.TITLE, 6, _named(r"(?:programas?|program(?:me)?s?)")),
+    (M.ACTIVITY, EITHER, r"que(?: hacer| se hara| sera feito| fazer)?|what"),
+    (M.TITLE, 6, _named(r"(?:programas?|program(?:me)?s?)(?: [a-z]{2,3})?")),
     (M.TITLE, 5, _named(_PROJECT)),
     (M.TITLE, 3, _named(_AIM)),
+    (M.TITLE, 2.5, _named(r"(?:etapas?|process?os?|fases?|phases?|stages?)")),
     (M.TITLE, 2, r"titulo|title|short title"),
     (M.TITLE, 1, _named(r"(?:ejes?|eixos?|temas?|themes?|pilar|pillar|lineas?|prioridad|priority area)")),
     (M.TEXT, 2, rf"(?:breve )?(?:{_ABOUT}|objetivo) {_PLEDGE}|{_PLEDGE} {_ABOUT}|que se promete|what is promised"),
@@ -139,7 +143,11 @@ _NAMES = (
     (M.PARTNER, 1, _has(r"co ?r?respons\w+|aliad[oa]s|partners?|parceir[oa]s|involucrad\w+|envolvid\w+|coadyuvantes?")),
     (M.PARTNER, 1, rf"{_OFFICE} (?:participantes?|apoyo)|supporting .*|otros actores|other actors|colaboradores"),
     (M.INSTITUTION, 1, _named(_OFFICE) + "|" + _has(rf"{_OFFICE} (?:\w+ )?{_LEADS}|{_LEADS} (?:\w+ )?{_OFFICE}")),
-    (M.RESPONSIBLE, 1, _has(_LEADS) + r"|area|quien(?: responde| lo hace)?|quem|who(?: answers)?|assigned to|cargo"),
+    (M.RESPONSIBLE, 1, _has(_LEADS) + r"|quien(?: responde| lo hace)?|quem|who(?: answers)?|assigned to|cargo"),
+    (M.RESPONSIBLE, 0, "areas?|direccion|unidad|departamento|oficina|enlace"),  # only if its cells name offices
+    (M.SECTION, 0, _has("type|tipo|theme|tema|category|categoria|economica|url|link|source")),
+    (M.TITLE, 7, rf"{_PLEDGE}(?: \w+){{1,3}}"),
+    (M.ACTIVITY, 7, rf"{_STEP}(?: \w+){{1,3}}"),
 )
 _PATTERNS = tuple((meaning, rank, re.compile(words)) for meaning, rank, words in _NAMES)
 _SECONDARY = re.compile(rf"\b(?:real|actual|efectiva|{_PLEDGE})\b")

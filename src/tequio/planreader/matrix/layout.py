@@ -9,7 +9,7 @@ from typing import Any
 
 from tequio.planreader.matrix.groups import PLEDGE
 from tequio.planreader.matrix.headings import DATES, EITHER, PARTIES, SINGLE, SURE, M, Meaning, find_meanings, simplify
-from tequio.planreader.matrix.people import is_personal
+from tequio.planreader.matrix.people import is_office, is_personal
 from tequio.planreader.matrix.table import Table
 from tequio.planreader.matrix.values import has_date, has_words, is_date, parse_status
 
@@ -47,14 +47,15 @@ class Layout:
         return cls(stored["sheet"], stored["header"], meanings, stored["is_month_first"], stored["is_joined"])
 
 
-def holds_figures(heading: str) -> bool:
-    """Say whether ten digits below a heading are an amount or a code, and no telephone."""
-    return _FIGURES.search(simplify(heading)) is not None
+def holds_figures(heading: str, values: Sequence[str]) -> bool:
+    """Say whether ten digits in a column are an amount or a code: its heading says so, or their lengths differ."""
+    return _FIGURES.search(simplify(heading)) is not None or len({len(one) for one in values if one.isdecimal()}) > 3
 
 
 def guess_meanings(table: Table) -> tuple[dict[int, Meaning], float]:
     """Return what each column means, and the rank of the commitments' heading: 0 if none is believed."""
     guesses = {at: _guess_column(table, at) for at in table.headings}
+    _find_outline(guesses, table)
     _choose_title(guesses, table)
     _choose_numbers(guesses, table)
     for meaning in SINGLE:
@@ -89,14 +90,18 @@ def _guess_column(table: Table, at: int) -> tuple[Meaning, float]:
     # "Compromiso / Nombre" says more than "Nombre", and "Contacto / Cargo" than "Cargo".
     found = [one for one in find_meanings(whole) if one[1] >= SURE or one[0] in (M.PRIVATE, M.LABEL)] + found
     for meaning, rank in found:
-        if _fits(meaning, values):
+        if (meaning, rank) == (M.RESPONSIBLE, 0) and _share(values, is_office) < 0.5:
+            continue
+        if meaning is M.SECTION:
+            break
+        if _fits(meaning, table.values(at)[:500] if meaning is M.STATUS else values):
             is_goal = rank == EITHER and "meta" in simplify(whole)  # gives way to "Acción"
             return meaning, rank - 0.1 * is_goal
-    if _share(values, is_personal) >= 0.4 and not holds_figures(whole):
+    if _share(values, is_personal) >= 0.4 and not holds_figures(whole, values):
         return M.PRIVATE, 0
     if re.match(r"enlaces?\b|(?:nombres?|name|nome)$", simplify(whole)) and _share(values, str.istitle) >= 0.5:
         return M.PRIVATE, 0
-    is_key = re.search(r"^id\b|\bid$|^unnamed", simplify(whole))
+    is_key = re.search(r"^(?:id|cod|cve)\b|\bid$|^unnamed", simplify(whole))
     return (M.OMITTED if not parts or is_key or _share(values, _TECHNICAL.fullmatch) > 0.5 else M.SECTION), 0
 
 
@@ -114,6 +119,16 @@ def _fits(meaning: Meaning, values: Sequence[str]) -> bool:
     return True
 
 
+def _find_outline(guesses: Guesses, table: Table) -> None:
+    """Read 1, 1.1, 1.2 before a column of words as commitments and their activities, where rows say who and when."""
+    meanings = {meaning for meaning, _rank in guesses.values()}
+    if M.TITLE in meanings or meanings.isdisjoint(PARTIES) or meanings.isdisjoint(DATES):
+        return
+    first, second, *_others = guesses
+    if {"1", "1.1"} <= set(table.values(first)) and guesses[second][0] in (M.TEXT, M.SECTION, M.ACTIVITY):
+        guesses[first], guesses[second] = (M.LABEL, 3), (M.ACTIVITY, SURE)
+
+
 def _choose_title(guesses: Guesses, table: Table) -> None:
     """Settle the columns that mean one thing or another by what stands beside them."""
     if sum(bool(PLEDGE.match(said)) for cells in table.rows.values() if len(cells) == 1 for said in cells.values()):
@@ -122,7 +137,9 @@ def _choose_title(guesses: Guesses, table: Table) -> None:
     best = guesses[titles[0]][1] if titles else 0
     if best >= SURE:
         short = next((at for at in titles if guesses[at][1] == 2), None)
-        if short is not None and best == SURE:  # "Título" beside "Compromiso"
+        if short is not None and len(set(table.values(short))) > 1.2 * len(set(table.values(titles[0]))):
+            guesses[short] = M.ACTIVITY, 1
+        elif short is not None and best == SURE:  # "Título" beside "Compromiso"
             guesses[short] = M.TITLE, SURE + 1
         for at in _ranked(guesses, M.TITLE)[1:]:
             guesses[at] = (M.TEXT if guesses[at][1] >= SURE else M.SECTION), 0
@@ -170,5 +187,8 @@ def _is_plan(rank: float, table: Table, guesses: Guesses) -> bool:
     if rank >= SURE:
         return True
     if M.ACTIVITY in meanings:
-        return signs > 0 or any("indica" in simplify(table.heading(at)) for at in guesses)
+        is_called = any(re.search(r"\bplano?\b", simplify(one)) for row in table.above.values() for one in row.values())
+        return signs > 0 or is_called or any("indica" in simplify(table.heading(at)) for at in guesses)
+    if rank in (EITHER, 7) and signs > 1:
+        return True
     return rank > 1 and signs > 1 + (M.RESPONSIBLE not in meanings) and not meanings.isdisjoint((M.END, M.STATUS))

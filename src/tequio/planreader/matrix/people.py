@@ -17,7 +17,7 @@ _PHONE = re.compile(
     r"\b(?:tel|tel[eé]fon[oe]|cel|celular|phone|whatsapp)\b[.: ]{0,3}[+(]?\d[\d ().-]{5,18}\d|\+\d[\d ().-]{7,18}\d"
     r"|\(\d{2,3}\) ?\d{3,5}[ -]?\d\d[ -]?\d\d|\b\d{3}[ -]\d{3}[ -]\d\d[ -]\d\d\b"
     # No amount, long code, or figure beside its years.
-    rf"|(?<![$=])(?<!\$ )(?!\d{{13}}|\d+ 20\d\d-20\d\d){PHONE.pattern}",
+    rf"|(?<![$=])(?<!\$ )(?!\d{{13}}|\d+ 20\d\d-20\d\d){PHONE.pattern}(?!%)",
     re.IGNORECASE,
 )
 _BODY = re.compile(
@@ -31,6 +31,7 @@ _COMMON = re.compile(
     r"|public\w*|municipal\w*|obras|aguas?|salud|saude|health|finan\w+|social\w*|civil|urban\w*|ambient\w+|recursos"
     r"|desarrollo|cultura|deportes?|juridic\w+|transp\w+|hacienda|catastro|sistemas|mujer(?:es)?|juventud|parques"
     r"|control|econom\w+|datos|data|digital|tod[oa]s|abiert[oa]s?|ciudadan\w+|mejora|talento|works|staff|legal"
+    r"|compras|prensa|ingresos|egresos|alumbrado|limpia|mercados|panteones|rastro|bomberos|trabajo|comercio|fazenda"
     r"|resources|water|parks|treasury|police|policia|transito|bienestar|informatica|infraestructura|vivienda)\b"
 )
 _WORD = r"[A-ZÀ-Ý][^\W\d_]{0,30}(?:['’-][^\W\d_]{1,30})?"
@@ -65,6 +66,11 @@ def is_personal(text: str) -> bool:
     return bool(EMAIL.search(text) or _PHONE.fullmatch(text)) or _is_person(text.partition(",")[0], is_wary=False)
 
 
+def is_office(text: str) -> bool:
+    """Say whether a cell is written like the name of an office."""
+    return text[0].isupper() and bool(_BODY.search(flat(text)) or _COMMON.search(flat(text)))
+
+
 def parse_parties(text: str, *, is_wary: bool) -> Named:
     """Split a cell. `is_wary`: its column may hold persons, so what only looks like a name is taken for one."""
     named = Named(
@@ -75,8 +81,7 @@ def parse_parties(text: str, *, is_wary: bool) -> Named:
         parts = _PIECES.split(re.sub(r"^\s*(?:\d{1,2}[.)]|[-*·])\s*", "", entry))
         found = [""]
         for sign, piece in zip(["", *parts[1::2]], parts[::2], strict=True):
-            # In "Secretaría de Pesca y Medio Rural" the name goes on.
-            goes_on = sign.strip().isalpha() and " " in found[-1] and likelihood(piece) < SOME
+            goes_on = _continues_name(found[-1], sign, piece)
             rest, person = _cut_person(piece.strip(), is_wary=is_wary and not goes_on)
             rest = "" if _CUE.fullmatch(flat(rest)) else rest
             if _begins_party(found[-1], sign, rest):
@@ -89,6 +94,14 @@ def parse_parties(text: str, *, is_wary: bool) -> Named:
         for name in filter(None, map(_trim, found)):
             (named.posts if _is_post(name) else named.institutions).append(name)
     return named
+
+
+def _continues_name(before: str, sign: str, piece: str) -> bool:
+    """Say whether words go on with the name of an office: "Secretaría de Agua, Campo y Medio Rural (Sacamer)"."""
+    is_word = " " not in piece.strip()
+    if not before or likelihood(piece) >= SOME + 0.2 * is_word or flat(piece).strip() in GIVEN:
+        return False
+    return " " in before and (sign.strip().isalpha() or is_word)
 
 
 def _begins_party(before: str, sign: str, piece: str) -> bool:
@@ -135,7 +148,8 @@ def _is_person(text: str, *, is_wary: bool) -> bool:
     if not is_wary or (_COMMON.search(plain) and words[0] not in GIVEN):
         return False
     is_shaped = _RUN.fullmatch(text.rstrip(".")) is not None and likelihood(text) > 0
-    return is_shaped or words[0] in GIVEN or likelihood(text) >= SOME
+    is_first_name = len(words) == 1 and text.istitle() and likelihood(text) > 0
+    return is_shaped or is_first_name or words[0] in GIVEN or likelihood(text) >= SOME
 
 
 def _find_names(text: str) -> list[tuple[int, int]]:

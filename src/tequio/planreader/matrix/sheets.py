@@ -7,6 +7,7 @@ import io
 import re
 from bisect import bisect_right
 from dataclasses import dataclass, field
+from decimal import Decimal
 
 from tequio.kit.text import tidy
 from tequio.paper import ods, workbook
@@ -104,4 +105,6 @@ def _read_sheet(sheet: workbook.Sheet) -> Sheet:
 
 def _read_cell(cell: workbook.Cell) -> str:
     said = cell.text if cell.uncrossed is None else cell.uncrossed
+    if isinstance(cell.value, Decimal) and said:  # what a formula gives has fifteen decimals, which nobody is shown
+        said = re.sub(r"\d+\.\d{7,}", lambda one: f"{float(one[0]):.6f}".rstrip("0").rstrip("."), said)
     return _clean(said[: len("2031-01")] if cell.is_month else said)

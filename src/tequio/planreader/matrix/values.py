@@ -53,10 +53,12 @@ _REWRITES = (
 _STATUSES = {
     "not-started": r"(?:no|nao|sin|por|not|not yet|a) (?:inici|comenz|empez|start|avance)\w*|pendi?ente|pending|planned"
     r"|programad[oa]|planead[oa]|to do|por hacer|no$|nao$|false$",
-    "incomplete": r"incomplet\w+|incumplid\w+|(?:no|nao|not) (?:cump[lr]id|conclu|complet|realizad|logrado|met)\w*",
+    "incomplete": r"(?:abandon|cancel)\w+|incomplet\w+|"
+    r"incumplid\w+|(?:no|nao|not) (?:cump[lr]id|conclu|complet|realizad|logrado|met|deliver)\w*",
     "stuck": r"(?:atorad|detenid|bloquead|suspendid|suspens|paralisad|pausad)[oa]|stuck|blocked|stalled|on hold",
     "in-progress": r"e[nm] (?:proceso|progress?o|curso|ejecucion|execucao|marcha|desarrollo|andamento|tiempo|avance)"
-    r"|in progress|on ?going|under ?way|on track|started|iniciad[oa]|limited|substantial|(?:\w+ )?par[ct]ial\w*",
+    r"|in progress|on ?going|under ?way|on track|started|iniciad[oa]|ejecucion|"
+    r"partly|largely|limited|substantial|(?:\w+ )?par[ct]ial\w*",
     "completed": r"(?:cump[lr]id|concluid|finalizad|terminad|completad|complet|realizad|hech|lograd|e[jx]ecutad"
     r"|entregad|implementad)[oa]s?|completed?|done|finished|achieved|delivered|implemented|(?:si|sim|yes|true)$",
 }
@@ -122,14 +124,15 @@ def parse_span(text: str, line: int, notes: Notes, *, is_month_first: bool = Fal
 def find_scale(cells: Iterable[str]) -> int:
     """Return the bare figure that means "all done" in a column: 1 where it holds only fractions, else 100."""
     figures = [float(one[1].replace(",", ".")) for cell in cells if (one := _FIGURE.fullmatch(cell)) and not one[2]]
-    return 1 if figures and max(figures) <= 1 else 100
+    are_fractions = 2 * sum(0 < one < 1 for one in figures) > len(figures)  # though some went beyond their goal
+    return 1 if figures and (max(figures) <= 1 or are_fractions) else 100
 
 
 def parse_status(text: str, scale: int = 100) -> str | None:
     """Return the status that a word or a percentage stands for."""
     if figure := _FIGURE.fullmatch(text):
         share = float(figure[1].replace(",", ".")) / (100 if figure[2] else scale)
-        if share > 1 and not figure[2]:
+        if share > 1 and not figure[2] and scale > 1:
             return None
         return "completed" if share >= 1 else "in-progress" if share else "not-started"
     words = " ".join(re.findall(r"[a-z]+", flat(text[:_LONGEST])))

@@ -44,6 +44,11 @@ def public_words(reading: Reading) -> str:
         "////Compromiso 2|Calles con luz//Hito|Fin//Contar|",
         "Compromiso|Entregable//Agua clara|Medir//|Publicar//Calles con luz|Contar"
         "////Institución|Presupuesto//Aguas|50",
+        "Plan de trabajo//Etapa|Actividad//Agua clara|Medir//|Publicar//Calles con luz|Contar",
+        "Compromiso|Título//Agua clara|Medir//Agua clara|Publicar//Calles con luz|Contar",
+        "Compromiso asumido|Tareas del año|Fin//Agua clara|Medir|2031//|Publicar|//Calles con luz|Contar|2031",
+        "Programa PMD|¿Qué?|¿Quién?//Agua clara|Medir|DIF//|Publicar|DIF//Calles con luz|Contar|DIF",
+        "|Detalle|Fin|Quién//1|Agua clara|2031|DIF//1.1|Medir//1.2|Publicar//2|Calles con luz//2.1|Contar",
         "Eje|Línea de acción|Actividad|Fin//Uno|Agua clara|Medir|2031//||Publicar|//|Calles con luz|Contar|",
     ],
 )
@@ -137,6 +142,7 @@ def test_a_status(right: dict[str, str | None]) -> None:
         ("juana pérez", []),
         ("Zorbal Quimbek", []),
         ("Z. Quimbek", []),
+        ("Zorbal, Quimbek.", []),
         ("Lic. Quimbek (Obras Públicas)", ["Obras Públicas"]),
         ("Tesorería - Zorbal Quimbek, zq@muni.example, tel. 5555-0100", ["Tesorería"]),
         ("Tesorería y Zorbal Quimbek", ["Tesorería"]),
@@ -182,6 +188,12 @@ def test_a_table_that_is_no_plan_says_so(rows: str) -> None:
     reading = read_rows(*rows.split("//"))
 
     assert (reading.drafts, reading.template, codes(reading)) == ((), None, {"matrix-no-plan"})
+
+
+def test_a_long_fraction_is_no_telephone_and_a_theme_is_no_office() -> None:
+    (draft,) = read_rows("Promise|Area|Share", "Clean rivers|climate|11.8421052631%").drafts
+
+    assert (draft.parties, [one.text.text for one in draft.sections]) == ((), ["climate", "11.8421052631%"])
 
 
 def test_one_that_is_too_long_is_refused_whole() -> None:
