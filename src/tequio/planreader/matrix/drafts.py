@@ -16,7 +16,7 @@ from tequio.planreader import draft as d
 from tequio.planreader import lexicon
 from tequio.planreader.draft import Place, Quote
 from tequio.planreader.matrix import values
-from tequio.planreader.matrix.groups import Group, split_label
+from tequio.planreader.matrix.groups import Group, parse_number, split_label
 from tequio.planreader.matrix.headings import DATES, PARTIES, M, Meaning
 from tequio.planreader.matrix.layout import Layout, holds_figures
 from tequio.planreader.matrix.people import Mask, parse_parties
@@ -145,7 +145,7 @@ class Drafter:
         items = _split_list(step.text)
         for item in items:
             label, words = split_label(" ".join(item.split()))
-            label = (self._first(step.rows, M.LABEL) if len(items) == 1 else "") or label
+            label = (parse_number(self._first(step.rows, M.LABEL)) if len(items) == 1 else "") or label
             yield d.DraftMilestone(
                 self._quote(label, line), self._quote(words, line), start, end, means, responsible, status, place
             )

@@ -107,8 +107,8 @@ class Grouper:
                 return
         if title and not re.fullmatch(r"[ií]dem\.?", title, re.IGNORECASE):
             self._open(title, number)
-        elif number and self._current and self._current.number not in ("", _read_number(number)):
-            self._current = next((one for one in self.groups if one.number == _read_number(number)), None)
+        elif number and self._current and self._current.number not in ("", parse_number(number)):
+            self._current = next((one for one in self.groups if one.number == parse_number(number)), None)
         elif self.activity not in cells and not any(map(has_words, cells.values())):
             self.loose[line] = cells
             return
@@ -140,7 +140,7 @@ class Grouper:
     def _open(self, said: str, number: str) -> Group:
         """Go on with the commitment of this title, wherever it began; another number makes it another."""
         label, title = split_label(" ".join(said.split()))
-        number = _read_number(number) or label
+        number = parse_number(number) or label
         alike = self._known.setdefault(fold(title).strip(" ."), [])
         self._current = next((one for one in alike if not number or one.number in ("", number)), None)
         if self._current is None:
@@ -150,5 +150,6 @@ class Grouper:
         return self._current
 
 
-def _read_number(said: str) -> str:
+def parse_number(said: str) -> str:
+    """Return the number of "Actividad 1.2."."""
     return re.sub(rf"(?i)^{_NOUN} ?|\.0*$", "", said)

@@ -96,7 +96,8 @@ def _guess_column(table: Table, at: int) -> tuple[Meaning, float]:
             break
         if _fits(meaning, table.values(at)[:500] if meaning is M.STATUS else values):
             is_goal = rank == EITHER and "meta" in simplify(whole)  # gives way to "Acción"
-            return meaning, rank - 0.1 * is_goal
+            is_unclear = meaning is M.STATUS and _share(table.values(at), parse_status) < 0.9
+            return meaning, rank - 0.1 * is_goal - 1.1 * is_unclear
     if _share(values, is_personal) >= 0.4 and not holds_figures(whole, values):
         return M.PRIVATE, 0
     if re.match(r"enlaces?\b|(?:nombres?|name|nome)$", simplify(whole)) and _share(values, str.istitle) >= 0.5:
@@ -131,7 +132,7 @@ def _find_outline(guesses: Guesses, table: Table) -> None:
 
 def _choose_title(guesses: Guesses, table: Table) -> None:
     """Settle the columns that mean one thing or another by what stands beside them."""
-    if sum(bool(PLEDGE.match(said)) for cells in table.rows.values() if len(cells) == 1 for said in cells.values()):
+    if any(PLEDGE.match(said) for cells in table.rows.values() if len(cells) == 1 for said in cells.values()):
         guesses |= {at: (M.SECTION, 0) for at in _ranked(guesses, M.TITLE) if guesses[at][1] < SURE}
     titles, steps = _ranked(guesses, M.TITLE), _ranked(guesses, M.ACTIVITY)
     best = guesses[titles[0]][1] if titles else 0

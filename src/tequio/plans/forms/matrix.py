@@ -96,5 +96,5 @@ class LayoutForm(Plain):
         return Layout(now.sheet, now.header, meanings, is_month_first, bool(said.get("joined")))
 
 
-def _shorten(text: str, most: int = 60) -> str:
+def _shorten(text: str, most: int = 45) -> str:
     return Truncator(" ".join(text[: 2 * most].split())).chars(most)

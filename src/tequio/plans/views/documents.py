@@ -56,14 +56,17 @@ def plan_query(request: Request) -> str:
     return "?" + urlencode({"plan": request.GET["plan"]}) if request.GET.get("plan") else ""
 
 
-def form_to_confirm(request: Request, suggested: dict[str, str] | None = None) -> ConfirmForm:
-    """Return what asks in which plan a document is written; `suggested` fills in a new one."""
+def form_to_confirm(request: Request, reading: recognise.Reading | None = None) -> ConfirmForm:
+    """Return what asks in which plan a document is written; a reading may suggest a new one."""
     may_open = bool(policies.can_manage_plans(request.actor, request.jurisdiction))
     plans = queries.plans_of(request.jurisdiction, request.actor)
     came_from = request.GET.get("plan")
     chosen = next((one for one in plans if one.public_id == came_from), None) if came_from else None
     typed = {name: request.GET[name] for name in ("name", "start", "end") if name in request.GET}
-    new = {} if chosen else (suggested or {}) | typed
+    new = {}
+    # One form by itself more likely belongs to a plan that is there.
+    if reading and not chosen and may_open and (reading.matrix or reading.drafts[1:] or not plans):
+        new = queries.suggest_plan(reading) | typed
     return ConfirmForm(posted(request), plans=plans, may_open=may_open, chosen=chosen, suggested=new)
 
 
@@ -75,7 +78,7 @@ def preview(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_confirm_document(request.actor, document))
     own = read_own_upload(bytes(document.body))
     reading = None if own else queries.read_document(document)
-    form = form_to_confirm(request, queries.suggest_plan(reading) if reading else None)
+    form = form_to_confirm(request, reading)
     layout = _layout_form(request, reading)
     if layout and layout.is_bound and (layout.has_changed() or "reread" in request.POST):
         if layout.is_valid():
