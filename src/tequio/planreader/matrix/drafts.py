@@ -85,8 +85,8 @@ class Drafter:
         return d.DraftCommitment(
             template="plain",
             place=place,
-            number=self._quote(group.number, line),
-            title=self._quote(group.title, line),
+            number=self._quote_masked(group.number, line),
+            title=self._quote_masked(group.title, line),
             text=Quote(text, place) if text else None,
             start=start,
             end=end,
@@ -110,7 +110,7 @@ class Drafter:
             self.notes.doubt("matrix-text-masked", Place(line, line))
         return public
 
-    def _quote(self, text: str, line: int) -> Quote | None:
+    def _quote_masked(self, text: str, line: int) -> Quote | None:
         return Quote(self._hide(text, line), Place(line, line)) if text else None
 
     def _split_steps(self, rows: Rows) -> list[_Step]:
@@ -135,7 +135,7 @@ class Drafter:
         means = tuple(
             d.DraftMeans(said, lexicon.evidence_kind(flat(one)))
             for one in dict.fromkeys(pieces)
-            if (said := self._quote(_BULLET.sub("", one).strip(), line))
+            if (said := self._quote_masked(_BULLET.sub("", one).strip(), line))
         )
         responsible = tuple(
             d.DraftResponsible(one.institution, None, (one.person,) if one.person else (), place)
@@ -147,7 +147,14 @@ class Drafter:
             label, words = split_label(" ".join(item.split()))
             label = (parse_number(self._first(step.rows, M.LABEL)) if len(items) == 1 else "") or label
             yield d.DraftMilestone(
-                self._quote(label, line), self._quote(words, line), start, end, means, responsible, status, place
+                self._quote_masked(label, line),
+                self._quote_masked(words, line),
+                start,
+                end,
+                means,
+                responsible,
+                status,
+                place,
             )
 
     def _build_parties(self, rows: Rows) -> Iterator[d.DraftParty]:
@@ -160,12 +167,14 @@ class Drafter:
                 posts = [name for one in named for name in one.posts]
                 if any(one.persons for one in named):
                     self.notes.doubt("matrix-person-left-out", Place(line, line))
-                post = self._quote(posts.pop(), line) if len(bodies) == len(posts) == 1 else None
+                post = self._quote_masked(posts.pop(), line) if len(bodies) == len(posts) == 1 else None
                 contacts = self._list_contacts(line, cells) if section == "government" and len(bodies) == 1 else ()
                 person = d.DraftPerson(post, contacts) if post or contacts else None
                 for name in (name for name in bodies + posts if fold(name) not in seen):
                     seen.add(fold(name))
-                    yield d.DraftParty(section, self._quote(name, line), None, None, person, None, Place(line, line))
+                    yield d.DraftParty(
+                        section, self._quote_masked(name, line), None, None, person, None, Place(line, line)
+                    )
 
     def _list_contacts(self, line: int, cells: Cells) -> tuple[d.Contact, ...]:
         """Return how the one person of a row is reached; of several, nobody can say whose each address is."""

@@ -80,7 +80,7 @@ _END = (
 _DAY = r"(?:fechas?|datas?|dates?|mes|month|ano|anio|year)"
 
 
-def _named(noun: str) -> str:
+def _expand_noun(noun: str) -> str:
     return rf"(?:{_NAME} |key |strategic |principales )?{noun}{_KIND}(?: {_NAME})?(?: \d{{4}}){{0,2}}"
 
 
@@ -108,19 +108,23 @@ _NAMES = (
     (M.LABEL, 2, rf"{_COUNT} (?:{_STEP}|{_ACTION})|(?:{_STEP}|{_ACTION}) {_COUNT}"),
     (M.NUMBER, 1, rf"{_COUNT}(?: prog\w*)?"),
     (M.TITLE, 9, rf"{_NAME} (?:corto )?{_PLEDGE}|{_PLEDGE} {_NAME}"),
-    (M.TITLE, SURE, _named(_PLEDGE)),
+    (M.TITLE, SURE, _expand_noun(_PLEDGE)),
     (M.NUMBER, 2, _PLEDGE),
-    (M.ACTIVITY, 9, _named(rf"(?:{_PLEDGE} |{_ACTION} )?{_STEP}(?: {_STEP}| {_ACTION}| {_PLEDGE}| entregables?)?")),
+    (
+        M.ACTIVITY,
+        9,
+        _expand_noun(rf"(?:{_PLEDGE} |{_ACTION} )?{_STEP}(?: {_STEP}| {_ACTION}| {_PLEDGE}| entregables?)?"),
+    ),
     (M.ACTIVITY, SURE, rf"{_ABOUT} {_STEP}|{_STEP} {_ABOUT}|{_STEP} (?:con|with|que) .*|sub ?(?:{_STEP}|{_ACTION})"),
     (M.LABEL, 2, _STEP),
-    (M.ACTIVITY, EITHER, _named(rf"(?:{_ABOUT} )?{_ACTION}(?: {_ABOUT})?")),
+    (M.ACTIVITY, EITHER, _expand_noun(rf"(?:{_ABOUT} )?{_ACTION}(?: {_ABOUT})?")),
     (M.ACTIVITY, EITHER, r"que(?: hacer| se hara| sera feito| fazer)?|what"),
-    (M.TITLE, 6, _named(r"(?:programas?|program(?:me)?s?)(?: [a-z]{2,3})?")),
-    (M.TITLE, 5, _named(_PROJECT)),
-    (M.TITLE, 3, _named(_AIM)),
-    (M.TITLE, 2.5, _named(r"(?:etapas?|process?os?|fases?|phases?|stages?)")),
+    (M.TITLE, 6, _expand_noun(r"(?:programas?|program(?:me)?s?)(?: [a-z]{2,3})?")),
+    (M.TITLE, 5, _expand_noun(_PROJECT)),
+    (M.TITLE, 3, _expand_noun(_AIM)),
+    (M.TITLE, 2.5, _expand_noun(r"(?:etapas?|process?os?|fases?|phases?|stages?)")),
     (M.TITLE, 2, r"titulo|title|short title"),
-    (M.TITLE, 1, _named(r"(?:ejes?|eixos?|temas?|themes?|pilar|pillar|lineas?|prioridad|priority area)")),
+    (M.TITLE, 1, _expand_noun(r"(?:ejes?|eixos?|temas?|themes?|pilar|pillar|lineas?|prioridad|priority area)")),
     (M.TEXT, 2, rf"(?:breve )?(?:{_ABOUT}|objetivo) {_PLEDGE}|{_PLEDGE} {_ABOUT}|que se promete|what is promised"),
     (M.TEXT, 1, rf"(?:breve )?{_ABOUT}(?: breve| general| {_PROJECT})?|que consiste.*"),
     (
@@ -142,7 +146,7 @@ _NAMES = (
     (M.SOCIETY, 1, _has(r"sociedade? civil|civil society|contrapartes?|oscs?|csos?|ongs?|no gubernamental\w*")),
     (M.PARTNER, 1, _has(r"co ?r?respons\w+|aliad[oa]s|partners?|parceir[oa]s|involucrad\w+|envolvid\w+|coadyuvantes?")),
     (M.PARTNER, 1, rf"{_OFFICE} (?:participantes?|apoyo)|supporting .*|otros actores|other actors|colaboradores"),
-    (M.INSTITUTION, 1, _named(_OFFICE) + "|" + _has(rf"{_OFFICE} (?:\w+ )?{_LEADS}|{_LEADS} (?:\w+ )?{_OFFICE}")),
+    (M.INSTITUTION, 1, _expand_noun(_OFFICE) + "|" + _has(rf"{_OFFICE} (?:\w+ )?{_LEADS}|{_LEADS} (?:\w+ )?{_OFFICE}")),
     (M.RESPONSIBLE, 1, _has(_LEADS) + r"|quien(?: responde| lo hace)?|quem|who(?: answers)?|assigned to|cargo"),
     (M.RESPONSIBLE, 0, "areas?|direccion|unidad|departamento|oficina|enlace"),  # only if its cells name offices
     (M.SECTION, 0, _has("type|tipo|theme|tema|category|categoria|economica|url|link|source")),

@@ -63,13 +63,15 @@ def matrix_context(reading: recognise.Reading, matrix: Matrix) -> dict[str, Any]
     left = sorted((matrix.aside | matrix.loose).items())
     return {
         "doubts": doubts,
-        "drafts": [_describe(one) | {"steps": list(map(_describe, one.milestones))} for one in reading.drafts],
+        "drafts": [
+            _summarise_row(one) | {"steps": list(map(_summarise_row, one.milestones))} for one in reading.drafts
+        ],
         "milestones": sum(len(one.milestones) for one in reading.drafts),
         "left_out": [(matrix.locate(line), " · ".join(cells.values())) for line, cells in left],
     }
 
 
-def _describe(row: DraftCommitment | DraftMilestone) -> dict[str, Any]:
+def _summarise_row(row: DraftCommitment | DraftMilestone) -> dict[str, Any]:
     if isinstance(row, DraftCommitment):
         who = [one.institution for one in row.parties]
     else:

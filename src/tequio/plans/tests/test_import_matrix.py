@@ -18,7 +18,9 @@ from tequio.planreader.matrix.layout import Layout
 from tequio.planreader.tests.matrices import as_csv, as_xlsx
 from tequio.plans import actions, cli
 from tequio.plans.models import ActionPlan, ImportedDocument
+from tequio.plans.papers.contents import gather_contents, with_contents
 from tequio.plans.papers.matrix import render_template
+from tequio.plans.papers.workbook import write_workbook
 
 ROWS = [
     ["Plan de Acción de Ejemplo"],
@@ -118,3 +120,18 @@ def test_the_template_reads_back_without_a_doubt(drafts: SimpleNamespace, langua
     assert reading.matrix
     meanings = " ".join(reading.matrix.layout.as_json()["meanings"].values())
     assert meanings == "title text activity institution start end means status"
+
+
+def test_our_own_workbook_is_no_matrix_and_lists_its_drafts(client: Client, drafts: SimpleNamespace) -> None:
+    send(client, upload(client, drafts, as_csv(ROWS)))
+    body = write_workbook(
+        "Plan", list(map(gather_contents, with_contents(ImportedDocument.objects.get().commitments.all())))
+    )
+
+    reading = cli.read(body, "plan.xlsx")
+
+    assert reading.matrix is None
+    assert cli.list_drafts(body, reading) == [
+        {"title": "Agua clara", "milestones": 2},
+        {"title": "Calles con luz", "milestones": 1},
+    ]
