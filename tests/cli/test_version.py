@@ -117,6 +117,7 @@ def test_is_given_to_programs_in_parts(version: str, commit: str | None, dirty: 
 def test_is_named_by_the_doctor_even_without_tables(tmp_path: Path) -> None:
     machine = Installation(tmp_path / "home")
     kept.make_secret(machine.home)
+    (machine.home / "tequio.sqlite3").touch()
 
     findings = machine.answer("doctor", code=2)
 

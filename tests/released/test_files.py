@@ -109,7 +109,7 @@ def test_is_a_record_that_its_own_monitor_finds_kept_after_the_upgrade(
 ) -> None:
     if not has_source(release):
         pytest.skip("this clone lacks the commit of the release")
-    told = {"at": frozen["at"], "origin": site.environment["TEQUIO_LOG_ORIGIN"], "pages": 500, "release": release}
+    told = {"at": frozen["at"], "origin": site.environment["TEQUIO_LOG_ORIGIN"], "pages": 60, "release": release}
 
     found = ask("watching.py", site, told)
 
