@@ -138,6 +138,7 @@ class People:
         visit.send("Guardar", name="Plan de acción 2027", start="2026-12", end="2028-12")
         plan = visit.url
         visit.follow("Agregar un compromiso")
+        visit.follow("Ficha nacional con acciones clave")
         national = next(one for one in visit.page.iter("label") if "Ficha nacional" in one.text_content())
         days = {"start": "2026-12", "end": "2028-12"}
         form = national.xpath(".//input/@value")[0]

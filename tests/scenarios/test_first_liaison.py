@@ -105,7 +105,8 @@ def write_commitment(coordination: Client, plan: ActionPlan, who: str) -> Commit
     """Write a commitment by hand, and type who answers for it."""
     form = Template.objects.get(code="national-sheet").pk
     sent = {"template": form, "title": "Datos para jóvenes"}
-    assert send(coordination, at_place("plans:draft_commitment", plan.public_id), sent).status_code == 302
+    address = at_place("plans:draft_commitment", plan.public_id) + "?ficha=national-sheet"
+    assert send(coordination, address, sent).status_code == 302
     made = Commitment.objects.get()
     for key, values in SECTIONS.items():
         assert send(coordination, at_place("plans:edit_section", made.public_id, key), values).status_code == 302, key

@@ -83,6 +83,9 @@ def world(live_server: Any, settings: Any, at: datetime) -> SimpleNamespace:
     settings.MFA_TOTP_TOLERANCE = 10  # steps of half a minute: a code is typed as fast as this machine can
     world = found_place(PLACE, at)
     actions.load_reference(actor=SYSTEM, at=at)
+    actions.change_form_rules(
+        jurisdiction=world.jurisdiction, default_form="form-21", is_strict=True, actor=SYSTEM, at=at
+    )
     for name in ("Secretaría de Administración", "Secretaría de Economía"):
         people_actions.add_institution(
             jurisdiction=world.jurisdiction, name=name, sector=Sector.GOVERNMENT, actor=SYSTEM, at=at

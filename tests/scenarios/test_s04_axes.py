@@ -70,6 +70,9 @@ def world(live_server: Any) -> SimpleNamespace:
     """A public plan without axes, and a liaison of each institution that will answer for one."""
     world = people.place(SATURDAY, slug=PLACE, name="Guanajuato", level=Level.STATE, time_zone="America/Mexico_City")
     actions.load_reference(actor=SYSTEM, at=SATURDAY)
+    actions.change_form_rules(
+        jurisdiction=world.jurisdiction, default_form="thematic-axis", is_strict=True, actor=SYSTEM, at=SATURDAY
+    )
     world.plan = plans.plan(world, SATURDAY, name="Plan de Acción Local 2019–2021")
     actions.publish_plan(plan=world.plan, actor=world.coordination, at=SATURDAY)
     world.bodies, world.liaisons, world.axes = {}, {}, {}

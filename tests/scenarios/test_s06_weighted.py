@@ -45,6 +45,9 @@ def world(live_server: Any) -> SimpleNamespace:
     """A plan, and the draft of the commitment without its tree."""
     world = found_place(PLACE, AT)
     actions.load_reference(actor=SYSTEM, at=AT)
+    actions.change_form_rules(
+        jurisdiction=world.jurisdiction, default_form="national-sheet", is_strict=True, actor=SYSTEM, at=AT
+    )
     world.plan = plans.plan(world, AT, name="Cuarto Plan de Acción Nacional")
     by = world.coordination
     made = actions.draft_commitment(

@@ -238,8 +238,8 @@ SENTENCES: Mapping[str, Promise] = {
     "target-repeated": _("Target %(code)s is said more than once and counts once."),
     "target-unknown": _("There is no target %(code)s in the 2030 Agenda: correct its code."),
     "template-unknown": _(
-        "This is neither the form of 21 fields nor the national sheet. Nothing can be imported; "
-        "the whole text is shown so that you can copy from it."
+        "No commitment was found, so nothing can be imported. If this is a plan, begin each commitment with a line "
+        "such as “Compromiso 1. Its title” and bring it again."
     ),
     "text-left-over": ngettext_lazy(
         "1 line was not recognised. It is kept here: copy it if it belongs to a field.",

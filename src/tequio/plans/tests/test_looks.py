@@ -100,3 +100,20 @@ def test_the_private_pages_are_clean_and_narrow(visit: Visit, client: Client, bo
             assert page.locator("h1").count() == 1, path
             assert axe(page) == []
             assert overflow(page) <= 0, path
+
+
+def test_the_plain_form_is_clean_and_narrow(visit: Visit, client: Client, both_widths: Look, at: datetime) -> None:
+    with clock.frozen(at):
+        world = worlds.drafts(at)
+        client.force_login(world.coordination.user)
+        path = f"/nl/planes/{world.plan.public_id}/compromiso-nuevo/?ficha=plain"
+        page = visit(path, look=both_widths, cookies={"sessionid": client.cookies["sessionid"].value})
+        page.click("button[value=hito]")
+        page.fill("[name=hito-5-title]", "Censo")
+        page.fill("[name=title]", "Calles con luz")
+        page.click("button[name=save]")
+        page.wait_for_url("**/editar/**")
+        picture(page, both_widths, 9)
+        assert page.input_value("[name=hito-0-title]") == "Censo"
+        assert axe(page) == []
+        assert overflow(page) <= 0
