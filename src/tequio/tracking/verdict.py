@@ -218,6 +218,8 @@ class Case:
     @property
     def word(self) -> str:
         """The answer in a word or two, for lists."""
+        if self.code == Outcome.CLAIMED:
+            return _("Reported, not verified")
         return str(LATE_UNREPORTED if self.is_late_unreported else self.code.label)
 
     @property
@@ -325,7 +327,7 @@ class Case:
             return ""
         if self.code == Outcome.LATE and (late := self.late - self.unreported):
             return ngettext("and %(n)s is late", "and %(n)s are late", late) % {"n": late}
-        waiting = ngettext("and %(n)s is under review", "and %(n)s are under review", self.claimed)
+        waiting = ngettext("and %(n)s is reported as finished", "and %(n)s are reported as finished", self.claimed)
         return waiting % {"n": self.claimed} if self.claimed else ""
 
 

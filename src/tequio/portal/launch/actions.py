@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date, datetime
 
 from django.db import transaction
@@ -25,16 +24,6 @@ from tequio.portal.launch.vocab import Step
 from tequio.portal.models import Launch
 from tequio.record.actions import audit
 from tequio.tracking import actions as tracking
-
-
-@dataclass(frozen=True)
-class Verifier:
-    """Who is invited to verify; the `sector` counts only for an institution that the directory lacks."""
-
-    email: str
-    institution: str
-    sector: str
-    reviews_all: bool
 
 
 @transaction.atomic
@@ -82,7 +71,12 @@ def save_rules(*, plan: ActionPlan, period_months: int, is_member: bool, actor: 
 
 @transaction.atomic
 def invite_people(
-    *, plan: ActionPlan, liaisons: Mapping[Institution, str], verifier: Verifier | None, actor: Actor, at: datetime
+    *,
+    plan: ActionPlan,
+    liaisons: Mapping[Institution, str],
+    verifier: queries.Verifier | None,
+    actor: Actor,
+    at: datetime,
 ) -> None:
     """Invite the liaison of each institution, and whoever will verify."""
     require(policies.can_launch_plan(actor, plan))
@@ -136,7 +130,7 @@ def _save_step(launch: Launch, step: Step, actor: Actor, at: datetime) -> None:
     audit(trace, actor=actor, at=at)
 
 
-def _invite_verifier(place: Jurisdiction, verifier: Verifier, actor: Actor, at: datetime) -> None:
+def _invite_verifier(place: Jurisdiction, verifier: queries.Verifier, actor: Actor, at: datetime) -> None:
     """Invite to the monitoring role, and let that role review: civil society reviews only what names it."""
     body = institution_called(place, verifier.institution)
     if body is None:

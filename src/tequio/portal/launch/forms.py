@@ -17,7 +17,6 @@ from tequio.plans.models import Commitment, Milestone
 from tequio.plans.queries import Gap
 from tequio.portal.forms import QuickSelect
 from tequio.portal.launch import queries
-from tequio.portal.launch.actions import Verifier
 from tequio.portal.launch.vocab import PERIOD_LENGTHS, Step
 from tequio.portal.models import Launch
 from tequio.tracking.queries import check_reported_day, rules_of
@@ -202,9 +201,10 @@ class PeopleForm(RefusableForm):
     def arguments(self) -> dict[str, Any]:
         """Whom to invite."""
         said = self.cleaned_data
+        verifier = queries.Verifier(**{one.name: said[one.name] for one in self.verifier})
         return {
             "liaisons": {one: said[name] for name, one in self._bodies.items() if said[name]},
-            "verifier": Verifier(**{one.name: said[one.name] for one in self.verifier}) if said["email"] else None,
+            "verifier": verifier if said["email"] else None,
         }
 
 

@@ -45,6 +45,16 @@ class PriorReport:
     finished_on: date | None = None
 
 
+@dataclass(frozen=True)
+class Verifier:
+    """Who is invited to verify; the `sector` counts only for an institution that the directory lacks."""
+
+    email: str
+    institution: str
+    sector: str
+    reviews_all: bool
+
+
 def get_launch(plan: ActionPlan) -> Launch:
     """Return what was answered of a plan; before the first answer, a row that is not saved."""
     launch = Launch.objects.filter(plan=plan).first() or Launch()

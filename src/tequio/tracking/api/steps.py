@@ -19,7 +19,7 @@ from tequio.plans.models import Milestone
 from tequio.record import queries as record
 from tequio.tracking import queries
 from tequio.tracking.models import Evidence, StatusChange
-from tequio.tracking.vocab import STANDING_WORDS, Status
+from tequio.tracking.vocab import API_STANDING_WORDS, Status
 from tequio.web.api import (
     ID,
     ONE_ID,
@@ -232,7 +232,7 @@ def _standing_fields(row: queries.LeafRow) -> dict[str, Any]:
         "ends_on": row.ends_on,
         "first_ends_on": row.first_ends_on,
         "status": row.code,
-        "status_name": str(STANDING_WORDS[row.code]),
+        "status_name": str(API_STANDING_WORDS[row.code]),
         "is_confirmed": row.is_confirmed,
         "since": row.since,
         "began_at": row.began_at,

@@ -107,7 +107,7 @@ class Score:
         if self.unreported and (rest := self.count - self.kept - self.claimed - self.late):
             said = ngettext("The other one is not overdue.", "The other %(n)s are not overdue.", rest)
             found.append(said % {"n": f"{rest:,}"})
-        if self.claimed_steps and not self.kept and self.claimed < self.count:
+        if self.claimed_steps and not self.kept and self.claimed < self.count < self.steps:
             said = ngettext(
                 "%(n)s of %(all)s steps is reported as finished, not verified yet.",
                 "%(n)s of %(all)s steps are reported as finished, not verified yet.",

@@ -51,9 +51,9 @@ SAID = [
     (
         case(KEPT, CLAIM, end=PAST),
         "Dicen que ya se cumplió; falta comprobarlo. Debía terminar en diciembre de 2020; "
-        "va 1 de 2 pasos y 1 está en revisión.",
+        "va 1 de 2 pasos y 1 se reporta terminado.",
         "They say it is kept; it has yet to be checked. It was due in December 2020; "
-        "1 of 2 steps is done and 1 is under review.",
+        "1 of 2 steps is done and 1 is reported as finished.",
     ),
     (
         case(KEPT, KEPT, GIVEN_UP, end=PAST),

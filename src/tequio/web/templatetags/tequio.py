@@ -40,7 +40,7 @@ register = template.Library()
 # The five statuses, in the order in which work moves, and what stands beside them.
 WORDS = {
     "accepted": gettext_lazy("Finished, evidence accepted"),
-    "claim": gettext_lazy("Reported, under review"),
+    "claim": gettext_lazy("Reported, not verified"),
     "finished": gettext_lazy("Finished"),
     "in-progress": gettext_lazy("In progress"),
     "stuck": gettext_lazy("Stuck"),

@@ -13,7 +13,7 @@ from tequio.web.loom import Row, Thread
 
 WORDS = {
     "accepted": "Finished, evidence accepted",
-    "claim": "Reported, under review",
+    "claim": "Reported, not verified",
     "finished": "Finished",
     "in-progress": "In progress",
     "stuck": "Stuck",

@@ -96,7 +96,7 @@ def tell_open(scope: Scope) -> Iterator[Told]:
         ("late", _("Late steps"), [one for one in word.reported_late if not one.left_late]),
         ("left", _("Already late at the succession"), [one for one in word.late if one.left_late]),
         ("arrears", _("Inherited late"), [one for one in word.arrears if one.status != Status.FINISHED]),
-        ("claims", _("Reported, under review"), [one for one in word.steps if one.is_claim]),
+        ("claims", _("Reported, not verified"), [one for one in word.steps if one.is_claim]),
     )
     if word.steps and not any(own for _key, _heading, own in lists):
         yield Paragraph(_("Nothing that was due is missing."))
