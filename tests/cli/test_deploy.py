@@ -65,6 +65,20 @@ def test_systemd_takes_the_units_and_finds_them_closed(site: Installation, tmp_p
     assert f"TEQUIO_BASE_URL={ADDRESS}" in (site.home / "settings.env").read_text()
 
 
+@pytest.mark.parametrize(("offered", "word"), [("2.6.2-5", "buffer_requests"), ("2.10.0", "request_buffers")])
+def test_the_caddy_that_apt_will_bring_can_read_its_file(
+    site: Installation, tmp_path: Path, offered: str, word: str
+) -> None:
+    apt = tmp_path / "apt-cache"
+    apt.write_text(f"#!/bin/sh\necho 'caddy:\n  Installed: (none)\n  Candidate: {offered}'")
+    apt.chmod(0o755)
+
+    told = site.run("deploy", str(tmp_path), TEQUIO_BASE_URL=ADDRESS, PATH=str(tmp_path))
+
+    assert word in (tmp_path / "tequio.caddy").read_text()
+    assert f"install -b -m 644 {tmp_path}/tequio.caddy" in told
+
+
 def test_what_somebody_changed_stays_and_is_told(site: Installation, tmp_path: Path) -> None:
     site.run("deploy", str(tmp_path), TEQUIO_BASE_URL=ADDRESS)
     file = tmp_path / "tequio.nginx"

@@ -83,7 +83,7 @@ def _describe_steps(folder: Path, user: str, home: str, owned: list[Path], hosts
             "ln -sf ../sites-available/tequio /etc/nginx/sites-enabled/ && nginx -t && systemctl reload nginx",
         ],
         _("Or Caddy instead, which gets its certificate by itself:"): [
-            f"apt install caddy && cp -b {here}/tequio.caddy /etc/caddy/",
+            f"apt install caddy && install -b -m 644 {here}/tequio.caddy /etc/caddy/",  # Caddy is not root
             "grep -q tequio.caddy /etc/caddy/Caddyfile || echo 'import tequio.caddy' >> /etc/caddy/Caddyfile",
             "systemctl reload caddy",
         ],

@@ -150,8 +150,9 @@ def _is_somebodys(folder: Path) -> bool:
 def _choose_buffers() -> list[str]:
     """Return how the Caddy of this machine is told to collect requests: the words changed with its version 2.6.4."""
     room = settings.FILES_LIMIT + 1024 * 1024  # in its memory, for each request: longer ones come as they are sent
-    program = shutil.which("caddy")
-    told = program and subprocess.run([program, "version"], capture_output=True, text=True)  # noqa: S603
+    # Where it is not installed yet, the printed steps bring apt's.
+    command = ["caddy", "version"] if shutil.which("caddy") else ["apt-cache", "policy", "caddy"]
+    told = shutil.which(command[0]) and subprocess.run(command, capture_output=True, text=True)  # noqa: S603
     found = re.search(r"(\d+)\.(\d+)\.(\d+)", told.stdout) if told else None
     if found and tuple(map(int, found.groups())) < (2, 6, 4):
         return ["buffer_requests", f"max_buffer_size {room}"]
