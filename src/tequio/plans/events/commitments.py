@@ -1,4 +1,4 @@
-"""The facts that this room states."""
+"""The facts of plans, their commitments and their reviews."""
 
 from __future__ import annotations
 
@@ -307,42 +307,6 @@ class LimitAccepted(Trace):
 
 
 @dataclass(frozen=True, kw_only=True)
-class DocumentLayoutChanged(Trace):
-    """Somebody chose another sheet of a matrix, or another meaning for its columns."""
-
-    name = "plans.document-layout-changed"
-    sentence = _("%(actor)s changed how the columns of a document are read.")
-
-
-@dataclass(frozen=True, kw_only=True)
-class DocumentKept(Trace):
-    """A document was uploaded to import."""
-
-    name = "plans.document-kept"
-    sentence = _("%(actor)s uploaded a document to import.")
-
-    sha256: str
-
-
-@dataclass(frozen=True, kw_only=True)
-class DocumentConfirmed(Trace):
-    """An uploaded document became drafts of commitments."""
-
-    name = "plans.document-confirmed"
-    sentence = _("%(actor)s confirmed the import of a document: %(commitments)s commitments.")
-
-    commitments: int
-
-
-@dataclass(frozen=True, kw_only=True)
-class DocumentDropped(Trace):
-    """An uploaded document was deleted without importing it."""
-
-    name = "plans.document-dropped"
-    sentence = _("%(actor)s deleted an uploaded document without importing it.")
-
-
-@dataclass(frozen=True, kw_only=True)
 class DraftDeleted(Trace):
     """The draft of a commitment, which nobody outside had ever seen, was deleted."""
 
@@ -358,42 +322,6 @@ class PlanDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a plan, with the drafts of %(commitments)s commitments.")
 
     commitments: int
-
-
-@dataclass(frozen=True, kw_only=True)
-class ImportUndone(Trace):
-    """The drafts that a document had become were deleted. The document waits again."""
-
-    name = "plans.import-undone"
-    sentence = _("%(actor)s undid the import of a document: %(commitments)s drafts.")
-
-    commitments: int
-
-
-@dataclass(frozen=True, kw_only=True)
-class LeftoverPlaced(Trace):
-    """Words of an imported document that no field had taken were added to a section of its draft."""
-
-    name = "plans.leftover-placed"
-    sentence = _("%(actor)s put words that stood beside the draft into it: %(section)s.")
-
-    section: str
-
-
-@dataclass(frozen=True, kw_only=True)
-class LeftoverSetAside(Trace):
-    """Somebody said that words of an imported document belong to no field."""
-
-    name = "plans.leftover-set-aside"
-    sentence = _("%(actor)s said that some words of an imported document belong nowhere.")
-
-
-@dataclass(frozen=True, kw_only=True)
-class LeftoverReturned(Trace):
-    """Words of an imported document wait again for somebody to place them."""
-
-    name = "plans.leftover-returned"
-    sentence = _("%(actor)s put words of an imported document beside the draft again.")
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,0 +1,35 @@
+"""The facts that this room states."""
+
+from tequio.plans.events.commitments import (
+    CommitmentCorrected,
+    CommitmentDrafted,
+    CommitmentEdited,
+    CommitmentPassedOn,
+    CommitmentPublished,
+    CommitmentWithdrawn,
+    DraftDeleted,
+    DraftPassedOn,
+    FormRulesChanged,
+    LimitAccepted,
+    MilestoneMoved,
+    PlanCorrected,
+    PlanDeleted,
+    PlanDrafted,
+    PlanPublished,
+    PlanWithdrawn,
+    ReferenceLoaded,
+    ReviewExtended,
+    ReviewOpened,
+    ReviewRulesChanged,
+    ReviewWithdrawn,
+)
+from tequio.plans.events.documents import (
+    DocumentConfirmed,
+    DocumentDropped,
+    DocumentKept,
+    DocumentLayoutChanged,
+    ImportUndone,
+    LeftoverPlaced,
+    LeftoverReturned,
+    LeftoverSetAside,
+)
