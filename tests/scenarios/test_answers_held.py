@@ -22,6 +22,7 @@ from tequio.portal.models import NEVER, CommitmentTally, PlaceTally, StateTally
 from tequio.record import keeper
 from tequio.replay import figures, pages
 from tequio.replay.promises import Promise, coarsen
+from tequio.tracking import queries as tracking
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.tests import worlds
 from tequio.tracking.verdict import Case, Step
@@ -86,6 +87,21 @@ def test_silence_that_the_api_or_a_page_hides_is_named(world: SimpleNamespace, m
     things = {said["thing"] for said in found}
     assert things >= {world.silent.urn, world.sheet.urn}
     assert not things & {world.under_way.urn, world.lab.urn}
+
+
+def test_a_claim_that_was_taken_back_is_no_ground_to_accuse(world: SimpleNamespace) -> None:
+    unbegun = worlds.milestone(world.lab, "Inventario")
+    worlds.report(unbegun, "not-started", world.liaison, MONDAY, note="Falta el equipo.")
+    for leaf in (world.under_way, world.silent, unbegun):
+        kinds = tracking.leaf(leaf, at=MONDAY).announced or ["report"]
+        pieces = [worlds.hand_in(leaf, world.liaison, MONDAY, kind) for kind in kinds]
+        worlds.report(leaf, "finished", world.liaison, MONDAY)
+        worlds.give_back(pieces[0], world.coordination, MONDAY)
+    keeper.settle(at=MONDAY)
+
+    with clock.frozen(LATER):
+        assert [tracking.leaf(one, at=LATER).is_late_unreported for one in (world.silent, unbegun)] == [True, False]
+        assert named(look(world, pages=0)) == []
 
 
 def test_what_was_kept_late_cannot_pass_for_kept_in_time(world: SimpleNamespace) -> None:

@@ -22,7 +22,7 @@ def test_commitments_replications_and_the_catalogue_are_copied(world, client):
     survey = survey_site(errand, Pace(pause=0, longest_rest=0))
     actions.keep_survey(site=site, survey=survey, **who)
 
-    assert survey.findings == []
+    assert not survey.findings, "\n".join(one["en"] for one in survey.findings)
     copy = queries.describe_copy(site)
     for kind, listed in {"commitments": "commitments", "datasets": "datasets", "ties": "practices"}.items():
         shown = [one for one in client.get(f"/api/v1/{listed}").json()["items"] if one.get("relation", True)]

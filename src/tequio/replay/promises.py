@@ -76,19 +76,20 @@ class Promise:
         return surely, maybe
 
     def list_unreported(self, at: datetime, step: str = "") -> list[bool]:
-        """Tell whether it, or one step, is past its date without a report: on each day that it is on earth."""
-        days = [_day_in(zone, at) for zone in (_ZONES[0], timedelta(), _ZONES[1])]
-        if step:
-            end = _read_day(self.steps[step].get("ends_on"))
-            return [end is not None and end < day and not self.steps[step].get("is_confirmed") for day in days]
-        return [self._is_unreported(day) for day in days]
+        """Return every right answer to whether it, or one step, is past its date without a report.
 
-    def _is_unreported(self, day: date) -> bool:
-        if self.due_on is None or day <= self.due_on:
+        They differ around a midnight, and once a claim is taken back: no fact says whether a report stood before it.
+        """
+        days = [_day_in(zone, at) for zone in (_ZONES[0], timedelta(), _ZONES[1])]
+        return [self._is_unreported(day, step, if_unsaid=guess) for guess in (True, False) for day in days]
+
+    def _is_unreported(self, day: date, step: str, *, if_unsaid: bool) -> bool:
+        due_on = _read_day(self.steps[step].get("ends_on")) if step else self.due_on
+        if due_on is None or day <= due_on:
             return False
-        owed = [one for one in self.steps.values() if one["status"] not in _ENDED]
+        owed = [self.steps[step]] if step else [one for one in self.steps.values() if one["status"] not in _ENDED]
         missed = [one for one in owed if (_read_day(one.get("ends_on")) or day) < day]
-        return not any(one.get("is_confirmed") for one in missed or owed)
+        return not any(one["status"] != "not-started" or one.get("is_confirmed", if_unsaid) for one in missed or owed)
 
     def count_days_late(self, at: datetime) -> int:
         """Return for how many days it has been late everywhere on earth."""
