@@ -13,8 +13,10 @@ def sync_single_steps(commitment: Commitment, *, is_publishing: bool = False) ->
 
     A plain draft has it from the start; the official forms ask for milestones, and get it only on publication.
     """
-    leaves = list(Milestone.objects.filter(commitment=commitment))
     may_add = is_publishing or commitment.template.is_plain
+    if commitment.state == State.DRAFT and not may_add:
+        return
+    leaves = list(Milestone.objects.filter(commitment=commitment))
     steps = {leaf.key_action_id: leaf for leaf in leaves if leaf.is_single_step}
     if not (may_add or steps):
         return

@@ -31,6 +31,7 @@ def _show_version(**cites: str) -> Shown:
 
 
 _REVIEWED = Shown(NOWHERE, is_listed=False, under="")
+_MOVED_DAYS: Sources = {name: name for name in ("was_begins_on", "was_ends_on", "begins_on", "ends_on")}
 _REVIEW: Sources = {"thing": SUBJECT, "number": "number"}
 
 
@@ -173,8 +174,7 @@ class MilestoneMoved(Fact):
     topic = Topic.DATES
     sentence = _("%(actor)s moved the dates of “%(milestone)s”: it now ends on %(ends_on)s (version %(number)s).")
     shown = (
-        Shown("commitments", text=words.COMMITMENT),
-        _show_version(reason="why"),
+        *CommitmentCorrected.shown,
         Shown(
             "milestones",
             key={"urn": "milestone"},
@@ -184,12 +184,7 @@ class MilestoneMoved(Fact):
             "moves",
             key={"milestone": "milestone", "number": "move"},
             is_listed=True,
-            says={
-                **{name: name for name in ("was_begins_on", "was_ends_on", "begins_on", "ends_on")},
-                "at": at,
-                "office": actor,
-                "commitment": SUBJECT,
-            },
+            says={**_MOVED_DAYS, "at": at, "office": actor, "commitment": SUBJECT},
             cites={"reason": "why", "reference": "reference"},
         ),
     )
