@@ -22,9 +22,12 @@ _PROGRAM = """
 import os, runpy, sys
 from contextlib import nullcontext
 from datetime import datetime
+from functools import partial
 from tequio.kit import clock
+from tequio.replay import monitor
 assert clock.__file__.startswith(os.environ["PYTHONPATH"]), "not the source of the release"
-at = sys.argv.pop(1)
+if at := sys.argv.pop(1):
+    monitor.Asked = partial(monitor.Asked, per_minute=100_000)
 with clock.frozen(datetime.fromisoformat(at)) if at else nullcontext():
     runpy.run_module("tequio.config.cli", run_name="__main__")
 """
@@ -36,7 +39,7 @@ def has_source(release: str) -> bool:
 
 
 def run_monitor(release: str, words: list[str], at: str = "", **options: Any) -> subprocess.CompletedProcess[Any]:
-    """Run it, with its clock stopped at `at` if that is given; `options` go to `subprocess.run`."""
+    """Run it; given `at`, with its clock stopped there and without pauses. `options` go to `subprocess.run`."""
     with tempfile.TemporaryDirectory(prefix="tequio-release-") as folder:
         subprocess.run(["git", "archive", "-o", f"{folder}/src.tar", COMMITS[release], "src"], cwd=ROOT, check=True)
         shutil.unpack_archive(f"{folder}/src.tar", folder)
