@@ -91,6 +91,6 @@ class _Leading(Protocol):
 L = TypeVar("L", bound=_Leading)
 
 
-def keep_used(links: Iterable[L | None]) -> list[L]:
+def keep_used(links: Iterable[L]) -> list[L]:
     """Return what leads somewhere, out of all that rooms answer."""
-    return [one for one in links if one is not None and leads_on(one.url)]
+    return [one for one in links if leads_on(one.url)]

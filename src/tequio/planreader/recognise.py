@@ -72,7 +72,7 @@ def read(data: bytes, name: str, layout: Layout | None = None) -> Reading:
 def _has_official_marks(whole: Document, matrix: matrices.Matrix) -> bool:
     """Say whether a spreadsheet begins like one of the other templates; a few of their words stand in any plan."""
     top = replace(whole, lines=whole.body.lines[:1000], tables=())
-    return max(each.score(top) for each in (national, axis, roadmap)) >= (2 * ENOUGH if matrix.drafts else ENOUGH)
+    return max(national.score(top), axis.score(top), roadmap.score(top)) >= (2 * ENOUGH if matrix.drafts else ENOUGH)
 
 
 def _describe_matrix(matrix: matrices.Matrix, whole: Document, name: str) -> Reading:

@@ -86,7 +86,7 @@ def build_commitment(
     _write_sections(commitment, draft)
     sync_single_steps(commitment)
     if draft.status:
-        commitment.milestones.filter(is_single_step=True).update(stated=_read_status(draft.status))
+        commitment.milestones.filter(is_single_step=True).update(stated=_read_status(draft.status, commitment))
     return commitment
 
 
@@ -247,7 +247,7 @@ def _write_milestone(
         **read_span(row.start, row.end),
         target=row.target.number if row.target else None,
         unit=words_of(row.unit)[:80],
-        stated=_read_status(row.status),
+        stated=_read_status(row.status, commitment),
         **place,
     )
     _write_means(commitment, row.means, milestone=leaf)
@@ -317,9 +317,12 @@ def _read_code(coded: reader.Coded | None) -> str:
     return coded.code or "" if coded else ""
 
 
-def _read_status(coded: reader.Coded | None) -> str:
+def _read_status(coded: reader.Coded | None, commitment: Commitment) -> str:
+    """An official form is filled in before its work begins, so its "not started" says nothing."""
     status = _read_code(coded)
-    return {"not-started": "", "completed": "finished"}.get(status, status)
+    if status == "not-started" and not commitment.template.is_plain:
+        return ""
+    return "finished" if status == "completed" else status
 
 
 def read_span(first: reader.Day | None, last: reader.Day | None) -> dict[str, Any]:

@@ -36,7 +36,7 @@ def render_template() -> bytes:
     works, budget = _("Example: public works in plain sight"), _("Example: a budget that anybody understands")
     office, link = _("Department of Public Works"), _("Link to the website")
     promise = _("Publish the cost and progress of every public work.")
-    rows = [
+    rows: list[list[str | None]] = [
         [works, promise, _("List the works under way"), office, "15/01/2027", "31/03/2027", link, statuses[0]],
         [works, None, _("Publish the map of works"), office, "04/2027", "09/2027", link, statuses[0]],
         [

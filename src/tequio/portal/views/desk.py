@@ -46,7 +46,7 @@ def desk(request: Request) -> HttpResponse:
     shown = Paginator(listed, PER_PAGE).get_page(request.GET.get("page"))
     return page(request, "portal/desk.html", place=place, desk=found, search=search, shown=shown,
                 groups=queries.group_lines(shown), folded=folded, may=_find_permissions(request.actor, place),
-                aspects=keep_used(place_aspects.ask(place)), csv_url=_csv_url(request))  # fmt: skip
+                aspects=keep_used(filter(None, place_aspects.ask(place))), csv_url=_csv_url(request))  # fmt: skip
 
 
 def _find_permissions(actor: Officer, place: Jurisdiction) -> dict[str, Any]:

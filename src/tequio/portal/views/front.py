@@ -34,7 +34,7 @@ def place(request: Request) -> HttpResponse:
         reviews=queries.open_reviews(here, today),
         invitations=sorted(invitations, key=lambda one: one.closes_on or date.max)[:_INVITATIONS],
         moved=front.moved,
-        aspects=keep_used(place_aspects.ask(here)),
+        aspects=keep_used(filter(None, place_aspects.ask(here))),
         description=f"{here.name}. {front.score.sentence}" if front.score.count else "",
         feed_url=reverse("record:feed") + "?" + urlencode({"lugar": here.public_id}),
         **sharing(request.path),

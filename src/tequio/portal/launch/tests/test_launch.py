@@ -265,3 +265,15 @@ def test_the_short_way_to_publish_has_the_ready_commitments_ticked_too(world):
     page = world.client.get(reverse("plans:publish_plan", args=["nl", world.new.public_id]))
 
     assert len(html.fromstring(page.text).xpath("//input[@name='commitments'][@checked]")) == 3
+
+
+def test_not_started_in_the_file_is_a_report_and_an_empty_cell_is_none(world):
+    bring(world, MATRIX.replace("En proceso", "No iniciado"))
+    send(world, "progress")
+    send(world, "publish")
+
+    assert (step("Medir los pozos").standing.status, step("Medir los pozos").standing.is_confirmed) == (
+        "not-started",
+        True,
+    )
+    assert not Standing.objects.filter(milestone=step("Revisar las tomas")).exists()
