@@ -168,7 +168,7 @@ def can_undo_import(actor: Actor, document: ImportedDocument) -> Decision:
     """Take back what a document became: whoever may open it, while nothing of that was public."""
     if document.confirmed_at is None:
         return no(_("This document was not imported yet."))
-    for commitment in document.commitments.all():
+    for commitment in document.commitments.select_related("plan"):
         if not (may_delete := can_delete_draft(actor, commitment)):
             return may_delete
     return can_view_document(actor, document)

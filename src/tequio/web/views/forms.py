@@ -8,6 +8,7 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.functional import SimpleLazyObject
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext as _
 
@@ -56,7 +57,7 @@ def ask_to_delete(
         action,
         title=_("Delete “%(name)s”?") % {"name": name},
         lede=_("It was never public. It is deleted here, whole, and does not come back."),
-        goes=list(goes),
+        goes=SimpleLazyObject(lambda: list(goes)),  # only the question needs it
         button=_("Delete it"),
         is_danger=True,
         back=back,
