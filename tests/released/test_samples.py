@@ -42,7 +42,8 @@ def test_were_written_at_its_commit(release: str, samples: Path) -> None:
 def test_have_rows_of_every_app_in_both_databases_and_the_backup(
     samples: Path, offered: dict[str, Any], manifest: dict[str, Any]
 ) -> None:
-    with closing(sqlite3.connect(f"file:{samples}/home/tequio.sqlite3?immutable=1", uri=True)) as file:
+    database = samples / "home" / "tequio.sqlite3"
+    with closing(sqlite3.connect(f"file:{database}?immutable=1", uri=True)) as file:
         tables = names(file)
         in_file = [name for name in tables if file.execute(f'SELECT 1 FROM "{name}"').fetchone()]
     in_dump = re.findall(r"(?m)^INSERT INTO public\.(\w+)", (samples / "postgresql.sql").read_text(encoding="utf-8"))
