@@ -28,6 +28,7 @@ KINDS: dict[str, str | Promise] = {
     "national-sheet": gettext_lazy("national sheet"),
     "thematic-axis": gettext_lazy("sheets of thematic axes"),
     "matrix": gettext_lazy("matrix of commitments"),
+    "plain": gettext_lazy("plain commitments"),
     "roadmap": gettext_lazy("report of a roadmap"),
     "form": gettext_lazy("a form of this site"),
     "workbook": gettext_lazy("a workbook of this site"),
