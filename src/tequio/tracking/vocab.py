@@ -24,9 +24,9 @@ class Status(models.TextChoices):
 # What a milestone shows instead of "finished" while nobody else has accepted its evidence.
 CLAIM = "claim"
 STANDING_WORDS = {**{one.value: one.label for one in Status}, CLAIM: _("Reported, not verified")}
-# The API keeps the name that it was released with, from when every claim had evidence to review.
+# The API and files keep the name that they were released with, from when every claim had evidence to review.
 API_STANDING_WORDS = STANDING_WORDS | {CLAIM: _("Reported, under review")}
-STANDING_CODES = tuple(STANDING_WORDS.items())
+STANDING_CODES = tuple(API_STANDING_WORDS.items())
 # What people read instead of the initial "not started", which is no report.
 UNREPORTED = _("No report")
 # And once its last day has passed, instead of "late" (verdict.is_late_unreported).
