@@ -312,4 +312,6 @@ def _doubt_days(leaf: Milestone, commitment: Commitment) -> list[str]:
         said.append(_("it begins before its commitment does"))
     if commitment.ends_on and leaf.ends_on and leaf.ends_on > commitment.ends_on:
         said.append(_("it ends after its commitment does"))
+    elif commitment.end is None and leaf.ends_on and leaf.ends_on > commitment.plan.ends_on:
+        said.append(_("it ends after its plan does"))
     return said

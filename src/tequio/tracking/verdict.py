@@ -80,6 +80,15 @@ def format_unreported(count: int, *, is_more: bool = False) -> str:
     return said % {"n": f"{count:,}"} if count else ""
 
 
+def format_unreported_commitments(count: int, *, is_more: bool = False) -> str:
+    """Write in how many commitments a step passed its date unreported: their own end may still lie ahead."""
+    if is_more:
+        said = _("In %(n)s more, a step is past its date, no report")
+    else:
+        said = _("In %(n)s, a step is past its date, no report")
+    return said % {"n": f"{count:,}"} if count else ""
+
+
 def format_late_steps(late: int, unreported: int) -> str:
     """Write in sentences how many steps are past their date; `unreported` is a part of `late`."""
     if reported := late - unreported:
@@ -220,6 +229,8 @@ class Case:
         """The answer in a word or two, for lists."""
         if self.code == Outcome.CLAIMED:
             return _("Reported, not verified")
+        if self.is_late_unreported and not self._is_past:
+            return _("A step is past its date, no report")
         return str(LATE_UNREPORTED if self.is_late_unreported else self.code.label)
 
     @property
@@ -319,7 +330,7 @@ class Case:
             return ""
         if self.code == Outcome.LATE:
             return format_unreported(self.unreported)
-        return format_late_steps(self.late, self.unreported).rstrip(".")
+        return format_late_steps(self.late, self.unreported).rstrip(".").replace(". ", "; ")
 
     def _say_the_rest(self) -> str:
         """Say the one thing more that the headline needs: what is late, else what waits for its review."""

@@ -34,8 +34,6 @@ LATE_UNREPORTED = _("Past its date, no report")
 
 # What may not be reported without saying why.
 NEEDS_REASON = frozenset({Status.STUCK})
-# What the coordination may say of work that was done before its plan came to this site.
-PRIOR_STATUSES = (Status.NOT_STARTED, Status.IN_PROGRESS, Status.FINISHED)
 
 
 class Outcome(models.TextChoices):

@@ -104,6 +104,7 @@ _NAMES = (
         0,
         r"imagen?|imagem|foto|logo|version|lat|lon|lng|(?:url|notas?|uso|comentarios?) intern\w+|internal .*",
     ),
+    (M.OMITTED, 0, r"observa(?:cion|ciones|cao|coes)|remarks"),  # working notes: public only if somebody chooses so
     (M.NUMBER, 2, rf"{_COUNT} {_PLEDGE}|{_PLEDGE} {_COUNT}"),
     (M.LABEL, 2, rf"{_COUNT} (?:{_STEP}|{_ACTION})|(?:{_STEP}|{_ACTION}) {_COUNT}"),
     (M.NUMBER, 1, rf"{_COUNT}(?: prog\w*)?"),

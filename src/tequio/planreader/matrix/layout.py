@@ -60,7 +60,8 @@ def guess_meanings(table: Table) -> tuple[dict[int, Meaning], float]:
     _choose_numbers(guesses, table)
     for meaning in SINGLE:
         for at in _ranked(guesses, meaning)[1:]:
-            guesses[at] = (M.OMITTED if "id" in simplify(table.heading(at)).split() else M.SECTION), 0
+            is_no_promise = meaning is M.STATUS or "id" in simplify(table.heading(at)).split()
+            guesses[at] = (M.OMITTED if is_no_promise else M.SECTION), 0
     rank = 0.0
     for at in _ranked(guesses, M.TITLE):
         if _is_plan(guesses[at][1], table, guesses):

@@ -38,7 +38,7 @@ _SECTORS = (
         r"|coordinacion|jefatura|unidad|departamento|tesoreria|fiscalia|archivo general)\b"
         r"|^(?:instituto|comision|archivo|sistema)\b.*\b(?:estatal|municipal|nacional|del estado)\b",
     ),
-    (Sector.CITIZENS, r"^(?:\w+ )?ciudadan"),
+    (Sector.CITIZENS, r"^(?!fundacion)(?:\w+ )?ciudadan"),
     (
         Sector.CIVIL_SOCIETY,
         r"^(?:sociedad civil|asociacion|organizacion|colectiv|fundacion|red de|(?:\w+ (?:de )?)?vecin)",

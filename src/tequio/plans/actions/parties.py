@@ -39,15 +39,15 @@ def link_parties(*, commitment: Commitment, actor: Actor, at: datetime) -> Commi
 
 
 @transaction.atomic
-def rename_merged_parties(*, commitment: Commitment, actor: Actor, at: datetime) -> Commitment:
-    """Let a draft name the institution that was kept, wherever it names one that was merged into it."""
+def update_party_names(*, commitment: Commitment, actor: Actor, at: datetime) -> Commitment:
+    """Let a draft call its institutions as the directory does now, after merges and corrections."""
     commitment = lock_commitment(commitment, None)
     require(policies.can_edit_commitment(actor, commitment))
     parties = list(commitment.parties.select_related("institution__merged_into").prefetch_related("posts"))
     before = {"names": [one.name for one in parties]}
     seen = set()
     for party in parties:
-        if party.institution and party.institution.merged_into:
+        if party.institution:
             party.institution = party.institution.current
             party.name = party.institution.name
             party.save()

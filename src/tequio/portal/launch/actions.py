@@ -60,6 +60,15 @@ def save_progress(*, plan: ActionPlan, reports: Sequence[queries.PriorReport], a
 
 
 @transaction.atomic
+def reset_progress(*, plan: ActionPlan, actor: Actor, at: datetime) -> None:
+    """Forget what was noted of the milestones."""
+    require(policies.can_launch_plan(actor, plan))
+    launch = _lock_launch(plan)
+    launch.progress = {}
+    _save_step(launch, Step.PROGRESS, actor, at, is_done=False)
+
+
+@transaction.atomic
 def save_rules(*, plan: ActionPlan, period_months: int, is_member: bool, actor: Actor, at: datetime) -> None:
     """Note how often institutions report, and say whether the place belongs to the Partnership."""
     require(policies.can_launch_plan(actor, plan))
@@ -99,12 +108,12 @@ def launch_plan(*, plan: ActionPlan, commitments: Sequence[Commitment], actor: A
         plans.publish_plan(plan=plan, is_final=True, actor=actor, at=at)
         if spans := queries.list_periods(plan, launch.period_months, at):
             tracking.lay_periods(plan=plan, spans=spans, actor=actor, at=at)
-    name, to_rename = "", set(queries.list_drafts(plan).filter(parties__institution__merged_into__isnull=False))
+    name, to_rename = "", queries.find_misnamed(plan)
     try:
         for draft in commitments:
             name = draft.title
-            if draft in to_rename:
-                plans.rename_merged_parties(commitment=draft, actor=actor, at=at)
+            if draft.pk in to_rename:
+                plans.update_party_names(commitment=draft, actor=actor, at=at)
             plans.publish_commitment(commitment=draft, actor=actor, at=at)
         for one in reports:
             name = one.milestone.short
@@ -113,7 +122,7 @@ def launch_plan(*, plan: ActionPlan, commitments: Sequence[Commitment], actor: A
             )
     except Refused as refusal:
         raise Refused(None, f"{name}: {refusal.reason}") from refusal
-    _save_step(launch, Step.PUBLISH, actor, at)
+    _save_step(launch, Step.PUBLISH, actor, at, is_done=False)
     if not queries.list_drafts(plan).exists():
         launch.delete()
 
@@ -123,8 +132,8 @@ def _lock_launch(plan: ActionPlan) -> Launch:
     return queries.get_launch(rows.get(pk=plan.pk))
 
 
-def _save_step(launch: Launch, step: Step, actor: Actor, at: datetime) -> None:
-    launch.saved_steps = sorted({*launch.saved_steps, step.value} - {Step.PUBLISH})
+def _save_step(launch: Launch, step: Step, actor: Actor, at: datetime, *, is_done: bool = True) -> None:
+    launch.saved_steps = [one for one in launch.saved_steps if one != step] + ([step.value] if is_done else [])
     launch.save()
     trace = LaunchStepSaved(tenant=launch.plan.jurisdiction.urn, subject=launch.plan.urn, step=step.value)
     audit(trace, actor=actor, at=at)

@@ -20,7 +20,7 @@ from tequio.portal.launch import queries
 from tequio.portal.launch.vocab import PERIOD_LENGTHS, Step
 from tequio.portal.models import Launch
 from tequio.tracking.queries import check_reported_day, rules_of
-from tequio.tracking.vocab import PRIOR_STATUSES, UNREPORTED, Status
+from tequio.tracking.vocab import UNREPORTED, Status
 from tequio.web.fields import DayInput
 from tequio.web.forms import RefusableForm
 
@@ -88,7 +88,7 @@ class ProgressForm(RefusableForm):
         super().__init__(data)
         self._at, self._today = at, launch.plan.jurisdiction.day_of(at)
         self.rows: list[tuple[Milestone, forms.BoundField, forms.BoundField]] = []
-        choices = [("", UNREPORTED), *((one.value, one.label) for one in PRIOR_STATUSES)]
+        choices = [("", UNREPORTED), *Status.choices]
         for one in milestones:
             status, day = launch.progress.get(one.public_id, (one.stated, ""))
             self.fields[f"status-{one.public_id}"] = forms.ChoiceField(
@@ -109,6 +109,8 @@ class ProgressForm(RefusableForm):
         is_past = due is not None and due < self._today
         if not status and is_past and said["is_all_done"]:
             status = Status.FINISHED.value
+        if status == Status.INCOMPLETE and not is_past:
+            self.add_error(status_name, _("It can be incomplete only after its deadline: choose another status."))
         if day and status != Status.FINISHED and not self[day_name].initial:
             self.add_error(day_name, _("It has a day on which it was finished: mark it as finished, or erase the day."))
         if status != Status.FINISHED:
@@ -190,6 +192,8 @@ class PeopleForm(RefusableForm):
         email, name, own = self.cleaned_data.get("email"), self.cleaned_data.get("institution"), self._officer
         if email and email.lower() == own.user.email.lower():
             self.add_error("email", _("That is your own address. Whoever verifies must be another person."))
+        elif email and email.lower() in {self.cleaned_data.get(one, "").lower() for one in self._bodies}:
+            self.add_error("email", _("That address is a liaison's. Whoever verifies must be another person."))
         elif email == "" and name:
             self.add_error("email", _("Write the e-mail too, or leave the institution empty."))
         if email and name == "":

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import F, Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from tequio.evidence.queries import reviewing_roles
@@ -17,7 +17,7 @@ from tequio.people import queries as people
 from tequio.people.models import Institution, Invitation, Jurisdiction, Office
 from tequio.people.vocab import COORDINATION
 from tequio.plans.models import ActionPlan, Commitment, Milestone, Party
-from tequio.plans.vocab import Section, State
+from tequio.plans.vocab import PLAIN, Section, State
 from tequio.portal.launch.vocab import MOST_PERIODS, Step
 from tequio.portal.models import Launch
 from tequio.tracking import queries as tracking
@@ -102,6 +102,17 @@ def find_duplicates(place: Jurisdiction, named: Sequence[Institution]) -> list[D
     found = [one for one in found if not (one.kept in leaving and one.merged in leaving)]
     meanings = Counter(one.merged for one in found if one.is_likely)
     return [Duplicate(one.kept, one.merged, one.is_likely and meanings[one.merged] == 1) for one in found]
+
+
+def find_misnamed(plan: ActionPlan) -> set[int]:
+    """Return the keys of the drafts that name a merged institution, or one by a name that is not the directory's.
+
+    An official form keeps its own words for an institution that is public already.
+    """
+    is_ours = Q(commitment__template__code=PLAIN) | Q(institution__is_listed=False)
+    differs = Q(institution__merged_into__isnull=False) | (is_ours & ~Q(name=F("institution__name")))
+    parties = Party.objects.filter(differs, commitment__in=list_drafts(plan), institution__isnull=False)
+    return set(parties.values_list("commitment", flat=True))
 
 
 def list_unassigned(plan: ActionPlan) -> list[Commitment]:

@@ -55,10 +55,13 @@ def review_institutions(request: Request, public_id: str) -> HttpResponse:
 def note_progress(request: Request, public_id: str) -> HttpResponse:
     """Ask what was done before the plan came to this site."""
     launch = _get_launch_or_404(request, public_id)
+    if "reset" in request.POST:
+        actions.reset_progress(plan=launch.plan, actor=request.actor, at=now())
+        return redirect(request.path)
     shown = Paginator(queries.list_milestones(launch.plan), PER_PAGE).get_page(request.GET.get("page"))
     form = forms.ProgressForm(posted(request), launch=launch, milestones=shown, at=now())
     then = f"{request.path}?page={shown.next_page_number()}" if shown.has_next() else ""
-    context = {"shown": shown, "is_prefilled": any(one.stated for one in shown)}
+    context = {"shown": shown, "is_prefilled": any(one.stated for one in shown), "is_noted": bool(launch.progress)}
     return _answer_step(request, launch, Step.PROGRESS, form, actions.save_progress, then=then, **context)
 
 

@@ -48,7 +48,7 @@ class Sums:
 
     @property
     def unreported_in_words(self) -> str:
-        return tracking.format_unreported(self.unreported, is_more=self.reported_late > 0)
+        return tracking.format_unreported_commitments(self.unreported, is_more=self.reported_late > 0)
 
     @property
     def dye(self) -> str:
@@ -63,11 +63,7 @@ class Sums:
             return _("nothing published")
         counts = {"late": f"{self.reported_late or self.late:,}", "all": f"{self.commitments:,}"}
         if self.unreported and not self.reported_late:
-            said = ngettext(
-                "%(late)s of %(all)s is past its date, no report",
-                "%(late)s of %(all)s are past their date, no report",
-                self.late,
-            )
+            said = _("In %(late)s of %(all)s, a step is past its date, no report")
             return said % counts
         said = ngettext("%(late)s of %(all)s is late", "%(late)s of %(all)s are late", self.reported_late)
         return "; ".join(filter(None, [said % counts, self.unreported_in_words]))

@@ -68,9 +68,9 @@ def read_csv(url: str) -> list[dict[str, str]]:
 def test_the_front_page_says_one_number_and_shows_the_most_delayed_first(world: SimpleNamespace) -> None:
     text, html = read("/"), Client().get("/").content.decode()
 
-    assert "4 de 6 compromisos pasaron su fecha, sin informe." in text
+    assert "En 4 de 6 compromisos, algún hito pasó su fecha, sin informe." in text
     assert places("/") == ["León", "Nuevo León", "Celaya", "Sonora", "Guanajuato"]
-    assert re.findall(r'<b class="is-late">Pasó su fecha, sin informe: venció hace (.*?)<', html) == [
+    assert re.findall(r'<b class="is-late">(?:Algún hito p|P)asó su fecha, sin informe: venció hace (.*?)<', html) == [
         "4 años y 4 meses",
         "3 años y 1 mes",
         "3 meses",
@@ -89,10 +89,10 @@ def test_the_map_leads_into_a_state_and_says_itself_in_words(world: SimpleNamesp
         ("19", "most-late"),
         ("26", "none-late"),
     ]
-    assert "Guanajuato 2 de 3 pasaron su fecha, sin informe" in read("/")
+    assert "Guanajuato En 2 de 3, algún hito pasó su fecha, sin informe" in read("/")
     assert '<option value="11" selected>Guanajuato<' in Client().get("/?estado=11").content.decode()
     assert places("/?estado=11") == ["León", "Celaya", "Guanajuato"]
-    assert "2 de 3 compromisos pasaron su fecha, sin informe." in read("/?estado=11")
+    assert "En 2 de 3 compromisos, algún hito pasó su fecha, sin informe." in read("/?estado=11")
 
 
 def test_a_place_is_found_by_its_name(world: SimpleNamespace) -> None:
@@ -181,7 +181,7 @@ def test_a_late_commitment_has_its_place_plan_responsible_days_and_evidence(
     steps = read_csv("/pasos-atrasados.csv?q=decidir")
 
     for said in (
-        "104 días. Pasó su fecha, sin informe",
+        "104 días. Algún hito pasó su fecha, sin informe",
         world.plan.name,
         "Responde: Secretaría de Cultura.",
         "1 aceptada, 1 en revisión",

@@ -43,21 +43,24 @@ def add_commitment(world: SimpleNamespace, title: str) -> Commitment:
         ((5, 2, 3, 0), "2 de sus 5 compromisos están cumplidos. 3 van atrasados."),
         (
             (3, 2, 0, 1),
-            "2 de sus 3 compromisos están cumplidos. Ninguno va atrasado."
-            " 1 se reporta como terminado y espera su revisión.",
+            "2 de sus 3 compromisos están cumplidos. Ninguno va atrasado. 1 se reporta terminado, aún sin verificar.",
         ),
         ((0, 0, 0, 0), ""),
-        ((1, 0, 1, 0, 1), "Su único compromiso no cuenta como cumplido. Pasó su fecha, sin informe."),
-        ((5, 0, 5, 0, 5), "Ninguno de sus 5 compromisos cuenta como cumplido. Los 5 pasaron su fecha, sin informe."),
+        ((1, 0, 1, 0, 1), "Su único compromiso no cuenta como cumplido. Algún hito pasó su fecha, sin informe."),
+        (
+            (5, 0, 5, 0, 5),
+            "Ninguno de sus 5 compromisos cuenta como cumplido. En los 5, algún hito pasó su fecha, sin informe.",
+        ),
         (
             (10, 2, 5, 0, 4),
-            "2 de sus 10 compromisos están cumplidos. 1 va atrasado. 4 más pasaron su fecha, sin informe."
+            "2 de sus 10 compromisos están cumplidos. 1 va atrasado. En 4 más, algún hito pasó su fecha, sin informe."
             " Los otros 3 no han vencido.",
         ),
         ((2, 0, 0, 2, 0, 9, 9), "Sus 2 compromisos se reportan terminados, aún sin verificar."),
         (
             (10, 0, 7, 3, 7, 59, 40),
-            "3 de sus 10 compromisos se reportan terminados, aún sin verificar. 7 pasaron su fecha, sin informe."
+            "3 de sus 10 compromisos se reportan terminados, aún sin verificar."
+            " En 7, algún hito pasó su fecha, sin informe."
             " 40 de 59 pasos se reportan terminados; falta verificarlos.",
         ),
         (
@@ -77,7 +80,7 @@ def test_answer_first_and_list_the_longest_delay_first(world: SimpleNamespace, c
     worlds.finish(worlds.add_steps(kept, 1)[0], world.coordination, world.monitoring, at)
     draft = plans.lab(world, world.plan, at, title="Lo que viene")
     said = [
-        "1 of its 3 commitments is kept. 2 are past their date, no report.",
+        "1 of its 3 commitments is kept. In 2, a step is past its date, no report.",
         world.sheet.title,
         world.lab.title,
         kept.title,

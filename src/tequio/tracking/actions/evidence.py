@@ -19,6 +19,7 @@ from tequio.plans.models import Milestone
 from tequio.record.actions import record
 from tequio.tracking import policies, progress, queries
 from tequio.tracking.actions import _telling
+from tequio.tracking.actions.statuses import report_status
 from tequio.tracking.events import (
     EvidenceAccepted,
     EvidenceCopied,
@@ -27,7 +28,7 @@ from tequio.tracking.events import (
     EvidenceWithdrawn,
 )
 from tequio.tracking.models import Evidence, Review, Standing
-from tequio.tracking.vocab import Cause
+from tequio.tracking.vocab import Cause, Status
 
 
 @transaction.atomic
@@ -45,13 +46,15 @@ def submit_evidence(
     supersedes: Evidence | None = None,
     version: Version | None = None,
     consent: str | None = None,
+    happened_on: date | None = None,
     actor: Actor,
     at: datetime,
 ) -> Evidence:
     """Hand in a file, an address or a published version of a dataset as evidence of a milestone.
 
     `value` is the value reached that the piece proves, for a numeric target; `supersedes`, the returned piece that it
-    mends; `consent`, what was stated of the people in a picture, if that was asked.
+    mends; `consent`, what was stated of the people in a picture, if that was asked; `happened_on`, the day of a claim
+    that had none.
     Raises Denied if the office does not answer for the milestone, and Refused if the piece cannot be taken.
     """
     milestone = _telling.lock_milestone(milestone)
@@ -59,6 +62,8 @@ def submit_evidence(
     officer = _telling.officer(actor)
     value = _telling.check_value(milestone, value)
     _check_successor(milestone, supersedes)
+    if happened_on and happened_on != _telling.load_standing(milestone).finished_day:
+        report_status(milestone=milestone, status=Status.FINISHED, happened_on=happened_on, actor=actor, at=at)
     piece = Evidence(milestone=milestone, kind=kind, title=title, credit=credit, licence=licence, url=url)
     piece.dated_on, piece.value, piece.supersedes = dated_on, value, supersedes
     place, beside = milestone.commitment.plan.jurisdiction, Evidence.objects.filter(milestone=milestone)

@@ -20,7 +20,7 @@ from tequio.tracking import policies, progress, queries
 from tequio.tracking.actions import _telling
 from tequio.tracking.events import DatedStatusReported, StatusReported
 from tequio.tracking.models import Standing
-from tequio.tracking.vocab import NEEDS_REASON, PRIOR_STATUSES, Cause, Status
+from tequio.tracking.vocab import NEEDS_REASON, Cause, Status
 
 
 @transaction.atomic
@@ -55,7 +55,7 @@ def report_status(
     _check_note(was, status, note, happened_on)
     if status == Status.INCOMPLETE:
         _check_deadline(milestone, happened_on or _today(milestone, at))
-    if status == Status.FINISHED:
+    if status == Status.FINISHED and not was.is_claim:
         _check_evidence(milestone)
     standing.is_claim = status == Status.FINISHED and not _telling.is_proven(milestone, standing)
     begins = happened_on is not None and _says_beginning(standing, was, happened_on)
@@ -78,8 +78,10 @@ def report_prior_status(
     require(policies.can_report_on_everything(actor, milestone.commitment.plan.jurisdiction))
     require(policies.can_report_status(actor, milestone))
     standing = _telling.load_standing(milestone)
-    if standing.pk or status not in PRIOR_STATUSES:
+    if standing.pk or status not in Status.values:
         raise Refused("status", _("Report this on the page of the milestone."))
+    if status == Status.INCOMPLETE:
+        _check_deadline(milestone, _today(milestone, at))
     was = _telling.copy_standing(standing)
     standing.status, standing.is_claim, standing.is_confirmed = status, status == Status.FINISHED, True
     standing.note = gettext("Noted by the coordination when the plan came to this site.")

@@ -94,8 +94,13 @@ class EvidenceForm(PieceForm):
 
     value = NumberField(label=_("Value that it proves"), required=False, min_value=0, decimal_places=2, max_digits=14)
 
-    def __init__(self, *args: Any, milestone: Milestone, versions: Sequence[Version] = (), **kwargs: Any) -> None:
+    def __init__(
+        self, *args: Any, milestone: Milestone, versions: Sequence[Version] = (), asks_day: bool = False, **kwargs: Any
+    ) -> None:
         super().__init__(*args, **kwargs)
+        if asks_day:
+            why = _("It was noted as finished without a day. This day decides whether it was on time.")
+            self.fields["happened_on"] = forms.DateField(label=_("Day it was finished"), help_text=why, widget=_DAY)
         if not milestone.target:
             del self.fields["value"]
         if versions:

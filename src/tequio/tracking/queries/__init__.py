@@ -133,4 +133,4 @@ from tequio.tracking.queries.tracks import (
 from tequio.tracking.queries.unjudged import unjudged_duties
 from tequio.tracking.queries.verdicts import Verdict, link_answerers, verdicts_of
 from tequio.tracking.queries.weaving import loom
-from tequio.tracking.verdict import find_end, format_unreported
+from tequio.tracking.verdict import find_end, format_unreported, format_unreported_commitments

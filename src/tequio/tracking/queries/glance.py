@@ -18,7 +18,7 @@ from tequio.plans.vocab import State
 from tequio.tracking import progress
 from tequio.tracking.queries.figures import Measured, figures_of
 from tequio.tracking.queries.verdicts import Verdict, verdicts_of
-from tequio.tracking.verdict import format_late_steps, format_unreported
+from tequio.tracking.verdict import format_late_steps, format_unreported_commitments
 from tequio.tracking.vocab import Outcome
 
 _WORST_FIRST = {code: place for place, code in enumerate(Outcome)}
@@ -84,13 +84,17 @@ class Score:
         if not self.late:
             return _("It is not running late.") if self.count == 1 else _("None is running late.")
         if self.unreported == self.count:
-            said = ngettext("It is past its date, no report.", "All %(n)s are past their date, no report.", self.count)
+            said = ngettext(
+                "A step of it is past its date, no report.",
+                "In all %(n)s, a step is past its date, no report.",
+                self.count,
+            )
             return said % {"n": f"{self.count:,}"}
         if late == self.count:
             said = ngettext("It is running late.", "All %(n)s are running late.", late)
         else:
             said = ngettext("%(n)s is running late.", "%(n)s are running late.", late) if late else ""
-        unreported = f"{format_unreported(self.unreported, is_more=late > 0)}." if self.unreported else ""
+        unreported = f"{format_unreported_commitments(self.unreported, is_more=late > 0)}." if self.unreported else ""
         return " ".join(filter(None, [said % {"n": f"{late:,}"}, unreported]))
 
     @property
@@ -99,8 +103,8 @@ class Score:
         found = []
         if self.kept and self.claimed:
             said = ngettext(
-                "%(n)s is said to be done, and awaits its review.",
-                "%(n)s are said to be done, and await their review.",
+                "%(n)s is said to be done, not verified yet.",
+                "%(n)s are said to be done, not verified yet.",
                 self.claimed,
             )
             found.append(said % {"n": f"{self.claimed:,}"})

@@ -66,6 +66,11 @@ class DatedRow:
         return self.standing.began_at
 
     @property
+    def is_undated(self) -> bool:
+        """Finished on a day that nobody has said; only a row that knows its evidence can tell."""
+        return False
+
+    @property
     def began_on(self) -> date | None:
         """The day, here, on which it began, as its office says; None if it only told of the end."""
         return self.standing.began_day
@@ -78,7 +83,7 @@ class DatedRow:
     @property
     def finished_on(self) -> date | None:
         """The day, here, on which it was finished, as its office says, if it still is."""
-        return self.standing.finished_day
+        return None if self.is_undated else self.standing.finished_day
 
     @property
     def is_late(self) -> bool:
@@ -104,7 +109,7 @@ class DatedRow:
     @property
     def days_from_agreed(self) -> int | None:
         """How many days after the date agreed first it was finished, or waits; below zero, before it."""
-        return count_days(self.first_ends_on, self.standing, on=self.on)
+        return None if self.is_undated else count_days(self.first_ends_on, self.standing, on=self.on)
 
     @property
     def is_told_later(self) -> bool:
@@ -130,6 +135,8 @@ class DatedRow:
     @property
     def course_in_words(self) -> str:
         """When it really began and ended, how late that was, and who says so."""
+        if self.is_undated:
+            return _("Reported as finished, without a day or evidence yet.")
         if not self.began_on and not self.finished_on:
             return _("Nobody has reported that it began.")
         began = _say_day(

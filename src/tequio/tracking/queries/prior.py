@@ -13,6 +13,7 @@ from tequio.plans.models import Commitment, Milestone
 from tequio.tracking.queries.glance import sort_by_delay
 from tequio.tracking.queries.verdicts import Verdict, verdicts_of
 from tequio.tracking.vocab import Status
+from tequio.web.ways import Link
 
 _EARLY = timedelta(days=366)  # work may begin before its plan does, but not so long before
 
@@ -38,5 +39,10 @@ def preview_verdicts(commitments: Iterable[Commitment], statuses: Mapping[int, s
         for key in steps.keys() & statuses.keys():
             status = statuses[key]
             steps[key] = replace(steps[key], status=status, is_claim=status == Status.FINISHED, is_reported=True)
-        found.append(verdict.judge_again(steps, on=verdict.on))
+        # Institutions that only drafts name have no page yet, and publishing takes their present names.
+        names = dict.fromkeys(
+            one.institution.current.name if one.institution else one.name for one in verdict.answering
+        )
+        answerers = tuple(Link(name, "") for name in names) or verdict.answerers
+        found.append(replace(verdict.judge_again(steps, on=verdict.on), answerers=answerers))
     return sort_by_delay(found)

@@ -86,6 +86,11 @@ class LeafRow(DatedRow):
         return str(STANDING_WORDS[self.code] if self.is_confirmed else UNREPORTED)
 
     @property
+    def is_undated(self) -> bool:
+        """Noted as finished at its plan's launch, without a day: that is asked when its evidence comes."""
+        return self.is_claim and self.standing.finished_on is None and bool(self.missing_kinds)
+
+    @property
     def is_confirmed(self) -> bool:
         """Somebody reported on it: the initial "not started" is no report."""
         return self.standing.is_confirmed

@@ -198,7 +198,7 @@ class Word(Tally):
         counted = (
             (late, ngettext("%(n)s is late", "%(n)s are late", late)),
             (unproven, ngettext("%(n)s has no evidence", "%(n)s have no evidence", unproven)),
-            (claimed, ngettext("%(n)s waits for its review", "%(n)s wait for their review", claimed)),
+            (claimed, ngettext("%(n)s is reported as finished", "%(n)s are reported as finished", claimed)),
         )
         parts = [
             (words % {"n": f"{count:,}"}).replace(" ", "\N{NO-BREAK SPACE}", 1) for count, words in counted if count

@@ -82,7 +82,7 @@ def test_answers_first_with_its_steps_kept_late_and_unproven(world: SimpleNamesp
 
     assert (
         "Responde por 7 pasos y ha cumplido 1. 5 pasaron su fecha, sin informe."
-        " 5 no tienen evidencia y 1 espera revisión. Pregúntale"
+        " 5 no tienen evidencia y 1 se reporta como terminado. Pregúntale"
     ) in said
     assert "1 de 7 pasos cumplidos; 5 pasaron su fecha, sin informe." in said
     assert "Dirección, Unidad de Datos" in said
@@ -94,7 +94,10 @@ def test_answers_first_with_its_steps_kept_late_and_unproven(world: SimpleNamesp
         ("k", "Responde por un paso y lo cumplió. Otra persona revisó y aceptó la evidencia."),
         ("kk", "Responde por 2 pasos y los cumplió todos. Otra persona revisó y aceptó la evidencia."),
         ("l", "Responde por un paso, que aún no consta como cumplido. 1 está atrasado y 1 no tiene evidencia."),
-        ("cc", "Responde por 2 pasos y ninguno consta aún como cumplido. Nada está atrasado y 2 esperan revisión."),
+        (
+            "cc",
+            "Responde por 2 pasos y ninguno consta aún como cumplido. Nada está atrasado y 2 se reportan como terminados.",
+        ),
         ("kp", "Responde por 2 pasos y ha cumplido 1. Nada está atrasado."),
         ("", "No responde por ningún paso. Ningún compromiso público la menciona."),
     ],

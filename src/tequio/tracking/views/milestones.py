@@ -62,7 +62,7 @@ def submit(request: Request, public_id: str, slug: str) -> HttpResponse:
     """Hand in a piece of evidence."""
     found = milestone_of(request, public_id)
     versions = _own_versions(request.actor)
-    form = EvidenceForm(request.POST, _find_sent(request), milestone=found, versions=versions, prefix="evidence")
+    form = _bind_evidence_form(request, found, versions)
     if form.is_valid():
         mended = queries.returned_to(request.actor).filter(milestone=found, kind=form.cleaned_data["kind"]).first()
         with form.showing_refusals():
@@ -178,6 +178,13 @@ def _name_missing_kinds(row: queries.LeafRow) -> list[Any]:
     return [EvidenceKind(kind).label if kind else _("a piece of any kind") for kind in row.missing_kinds]
 
 
+def _bind_evidence_form(request: Request, milestone: Milestone, versions: list[Version]) -> EvidenceForm:
+    asks_day, files = "evidence-happened_on" in request.POST, _find_sent(request)
+    return EvidenceForm(
+        request.POST, files, milestone=milestone, versions=versions, asks_day=asks_day, prefix="evidence"
+    )
+
+
 def _own_versions(actor: Actor) -> list[Version]:
     """Return the versions of datasets that an actor's institution can hand in."""
     return offer_versions(actor.jurisdiction_id, actor.institution_id) if isinstance(actor, Officer) else []
@@ -191,7 +198,11 @@ def _reporting_forms(milestone: Milestone, row: queries.LeafRow, actor: Officer)
             milestone=milestone, prefix="report", initial={"status": row.status, "value": row.value}
         ),
         "evidence_form": EvidenceForm(
-            milestone=milestone, versions=_own_versions(actor), prefix="evidence", initial=piece
+            milestone=milestone,
+            versions=_own_versions(actor),
+            asks_day=row.is_undated,
+            prefix="evidence",
+            initial=piece,
         ),
         "to_confirm": _status_to_confirm(row),
     }

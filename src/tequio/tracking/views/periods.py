@@ -19,6 +19,7 @@ from tequio.record import queries as record
 from tequio.tracking import actions, exports, policies, queries
 from tequio.tracking.forms import AnswerersForm, CloseForm, LinkRulesForm, PeriodReportForm, RulesForm, SpanForm
 from tequio.tracking.models import Period, Rules
+from tequio.tracking.verdict import format_late_steps
 from tequio.tracking.views.asked import plan_of
 from tequio.tracking.views.downloads import hand_over_records
 from tequio.web.forms import posted, showing_refusals
@@ -204,13 +205,19 @@ def _show_periods(request: Request, plan: ActionPlan, form: SpanForm) -> HttpRes
     )
 
 
+def _show_closed_period(request: Request, period: Period, context: dict[str, Any]) -> HttpResponse:
+    body = period.snapshot.body
+    context["steps"] = queries.list_closed_steps(body)
+    late, unreported = (sum(one[name] for one in context["steps"]) for name in ("is_late", "is_late_unreported"))
+    context["lateness"] = format_late_steps(late, unreported)
+    return page(request, "tracking/period_closed.html", body=body, missing=queries.link_gaps(body), **context)
+
+
 def _show_period(request: Request, period: Period, **bound: Any) -> HttpResponse:
     at = clock.now()
     context: dict[str, Any] = {"plan": period.plan, "period": period, "mark": record.about(period.plan.urn)}
     if period.is_closed:
-        body = period.snapshot.body
-        context["steps"] = queries.list_closed_steps(body)
-        return page(request, "tracking/period_closed.html", body=body, missing=queries.link_gaps(body), **context)
+        return _show_closed_period(request, period, context)
     owed, today = queries.owed_in(period, at=at), period.plan.jurisdiction.day_of(at)
     mine = _find_owed(request, period, at) if policies.can_send_report(request.actor, period, at) else None
     return page(

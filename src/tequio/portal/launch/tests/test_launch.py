@@ -15,12 +15,13 @@ from tequio.people import names
 from tequio.people.models import Institution, Invitation
 from tequio.people.queries import duties_of
 from tequio.plans import actions as plans
-from tequio.plans.models import ActionPlan, Commitment, FormRules, Milestone, Party
+from tequio.plans.models import ActionPlan, Commitment, ExtraSection, FormRules, Milestone, Party
 from tequio.portal.launch import views
 from tequio.portal.models import Launch
 from tequio.record import queries as record
 from tequio.tracking import actions as tracking
 from tequio.tracking.models import Period, Standing
+from tequio.tracking.queries import leaves, verdicts_of
 from tequio.tracking.tests import worlds
 
 MATRIX = """Compromiso,Actividad,Responsable,Fecha de término,Estatus
@@ -131,7 +132,7 @@ def test_the_headline_of_the_preview_is_the_public_one_and_nothing_is_public_bef
     public = Client().get(send(world, "publish", page=preview).url)
 
     assert headline(public) == headline(preview)
-    assert "sin informe" in headline(public)
+    assert "En 1, algún hito pasó su fecha, sin informe." in headline(public)
     stands = Standing.objects.filter(milestone__commitment__plan=world.new)
     assert {one.milestone.title: one.code for one in stands} == {
         "Publicar contratos": "claim",
@@ -220,12 +221,16 @@ def test_periods_are_fixed_from_today_on(world, months, ends):
 def test_only_a_member_of_the_partnership_is_scored_by_its_requirements(world, is_member):
     bring(world)
     send(world, "rules", {"is_member": is_member})
+    send(world, "progress")
+    send(world, "publish")
     stranger = Client()
 
     assert bool(stranger.get("/nl/requisitos-minimos.json").json()["requirements"]) is is_member
     assert ("no pertenece a la Alianza" in stranger.get("/nl/requisitos-minimos/").text) is not is_member
     assert ("/requisitos-minimos/" in stranger.get("/nl/").text) is is_member
     assert ("/requisitos-minimos/" in world.client.get("/escritorio/").text) is is_member
+    assert ("ogp.csv" in stranger.get("/nl/").text) is is_member
+    assert ("(IRM)" in stranger.get(step("Abrir el mapa").commitment.get_absolute_url()).text) is is_member
     assert ("/nl/alianza/" in stranger.get(world.plan.get_absolute_url()).text) is is_member
 
 
@@ -233,6 +238,7 @@ def test_only_a_member_of_the_partnership_is_scored_by_its_requirements(world, i
     ("wrong", "field"),
     [
         ({"email": "Coordinacion@nl.example"}, "email"),
+        ({"email": "agua@example.org"}, "email"),
         ({"email": ""}, "email"),
         ({"institution": "secretaria de gobierno abierto"}, "institution"),
         ({"institution": ""}, "institution"),
@@ -277,3 +283,55 @@ def test_not_started_in_the_file_is_a_report_and_an_empty_cell_is_none(world):
         True,
     )
     assert not Standing.objects.filter(milestone=step("Revisar las tomas")).exists()
+
+
+def test_bad_news_of_the_file_survives_the_bulk_tick_and_the_tick_can_be_undone(world):
+    bring(world, MATRIX.replace("28/02/2023,Concluido", "28/02/2023,No cumplido"))
+    assert send(world, "progress", {f"status-{step('Medir los pozos').public_id}": "incomplete"}).status_code == 422
+    send(world, "progress", {"is_all_done": "on", "was_on_time": "on"})
+    assert Launch.objects.get().progress[step("Publicar la cartelera").public_id] == ["incomplete", ""]
+
+    send(world, "progress", {"reset": "1"})
+    send(world, "progress")
+    send(world, "publish")
+
+    assert step("Publicar la cartelera").standing.code == "incomplete"
+    assert not Standing.objects.filter(milestone=step("Abrir el mapa")).exists()
+
+
+def test_a_name_that_was_corrected_is_published_as_corrected(world):
+    bring(world, MATRIX.replace("Agua Potable", "Agua Potabel"))
+    edit = reverse("people:edit-institution", args=["nl", body("Agua Potabel").public_id])
+    assert world.client.post(edit, {"name": "Agua Potable", "sector": "government"}).status_code == 302
+    assert "Potabel" not in world.client.get(url(world, "publish")).text
+
+    send(world, "publish")
+
+    assert "Potabel" not in step("Medir los pozos").commitment.publications.get().document
+
+
+def test_an_unknown_day_makes_nothing_late_and_is_asked_with_the_evidence(world, at):
+    bring(world)
+    send(world, "progress")
+    send(world, "publish")
+    done = step("Publicar la cartelera")
+    (row,) = leaves(Milestone.objects.filter(pk=done.pk), at=at)
+    assert (row.finished_on, row.days_from_agreed, row.is_overdue) == (None, None, False)
+
+    world.client.force_login(world.liaison.user)
+    form = html.fromstring(world.client.get(done.get_absolute_url()).text).get_element_by_id("hand-in")
+    sent = {name: value or "" for name, value in form.fields.items() if name.startswith("evidence-")}
+    sent |= {"evidence-kind": "link", "evidence-url": "https://nl.example/c", "evidence-title": "Cartelera"}
+    for day, status in (("", 422), ("2032-02-20", 422), ("2023-02-20", 302)):
+        assert "evidence-happened_on" in sent
+        assert world.client.post(form.action, sent | {"evidence-happened_on": day}).status_code == status
+    tracking.review_evidence(evidence=done.evidence.get(), decision="accepted", **world.by)
+
+    assert verdicts_of([done.commitment], at=at)[done.commitment_id].code == "kept"
+
+
+def test_working_notes_and_percentages_are_no_part_of_the_promise(world):
+    headings = "Compromiso,Fecha de término,Estatus,% de avance,Observaciones,Eje\n"
+    bring(world, headings + "Doce plazas,2023,En proceso,40%,No contestan,Ciudad\n")
+
+    assert list(ExtraSection.objects.values_list("text", flat=True)) == ["Ciudad"]
