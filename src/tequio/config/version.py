@@ -10,7 +10,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 import subprocess
 from datetime import UTC, datetime
@@ -51,8 +50,7 @@ def parse_version(version: str) -> dict[str, str | bool | None]:
 
 def _run_git(root: Path, *words: str) -> str:
     # Inside a hook of git, these name another repository.
-    foreign = ("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE")
-    environment = {name: value for name, value in os.environ.items() if name not in foreign}
-    command = ["git", "--no-optional-locks", "-C", str(root), *words]
-    done = subprocess.run(command, env=environment, capture_output=True, check=True, timeout=60)  # noqa: S603 — no input
+    unset = ["env", "-u", "GIT_DIR", "-u", "GIT_WORK_TREE", "-u", "GIT_INDEX_FILE"]
+    command = [*unset, "git", "--no-optional-locks", "-C", str(root), *words]
+    done = subprocess.run(command, capture_output=True, check=True, timeout=60)  # noqa: S603 — no input
     return done.stdout.decode(errors="replace")

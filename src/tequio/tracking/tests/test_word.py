@@ -96,7 +96,8 @@ def test_answers_first_with_its_steps_kept_late_and_unproven(world: SimpleNamesp
         ("l", "Responde por un paso, que aún no consta como cumplido. 1 está atrasado y 1 no tiene evidencia."),
         (
             "cc",
-            "Responde por 2 pasos y ninguno consta aún como cumplido. Nada está atrasado y 2 se reportan como terminados.",
+            "Responde por 2 pasos y ninguno consta aún como cumplido."
+            " Nada está atrasado y 2 se reportan como terminados.",
         ),
         ("kp", "Responde por 2 pasos y ha cumplido 1. Nada está atrasado."),
         ("", "No responde por ningún paso. Ningún compromiso público la menciona."),

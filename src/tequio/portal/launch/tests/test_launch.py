@@ -230,7 +230,9 @@ def test_only_a_member_of_the_partnership_is_scored_by_its_requirements(world, i
     assert ("/requisitos-minimos/" in stranger.get("/nl/").text) is is_member
     assert ("/requisitos-minimos/" in world.client.get("/escritorio/").text) is is_member
     assert ("ogp.csv" in stranger.get("/nl/").text) is is_member
-    assert ("(IRM)" in stranger.get(step("Abrir el mapa").commitment.get_absolute_url()).text) is is_member
+    assert (
+        "Mecanismo de Revisión" in stranger.get(step("Abrir el mapa").commitment.get_absolute_url()).text
+    ) is is_member
     assert ("/nl/alianza/" in stranger.get(world.plan.get_absolute_url()).text) is is_member
 
 
