@@ -33,7 +33,7 @@ from tequio.planreader.tree import leaves, rewrite
 
 TEMPLATE = "plain"
 # With this part of an official form's fields a document is that form; one commitment without a number, with less.
-_OFFICIAL, _OFFICIAL_ALONE = 0.5, 0.25
+_OFFICIAL, _OFFICIAL_ALONE = 0.45, 0.25  # the Partnership's template of 2022 has 10 of the 21
 _LIST_TITLE = re.compile(r"(?:nuestros |los |lista de )?compromisos\b")
 _LEGAL_FORM = re.compile(r"\b(?:A\. ?C|S\. ?[AC]|I\. ?A\. ?P)\b")
 

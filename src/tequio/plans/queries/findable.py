@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.actor import SYSTEM
 from tequio.kit.finding import Document, Source
 from tequio.kit.urn import parse
-from tequio.plans.models import ActionPlan, Classification, Commitment, Milestone
+from tequio.plans.models import ActionPlan, Classification, Commitment, ExtraSection, KeyAction, Milestone
 from tequio.plans.queries.visible import commitments_visible_to, plans_visible_to
 from tequio.plans.vocab import TEXTS, Scheme
 from tequio.record import queries as record
@@ -38,8 +38,9 @@ def _read_documents(urns: Iterable[str]) -> Iterator[Document]:
     if ids["commitment"]:
         found = commitments_visible_to(SYSTEM).filter(public_id__in=ids["commitment"])
         groups = Classification.objects.filter(term__scheme=Scheme.VULNERABLE_GROUP).select_related("term")
-        parts = ("parties", "objectives", "key_actions", "sections", Prefetch("classifications", groups))
-        yield from map(_describe_commitment, found.prefetch_related(*parts))
+        rows = list(found.prefetch_related("parties", "objectives", Prefetch("classifications", groups)))
+        texts = _read_headed_texts(rows)
+        yield from (_describe_commitment(one, texts[one.pk]) for one in rows)
     if ids["milestone"]:
         leaves = (
             _public_milestones().filter(public_id__in=ids["milestone"]).select_related("commitment__plan__jurisdiction")
@@ -83,13 +84,25 @@ def _describe_plan(plan: ActionPlan) -> Document:
     return Document(plan.urn, "plan", plan.urn, plan.name, text, plan.get_absolute_url(), place.pk, place.name)
 
 
-def _describe_commitment(one: Commitment) -> Document:
+def _read_headed_texts(commitments: list[Commitment]) -> dict[int, list[str]]:
+    """Return the key actions and the other sections of some commitments; one query."""
+    actions = KeyAction.objects.filter(commitment__in=commitments).order_by()
+    sections = ExtraSection.objects.filter(commitment__in=commitments).order_by()
+    rows = actions.values_list("commitment", "order", "title", "objective")
+    found: dict[int, list[str]] = {one.pk: [] for one in commitments}
+    for key, _order, heading, text in sorted(
+        rows.union(sections.values_list("commitment", "order", "heading", "text"))
+    ):
+        found[key].append(f"{heading}\n{text}")
+    return found
+
+
+def _describe_commitment(one: Commitment, headed_texts: list[str]) -> Document:
     said = [one.lede, *(getattr(one, column) for column in TEXTS), one.aliases]
     said += [party.name for party in one.parties.all()]
     said += [link.term.name_es for link in one.classifications.all()]
     said += [objective.text for objective in one.objectives.all()]
-    said += [f"{action.title}\n{action.objective}" for action in one.key_actions.all()]
-    said += [f"{section.heading}\n{section.text}" for section in one.sections.all()]
+    said += headed_texts
     place = one.plan.jurisdiction
     text = "\n".join(filter(None, [*said, place.name]))
     where = f"{one.plan.name}, {place.name}"

@@ -344,5 +344,5 @@ def test_the_desk_of_a_place_without_a_plan_says_what_comes_first(
     by = {"email": "c@nl.example", "password": None, "actor": SYSTEM, "at": at}
     said = client_of(people_actions.install(site="nl", **place, **by)).get(reverse(DESK)).content.decode()
 
-    assert "This is how it begins" in said
+    assert "Launch your plan" in said
     assert said.index("/nl/importar/") < said.index("/nl/personas/")
