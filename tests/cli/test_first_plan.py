@@ -191,7 +191,7 @@ def test_a_matrix_and_a_list_become_public_plans_with_verified_steps(site):
     chief.page.goto(f"{site.url}/escritorio/")
     chief.press("Importar un documento", "link")
     chief.upload("compromisos.csv", LIST.encode())
-    chief.press()
+    chief.press("Leerlos")
     launch(chief, {}, lead="Obras Públicas", is_first=False)
     prove_step(site, liaison, verifier, "Baches tapados en 15 días")
 
