@@ -38,7 +38,7 @@ MATRIX = [
     ["Presupuesto claro", "Escribir la versión ciudadana", "Tesorería", COMING, "En proceso"],
     [None, "Presentarla en las colonias", "Tesorería", COMING, None],
 ]
-LIST = f"""numero,titulo,desc,cumplimiento,porcentaje_completado
+LIST = f"""numero,compromiso,desc,cumplimiento,porcentaje_completado
 1,Doce plazas nuevas,Nos comprometemos a abrir doce plazas.,{PAST.year - 1},100
 2,Baches tapados en 15 días,Nos comprometemos a tapar cada bache en quince días.,{COMING.year},40
 3,Bibliotecas en domingo,Nos comprometemos a abrir las bibliotecas los domingos.,{COMING.year},10
