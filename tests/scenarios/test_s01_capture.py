@@ -169,8 +169,6 @@ def test_the_commitment_is_captured_and_published(world: SimpleNamespace, visit:
         ana.click("main form button[type=submit]")
     ana.goto(plan_url.replace("/editar/", "/publicar/"))
     ana.click("form.confirm button[type=submit]")
-    ana.goto(workshop.replace("/editar/", "/publicar/"))
-    ana.click("form.confirm button[type=submit]")
 
     commitment = Commitment.objects.get(plan__jurisdiction__slug=PLACE)
     assert commitment.is_published
