@@ -155,8 +155,7 @@ class People:
         visit.send("Guardar", title="Catálogo de museos abierto", end="2027-06", key_action="1")
         visit.open(f"{plan}../publicar/")
         visit.send("Publicar")
-        visit.open(f"{draft}../publicar/")
-        visit.send("Publicar")
+        visit.follow("Laboratorio de datos")
         visit.follow("Catálogo de museos abierto")
         return visit.url
 
