@@ -6,6 +6,7 @@ from datetime import datetime
 from types import SimpleNamespace
 
 import pytest
+from django.urls import reverse
 
 from tequio.kit.policy import Denied
 from tequio.record import queries as record
@@ -55,3 +56,22 @@ def test_what_was_reviewed_stays(world, at) -> None:
         actions.withdraw_evidence(evidence=piece, actor=world.liaison, at=at)
 
     assert str(no.value.reason)
+
+
+def test_its_button_says_so_in_spanish_and_asks_first(world, client_of, at) -> None:
+    leaf = worlds.milestone(world.lab, "Convenios")
+    piece = worlds.hand_in(leaf, world.liaison, at, kind="agreement", title="Convenio <firmado>")
+    url = reverse("tracking:withdraw_evidence", args=["nl", leaf.public_id, leaf.slug, piece.public_id])
+    client, spanish = client_of(world.liaison), {"accept-language": "es-mx"}
+
+    shown = client.get(leaf.get_absolute_url(), headers=spanish).text
+    assert f'href="{url}">Retirar la evidencia</a>' in shown
+    assert f'action="{url}"' not in shown
+    assert "¿Retirar la evidencia «Convenio &lt;firmado&gt;»?" in client.get(url, headers=spanish).text
+    piece.refresh_from_db()
+    assert piece.state == "submitted"
+
+    client.post(url)
+    piece.refresh_from_db()
+    assert piece.state == "withdrawn"
+    assert client.get(url).status_code == 403

@@ -20,7 +20,7 @@ from tequio.files import actions as files
 from tequio.files import queries as stored
 from tequio.kit import clock
 from tequio.kit.actor import Actor
-from tequio.kit.policy import Refused
+from tequio.kit.policy import Refused, require
 from tequio.people.models import Office
 from tequio.people.queries import Officer, Request
 from tequio.plans.models import Milestone
@@ -31,7 +31,7 @@ from tequio.tracking.models import Evidence
 from tequio.tracking.queries.counts import list_counted
 from tequio.tracking.views.asked import milestone_of, warn_of_personal_data
 from tequio.tracking.vocab import Left, Status
-from tequio.web.forms import showing_refusals
+from tequio.web.forms import RefusableForm, showing_refusals
 from tequio.web.page import canonical, page
 from tequio.web.ways import Link
 
@@ -114,16 +114,31 @@ def review(request: Request, public_id: str, slug: str, evidence_id: str) -> Htt
     return _show_milestone(request, found, review_form=form, reviewed=piece)
 
 
-@require_POST
 def withdraw(request: Request, public_id: str, slug: str, evidence_id: str) -> HttpResponse:
-    """Take back a piece that nobody reviewed yet."""
+    """Ask whether to withdraw a piece that nobody reviewed yet; a POST withdraws it."""
     found = milestone_of(request, public_id)
-    with showing_refusals(request):
-        actions.withdraw_evidence(
-            evidence=_find_piece(request, found, evidence_id), actor=request.actor, at=clock.now()
-        )
-        messages.success(request, _("The piece was taken back. The record keeps that it was handed in."))
-    return redirect(found.get_absolute_url() + "#evidence")
+    piece = _find_piece(request, found, evidence_id)
+    back = Link(str(found), found.get_absolute_url() + "#evidence")
+    if request.method == "POST":
+        with showing_refusals(request):
+            actions.withdraw_evidence(evidence=piece, actor=request.actor, at=clock.now())
+            messages.success(request, _("The piece was taken back. The record keeps that it was handed in."))
+        return redirect(back.url)
+    require(policies.can_withdraw_evidence(request.actor, piece))
+    return page(
+        request,
+        "web/form.html",
+        form=RefusableForm(None),
+        title=_("Withdraw the evidence “%(title)s”?") % {"title": piece.title},
+        lede=_(
+            "Nobody will review it, and a report of “finished” that rests on it alone no longer counts. "
+            "The public record will say that it was withdrawn. This cannot be undone: "
+            "you would have to hand it in again."
+        ),
+        button=_("Withdraw the evidence"),
+        is_danger=True,
+        back=back,
+    )
 
 
 def _find_piece(request: Request, milestone: Milestone, public_id: str) -> Evidence:
