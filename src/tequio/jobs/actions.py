@@ -16,11 +16,12 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, ParamSpec, TypeVar
 
+from django.db.models import Q
 from django_tasks.base import Task, TaskResultStatus
 
 from tequio.jobs.models import SuspendedAddress
 from tequio.jobs.queries import Row, hash_address, mail_gates, meanwhile
-from tequio.jobs.vocab import ASKED, MAIL, POSTPONED, Patience
+from tequio.jobs.vocab import ALIKE, ASKED, LONGEST_DOUBT, MAIL, POSTPONED, SECOND_TRY, Patience, Postponed
 from tequio.kit.clock import now
 from tequio.kit.smtp import AddressRefused
 from tequio.web.letters import Letter
@@ -29,6 +30,7 @@ log = logging.getLogger("tequio.jobs")
 
 P = ParamSpec("P")
 T = TypeVar("T")
+_Status = SuspendedAddress.Status
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,19 +74,46 @@ def deliver_letter(letter: Letter, *, is_asked: bool = False) -> None:
     """Hand a letter to the mail server, in a job that is tried again if this raises.
 
     An address that the server refuses for good is suspended: nothing goes there but what somebody asked for, until the
-    server takes such a mail.
+    server takes such a mail. No mail is dropped before the suspension is final.
     """
     suspension = SuspendedAddress.objects.filter(pk=hash_address(letter.to))
-    if suspension.exists() and not is_asked:
-        return
+    if not is_asked and (known := suspension.first()):
+        if known.status == _Status.FINAL:
+            return
+        if known.status == _Status.NEW and now() < known.since + SECOND_TRY:
+            raise Postponed(known.since + SECOND_TRY)
     mail_gates.ask(letter)
     try:
         letter.send()
     except AddressRefused as refusal:
+        refused = _save_refusal(letter.to, refusal.code)
+        if refused.status == _Status.DOUBTED:
+            raise
         log.warning("an address takes no mail, and is suspended: %s", refusal)
-        SuspendedAddress.objects.get_or_create(pk=hash_address(letter.to), defaults={"since": now()})
+        if refused.status == _Status.NEW:
+            raise Postponed(refused.since + SECOND_TRY) from None
     else:
         suspension.delete()
+        SuspendedAddress.objects.filter(has_other_mail_left=False).update(has_other_mail_left=True)
+
+
+def _save_refusal(address: str, code: str) -> SuspendedAddress:
+    """Note that an address was refused, and judge whether the fault is its own."""
+    at, rows = now(), SuspendedAddress.objects
+    first = {"since": at, "status": _Status.NEW, "code": code}
+    row, is_new = rows.get_or_create(pk=hash_address(address), defaults=first)
+    alike = rows.filter(Q(has_other_mail_left=False) | Q(since__gt=at - SECOND_TRY), code=code)
+    if is_new and alike.count() >= ALIKE:
+        if alike.exclude(status=_Status.DOUBTED).update(status=_Status.DOUBTED) > 1:
+            wake_postponed()
+        row.status = _Status.DOUBTED
+    elif row.status == _Status.NEW and at >= row.since + SECOND_TRY:
+        row.status = _Status.FINAL
+        row.save()
+    elif row.status == _Status.DOUBTED and row.has_other_mail_left and at >= row.since + LONGEST_DOUBT:
+        row.status, row.since, row.code = _Status.FINAL, at, ""
+        row.save()
+    return row
 
 
 @mail_job

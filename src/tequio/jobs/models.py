@@ -17,10 +17,18 @@ class Pulse(models.Model):
 
 
 class SuspendedAddress(models.Model):
-    """An address that a mail server refused for good: it gets no mail until it is confirmed again. Kept as a hash."""
+    """An address that a mail server refused for good. Kept as a hash."""
+
+    class Status(models.TextChoices):
+        NEW = "new"  # refused once: its mails wait for a second try
+        DOUBTED = "doubted"  # refused like several others: not suspended, and its mails are tried as any that failed
+        FINAL = "final"  # it gets no mail but what somebody asks for
 
     address_hash = models.CharField(max_length=64, primary_key=True)
     since = models.DateTimeField()
+    status = models.CharField(max_length=8, choices=Status, default=Status.FINAL)
+    code = models.CharField(max_length=16, blank=True, default="")
+    has_other_mail_left = models.BooleanField(default=False)  # since it was refused
 
     def __str__(self) -> str:
         return f"suspended since {self.since}"

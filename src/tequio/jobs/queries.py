@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -64,8 +65,19 @@ def state() -> State:
 
 def count_failing_mails() -> int:
     """Count the mails that were tried, did not leave, and are tried again."""
+    return _failing_mails().count()
+
+
+def find_mail_failure() -> str:
+    """Return the most frequent error of the newest mails that did not leave: mostly, the server's own answer."""
+    newest = _failing_mails().order_by("-enqueued_at").values_list("traceback", flat=True)[:100]
+    errors = Counter(one.strip().rpartition("\n")[2].split(": ", 1)[-1][:300] for one in newest)
+    return max(errors, key=errors.__getitem__, default="")
+
+
+def _failing_mails() -> QuerySet[Row]:
     waiting = Row.objects.filter(queue_name=MAIL, status=TaskResultStatus.READY)
-    return waiting.exclude(exception_class_path__in=("", POSTPONED)).count()
+    return waiting.exclude(exception_class_path__in=("", POSTPONED))
 
 
 def hash_address(address: str) -> str:
@@ -76,7 +88,7 @@ def hash_address(address: str) -> str:
 def suspended_since(addresses: Iterable[str]) -> dict[str, datetime]:
     """Return which of some addresses get no mail because a server refused them, and since when."""
     hashes = {one: hash_address(one) for one in addresses}
-    rows = SuspendedAddress.objects.filter(pk__in=hashes.values())
+    rows = SuspendedAddress.objects.filter(pk__in=hashes.values()).exclude(status=SuspendedAddress.Status.DOUBTED)
     found = dict(rows.values_list("pk", "since")) if hashes else {}
     return {one: found[key] for one, key in hashes.items() if key in found}
 

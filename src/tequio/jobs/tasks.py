@@ -9,7 +9,7 @@ from django_tasks.base import TaskResultStatus
 from tequio.jobs.actions import job
 from tequio.jobs.models import Pulse, SuspendedAddress
 from tequio.jobs.queries import Appointment, Row
-from tequio.jobs.vocab import KEEP_DONE, KEEP_FAILED, KEEP_SUSPENDED, daily
+from tequio.jobs.vocab import KEEP_DONE, KEEP_DOUBTED, KEEP_FAILED, KEEP_SUSPENDED, daily
 from tequio.kit.clock import now
 
 
@@ -21,6 +21,7 @@ def prune() -> None:
     rows.filter(status=TaskResultStatus.FAILED, finished_at__lt=now() - KEEP_FAILED).delete()
     Pulse.objects.filter(beat_at__lt=now() - KEEP_DONE).delete()
     SuspendedAddress.objects.filter(since__lt=now() - KEEP_SUSPENDED).delete()
+    SuspendedAddress.objects.filter(status=SuspendedAddress.Status.DOUBTED, since__lt=now() - KEEP_DOUBTED).delete()
 
 
 def timetable() -> Sequence[Appointment]:

@@ -13,6 +13,10 @@ KILLED = "killed:"  # how an attempt that a kill cut short is marked in a task's
 KEEP_DONE = timedelta(days=1)
 KEEP_FAILED = timedelta(days=90)
 KEEP_SUSPENDED = timedelta(days=365)  # after this, an address that refused mail is tried anew
+KEEP_DOUBTED = timedelta(days=14)
+SECOND_TRY = timedelta(days=1)  # after this, an address that was refused is tried once more
+LONGEST_DOUBT = timedelta(days=4)  # as long as a mail is tried
+ALIKE = 3  # so many addresses refused with one code point to a fault of the server
 MAIL = "mail"  # the queue of the jobs that send one
 HEAVY = "heavy"  # the queue of those that may take minutes: one of them at a time
 ASKED = 50  # the priority of a mail whose link somebody waits for; everything else has 0, and less after each failure

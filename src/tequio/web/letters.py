@@ -26,7 +26,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
 
 from tequio.kit.slot import Slot
-from tequio.kit.smtp import AddressRefused, refuses_address
+from tequio.kit.smtp import AddressRefused, format_refusal, refuses_address
 from tequio.paper.notice import read_notice
 
 # Filled by a room: the name of whoever runs this site, for mails that speak of no place.
@@ -69,16 +69,16 @@ class Letter:
     promotes: tuple[str, str] | None = None
 
     def send(self) -> None:
-        """Hand it to the mail server; raises if that fails: AddressRefused if it is of no use to try again.
+        """Hand it to the mail server; raises if that fails: AddressRefused if the server blames the address.
 
         Whoever tries again writes down why, and servers repeat the address that they refuse: it is left out.
         """
         try:
             self.as_message().send()
         except SMTPException as refusal:
-            why = re.sub(re.escape(self.to), "…", str(refusal), flags=re.IGNORECASE)
+            why = re.sub(re.escape(self.to), "…", format_refusal(refusal), flags=re.IGNORECASE)
             kind = AddressRefused if refuses_address(refusal) else SMTPException
-            raise kind(f"{type(refusal).__name__}: {why}") from None
+            raise kind(why) from None
 
     def as_message(self) -> EmailMultiAlternatives:
         """Return it as Django sends it."""

@@ -111,6 +111,15 @@ def test_new_mail_goes_before_what_is_tried_again_and_a_link_before_all(smtp: Ma
         ("DATA", "552 5.3.4 Message too big"),
         ("DATA", "550 5.7.26 This mail is unauthenticated"),
         ("DATA", "554 Transaction failed"),
+        ("DATA", "550 5.2.1 The account is disabled"),
+        ("DATA", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException"),
+        ("RCPT", "550 5.1.1 <avisos@gob.example>: User unknown"),
+        ("RCPT", "550 5.1.1 Sender unknown"),
+        ("RCPT", "550 5.1.90 The daily limit of recipients was reached"),
+        ("RCPT", "550 5.4.1 Relay Access Denied"),
+        ("RCPT", "552 5.2.2 Mailbox full"),
+        ("RCPT", "550 Unrouteable address"),
+        ("RCPT", "550-Verification failed\r\n550-No Such User Here\r\n550 Sender verify failed"),
     ],
 )
 def test_what_is_wrong_for_a_while_or_on_this_side_is_tried_for_four_days(
@@ -140,7 +149,8 @@ def test_what_is_wrong_for_a_while_or_on_this_side_is_tried_for_four_days(
         ("RCPT", "550 5.4.1 Recipient address rejected: Access denied"),
         ("RCPT", "556 5.1.10 The domain takes no mail"),
         ("RCPT", "550 No Such User Here"),
-        ("DATA", "550 5.2.1 The account is disabled"),
+        ("RCPT", "550 5.2.1 The account is disabled"),
+        ("RCPT", "550 5.1.1 <ana@example.org>: User unknown in relay recipient table"),
     ],
 )
 def test_an_address_that_takes_no_mail_is_suspended_at_once_until_it_takes_one_that_was_asked_for(
@@ -151,7 +161,10 @@ def test_an_address_that_takes_no_mail_is_suspended_at_once_until_it_takes_one_t
     actions.queue_letter(letter)
     worker.drain()
     assert list(queries.suspended_since(["ana@example.org", "luz@example.org"])) == ["ana@example.org"]
-    assert not queries.Row.objects.exists(), "it is not tried again"
+    assert queries.count_failing_mails() == 0
+    with clock.frozen(clock.now() + timedelta(days=1)):
+        worker.drain()
+    assert not queries.Row.objects.exists(), "it is not tried a third time"
 
     smtp.answers.clear()
     actions.queue_letter(letter)

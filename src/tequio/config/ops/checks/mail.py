@@ -50,12 +50,13 @@ def _offer_mail(server: SMTP) -> Finding | None:
     sender, reader = (parseaddr(one)[1] for one in (settings.DEFAULT_FROM_EMAIL, settings.CONTACT_EMAIL))
     server.ehlo_or_helo_if_needed()
     code, answer = server.mail(sender)
-    if code != 250:
+    if is_taken := code == 250:
+        code, answer = server.rcpt(reader)
+        server.rset()
+    if not is_taken or (code >= 500 and b"sender" in answer.lower()):  # Postfix refuses a sender only at RCPT
         says = _("The mail server takes no mail from %(sender)s: %(why)s")
         do = _("Set TEQUIO_EMAIL_FROM to an address that the user of TEQUIO_EMAIL_URL may send from.")
         return fault("mail", says % {"sender": sender, "why": _read_answer(code, answer)}, do)
-    code, answer = server.rcpt(reader)
-    server.rset()
     if code < 500:  # whoever is new waits a moment at some servers
         return None
     said = {"reader": reader, "why": _read_answer(code, answer)}

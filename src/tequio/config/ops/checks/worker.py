@@ -32,8 +32,12 @@ def check_worker() -> Iterator[Finding]:
             "%(n)d mails wait because the mail server did not take them.",
             failing,
         )
-        advice = _("Mend what this command says of mail; they leave by themselves, for four days.")
-        yield warning("mail", says % {"n": failing}, advice)
+        why = _("The cause: %(why)s") % {"why": jobs.find_mail_failure()}
+        advice = _(
+            "See that the account of TEQUIO_EMAIL_URL may send as TEQUIO_EMAIL_FROM, or show the cause to whoever runs "
+            "the mail server. Mails are tried again for four days, at least every three hours."
+        )
+        yield warning("mail", " ".join([says % {"n": failing}, why]), advice)
     if state.failed:
         says = ngettext("%(n)d task failed for good.", "%(n)d tasks failed for good.", state.failed)
         yield warning(
