@@ -7,9 +7,8 @@ that knows no entities, no network and no depth beyond reason. Macros and embedd
 from __future__ import annotations
 
 import re
-import zipfile
-import zlib
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from io import BytesIO
 from types import MappingProxyType
 from xml.parsers import expat
@@ -17,13 +16,15 @@ from xml.parsers import expat
 from lxml import etree
 from lxml.etree import _Element as Element
 
+from tequio.kit.zips import DAMAGE, GuardedZip, ZipLimits, ZipRefused
+
 MOST_BYTES = 20 * 1024 * 1024  # as uploaded
 MOST_ENTRIES = 2_000
 MOST_PART = 24 * 1024 * 1024  # one part, unpacked
 MOST_UNPACKED = 48 * 1024 * 1024  # all the parts that one reading opens
 MOST_RATIO = 200  # unpacked to packed, for parts above SMALL
 SMALL = 1024 * 1024
-_BROKEN = (zipfile.BadZipFile, zlib.error, NotImplementedError, RuntimeError, OSError, ValueError, OverflowError)
+_LIMITS = ZipLimits(entries=MOST_ENTRIES, unpacked=MOST_UNPACKED, ratio=MOST_RATIO, free=SMALL)
 # Characters that XML cannot hold.
 _UNWRITABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
@@ -75,13 +76,9 @@ class Package:
     def __init__(self, data: bytes) -> None:
         if len(data) > MOST_BYTES:
             raise Unreadable("too-big")
-        try:
-            self._zip = zipfile.ZipFile(BytesIO(data))
-        except _BROKEN as error:
-            raise Unreadable("broken") from error
+        with _translate_errors():
+            self._zip = GuardedZip(BytesIO(data), _LIMITS)
         entries = self._zip.infolist()
-        if len(entries) > MOST_ENTRIES:
-            raise Unreadable("too-many")
         if any(entry.flag_bits & 1 for entry in entries):
             raise Unreadable("encrypted")
         self._parts = {entry.filename: entry for entry in entries}
@@ -97,26 +94,28 @@ class Package:
         return name in self._parts
 
     def read(self, name: str) -> bytes:
-        """Unpack one part, within the budget of the whole file; what the entry says of its own size is not believed."""
+        """Unpack one part, within the budget of the whole file: a part that is read again counts again."""
         entry = self._parts.get(name)
         if entry is None:
             raise Unreadable("broken")
-        most = min(MOST_PART, MOST_UNPACKED - self._spent)
-        if entry.compress_size * MOST_RATIO < entry.file_size and entry.file_size > SMALL:
+        if entry.file_size > min(MOST_PART, MOST_UNPACKED - self._spent):
             raise Unreadable("too-big")
-        try:
-            with self._zip.open(entry) as part:
-                data = part.read(most + 1)
-        except (*_BROKEN, EOFError) as error:
-            raise Unreadable("broken") from error
-        if len(data) > most:
-            raise Unreadable("too-big")
+        with _translate_errors():
+            data = self._zip.read(entry)
         self._spent += len(data)
         return data
 
     def xml(self, name: str) -> Element:
         """Parse one part."""
         return parse(self.read(name))
+
+
+@contextmanager
+def _translate_errors() -> Iterator[None]:
+    try:
+        yield
+    except (*DAMAGE, OSError) as error:
+        raise Unreadable(error.code if isinstance(error, ZipRefused) and error.code in REASONS else "broken") from error
 
 
 def parse(data: bytes) -> Element:

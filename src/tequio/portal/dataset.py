@@ -40,6 +40,7 @@ from tequio.kit import clock, table
 from tequio.kit.dataset import PAGE, OpenTable, every_table
 from tequio.kit.dictionary import DICTIONARY_FIELDS, Field, column, explain
 from tequio.kit.part import list_off
+from tequio.kit.zips import GuardedZip, ZipLimits
 from tequio.lab.events import WorkWithdrawn
 from tequio.outreach.events import ItemWithdrawn
 from tequio.people.events import (
@@ -165,7 +166,7 @@ def _open_current(kept: Path, tag: str, site: str, at: datetime) -> IO[bytes] | 
         file = kept.open("rb")
     except FileNotFoundError:
         return None
-    with suppress(zipfile.BadZipFile), zipfile.ZipFile(file) as book:
+    with suppress(zipfile.BadZipFile), GuardedZip(file, ZipLimits(entries=10_000, unpacked=0)) as book:
         said = json.loads(book.comment)
         if said["site"] == site and (said["tag"] == tag or _is_in_grace(said, at)):
             file.seek(0)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
 from tequio.kit.tongue import ENGLISH, Says, Tongue, Value, sentence
@@ -37,6 +37,7 @@ class Limits:
     memory: int = 350_000_000  # bytes that DuckDB may hold; the process, with all else, some 130 MB more
     threads: int = 2
     held: int | None = None  # bytes of `memory` that are used while they will do; a larger table then lies on disk
+    pause: Callable[[], None] | None = None  # called between the pieces of a workbook, also while they give no row
 
 
 DEFAULT = Limits()

@@ -20,10 +20,7 @@ from __future__ import annotations
 import io
 import re
 import shutil
-import stat
-import struct
 import zipfile
-import zlib
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -32,6 +29,7 @@ from itertools import islice
 from pathlib import Path
 from typing import IO, BinaryIO
 
+from tequio.kit.zips import DAMAGE, GuardedZip, ZipLimits
 from tequio.tlog.note import Malformed, encode_base64
 from tequio.tlog.proof import Proof
 from tequio.tlog.snapshot import Place
@@ -50,8 +48,8 @@ _TEXT = re.compile(
 _EVIDENCE = re.compile(r"evidence/([0-9a-f]{64})")
 _FOLDERS = ("entries", "snapshot", "disclosures", "fields", "evidence", "earlier")
 _CHUNK = 1 << 20
-_END, _END_LARGE = b"PK\x05\x06", b"PK\x06\x07"
-_END_BYTES, _END_LARGE_BYTES, _LARGEST_LIST = 22, 20, 4 << 20
+# Evidence may be all zeros, and is only hashed.
+_LIMITS = ZipLimits(entries=MOST_FILES, directory=4 << 20, unpacked=MOST_TEXT + MOST_EVIDENCE, free=MOST_EVIDENCE)
 # The same files make the same zip on any day.
 _ALWAYS = (1980, 1, 1, 0, 0, 0)
 
@@ -164,15 +162,12 @@ def read(path: Path) -> Bundle:
 
 def read_zip(archive: BinaryIO) -> Bundle:
     """Read a bundle from a zip. Raises note.Malformed, naming what is refused."""
-    with _refusing(), _open_bounded(archive) as whole:
-        listed = whole.infolist()
-        for member in listed:
-            _refuse_strange(member)
-        members = {member.filename: member for member in listed}
-        if len(members) != len(listed):
-            raise Malformed("the zip has two files of one name")
-        if len(listed) > MOST_FILES:
-            raise Malformed(f"a bundle has at most {MOST_FILES} files")
+    with _refusing(), GuardedZip(archive, _LIMITS) as whole:
+        if whole.comment:
+            raise Malformed("the zip has a comment at its end")
+        whole.check_names()
+        whole.check_members(whole.infolist())
+        members = {member.filename: member for member in whole.infolist()}
         top = _top_folder(name for name, member in members.items() if not member.is_dir())
         return _Reading().read_all((name.removeprefix(top), whole.open(member)) for name, member in members.items())
 
@@ -240,34 +235,8 @@ def _refusing() -> Iterator[None]:
         yield
     except Malformed:
         raise
-    except (zipfile.BadZipFile, zlib.error, struct.error, EOFError, RuntimeError, ValueError, OverflowError) as error:
+    except DAMAGE as error:
         raise Malformed(f"the zip cannot be read ({error})") from error
-
-
-def _open_bounded(archive: BinaryIO) -> zipfile.ZipFile:
-    """Open a zip whose list of files is short: Python's reader takes the whole list into memory before it asks."""
-    end = archive.seek(0, io.SEEK_END)
-    archive.seek(max(0, end - _END_BYTES - _END_LARGE_BYTES))
-    tail = archive.read()
-    last, before = tail[-_END_BYTES:], tail[:-_END_BYTES]
-    if len(last) < _END_BYTES or not last.startswith(_END) or last[-2:] != b"\0\0":
-        raise Malformed("it is not a zip, or it has a comment at its end")
-    count, length = struct.unpack("<HL", last[10:16])
-    if count > MOST_FILES or length > _LARGEST_LIST or before.startswith(_END_LARGE):
-        raise Malformed(f"a bundle has at most {MOST_FILES} files")
-    return zipfile.ZipFile(archive)
-
-
-def _refuse_strange(member: zipfile.ZipInfo) -> None:
-    """Refuse what no bundle has and what unpacking would put outside its folder."""
-    name = member.orig_filename
-    is_outside = name.startswith("/") or bool({"", ".", ".."} & set(name.rstrip("/").split("/")))
-    if is_outside or re.search(r"[\x00-\x1f\x7f\\:]", name):
-        raise Malformed(f"the zip names a file {name!r}")
-    if member.flag_bits & 0x1 or member.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
-        raise Malformed(f"{name} is encrypted, or packed in a way that bundles are not")
-    if stat.S_ISLNK(member.external_attr >> 16):
-        raise Malformed(f"{name} is a link")
 
 
 def _top_folder(names: Iterable[str]) -> str:

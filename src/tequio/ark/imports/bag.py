@@ -5,9 +5,6 @@ from __future__ import annotations
 import os
 import re
 import stat
-import struct
-import zipfile
-import zlib
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -15,11 +12,13 @@ from pathlib import Path
 from typing import IO
 
 from tequio.ark import names
+from tequio.kit.zips import DAMAGE, GuardedZip, ZipLimits, ZipRefused
 from tequio.tlog.note import Malformed
 
 LARGEST_READ = 256 << 20  # bytes of a file that is read whole
 _PIECE = 1 << 20
-_DAMAGE = (zipfile.BadZipFile, zlib.error, struct.error, EOFError, RuntimeError, ValueError, OverflowError)
+# An ark holds whatever was published, however well it packs. Its folders may be entries too.
+_LIMITS = ZipLimits(entries=2 * names.MOST_FILES, directory=600 * names.MOST_FILES, unpacked=1 << 44, free=1 << 30)
 # What operating systems leave on a stick, or in a zip.
 _LITTER = re.compile(
     r"(?:^|/)(?:\._[^/]*|\.DS_Store|\.Spotlight-V100|\.fseventsd|\.TemporaryItems|\.Trash(?:es|-\d+)|__MACOSX"
@@ -44,7 +43,7 @@ class Bag:
             with self._open(name) as file:
                 while piece := file.read(_PIECE):
                     yield piece
-        except (*_DAMAGE, OSError) as error:
+        except (*DAMAGE, OSError) as error:
             raise Malformed(f"{name} cannot be read ({error})") from error
 
     def read(self, name: str, most: int = LARGEST_READ) -> bytes:
@@ -63,11 +62,11 @@ def open_bag(path: Path) -> Iterator[Bag]:
     if not stat.S_ISREG(path.stat().st_mode):
         raise Malformed("it is neither a folder nor a zip")
     try:
-        archive = zipfile.ZipFile(path)
-    except _DAMAGE as error:
+        archive = GuardedZip(path, _LIMITS)
+    except DAMAGE as error:
         raise Malformed(f"it is not a whole zip ({error})") from error
     with archive:
-        yield _list_zip(archive, path.stat().st_size)
+        yield _list_zip(archive)
 
 
 def _list_folder(root: Path) -> Bag:
@@ -90,30 +89,20 @@ def _list_folder(root: Path) -> Bag:
     return Bag(sizes, litter, lambda name: (root / top / name).open("rb"))
 
 
-def _list_zip(archive: zipfile.ZipFile, size: int) -> Bag:
+def _list_zip(archive: GuardedZip) -> Bag:
     listed = archive.infolist()
-    for one in listed:
-        _refuse_member(one)
-    if sum(one.compress_size for one in listed) > size:
-        raise Malformed("the files of the zip overlap")
+    try:
+        archive.check_names()
+        archive.check_members(listed)
+    except ZipRefused as refusal:
+        raise Malformed(str(refusal)) from refusal
     files = [one for one in listed if not one.is_dir() and not _LITTER.search(one.filename)]
     _refuse_too_many(len(files))
     members = {one.filename: one for one in files}
-    if len(members) < len(files):
-        raise Malformed("the zip has two files of one name")
     top = _find_top(members)
     sizes = {name.removeprefix(top): one.file_size for name, one in members.items()}
     litter = [one.filename for one in listed if _LITTER.search(one.filename)]
     return Bag(sizes, litter, lambda name: archive.open(members[top + name]))
-
-
-def _refuse_member(one: zipfile.ZipInfo) -> None:
-    name = one.orig_filename
-    if {"", ".", ".."} & set(name.removesuffix("/").split("/")) or re.search(r"[\x00-\x1f\\:]", name):
-        raise Malformed(f"{name!a} would lie outside the ark")
-    is_plain = one.compress_type in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED) and not one.flag_bits & 1
-    if not is_plain or stat.S_ISLNK(one.external_attr >> 16):
-        raise Malformed(f"{name!a} is a link, encrypted, or packed in a way that arks are not")
 
 
 def _refuse_too_many(count: int) -> None:

@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from datetime import datetime
 from itertools import islice
 from pathlib import Path
+from time import monotonic
 from traceback import format_tb
 
 from tequio.diagnostics.requests import actions, vocab
@@ -20,6 +21,7 @@ from tequio.diagnostics.requests.sealing import open_pieces
 from tequio.diagnostics.requests.vocab import Failure, Stage
 from tequio.diagnostics.requests.words import Sieve
 from tequio.files import queries as files
+from tequio.jobs.actions import give_way
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 
@@ -87,9 +89,22 @@ def _unseal_export(batch: RequestImport, scratch: Path) -> Path:
 def _keep_export(batch: RequestImport, path: Path, scratch: Path, clock: _Clock) -> Iterator[int]:
     place = batch.jurisdiction
     reader = RowReader(find_rules(place).secret, Sieve(batch.terms), place, place.day_of(clock()))
-    rows = ((row, reader.sift_row(row, cells)) for row, cells in read_export(path, scratch))
+    rows = ((row, reader.sift_row(row, cells)) for row, cells in read_export(path, scratch, _Pause()))
     while batch.is_moving and (some := list(islice(rows, vocab.AT_ONCE))):
         if batch.read + len(some) > vocab.MOST_ROWS:
             raise Unfit(Failure.TOO_LARGE)
         batch = actions.keep_rows(batch=batch, rows=some, actor=SYSTEM, at=clock())
+        if not batch.taken and batch.read > vocab.MOST_UNTAKEN:
+            raise Unfit(Failure.EMPTY)
         yield batch.read
+
+
+class _Pause:
+    """Gives other jobs a turn, at most five times a second."""
+
+    next_at = 0.0
+
+    def __call__(self) -> None:
+        if monotonic() >= self.next_at:
+            give_way()
+            self.next_at = monotonic() + 0.2

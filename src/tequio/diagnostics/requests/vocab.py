@@ -39,7 +39,7 @@ class Cause(models.TextChoices):
     UNTIMELY = "untimely", _("Its date is in the future, or before 2002")
     ADDRESSEE = "addressee", _("It names no institution")
     REPEATED = "repeated", _("Its folio stands in an earlier row")
-    TABLE = "table", _("Its sheet or file lacks the columns that are needed")
+    TABLE = "table", _("Its sheet or file lacks the columns that are needed (at most 200 rows of each are counted)")
 
 
 class ReportState(models.TextChoices):
@@ -69,6 +69,7 @@ MOVING = (Stage.WAITING, Stage.READING)
 LONGEST_WAIT, LONGEST_SILENCE = timedelta(hours=12), timedelta(minutes=30)
 AT_ONCE = 2000  # rows in one transaction
 MOST_ROWS, MOST_TABLES, MOST_ADDRESSEES = 2_000_000, 500, 5000
+MOST_UNTAKEN = 100_000  # rows after which a file that gave none is not read on
 MOST_PLACES = 200  # rows that are told by their number, for each cause
 MOST_TOPICS, MOST_WORDS, MOST_ADDED, LONGEST_PHRASE, LONGEST_TERM = 100, 100, 1000, 3, 60
 SAMPLE = 20_000  # requests from which topics are suggested

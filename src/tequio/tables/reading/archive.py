@@ -4,25 +4,33 @@ from __future__ import annotations
 
 import errno
 import gzip
-import lzma
 import re
-import struct
 import zipfile
-import zlib
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import BinaryIO, Protocol
 
+from tequio.kit import zips
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
+from tequio.kit.zips import PIECEWISE, GuardedZip, ZipLimits, ZipRefused
 from tequio.tables.finding import Example, Finding, note, warning
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
-from tequio.tables.reading.members import PIECEWISE, open_member
 
 _CHUNK = 1 << 20
-_FREE = 10_000_000  # bytes that may unpack at any ratio: small tables of zeros are honest
-_MOST_DIRECTORY = 16_000_000  # bytes of a zip's directory: above 100,000 entries
+# Small tables of zeros are honest, at any ratio.
+_LIMITS = ZipLimits(entries=350_000, directory=16_000_000, unpacked=DEFAULT.most_bytes, free=10_000_000)
+_REFUSALS = {
+    "too-many": ("too-many-files", _("The zip holds too many files. Put one table in each zip.")),
+    "too-big": ("too-big", _("Unpacked, the file is too big. Save the table as CSV, or divide it in smaller files.")),
+    "encrypted": ("encrypted", _("The file is protected with a password. Save it without one.")),
+    "method": (
+        "zip-method",
+        _("The zip is packed by a method that is not read. Unpack it, or pack it again by the usual one, Deflate."),
+    ),
+}
 _DATA = (".csv", ".tsv", ".tab", ".psv", ".xlsx", ".ods", ".json", ".ndjson", ".jsonl", ".geojson", ".gpkg")
 # What holds tables too, though it is not looked for first; and what does only if its lines say so.
 _MORE_DATA = (
@@ -38,10 +46,7 @@ _STREAM = re.compile(
 )
 
 # What Python's unpackers raise for files that are cut, altered or made to deceive.
-BROKEN = (
-    zipfile.BadZipFile, gzip.BadGzipFile, EOFError, OSError, zlib.error, lzma.LZMAError, struct.error,
-    NotImplementedError, RuntimeError, ValueError, OverflowError, IndexError, KeyError,
-)  # fmt: skip
+BROKEN = (*zips.DAMAGE, OSError, KeyError)
 
 
 class _Source(Protocol):
@@ -57,16 +62,24 @@ class Unpacked:
     findings: list[Finding] = field(default_factory=list)
 
 
-def entries(path: Path) -> list[zipfile.ZipInfo]:
-    """List the files in a zip, without its folders and what macOS adds; raises Unreadable if it cannot be read."""
+@contextmanager
+def open_zip(path: Path, limits: Limits = DEFAULT) -> Iterator[GuardedZip]:
+    """Open a zip behind the guard; a refusal or a damage, also while it is open, raises Unreadable."""
     try:
-        if _directory_size(path) > _MOST_DIRECTORY:
-            raise Unreadable("too-many-files", _("The zip holds too many files. Put one table in each zip."))
-        with zipfile.ZipFile(path) as package:
-            listed = package.infolist()
+        with GuardedZip(path, _convert_limits(limits)) as package:
+            yield package
     except BROKEN as problem:
         raise broken_file(problem) from None
-    return [one for one in listed if not one.is_dir() and not _is_litter(one.filename)]
+
+
+def _convert_limits(limits: Limits) -> ZipLimits:
+    return replace(_LIMITS, unpacked=limits.most_bytes, ratio=limits.most_ratio)
+
+
+def entries(path: Path) -> list[zipfile.ZipInfo]:
+    """List the files in a zip, without its folders and what macOS adds; raises Unreadable if it cannot be read."""
+    with open_zip(path) as package:
+        return [one for one in package.infolist() if not one.is_dir() and not _is_litter(one.filename)]
 
 
 def tables(path: Path) -> list[str]:
@@ -106,7 +119,7 @@ def find_tables(path: Path, listed: Sequence[zipfile.ZipInfo]) -> list[zipfile.Z
     """Return those files of a zip that hold tables: by their names or, of plain texts, by their first lines."""
     named = [one for one in listed if one.filename.casefold().endswith((*_DATA, *_MORE_DATA))]
     texts = [one for one in listed if one.filename.casefold().endswith(_TEXTS)]
-    with zipfile.ZipFile(path) as package:
+    with open_zip(path) as package:
         return [*named, *(one for one in texts[:_MOST_TEXTS] if _has_columns(package, one)), *texts[_MOST_TEXTS:]]
 
 
@@ -125,7 +138,7 @@ def other_tables(chosen: str, unread: Sequence[zipfile.ZipInfo]) -> list[Finding
 def _has_columns(package: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bool:
     """Tell whether nearly all the first lines of a text have a separator equally often; in prose a space follows it."""
     try:
-        with open_member(package, entry) as file:
+        with zips.open_member(package, entry) as file:
             lines = [line for line in file.read(16_384).replace(b"\0", b"").splitlines()[:20] if line.strip()]
     except BROKEN:
         return False
@@ -138,27 +151,29 @@ def _has_columns(package: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bool:
 
 def refuse_sealed(entry: zipfile.ZipInfo, methods: Sequence[int] = PIECEWISE) -> None:
     """Raise Unreadable for a file of a zip that has a password, or another method: a workbook knows only two."""
-    if entry.flag_bits & 0x1:
-        raise Unreadable("encrypted", _("The file is protected with a password. Save it without one."))
-    if entry.compress_type not in methods:
-        says = _(
-            "The zip is packed by a method that is not read. Unpack it, or pack it again by the usual one, Deflate."
-        )
-        raise Unreadable("zip-method", says)
+    try:
+        zips.check_packing(entry, methods)
+    except ZipRefused as refusal:
+        raise broken_file(refusal) from None
 
 
 def extract(path: Path, entry: zipfile.ZipInfo, target: Path, limits: Limits = DEFAULT) -> None:
     """Write one file of a zip to a place of our choosing; raises Unreadable beyond the bounds, and leaves nothing."""
-    refuse_sealed(entry, (*PIECEWISE, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA))
+    with open_zip(path, limits) as package, package.open(entry) as source:
+        _copy(source, target, lambda: entry.compress_size, limits)
+        if entry.file_size > 2 * entry.compress_size and zipfile.is_zipfile(target):
+            _check_nested(target, entry.compress_size, limits)
+
+
+def _check_nested(inner: Path, packed: int, limits: Limits) -> None:
+    """Hold a workbook against its size in the outer zip: the two ratios multiply."""
     try:
-        with zipfile.ZipFile(path) as package, open_member(package, entry) as source:
-            _copy(source, target, lambda: max(entry.compress_size, 1), limits)
-    except BROKEN as problem:
-        target.unlink(missing_ok=True)
-        raise broken_file(problem) from None
-    except Unreadable:
-        target.unlink(missing_ok=True)
+        zips.check_size(sum(one.file_size for one in entries(inner)), packed, _convert_limits(limits))
+    except ZipRefused:
+        inner.unlink()
         raise
+    except Unreadable:
+        return  # its own reader says what it is
 
 
 def gunzip(path: Path, into: Path, *, limits: Limits = DEFAULT) -> Unpacked:
@@ -174,11 +189,7 @@ def write_stream(source: _Source, packed: BinaryIO, target: Path, limits: Limits
     try:
         _copy(source, target, packed.tell, limits)
     except BROKEN as problem:
-        target.unlink(missing_ok=True)
         raise broken_file(problem) from None
-    except Unreadable:
-        target.unlink(missing_ok=True)
-        raise
     _refuse_hollow(target)
 
 
@@ -189,24 +200,26 @@ def stream_kind(start: bytes) -> str:
 
 
 def broken_file(problem: BaseException | None = None) -> Exception:
-    """Return the error for a file that was cut or altered: what could be read of it is not believed.
+    """Return the error for a file that was refused, cut or altered: what could be read of it is not believed.
 
     A full disk is no fault of the file, and stays what it is.
     """
+    if isinstance(problem, ZipRefused):
+        return Unreadable(*_REFUSALS[problem.code])
     if isinstance(problem, OSError) and problem.errno in {errno.ENOSPC, errno.EDQUOT, errno.EIO, errno.EMFILE}:
         return problem
     return Unreadable("broken", _("The file is damaged or was cut short. Download or save it again."))
 
 
 def _copy(source: _Source, target: Path, packed: Callable[[], int], limits: Limits) -> None:
-    written = 0
-    with target.open("wb") as file:
-        while part := source.read(_CHUNK):
-            written += len(part)
-            if written > limits.most_bytes or (written > _FREE and written > packed() * limits.most_ratio):
-                says = _("Unpacked, the file is too big: it grows beyond %(megabytes)s MB.")
-                raise Unreadable("too-big", says, megabytes=written // 1_000_000)
-            file.write(part)
+    try:
+        with target.open("wb") as file:
+            while part := source.read(_CHUNK):
+                zips.check_size(file.tell() + len(part), packed(), _convert_limits(limits))
+                file.write(part)
+    except BaseException:
+        target.unlink(missing_ok=True)
+        raise
 
 
 def _refuse_hollow(target: Path) -> None:
@@ -244,19 +257,3 @@ def _list_names(names: Sequence[str]) -> str:
 def _is_litter(name: str) -> bool:
     folder, _slash, last = name.rpartition("/")
     return folder.startswith("__MACOSX") or last.startswith("._") or last.casefold() in {".ds_store", "thumbs.db"}
-
-
-def _directory_size(path: Path) -> int:
-    """Return how many bytes a zip's directory has: Python reads it whole, so it is asked first."""
-    with path.open("rb") as file:
-        size = file.seek(0, 2)
-        file.seek(max(0, size - 70_000))
-        end = file.read()
-    at = end.rfind(b"PK\x05\x06")
-    if at < 0 or at + 16 > len(end):
-        return 0
-    length = int(struct.unpack_from("<I", end, at + 12)[0])
-    wide = end.rfind(b"PK\x06\x06")
-    if length == 0xFFFFFFFF and 0 <= wide <= len(end) - 48:
-        return int(struct.unpack_from("<Q", end, wide + 40)[0])
-    return length

@@ -8,9 +8,9 @@ from __future__ import annotations
 import re
 import tempfile
 import weakref
-import zipfile
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
+from dataclasses import replace
 from pathlib import Path
 from types import TracebackType
 from typing import IO, Self
@@ -22,7 +22,6 @@ from tequio.tables.reading import archive
 
 _CHUNK = 1 << 16
 _MOST_PARTS = 10_000
-_FREE = 10_000_000  # bytes that a part may unpack to at any ratio
 _LONGEST_TAG = 4_000_000  # bytes that the parser may hold back: one tag with its attributes
 _PARTED = re.compile("[ :]")  # the address of a namespace from the name, or a prefix
 _BROKEN = (*archive.BROKEN, expat.ExpatError)
@@ -40,19 +39,12 @@ class Package:
         listed = archive.entries(path)
         if len(listed) > _MOST_PARTS:
             raise Unreadable("too-many-files", _("The workbook has too many parts to be a table."))
-        for one in listed:
-            archive.refuse_sealed(one)
-            if one.file_size > _FREE and one.file_size > max(one.compress_size, 1) * limits.most_ratio:
-                raise too_big()
-        if sum(one.file_size for one in listed) > limits.most_unpacked:
-            raise too_big()
         self._names = {one.filename.casefold().lstrip("/"): one for one in listed}
-        self._open = ExitStack()
+        with ExitStack() as stack:
+            self._zip = stack.enter_context(archive.open_zip(path, replace(limits, most_bytes=limits.most_unpacked)))
+            self._zip.check_members(listed)
+            self._open = stack.pop_all()
         weakref.finalize(self, self._open.close)  # for those who look at a header and never read the rows
-        try:
-            self._zip = self._open.enter_context(zipfile.ZipFile(path))
-        except archive.BROKEN as problem:
-            raise archive.broken_file(problem) from None
 
     def __enter__(self) -> Self:
         """Keep the file open."""
@@ -117,6 +109,8 @@ class Package:
         fed = 0
         for piece in self.chunks(name) if isinstance(name, str) else name:
             fed += len(piece)
+            if self.limits.pause:
+                self.limits.pause()
             self._feed(parser, piece, last=False)
             if fed - max(parser.CurrentByteIndex, 0) > _LONGEST_TAG:
                 raise too_big()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import zipfile
 from enum import StrEnum
 from pathlib import Path
 from typing import BinaryIO
@@ -143,13 +142,10 @@ def _in_zip(path: Path) -> Kind:
 
 
 def _open_document(path: Path) -> Kind:
-    try:
-        with zipfile.ZipFile(path) as package:
-            archive.refuse_sealed(package.getinfo("mimetype"))
-            with package.open("mimetype") as part:
-                declared = part.read(200)
-    except archive.BROKEN as problem:
-        raise archive.broken_file(problem) from None
+    with archive.open_zip(path) as package:
+        package.check_members([package.getinfo("mimetype")])
+        with package.open("mimetype") as part:
+            declared = part.read(200)
     if b"spreadsheet" in declared:
         return Kind.ODS
     raise Unreadable("word", _("This is a text or a presentation. Save its table in a spreadsheet, as .xlsx."))

@@ -2,25 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import replace
-from itertools import chain
+from itertools import chain, islice
 from pathlib import Path
 from shutil import copyfileobj
 
 from tequio.diagnostics.requests.imports.loose import read_loose
-from tequio.diagnostics.requests.vocab import HEADINGS, MOST_ROWS, MOST_TABLES, Failure
+from tequio.diagnostics.requests.vocab import HEADINGS, MOST_PLACES, MOST_ROWS, MOST_TABLES, Failure
 from tequio.diagnostics.requests.words import join_heading
-from tequio.tables.limits import DEFAULT, Unreadable
+from tequio.kit.zips import METHODS
+from tequio.tables.limits import DEFAULT, Limits, Unreadable
 from tequio.tables.reading import archive, jsonlines, jsons
 from tequio.tables.reading.encoding import detect_mark
 from tequio.tables.reading.jsonstream import open_json
+from tequio.tables.reading.package import Package
 from tequio.tables.reading.raw import read_cells
 from tequio.tables.reading.sniffing import Kind, kind_of
+from tequio.tables.reading.xlsx import Xlsx
 
 _Table = Iterator[tuple[int, Mapping[int, str | None]]]
 _LIMITS = replace(DEFAULT, most_cells=25 * MOST_ROWS)
 _ABOVE_HEADER = 50  # rows
+_SHEET_ROWS = 1_050_000  # a little more than a sheet of Excel holds
 
 
 class Unfit(Exception):
@@ -31,11 +36,15 @@ class Unfit(Exception):
         self.failure = failure
 
 
-def read_export(path: Path, scratch: Path) -> Iterator[tuple[str, dict[str, str] | None]]:
+def read_export(
+    path: Path, scratch: Path, pause: Callable[[], None] | None = None
+) -> Iterator[tuple[str, dict[str, str] | None]]:
     """Yield the place of each row (17; 2:17 in the second table) with its cells; None in a table of something else."""
     has_header = False
     try:
-        for count, table in enumerate(_list_tables(path, scratch), start=1):
+        for count, table in enumerate(_list_tables(path, scratch, replace(_LIMITS, pause=pause)), start=1):
+            if count > MOST_TABLES:
+                raise Unfit(Failure.TOO_LARGE)
             for number, cells in _pick_cells(table):
                 has_header = has_header or cells is not None
                 if cells != {}:
@@ -48,19 +57,22 @@ def read_export(path: Path, scratch: Path) -> Iterator[tuple[str, dict[str, str]
 
 
 def _pick_cells(table: _Table) -> Iterator[tuple[int, dict[str, str] | None]]:
-    """Yield the header as no cells, and then the rows below it."""
+    """Yield the header as no cells, and then the rows below it. Of a table without one, only the first rows."""
     above = []
     for number, row in table:
         if columns := _find_columns(row):
             yield number, {}
-            for below, cells in table:
+            for count, (below, cells) in enumerate(table):
+                if count > MOST_ROWS:
+                    raise Unfit(Failure.TOO_LARGE)
                 if cells != row and any(one and one.strip() for one in cells.values()):
                     yield below, {name: (cells.get(at) or "").strip() for name, at in columns.items()}
             return
         above.append(number)
         if len(above) > _ABOVE_HEADER:
             break
-    yield from ((number, None) for number in chain(above, (number for number, _row in table)) if number)
+    numbers = filter(None, chain(above, (number for number, _row in table)))
+    yield from ((number, None) for number in islice(numbers, MOST_PLACES))
 
 
 def _find_columns(row: Mapping[int, str | None]) -> dict[str, int]:
@@ -69,25 +81,41 @@ def _find_columns(row: Mapping[int, str | None]) -> dict[str, int]:
     return found if set(HEADINGS) - set(found) <= {"kind"} else {}
 
 
-def _list_tables(path: Path, scratch: Path) -> Iterator[_Table]:
+def _list_tables(path: Path, scratch: Path, limits: Limits) -> Iterator[_Table]:
     if kind_of(path) is not Kind.ZIP:
-        yield from _open_tables(path, scratch)
+        yield from _open_tables(path, scratch, limits)
         return
     members = archive.find_tables(path, archive.entries(path))
-    if len(members) > MOST_TABLES or sum(one.file_size for one in members) > _LIMITS.most_bytes:
+    if len(members) > MOST_TABLES:
         raise Unfit(Failure.TOO_LARGE)
+    with archive.open_zip(path, limits) as package:
+        package.check_members(members, METHODS)
     for member in members:
-        archive.extract(path, member, scratch / "member", _LIMITS)
-        yield from _open_tables(scratch / "member", scratch)
+        archive.extract(path, member, scratch / "member", limits)
+        yield from _open_tables(scratch / "member", scratch, limits)
         (scratch / "member").unlink()
 
 
-def _open_tables(path: Path, scratch: Path) -> Iterator[_Table]:
+def _open_tables(path: Path, scratch: Path, limits: Limits) -> Iterator[_Table]:
     kind = kind_of(path)
+    if kind in (Kind.XLSX, Kind.ODS):
+        _refuse_long_sheets(path)
     if kind in (Kind.JSON, Kind.NDJSON):
         yield _read_json(_recode_json(path, scratch), kind)
     else:
-        yield from (iter(grid) for _tab, grid in read_cells(path, scratch=scratch, limits=_LIMITS))
+        yield from (iter(grid) for _tab, grid in read_cells(path, scratch=scratch, limits=limits))
+
+
+def _refuse_long_sheets(path: Path) -> None:
+    """Count the rows by their tags, empty ones too, before any is parsed."""
+    with Package(path, _LIMITS) as package:
+        sheets = [] if package.has("content.xml") else [tab.part.casefold() for tab in Xlsx(package).tabs]
+        if len(set(sheets)) < len(sheets):  # one part, to be read over and over
+            raise Unfit(Failure.UNREADABLE)
+        for part in sheets or ["content.xml"]:
+            pieces = package.chunks(part)
+            if sum(one.count(b"<row") + one.count(b"<table:table-row") for one in pieces) > _SHEET_ROWS:
+                raise Unfit(Failure.TOO_LARGE)
 
 
 def _recode_json(path: Path, scratch: Path) -> Path:
@@ -107,6 +135,9 @@ def _recode_json(path: Path, scratch: Path) -> Path:
 
 
 def _read_json(path: Path, kind: Kind) -> _Table:
+    with open_json(path) as file, suppress(UnicodeError):  # the engine reads a whole file to learn its keys
+        if "folio" not in file.read(1 << 20).lower() and file.read(1):
+            return iter([(1, {})])
     try:
         sheet = (jsons.read if kind is Kind.JSON else jsonlines.read)(path, limits=_LIMITS)
     except Unreadable:
