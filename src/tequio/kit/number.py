@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from decimal import Decimal
 
+from tequio.kit.superscripts import SHIFTED
+
 LONGEST = 40  # characters; no number that somebody types has more
 
 # Each way to write a number: its shape, what parts its thousands, what begins its decimals. The first that fits is the
@@ -21,9 +23,10 @@ _SHAPES = tuple(
 )
 
 _LEADING = re.compile(r"\s*[-−+]?\s*\$?\s*[.,]?[0-9][0-9.,'’\s]{0,40}")
-# What makes of a number only the beginning of what is meant: 12 a 15, 10-12, 3/4, 3 mil, 2a edición.
+# What makes of a number only the beginning of what is meant: 12 a 15, 10-12, 3/4, 3 mil, 2a edición, 10³.
 _GOES_ON = re.compile(
-    r"\s*%?\s*(?:[-–—/.,]?\s*\d|(?:al?|[oóuy]|hasta)\s+\d|mil\b|mill[oó]n|millares|cien|docena)|(?:er|[ºª°ao])\b",
+    r"\s*%?\s*(?:[-–—/.,]?\s*\d|(?:al?|[oóuy]|hasta)\s+\d|mil\b|mill[oó]n|millares|cien|docena)|(?:er|[ºª°ao])\b"
+    rf"|(?:\s*[x×·*]\s*10)?\.?(?:[{SHIFTED}^]|_\()",
     re.IGNORECASE,
 )
 

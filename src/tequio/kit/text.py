@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from typing import Literal
 
 _BULLET = re.compile(r"^(?:[-–•·*]|\d{1,2}(?:\.-|[.)]))(?:\s+|$)")
+_SHIFTED = re.compile("([⁰¹²³⁴-⁻₀-₋]+)")
 _RUNS = re.compile(r"\d+|\D+")
 # Controls, which neither XML nor PostgreSQL takes, and marks that make a text read in another order than it is written.
 _UNSEEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
@@ -22,6 +23,19 @@ def normalize(form: Literal["NFC", "NFKD"], text: str) -> str:
     Python sorts the accents of a letter in quadratic time: a heap that fits in a form would take it hours.
     """
     return text if text.isascii() else unicodedata.normalize(form, _HEAP.sub(_cut_heap, text))
+
+
+def decompose(text: str) -> str:
+    """Return the text in NFKD, but for raised and lowered digits beside a number: m² is m2, and 10³ never 103."""
+    if not _SHIFTED.search(text):
+        return normalize("NFKD", text)
+    pieces = _SHIFTED.split(text)
+    return "".join(
+        piece
+        if at % 2 and (pieces[at - 1].rstrip(".,")[-1:].isdecimal() or pieces[at + 1][:1].isdecimal())
+        else normalize("NFKD", piece)
+        for at, piece in enumerate(pieces)
+    )
 
 
 def _cut_heap(found: re.Match[str]) -> str:
@@ -70,7 +84,7 @@ def fold(text: str) -> str:
     """Return the text without accents, case or doubled spaces, to compare names."""
     plain = text.casefold()
     if not plain.isascii():  # whole lists are compared: most names have nothing to take away
-        plain = "".join([one for one in normalize("NFKD", plain) if not unicodedata.combining(one)])
+        plain = "".join([one for one in decompose(plain) if not unicodedata.combining(one)])
     return " ".join(plain.split())
 
 

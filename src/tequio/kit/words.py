@@ -14,7 +14,7 @@ from functools import lru_cache
 
 import snowballstemmer
 
-from tequio.kit.text import normalize
+from tequio.kit.text import decompose
 
 # A text longer than this many words is found by its first ones.
 MOST_WORDS = 4000
@@ -57,7 +57,7 @@ class Asked:
 
 def strip_accents(text: str) -> str:
     """Return a text in small letters without accents."""
-    spread = normalize("NFKD", text.casefold())
+    spread = decompose(text.casefold())
     return "".join(one for one in spread if not unicodedata.combining(one))
 
 

@@ -10,6 +10,7 @@ from lxml.etree import _Element as Element
 from tequio.paper.blocks import Block, Content, Grid, Words
 from tequio.paper.docx_styles import OFF, Styles, find_properties, name_style
 from tequio.paper.package import Package, Unreadable, attribute, local_name, main_part, relations, whole_number
+from tequio.paper.positions import spell_docx
 from tequio.paper.text import Span
 
 MOST_COLUMNS = 63  # of a table in Word
@@ -42,14 +43,14 @@ def read(package: Package) -> Content:
     known = relations(package, part)
     styles = Styles(open_related(package, known, "styles"), open_related(package, known, "numbering"))
     reader = _Reader(content, link_addresses(known), styles)
-    root = package.xml(part)
+    root = spell_docx(package.xml(part), styles)
     if local_name(root) != "document":
         raise Unreadable("unknown")
     content.flow = [block for body in root if local_name(body) == "body" for block in reader.read_blocks(body)]
     for kind, target, is_outside in known.values():
         if kind in _ASIDE and not is_outside and package.has(target):
             reader.links = link_addresses(relations(package, target))
-            content.aside += _read_aside(package.xml(target), _ASIDE[kind], reader)
+            content.aside += _read_aside(spell_docx(package.xml(target), styles), _ASIDE[kind], reader)
     for kind, words in reader.left_out:
         content.aside.append((kind, [Words(words)]))
         content.remark({"deleted": "tracked-deletion"}.get(kind, "hidden-words"))

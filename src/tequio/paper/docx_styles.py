@@ -7,11 +7,13 @@ from dataclasses import dataclass, field
 
 from lxml.etree import _Element as Element
 
+from tequio.kit.superscripts import LEVEL, SHIFTS, Position, parse_points
 from tequio.paper.numbering import Counters, Level
 from tequio.paper.package import attribute, local_name, whole_number
 
 OFF = ("0", "false", "off")
 _UNSEEN = ("vanish", "strike", "dstrike")  # run properties that hide words, or cross them out
+_POSITION = ("vertAlign", "position", "sz")
 _MOST_BASED = 20  # styles, each based on the next
 _NO_OUTLINE = 9  # ECMA-376 part 1, 17.3.1.20
 
@@ -25,6 +27,7 @@ class _Style:
     unseen: Mapping[str, bool] = field(default_factory=dict)
     name: str = ""
     outline: int | None = None
+    position: Mapping[str, str] = field(default_factory=dict)
 
 
 class Styles:
@@ -34,6 +37,28 @@ class Styles:
         self._styles = _read_styles(styles)
         self._counters, self._list_of = _read_numbering(lists)
         self._begun: set[str] = set()
+        self._usual = ""  # the style of a paragraph that names none
+        self._defaults: dict[str, str] = {}
+        for each in styles if styles is not None else ():
+            if (defaults := each.find("{*}rPrDefault")) is not None:
+                self._defaults = _read_position(defaults)
+            elif attribute(each, "type") == "paragraph" and attribute(each, "default") not in (None, *OFF):
+                self._usual = attribute(each, "styleId") or ""
+
+    def may_shift(self, style: str) -> bool:
+        """Say whether a style speaks of raising or lowering text."""
+        said = self._defaults | self._inherit_position(style or self._usual)
+        return "vertAlign" in said or "position" in said
+
+    def find_position(self, run: Element, paragraph_style: str) -> Position:
+        """Return how high a run stands: by its own properties, else its style's, else its paragraph's style's."""
+        said = self._defaults | self._inherit_position(paragraph_style or self._usual)
+        said |= self._inherit_position(name_style(run, "rPr", "rStyle")) | _read_position(run)
+        offset, size = parse_points(said.get("position", "")), parse_points(said.get("sz", ""))
+        return Position(SHIFTS.get(said.get("vertAlign", ""), 0), offset, size or LEVEL.size)
+
+    def _inherit_position(self, style: str) -> dict[str, str]:
+        return {name: value for each in reversed([*self._follow(style)]) for name, value in each.position.items()}
 
     def is_unseen(self, run: Element, paragraph_style: str) -> bool:
         """Say whether words are hidden or crossed out: by themselves, or else by one of their two styles."""
@@ -111,6 +136,11 @@ def _read_unseen(element: Element) -> dict[str, bool]:
     return {name: value not in OFF for name, value in found if name in _UNSEEN}
 
 
+def _read_position(element: Element) -> dict[str, str]:
+    found = element.iterfind("{*}rPr/*")
+    return {name: attribute(each, "val") or "" for each in found if (name := local_name(each)) in _POSITION}
+
+
 def _read_outline(element: Element) -> int | None:
     """Return the level of heading that a paragraph or a style says it has: from 1, or 0 for none."""
     said = name_style(element, "pPr", "outlineLvl")
@@ -124,7 +154,12 @@ def _read_styles(root: Element | None) -> dict[str, _Style]:
         lists = [_list_and_level(each) for each in find_properties(style, "pPr") if local_name(each) == "numPr"]
         name = next((attribute(each, "val") or "" for each in style if local_name(each) == "name"), "")
         found[attribute(style, "styleId") or ""] = _Style(
-            based, lists[0] if lists and lists[0][0] else None, _read_unseen(style), name, _read_outline(style)
+            based,
+            lists[0] if lists and lists[0][0] else None,
+            _read_unseen(style),
+            name,
+            _read_outline(style),
+            _read_position(style),
         )
     return found
 

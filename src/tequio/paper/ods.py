@@ -10,6 +10,7 @@ from lxml.etree import _Element as Element
 
 from tequio.paper import odt
 from tequio.paper.package import Package, Unreadable, attribute, local_name, whole_number
+from tequio.paper.positions import TextStyles
 from tequio.paper.workbook import LAST_COLUMN, MOST_CELLS, MOST_SHEETS, Cell, Row, Sheet, Workbook
 
 _MOST_LETTERS = 20_000_000  # of all cells, each as often as it is repeated
@@ -20,7 +21,7 @@ _CELLS = ("table-cell", "covered-table-cell")
 def read(package: Package) -> Workbook:
     """Read the cells as they are shown, but dates, which are written with their year first."""
     root = package.xml("content.xml")
-    styles = odt.read_unseen(package.xml("styles.xml") if package.has("styles.xml") else None, root)
+    common = package.xml("styles.xml") if package.has("styles.xml") else None
     hidden = {
         attribute(style, "name")
         for style in root.iterfind(".//{*}style")
@@ -29,7 +30,7 @@ def read(package: Package) -> Workbook:
     tables = root.findall("{*}body/{*}spreadsheet/{*}table")
     if len(tables) > MOST_SHEETS:
         raise Unreadable("too-many")
-    reader = _Reader(styles)
+    reader = _Reader(odt.read_unseen(common, root), TextStyles(common, root))
     sheets = tuple(reader.read_sheet(table, attribute(table, "style-name") in hidden) for table in tables)
     return Workbook(sheets, {}, any(name.startswith(("Basic/", "Scripts/")) for name in package.names))
 
@@ -37,6 +38,7 @@ def read(package: Package) -> Workbook:
 @dataclass
 class _Reader:
     styles: odt.Styles
+    positions: TextStyles
     cells: int = 0
     letters: int = 0
 
@@ -65,6 +67,9 @@ class _Reader:
     ) -> Iterator[tuple[int, Element, str, str]]:
         """Yield each cell that says something with its column, its words, and those of them that can be seen."""
         for cell, numbers in _count_repeated((each for each in row if local_name(each) in _CELLS), "columns"):
+            usual = (attribute(each, "default-cell-style-name") for each in (row, columns.get(numbers.start, row)))
+            if len(cell):
+                self.positions.spell(cell, attribute(cell, "style-name") or next(filter(None, usual), None))
             text = _read_cell(cell, {}, "")
             for at in numbers if text else ():
                 self.cells += times

@@ -10,6 +10,7 @@ from lxml.etree import _Element as Element
 from tequio.paper.blocks import Block, Content, Grid, Words
 from tequio.paper.numbering import Counters, Level
 from tequio.paper.package import Package, Unreadable, attribute, local_name, whole_number
+from tequio.paper.positions import spell_odt
 from tequio.paper.text import Span
 
 MOST_REPEATED = 1_000  # blank cells and rows that one attribute asks for
@@ -49,6 +50,7 @@ def read(package: Package) -> Content:
     )
     if body is None:
         raise Unreadable("unknown")
+    spell_odt(root, styles)
     content = Content()
     reader = _Reader(content, read_lists(styles, root), _listed_styles(styles, root), read_unseen(styles, root))
     content.flow = list(reader.read_blocks(body))

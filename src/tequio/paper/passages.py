@@ -33,6 +33,7 @@ _NOTES = {
     "picture-not-read": _OBJECT,
     "embedded-not-read": _OBJECT,
     parts.ROW: gettext_noop("In “%(where)s” there is a table among your words. It was not taken."),
+    "formula-as-text": gettext_noop("In “%(where)s” there is a formula. Only its letters were taken: check it."),
     "note": gettext_noop("In “%(where)s” there is a footnote. It was not taken."),
     "hidden-words": gettext_noop("In “%(where)s” there are hidden or crossed-out words. They were not taken."),
     "emphasis": gettext_noop("In “%(where)s” the words in bold or italics were taken as plain text."),

@@ -15,6 +15,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import accumulate
 
+from tequio.kit.superscripts import SHIFTED
 from tequio.kit.text import normalize
 
 _BREAK = re.compile(r"\r\n|\r|\n")
@@ -30,14 +31,17 @@ _CP1252 = "".join(bytes([byte]).decode("cp1252", "ignore") or chr(byte) for byte
 
 
 def _flat_table() -> dict[int, str]:
-    """Map every Latin letter to its plain lower-case one, and every kind of space to a space."""
+    """Map every Latin letter to its plain lower-case one, and every kind of space to a space.
+
+    A raised or lowered letter becomes a dagger: the mark of a note is no part of the word or the year before it.
+    """
     table = {}
     for code in range(0x250):
         plain = unicodedata.normalize("NFD", chr(code))[0].lower()
         if len(plain) == 1:
             table[code] = plain
     spaces = "\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000"
-    return table | dict.fromkeys(map(ord, spaces), " ")
+    return table | dict.fromkeys(map(ord, spaces), " ") | dict.fromkeys(map(ord, SHIFTED), "†")
 
 
 _FLAT = _flat_table()

@@ -19,6 +19,7 @@ import segno
 import typst
 from PIL import Image, ImageFont
 
+from tequio.kit.superscripts import SHIFTED
 from tequio.kit.tongue import gettext_noop, spoken
 from tequio.paper.links import split_links
 from tequio.paper.notice import read_notice
@@ -96,7 +97,8 @@ def find_unprintable(text: str) -> str:
 def _find_lacking(text: str) -> list[str]:
     font = ImageFont.truetype(_FONTS / "SourceSansPro-Regular.ttf", 24, layout_engine=ImageFont.Layout.BASIC)
     box = bytes(font.getmask("\uffff"))
-    return [letter for letter in sorted(set(text)) if not letter.isascii() and bytes(font.getmask(letter)) == box]
+    letters = sorted(set(text) - set(SHIFTED))  # the few of these that it lacks come from Libertinus Serif
+    return [letter for letter in letters if not letter.isascii() and bytes(font.getmask(letter)) == box]
 
 
 def _is_shapeless(letter: str) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal, InvalidOperation
 from functools import cached_property
@@ -15,6 +15,7 @@ from openpyxl.styles.numbers import BUILTIN_FORMATS, is_date_format
 from openpyxl.utils import get_column_letter
 from openpyxl.utils.datetime import CALENDAR_MAC_1904, CALENDAR_WINDOWS_1900, from_excel
 
+from tequio.kit.superscripts import LEVEL, SHIFTS, Position, apply_cell_font, spell_runs
 from tequio.paper.package import Package, Unreadable, attribute, local_name, main_part, parse, relations, whole_number
 
 MOST_SHEETS = 100
@@ -132,6 +133,8 @@ class _Reader:
         self.root = package.xml(self.main)
         if local_name(self.root) != "workbook":
             raise Unreadable("unknown")
+        self.plain: dict[int, int | None] = {}
+        self.shifts: dict[int, int] = {}
         self.strings, self.uncrossed = self._read_strings()
         self.dated: list[bool] = []
         self.monthly: set[int] = set()
@@ -165,6 +168,7 @@ class _Reader:
         """Return the texts that cells share and, of those with words that are crossed out, what remains."""
         root = self._find_part("sharedStrings")
         shared = [each for each in root if local_name(each) == "si"] if root is not None else []
+        self.plain = {at: _count_plain(each) for at, each in enumerate(shared) if len(each) and len(each[-1])}
         crossed = (at for at, each in enumerate(shared) if any(local_name(part) == "strike" for part in each.iter()))
         return [_rich_text(each) for each in shared], {at: _rich_text(shared[at], _is_crossed) for at in crossed}
 
@@ -173,6 +177,7 @@ class _Reader:
         root = self._find_part("styles")
         formats = dict(BUILTIN_FORMATS)
         fonts: list[bool] = []
+        shifts: dict[int, int] = {}
         for part in root if root is not None else ():
             if local_name(part) == "numFmts":
                 formats |= {
@@ -180,6 +185,7 @@ class _Reader:
                 }
             elif local_name(part) == "fonts":
                 fonts = [_is_crossed(each) for each in part]
+                shifts = dict(enumerate(map(_read_shift, part)))
             elif local_name(part) == "cellXfs":
                 codes = [formats.get(whole_number(attribute(each, "numFmtId")), "") for each in part]
                 self.dated = [_is_date(code) for code in codes]
@@ -187,6 +193,7 @@ class _Reader:
                 self.percents = {at for at, code in enumerate(codes) if "%" in _list_signs(code)}
                 used = [whole_number(attribute(each, "fontId")) for each in part]
                 self.crossed = [0 <= font < len(fonts) and fonts[font] for font in used]
+                self.shifts = {at: shifts[font] for at, font in enumerate(used) if shifts.get(font)}
 
     def _read_sheet(self, listed: Element) -> Sheet | None:
         kind, target, is_outside = self.relations.get(attribute(listed, "id") or "", ("", "", True))
@@ -261,7 +268,12 @@ class _Reader:
             uncrossed = self.uncrossed.get(whole_number(written, -1))
         is_month = style in self.monthly and isinstance(value, date) and value.day == 1
         uncrossed = None if uncrossed == value else uncrossed
-        return Cell(row, column, value, formula, "", uncrossed, is_month, is_percent=style in self.percents)
+        found = Cell(row, column, value, formula, "", uncrossed, is_month, is_percent=style in self.percents)
+        if style in self.shifts:
+            plain = self.plain.get(whole_number(written, -1)) if kind == "s" else _count_plain(cell.find("{*}is"))
+            if (text := apply_cell_font(found.text, self.shifts[style], plain)) != found.text:
+                return replace(found, value=text)
+        return found
 
     def _read_value(self, kind: str, written: str, inline: str | None, style: int) -> Value:
         if kind == "s":
@@ -332,10 +344,26 @@ def _rich_text(element: Element, leaves_out: Callable[[Element], bool] = lambda 
     pieces = []
     for part in element:
         if local_name(part) == "t":
-            pieces.append(part.text or "")
+            pieces.append((_unescape(part.text or ""), LEVEL))
         elif local_name(part) == "r" and not leaves_out(part):
-            pieces += [each.text or "" for each in part if local_name(each) == "t"]
-    return _unescape("".join(pieces))
+            position = Position(_read_shift(part))
+            pieces += [(_unescape(each.text or ""), position) for each in part if local_name(each) == "t"]
+    return "".join(spell_runs(pieces))
+
+
+def _read_shift(element: Element) -> int:
+    """Return whether a font, or a piece of a text with its own, is raised or lowered."""
+    return next((SHIFTS.get(attribute(each, "val") or "", 0) for each in element.iter("{*}vertAlign")), 0)
+
+
+def _count_plain(text: Element | None) -> int | None:
+    """Return how many letters stand before the first piece with a font of its own; None if there is none."""
+    count = 0
+    for each in text.iter("{*}t", "{*}rPr") if text is not None else ():
+        if local_name(each) == "rPr":
+            return count
+        count += len(_unescape(each.text or ""))
+    return None
 
 
 def _unescape(text: str) -> str:

@@ -46,7 +46,7 @@ _NTH = (
 )
 _GAP = r"\s{0,4}"
 _NAME = r"\b(?:" + "|".join(sorted(_MONTH, key=len, reverse=True)) + r")(?![^\W\d])\.?"
-_TH = r"(?:\.?[º°ª]|(?:er|ro|do|to|o)\b\.?)?"
+_TH = r"(?:\.?[º°ª]|\.?(?:er|ro|do|to|o)\b\.?)?"
 _OF = rf"{_GAP}(?:\bdel?\b|[,/-])?{_GAP}(?:ano\s)?{_GAP}['’]?"
 _YEAR = r"(?:(?:19|20)\d\d|\d\d(?!\s?de\b))(?![\w%]|[.,/:]\d)"
 _OF_YEAR = "bi|tri|cuatri|se"

@@ -9,9 +9,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from openpyxl import Workbook, load_workbook
+from openpyxl import Workbook
 from openpyxl.styles import Font
-from openpyxl.utils.exceptions import InvalidFileException
 
 from tequio.kit import text
 from tequio.kit.tongue import ENGLISH, Tongue, spoken
@@ -21,6 +20,8 @@ from tequio.tables.kinds.words import fold_text
 from tequio.tables.limits import DEFAULT, Unreadable
 from tequio.tables.reading import archive
 from tequio.tables.reading.delimited import open_delimited
+from tequio.tables.reading.grid import GridSeen
+from tequio.tables.reading.workbook import read_grids
 from tequio.tables.rules.schema import column_name
 
 _HEADS = {
@@ -116,10 +117,6 @@ def _read_workbook(file: Path) -> list[list[str]]:
     if sum(one.file_size for one in archive.entries(file)) > _MOST_BYTES:
         says = _("Unpacked, the file is too big: it grows beyond %(megabytes)s MB.")
         raise Unreadable("too-big", says, megabytes=_MOST_BYTES // 1_000_000)
-    try:
-        with file.open("rb") as opened:
-            sheet = load_workbook(opened, read_only=True, data_only=True).worksheets[0]
-            rows = list(sheet.iter_rows(max_row=_MOST_ROWS, max_col=_MOST_COLUMNS, values_only=True))
-    except (*archive.BROKEN, InvalidFileException, SyntaxError, TypeError) as problem:
-        raise archive.broken_file(problem) from None
-    return [["" if cell is None else str(cell) for cell in row] for row in rows]
+    for _tab, grid in read_grids(file, GridSeen):
+        return [[cells.get(at, "") for at in range(_MOST_COLUMNS)] for _number, cells in islice(grid, _MOST_ROWS)]
+    return []

@@ -31,7 +31,7 @@ from tequio.paper.manuscripts.reading import read_copy
 from tequio.paper.manuscripts.to_docx import write_word_copy
 from tequio.paper.manuscripts.to_odt import write_open_copy
 from tequio.paper.tests.copies import REVIEWER, WHEN, read_printed, retype, run, tracked
-from tequio.paper.tests.papers import as_docx
+from tequio.paper.tests.papers import as_docx, raw_docx
 from tequio.people.tests import worlds as people
 from tests.chance import dice
 
@@ -109,6 +109,18 @@ def test_a_file_becomes_the_working_copy_after_a_look_that_tells_what_is_lost(
     assert working_lines(document) == before
     assert agree(office, look).url == document.address("workbench")
     assert working_lines(document) == [before[0], replace(before[1], text="Nada de lo anterior queda."), *before[2:]]
+
+
+def test_bringing_a_file_again_puts_its_superscripts_right(document: Document, office: Client) -> None:
+    agree(office, upload(office, document, "bring_text", as_docx(["Aplica a 103 habitantes."])))
+    (before,) = working_lines(document)
+    raised = '<w:r><w:rPr><w:vertAlign w:val="superscript"/></w:rPr><w:t>3</w:t></w:r>'
+    again = raw_docx(f"<w:p>{run('Aplica a 10')}{raised}{run(' habitantes.')}</w:p>")
+
+    agree(office, upload(office, document, "bring_text", again))
+
+    assert working_lines(document) == [replace(before, text="Aplica a 10³ habitantes.")]
+    assert read_copy(download(office, document, "odt", 2)).after[-1].text == "Aplica a 10³ habitantes."
 
 
 def test_a_file_without_bookmarks_or_with_one_that_slipped_keeps_the_anchors(

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 
 from tequio.files.screening.finding import Found
 from tequio.files.screening.people import PeopleList, split_cells
+from tequio.kit.superscripts import SHIFTED
 from tequio.tables.mexico import telephone
 from tequio.tables.mexico.shape import compact, words
 from tequio.tables.personal import kinds
@@ -26,6 +27,7 @@ MANY = 5  # different telephones, addresses and accounts, or people: more than a
 _SPACED = re.compile(r"(?<!\S)(?:\S ){2,}\S(?!\S)")
 _SHAPES = {(kind.code, named): re.compile(kind.named if named else kind.unnamed)
            for kind in (*KEYS, *CONTACTS) for named in (True, False)}  # fmt: skip
+_NOTE_MARK = re.compile(f"[{SHIFTED}]+")  # beside a key, it would pass for one more letter of it
 _DIGIT = re.compile(r"[0-9]")
 _LONGEST = 20_000  # characters of a line that are looked at together
 
@@ -46,6 +48,7 @@ class Look:
                 self._read_line(line[start : start + _LONGEST], at)
 
     def _read_line(self, line: str, at: int) -> None:
+        line = _NOTE_MARK.sub(" ", line)
         cells = split_cells(line)
         people = self.listed.count_people(cells)
         if people:

@@ -12,6 +12,7 @@ from tequio.paper.docx_styles import OFF, Styles, find_properties, name_style
 from tequio.paper.manuscripts import parts
 from tequio.paper.manuscripts.flow import DELETED, INSERTED, KEPT, UNSEEN, Flow, Remark, Track, join_words, tell_link
 from tequio.paper.package import Package, Unreadable, attribute, local_name, main_part, relations
+from tequio.paper.positions import spell_docx
 
 _TRACKED = {"ins": INSERTED, "moveTo": INSERTED, "del": DELETED, "moveFrom": DELETED}
 _MARKS = {
@@ -34,7 +35,7 @@ def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
     styles = Styles(docx.open_related(package, known, "styles"), docx.open_related(package, known, "numbering"))
     reader = _Reader(flow or Flow(), styles, docx.link_addresses(known))
     for body in root.iterfind("{*}body"):
-        reader.read_blocks(body, KEPT)
+        reader.read_blocks(spell_docx(body, styles), KEPT)
     flow = reader.flow
     flow.losses["format-change"] += len(root.findall(".//{*}rPrChange") + root.findall(".//{*}pPrChange"))
     flow.losses["macros-ignored"] += any(name.endswith("vbaProject.bin") for name in package.names)
@@ -60,7 +61,7 @@ def _read_comments(
     told = {names.get(attribute(each, "paraId")): each for each in (threads if threads is not None else ())}
     for one in root.iterfind("{*}comment"):
         reader, name = _Reader(Flow(), styles, links), attribute(one, "id") or ""
-        reader.read_blocks(one, KEPT)
+        reader.read_blocks(spell_docx(one, styles), KEPT)
         thread = told.get(name, one)
         yield Remark(
             name,

@@ -17,6 +17,7 @@ from tequio.paper.manuscripts import parts
 from tequio.paper.manuscripts.flow import DELETED, INSERTED, KEPT, Flow, Remark, Track, join_words, tell_link
 from tequio.paper.numbering import Counters
 from tequio.paper.package import Package, Unreadable, attribute, local_name, whole_number
+from tequio.paper.positions import spell_odt
 
 _TRACKED = {"insertion": INSERTED, "deletion": DELETED}
 _MARKS = {"bookmark": "bookmark", "bookmark-start": "bookmark", "annotation-end": "end"}
@@ -32,6 +33,7 @@ def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
     body = root.find("{*}body/{*}text")
     if body is None:
         raise Unreadable("unknown")
+    spell_odt(root, pages)
     styles = {
         f"{attribute(each, 'family')} {attribute(each, 'name')}": each
         for part in (pages, root)

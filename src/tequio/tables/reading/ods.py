@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import dataclass, field
 
+from tequio.kit.superscripts import LEVEL, Position
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.reading import serial
@@ -12,6 +13,7 @@ from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, 
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.odstyles import Styles
 from tequio.tables.reading.package import Package, attribute, refuse_long, too_big, too_wide
+from tequio.tables.reading.richtext import RichText
 
 _CONTENT = "content.xml"
 _MOST_SPANS = 200_000
@@ -124,6 +126,8 @@ class _Rows:
     aside: int = 0  # depth inside of what is not the cell's own
     parts: list[str] = field(default_factory=list)
     is_text: bool = False
+    rich: RichText = field(default_factory=RichText)
+    around: list[Position] = field(default_factory=list)  # of the open paragraph and its open spans
 
     def __post_init__(self) -> None:
         """Begin with all cells left."""
@@ -165,10 +169,24 @@ class _Rows:
                 self.parts.append("\n")
             self.paragraphs += 1
             self.is_text = True
+            if self.styles.may_shift:
+                self.around = [self.styles.find_position("table-cell", self._find_style(self.cell or {}))]
+                self._open_span("paragraph", attributes)
+        elif name == "span" and self.around:
+            self._open_span("text", attributes)
         elif name == "s":
             self.parts.append(" " * min(_read_repeat(attribute(attributes, "c")), 1000))
         elif name in {"tab", "line-break"}:
             self.parts.append("\t" if name == "tab" else "\n")
+
+    def _open_span(self, family: str, attributes: dict[str, str]) -> None:
+        self.around.append(self.styles.find_position(family, attribute(attributes, "style-name"), self.around[-1]))
+        if self.rich.positions or self.around[-1] != LEVEL:
+            self.rich.positions[len(self.parts)] = self.around[-1]
+
+    def _find_style(self, cell: dict[str, str]) -> str:
+        by_column = self.columns[self.column] if self.column < len(self.columns) else ""
+        return cell.get("style-name") or self.row_style or by_column
 
     def text(self, text: str) -> None:
         """Take a piece of a cell's words."""
@@ -191,6 +209,9 @@ class _Rows:
             self.aside -= 1
         elif name == "p":
             self.is_text = False
+        elif name == "span" and len(self.around) > 1:
+            self.around.pop()
+            self.rich.positions[len(self.parts)] = self.around[-1]
 
     def _keep_cell(self, cell: dict[str, str]) -> None:
         value = self._cell_value(cell)
@@ -230,6 +251,8 @@ class _Rows:
 
     def _cell_value(self, cell: dict[str, str]) -> str:
         words = "".join(self.parts)
+        if self.rich.positions and (spelled := self.rich.spell(self.parts)) != words:
+            return spelled
         kind = cell.get("value-type", "")
         if kind == "error":
             self.seen.add("formula-error", self.row, self.column, words)
@@ -246,8 +269,7 @@ class _Rows:
         return serial.clock_of(value) if kind == "time" else value
 
     def _show_number(self, number: str, cell: dict[str, str], words: str) -> str:
-        by_column = self.columns[self.column] if self.column < len(self.columns) else ""
-        shown = self.styles.format_of(cell.get("style-name") or self.row_style or by_column, cell)
+        shown = self.styles.format_of(self._find_style(cell), cell)
         if number not in {"", "0"}:
             for column in range(self.column, min(self.column + self.repeated, _LAST_COLUMN)):
                 self.seen.units.add(column, shown, range(self.row, self.row + self.times))

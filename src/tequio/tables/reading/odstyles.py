@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from tequio.kit.superscripts import LEVEL, Position, parse_text_position
 from tequio.tables.reading import formats
 from tequio.tables.reading.formats import Format
 from tequio.tables.reading.package import attribute, too_big
@@ -26,11 +27,22 @@ class Styles:
     digits: list[str] = field(default_factory=list)
     place: int = 0  # of a text among the digits, from the right
     words: str | None = None
+    parents: dict[tuple[str, str], str] = field(default_factory=dict)  # by family and name
+    positions: dict[tuple[str, str], Position] = field(default_factory=dict)
+    style: tuple[str, str] = ("", "")  # that is being read
+    may_shift: bool = False
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
         """Take the beginning of an element."""
-        if len(self.codes) + len(self.cells) > _MOST:
+        if len(self.codes) + len(self.parents) > _MOST:
             raise too_big()
+        if name in {"style", "default-style"}:
+            self.style = attribute(attributes, "family"), attribute(attributes, "name")
+            self.parents[self.style] = attribute(attributes, "parent-style-name")
+            self.positions.pop(self.style, None)
+        elif name == "text-properties" and (written := attribute(attributes, "text-position")):
+            self.positions[self.style] = parse_text_position(written)
+            self.may_shift = self.may_shift or self.positions[self.style] != LEVEL
         if name in _DATA:
             self.name = attribute(attributes, "name")
             self.codes[self.name] = ""
@@ -57,6 +69,8 @@ class Styles:
 
     def end(self, name: str) -> None:
         """Take the end of an element."""
+        if name == "style":
+            self.style = ("", "")
         if not self.name:
             return
         words, self.words = self.words, None
@@ -79,6 +93,15 @@ class Styles:
         if currency and shown.unit in {"", "$"}:
             return Format(unit=f"$ ({currency})" if shown.unit else currency)
         return shown
+
+    def find_position(self, family: str, style: str, around: Position = LEVEL) -> Position:
+        """Return how high a style sets its text; where it does not say, as the text around it."""
+        for _each in range(_DEEPEST):
+            if (family, style) in self.positions:
+                return self.positions[family, style]
+            if not (style := self.parents.get((family, style), "")):
+                break
+        return around
 
     def _find_code(self, style: str) -> str:
         for _each in range(_DEEPEST):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from array import array
+from bisect import bisect_left
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import compress, repeat
@@ -13,6 +14,7 @@ from tequio.tables.reading import serial, skimming
 from tequio.tables.reading.formats import Format
 from tequio.tables.reading.grid import GridSeen
 from tequio.tables.reading.package import Package, refuse_long, too_big
+from tequio.tables.reading.richtext import TAGS, RichText
 
 _HELD = 80_000_000  # bytes of shared texts that stay in memory
 _KNOWN = 50_000  # days and codes that are remembered as they are shown
@@ -35,6 +37,12 @@ def _unescape_character(code: int) -> str:
     return "" if 0xD800 <= code <= 0xDFFF else chr(code)
 
 
+def join_rich_text(rich: RichText, pieces: Sequence[str]) -> tuple[str, int | None]:
+    """Return a text, and how many letters stand before its first run with a font; None if it has no such run."""
+    plain = None if rich.plain is None else len(unescape("".join(pieces[: rich.plain])))
+    return rich.spell(pieces, unescape), plain
+
+
 class SharedTexts:
     """The texts that cells share. A stranger decides how many they are: the later ones lie in a temporary file."""
 
@@ -44,6 +52,8 @@ class SharedTexts:
         self._file = package.scratch()
         self._ends = array("Q", [0])
         self._parts: list[str] = []
+        self._rich = RichText()
+        self._formatted, self._plain = array("Q"), array("Q")  # the texts that have fonts, and count_plain of each
         self._is_text = False
         self._spoken = self._ended = 0
         self._most = package.limits.most_cells
@@ -53,9 +63,11 @@ class SharedTexts:
                 refuse_long(self._parts, package.limits)
         self._file.flush()
 
-    def _start(self, name: str, _attributes: dict[str, str]) -> None:
+    def _start(self, name: str, attributes: dict[str, str]) -> None:
         self._is_text = name == "t" and not self._spoken
         self._spoken += name == "rPh"  # how a word is pronounced, in Japanese
+        if name in TAGS:
+            self._rich.start(name, attributes, len(self._parts))
 
     def _take_text(self, text: str) -> None:
         if self._is_text:
@@ -67,8 +79,17 @@ class SharedTexts:
             self._spoken -= 1
         elif name == "si":
             self._ended += 1
-            self._keep_texts([unescape("".join(self._parts))])
+            text, plain = join_rich_text(self._rich, self._parts)
+            if plain is not None:
+                self._formatted.append(len(self.held) + len(self._ends) - 1)
+                self._plain.append(plain)
+            self._keep_texts([text])
             self._parts.clear()
+
+    def count_plain(self, index: int) -> int | None:
+        """Return how many letters of a text have the font of their cell; None for all."""
+        at = bisect_left(self._formatted, index)
+        return self._plain[at] if index in self._formatted[at : at + 1] else None
 
     def _count_ended(self) -> int:
         return -1 if self._spoken or self._parts else self._ended

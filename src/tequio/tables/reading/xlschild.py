@@ -13,14 +13,17 @@ import resource
 import struct
 import sys
 from collections.abc import Sequence
-from itertools import zip_longest
+from itertools import compress, pairwise, zip_longest
 from typing import Any, BinaryIO
 
 import xlrd  # type: ignore[import-untyped]
 
+from tequio.kit.superscripts import LEVEL, LOWERED, RAISED, Position, spell_runs
+
 _BLOCK = 500  # rows
 _EMPTY = bytes([xlrd.XL_CELL_EMPTY, xlrd.XL_CELL_BLANK])
 _NUMBERS = {xlrd.XL_CELL_NUMBER, xlrd.XL_CELL_DATE}
+_ESCAPEMENTS = {1: Position(RAISED), 2: Position(LOWERED)}
 _KINDS = {xlrd.XL_CELL_BOOLEAN: "b", xlrd.XL_CELL_ERROR: "e"}
 
 
@@ -50,6 +53,10 @@ def _write_book(path: str, cells: int, out: BinaryIO) -> dict[str, Any] | str:
         ignore_workbook_corruption=True,
     )  # fmt: skip
     styles = [style.format_key for style in book.xf_list]
+    fonts = {
+        at: _ESCAPEMENTS[one.escapement] for at, one in enumerate(book.font_list) if one.escapement in _ESCAPEMENTS
+    }
+    shifted = {at: fonts[style.font_index] for at, style in enumerate(book.xf_list) if style.font_index in fonts}
     sheets = []
     for index in range(book.nsheets):
         sheet = book.sheet_by_index(index)
@@ -60,7 +67,10 @@ def _write_book(path: str, cells: int, out: BinaryIO) -> dict[str, Any] | str:
         blocks = []
         for begin in range(0, len(filled), _BLOCK):
             at = out.tell()
-            blocks.append((at, out.write(marshal.dumps(_read_block(sheet, filled[begin : begin + _BLOCK], styles)))))
+            block = _read_block(sheet, filled[begin : begin + _BLOCK], styles)
+            if fonts:
+                _spell_block(sheet, *block, fonts, shifted)
+            blocks.append((at, out.write(marshal.dumps(block))))
         hidden = sorted(row + 1 for row, info in sheet.rowinfo_map.items() if info.hidden)
         sheets.append((sheet.name, bool(sheet.visibility), blocks, hidden, sheet.merged_cells))
         book.unload_sheet(index)
@@ -82,6 +92,25 @@ def _read_block(sheet: Any, rows: Sequence[int], styles: Sequence[int]) -> tuple
             texts[place] = xlrd.error_text_from_code.get(some[place], "#")
         columns.append((texts, ways))
     return [row + 1 for row in rows], columns
+
+
+def _spell_block(
+    sheet: Any, numbers: list[int], columns: list[Any], fonts: dict[int, Position], styles: dict[int, Position]
+) -> None:
+    """Rewrite the cells that have raised or lowered text. The font of a cell holds until its first run."""
+    for column, (texts, ways) in enumerate(columns):
+        for at, number in compress(enumerate(numbers), texts):
+            runs = sheet.rich_text_runlist_map.get((number - 1, column), ())
+            first = styles.get(sheet.cell_xf_index(number - 1, column), LEVEL) if styles else LEVEL
+            if (not runs and first is LEVEL) or ways[at] in _KINDS.values():
+                continue
+            text = texts[at] if ways[at] == "text" else texts[at].removesuffix(".0")
+            starts = {0: first} | {2 * start: fonts.get(font, LEVEL) for start, font in sorted(runs)}
+            units = text.encode("utf-16-le", "replace")  # in which runs are counted
+            edges = pairwise([*starts, len(units)])
+            pieces = [(units[begin:end].decode("utf-16-le", "replace"), starts[begin]) for begin, end in edges]
+            if (spelled := "".join(spell_runs(pieces))) != text:
+                texts[at], ways[at] = spelled, "text"
 
 
 if __name__ == "__main__":

@@ -17,6 +17,7 @@ from dataclasses import dataclass, field
 from itertools import compress, islice
 from typing import IO
 
+from tequio.kit.superscripts import apply_cell_font
 from tequio.tables.finding import MOST_EXAMPLES
 from tequio.tables.limits import Unreadable
 from tequio.tables.reading import archive, formats, skimming
@@ -24,8 +25,9 @@ from tequio.tables.reading.formats import Format
 from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.package import Package, attribute, read_again, refuse_long, too_big, too_wide
+from tequio.tables.reading.richtext import TAGS, CellFonts, RichText
 from tequio.tables.reading.runs import Stretch, as_grid, gather
-from tequio.tables.reading.stored import SharedTexts, Stored
+from tequio.tables.reading.stored import SharedTexts, Stored, join_rich_text
 
 _MOST_SPANS = 200_000
 _MOST_PATTERNS = 8  # that are learnt from one sheet
@@ -55,6 +57,7 @@ class Xlsx:
 
         package.read(main, start=start)
         by_kind = {kind.rpartition("/")[2]: target for kind, target in relations.values()}
+        self._fonts = CellFonts()
         self.styles = self._read_styles(by_kind.get("styles", ""))
         self._texts_part = by_kind.get("sharedStrings", "")
         self._texts: SharedTexts | None = None
@@ -84,6 +87,7 @@ class Xlsx:
         inside: list[str] = []
 
         def start(name: str, attributes: dict[str, str]) -> None:
+            self._fonts.start(name, attributes)
             number = _read_whole(attributes.get("numFmtId"))
             if name in {"cellXfs", "cellStyleXfs", "dxfs"}:
                 inside[:] = [name]
@@ -126,7 +130,7 @@ class Xlsx:
 
     def _read_grid(self, chunks: Iterator[bytes], seen: GridSeen) -> Iterator[Stretch]:
         stored = Stored(seen, self.from_1904, self._shared_texts())
-        reader = _Rows(self.styles, stored, seen, self.package.limits.most_cells)
+        reader = _Rows(self.styles, stored, seen, self.package.limits.most_cells, self._fonts.shifts)
         pieces = skimming.skim(chunks, self.package.limits, "row", reader.count_ended, reader.take_many)
         for _piece in self.package.parse(pieces, start=reader.start, end=reader.end, text=reader.text, is_long=True):
             refuse_long(reader.parts, self.package.limits)
@@ -142,6 +146,8 @@ class _Rows:
     stored: Stored
     seen: GridSeen
     left: int  # cells that may still come
+    shifts: dict[int, int]
+    rich: RichText | None = None
     ready: list[Stretch] = field(default_factory=list)
     row: int = 0
     column: int = -1
@@ -162,7 +168,7 @@ class _Rows:
         """Take the beginning of an element."""
         if name == "c":
             self.cell = attributes
-            self.is_formula = False
+            self.is_formula, self.rich = False, None
         elif name == "v" or name == "t":
             self.is_text = not self.spoken
         elif name == "f":
@@ -171,6 +177,9 @@ class _Rows:
             self._begin(attributes)
         elif name == "rPh":
             self.spoken += 1
+        elif name in TAGS:
+            self.rich = self.rich or RichText()
+            self.rich.start(name, attributes, len(self.parts))
         elif name.endswith((":c", ":v", ":t")) or (name.endswith(":row") and not self.is_past):
             # Half of the cells under another prefix: no program writes so, and none may be lost.
             raise archive.broken_file()
@@ -223,16 +232,20 @@ class _Rows:
         return self.column + 1
 
     def _keep_cell(self) -> None:
-        text = "".join(self.parts)
+        text, plain = join_rich_text(self.rich, self.parts) if self.rich else ("".join(self.parts), None)
         self.parts.clear()
         kind, shown = self._way_of(self.cell)
         if self.is_formula:
             self.seen.add("formulas", self.row)
             if not text and kind != "str":  # a formula may well give an empty text
                 self.seen.add("formula-without-value", self.row, self.column)
-        value = text and self.stored.read_cell(text, kind, shown, self.row, self.column)
+        value = text and self.stored.read_cell(text, "text" if self.rich else kind, shown, self.row, self.column)
         if not value:
             return
+        if self.shifts and (shift := self.shifts.get(_read_whole(self.cell.get("s")))):
+            if kind == "s" and self.stored.texts:
+                plain = self.stored.texts.count_plain(_read_whole(text.strip()))
+            value = apply_cell_font(value, shift, plain)
         self.left -= 1
         if self.left < 0:
             raise too_big()
@@ -273,10 +286,12 @@ class _Rows:
         written, tags, *cells, rests = zip(*skimming.row_pattern(self.width).findall(block), strict=True)
         said = {one: skimming.read_attributes(one) for one in set().union(*cells[::3])}
         ways = {one: self._way_of(attributes) for one, attributes in said.items() if attributes is not None}
+        filled = [set(compress(heads, texts)) for heads, texts in zip(cells[::3], cells[2::3], strict=True)]
+        if any(_read_whole((said[one] or {}).get("s")) in self.shifts for heads in filled for one in heads):
+            return False
         if rests[-1] or len(ways) < len(said) or not (numbers := self._number_rows(written, tags)):
             return False
         self._count_formulas(numbers, cells, ways)
-        filled = [set(compress(heads, texts)) for heads, texts in zip(cells[::3], cells[2::3], strict=True)]
         each = []
         for heads, distinct in zip(cells[::3], filled, strict=True):
             here = list({ways[one] for one in distinct})
