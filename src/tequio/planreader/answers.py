@@ -14,6 +14,7 @@ from tequio.planreader.dates import is_date
 from tequio.planreader.headings import LISTS, first_cell, names_field
 from tequio.planreader.persons import is_person
 from tequio.planreader.rows import Row
+from tequio.tables.reading.quantities import is_quantity
 
 _PROMISES = ("title", "text")
 _SEVERAL = 3
@@ -151,7 +152,7 @@ def _list_records(titles: Cells, names: Mapping[int, str], answers: Sequence[Row
     promised = [column for column, name in names.items() if name in _PROMISES]
     steps = (at for at, title in titles.items() if at > promised[0] and name_column(title.text) == "text")
     first_step = next((at for at in steps if names[at] not in _PROMISES), max(titles) + 1)
-    for number, record in enumerate(_split_records(answers, promised)):
+    for number, record in enumerate(_split_records(answers, promised, titles)):
         line = record.first if number else 0
         headings = {at: _write_heading(title, line) for at, title in titles.items()}
         form = _write_form(headings, record.rows, first_step if len(record.rows) > 1 else max(titles) + 1)
@@ -159,7 +160,7 @@ def _list_records(titles: Cells, names: Mapping[int, str], answers: Sequence[Row
         yield from (replace(first, is_opening=True), *more)
 
 
-def _split_records(answers: Sequence[Row], promised: Sequence[int]) -> Iterator[_Record]:
+def _split_records(answers: Sequence[Row], promised: Sequence[int], titles: Cells) -> Iterator[_Record]:
     """Yield each commitment with its rows: the next begins where another one is promised."""
     record = _Record()
     cells: Cells = {}
@@ -169,6 +170,12 @@ def _split_records(answers: Sequence[Row], promised: Sequence[int]) -> Iterator[
         if record.rows and (is_title or not own.isdisjoint(promised)):
             yield record
             record = _Record()
+            # A budget that is merged over several commitments is not that of each.
+            cells = {
+                at: cell
+                for at, cell in cells.items()
+                if at not in titles or not is_quantity(cell.text, titles[at].text, is_first=at == 0)
+            }
         if is_title:
             record.titles.append(row)
             continue

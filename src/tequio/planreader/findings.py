@@ -129,6 +129,10 @@ SENTENCES: Mapping[str, Promise] = {
         "%(count)s notes at the end are shown last, and belong to no field.",
         "count",
     ),
+    "figure-merged": _(
+        "“%(said)s” is merged over several rows. It was read only in the first, so that it counts once: give each "
+        "row its own part."
+    ),
     "figure-unclear": _("“%(said)s” is not one figure: write one number, and its unit."),
     "file-empty": _("The file has no text: save it again as plain text."),
     "file-unreadable": _("It could not be read. %(reason)s"),

@@ -47,6 +47,7 @@ _FOOT = re.compile(r"[\s*]*(?:total(?:es)?|notas?|fuente|observaciones) ?(?:[:\t
 _FEWEST_TITLES = 3
 _MOST = Decimal(10**12)  # more than any target
 # Where no heading says which column is the milestone itself: the first of these that there is.
+_FIGURE = re.compile(r"[\s$]*\d")
 _INSTEAD = ("target", "means", "")
 
 
@@ -123,6 +124,8 @@ class _Reader:
     missing: dict[str, list[Place]] = field(default_factory=dict)
     months: dict[int, Passage] = field(default_factory=dict)
     has_table: bool = False
+    target: Passage | None = None  # the last one that was read
+    merged: dict[Place, str] = field(default_factory=dict)  # targets that cover several milestones
 
     def take(self, row: Row) -> None:
         """Read one row of a table, or one line of text."""
@@ -143,6 +146,8 @@ class _Reader:
         self._close_part()
         for code, places in self.missing.items():
             self.notes.doubt(code, places[0], also=places[1:])
+        for place, said in self.merged.items():
+            self.notes.doubt("figure-merged", place, said=said)
         if self.unknown:
             self.notes.doubt("table-unknown", join(self.unknown))
         return draft_objectives(self.horizons, self.notes)
@@ -206,13 +211,22 @@ class _Reader:
         for at, cell in by_column.items():
             name = names.get(at, "")
             if name and not cell.is_blank and id(cell) not in seen and (is_next or id(cell) in own):
-                self.values.setdefault(name, []).append(cell)
                 seen.add(id(cell))
+                if name != "target" or not self._repeats_target(cell):
+                    self.values.setdefault(name, []).append(cell)
         marked = [at for at, cell in by_column.items() if at in self.months and not cell.is_blank]
         if marked and is_next:
             self.values |= {"start": [self.months[marked[0]]], "end": [self.months[marked[-1]]]}
             self.notes.heading(*(by_column[at] for at in marked))
         self.written += row.filled_cells
+
+    def _repeats_target(self, cell: Passage) -> bool:
+        """Say whether a figure is that of the milestone above, by a merged cell, and remember it if so."""
+        is_repeated = cell is self.target and bool(_FIGURE.match(cell.text))
+        self.target = cell
+        if is_repeated:
+            self.merged[place_of(cell)] = " ".join(cell.text.split())
+        return is_repeated
 
     def _close_part(self) -> None:
         """Read the lines that wait: a list, also one without marks where the field has no table, or an objective."""
@@ -298,7 +312,7 @@ def _draft_milestone(values: Values, place: Place, notes: Notes, within: Within 
 
 def _read_target(cell: Passage | None, notes: Notes) -> tuple[Number | None, Quote | None]:
     """Read "6,000 expedientes"; a target without a figure is left over, and doubted if it begins with several."""
-    if cell is None or not re.match(r"[\s$]*\d", cell.text):
+    if cell is None or not _FIGURE.match(cell.text):
         return None, None
     try:
         value, end = number.read_leading(cell.text)

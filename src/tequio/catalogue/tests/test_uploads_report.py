@@ -25,6 +25,7 @@ from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.tests import worlds as places
 from tequio.tables import engine
+from tequio.tables.reading.tests.makers import workbook_of
 from tests.browser import Visit, axe, overflow
 
 AT = datetime(2024, 6, 24, 18, 0, tzinfo=UTC)
@@ -210,6 +211,35 @@ def test_another_sheet_is_chosen_and_the_next_workbook_is_read_there(world: Any)
 
     assert check_here(upload, AT).report["columns"] == ["zona", "monto", "obras"]
     assert check(world, written.getvalue()).report["sheet"] == "1"
+
+
+def test_a_merged_amount_is_shown_with_advice_and_must_be_accepted(world: Any, tmp_path: Path) -> None:
+    rows: list[list[object]] = [["Obra", "Partida", "Monto"], ["A", "Cal", 900], ["A", "Arena"], ["B", "Tubo", 400]]
+
+    upload = check(
+        world,
+        workbook_of(
+            tmp_path / "x", rows, lambda sheet: [sheet.merge_cells(one) for one in ("A2:A3", "C2:C3")]
+        ).read_bytes(),
+    )
+
+    page = read_page(world, upload)
+    assert "una cifra está combinada en varias celdas" in page
+    assert "Separa esas celdas" in page
+    with pytest.raises(Refused):
+        publish(world, upload)
+    post(world, upload, accepts_losses="on")
+    public = Client().get(world.dataset.get_absolute_url()).text
+    assert "aparece solo en la primera" in public
+    assert "combinada con otra" in public
+
+
+def test_the_names_in_a_child_table_of_a_transparency_format_wait_for_a_decision(world: Any) -> None:
+    upload = check(world, ",1,1\n,70101,70102\nID,Nombre(s),Primer apellido\n1,Yatziri,Canché\n")
+
+    assert upload.report["columns"] == ["ID", "Nombre(s)", "Primer apellido"]
+    with pytest.raises((Denied, Refused), match="personales"):
+        publish(world, upload)
 
 
 def test_places_get_their_roles_and_a_length_is_no_longitude(world: Any) -> None:

@@ -67,6 +67,9 @@ ADVICE = {
     "key-nearly": _("Sort your file by that column to find them, and correct or delete those rows."),
     "empty-column": _("Fill it in, or delete the column."),
     "short-rows": _("Look whether a separator is missing in those rows."),
+    "merged-quantity": _(
+        "Unmerge those cells and write in each its own part. If the figure is a key or a year, repeat it in each."
+    ),
     "sheets-not-read": _CHOOSE_SHEET,
     "table-goes-on": _CHOOSE_SHEET,
     "other-tables-in-zip": _("Upload the table that you want by itself, outside the zip."),

@@ -284,3 +284,13 @@ def test_a_scanned_paper_is_told_to_whoever_reviews_it(tmp_path: Path) -> None:
 
     assert found.cause == ""
     assert [(one.kind, one.count) for one in found.found] == [("photograph", 3)]
+
+
+@pytest.mark.parametrize("person", [["José Luis", "Martínez"], ["Yatziri", "Canché"]])
+def test_one_person_in_a_child_sheet_of_a_transparency_format_is_left_out(tmp_path: Path, person: list[str]) -> None:
+    main = [["1", "10"], ["50001", "50002"], ["Tabla Campos"], ["Ejercicio", "Tabla_50002"], ["2025", "1"]]
+    child = [["", "1", "1"], ["", "70101", "70102"], ["ID", "Nombre(s)", "Primer apellido"], ["1", *person]]
+
+    found = screen(tmp_path, "formato.xlsx", people.workbook(main, child))
+
+    assert found.left_out == {"Hoja 2": ["Nombre(s)", "Primer apellido"]}

@@ -23,6 +23,7 @@ from tequio.outreach.social.queries import describe_networks
 from tequio.outreach.social.words import guess_day, read_amount
 from tequio.outreach.tests.worlds_social import ANNUAL, YEAR, list_doubts, pick, work
 from tequio.paper import typeset, writing
+from tequio.planreader.tests.matrices import as_xlsx
 from tests.chance import tries
 
 
@@ -136,6 +137,13 @@ def test_a_pdf_is_read() -> None:
     table = writing.table(["Indicador", "Total"], [["Impresiones", "61.870"], ["Interacciones", "20,9 mil"]])
     made = typeset.pdf(writing.Paper(title="Informe de Facebook", language="es", dated="2020-01-18", blocks=(table,)))
     assert pick(work(made), "facebook") == pairs("impressions=61870 engagements=20900")
+
+
+def test_a_figure_that_is_merged_over_days_is_added_once() -> None:
+    rows = [["Fecha", "Impresiones", "Clics"], ["2019-03-01", 900, 1], ["2019-03-02", None, 2], ["2019-03-03", 400, 3]]
+    worked = work(as_xlsx({"Facebook": rows}, [(2, 2, 3, 2)]))
+    assert pick(worked, "facebook").items() >= pairs("impressions=1300 clicks=6").items()
+    assert [number for number, _text in worked["readings"][0].unread] == [3]
 
 
 def test_what_is_not_understood_is_told_and_never_guessed() -> None:

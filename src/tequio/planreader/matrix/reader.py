@@ -20,6 +20,7 @@ from tequio.planreader.matrix.sheets import MOST_COLUMNS, Cells, Sheet
 from tequio.planreader.matrix.table import Table, find_header, read_table
 from tequio.planreader.matrix.values import find_date_orders
 from tequio.planreader.notes import Notes
+from tequio.tables.reading.quantities import is_quantity
 
 TEMPLATE = "matrix"
 MOST_ROWS, MOST_COMMITMENTS = 3000, 600
@@ -184,6 +185,7 @@ def _write_drafts(matrix: Matrix, tables: Mapping[int, Table], meanings: Mapping
     if not is_large and len(grouper.groups) <= MOST_COMMITMENTS:
         above = " ".join(said for cells in matrix.table.above.values() for said in cells.values())
         years = set(re.findall(r"\b20\d\d\b", f"{above} {matrix.title}"))
+        _drop_repeated_figures(matrix, grouper, meanings)
         drafter = Drafter(matrix.table, matrix.layout, grouper.groups, int(*years) if len(years) == 1 else None, notes)
         matrix.drafts = tuple(map(drafter.build, grouper.groups))
     if not matrix.drafts or sum(len(one.milestones) for one in matrix.drafts) > MOST_ROWS:
@@ -192,6 +194,23 @@ def _write_drafts(matrix: Matrix, tables: Mapping[int, Table], meanings: Mapping
         return
     matrix.loose = grouper.loose
     _doubt_rows(matrix, grouper)
+
+
+def _drop_repeated_figures(matrix: Matrix, grouper: Grouper, meanings: Mapping[int, Meaning]) -> None:
+    """Leave a merged quantity in its first row alone; one that covers just one whole commitment is said once anyway."""
+    owners = {line: group.rows for group in grouper.groups for line in group.rows}
+    for sheet, offset in matrix.offsets.items():
+        for at, numbers in matrix.sheets[sheet].tall:
+            lines = [line for one in numbers if (line := one + offset) in owners and at in owners[line][line]]
+            if len(lines) < 2 or meanings.get(at) not in (M.SECTION, M.TEXT):
+                continue
+            rows = owners[lines[0]]
+            said = rows[lines[0]][at]
+            is_whole = lines == [line for line, cells in rows.items() if cells]
+            if not is_whole and is_quantity(said, matrix.table.heading(at), is_first=at == min(meanings)):
+                matrix.notes.doubt("figure-merged", Place(lines[0], lines[-1]), said=said[:200])
+                for line in lines[1:]:
+                    owners[line][line] = {column: text for column, text in owners[line][line].items() if column != at}
 
 
 def _doubt_rows(matrix: Matrix, grouper: Grouper) -> None:

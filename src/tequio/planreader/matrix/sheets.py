@@ -29,13 +29,15 @@ Cells = dict[int, str]
 class Sheet:
     """Filled rows by their number, from 1. A cell merged downwards stands in each of its rows.
 
-    `wide` has the last column of each cell that is merged sideways, by its row and column.
+    `wide` has the last column of each cell that is merged sideways, by its row and column. `tall` has the column and
+    the rows of each that is merged downwards.
     """
 
     name: str
     rows: dict[int, Cells]
     wide: dict[tuple[int, int], int] = field(default_factory=dict)
     is_delimited: bool = False
+    tall: tuple[tuple[int, list[int]], ...] = ()
 
 
 def read_sheets(data: bytes, document: Document) -> list[Sheet]:
@@ -86,7 +88,7 @@ def _read_sheet(sheet: workbook.Sheet) -> Sheet:
         for row in sheet.rows
     }
     rows = {row.number: every[row.number] for row in sheet.rows if every[row.number] and not row.is_hidden}
-    numbers, wide = sorted(rows), {}
+    numbers, wide, tall = sorted(rows), {}, []
     letters = sum(len(said) for cells in rows.values() for said in cells.values())
     for top, left, bottom, right in sheet.merged:
         said = every.get(top, {}).get(left - 1, "")
@@ -96,11 +98,14 @@ def _read_sheet(sheet: workbook.Sheet) -> Sheet:
             break
         for number in below:
             rows[number][left - 1] = said
+        if below:
+            tall.append((left - 1, [top, *below]))
         if right > left:
             wide[top, left - 1] = right - 1
     if letters > _MOST_LETTERS:
         raise Unreadable("too-many")
-    return Sheet(tidy(sheet.name), {number: dict(sorted(rows[number].items())) for number in numbers}, wide)
+    ordered = {number: dict(sorted(rows[number].items())) for number in numbers}
+    return Sheet(tidy(sheet.name), ordered, wide, tall=tuple(tall))
 
 
 def _read_cell(cell: workbook.Cell) -> str:

@@ -71,6 +71,10 @@ def read_doubtful() -> list[Reading]:
         read_rows(head, water, layout=Layout(0, is_month_first=True)),
         read_rows("Actividad|Responsable", "Medir|Catastro"),
         read_rows("Compromiso|Fin", *(f"Pozo {n}|2031" for n in range(601))),
+        read(
+            as_xlsx({"Plan": [["Compromiso", "Fin", "Costo"], ["Agua", 2031, 9], ["Luz", 2031]]}, [(2, 3, 3, 3)]),
+            "p.xlsx",
+        ),
         read_rows("Pozo|Cloro", "Norte|3"),
         read(as_xlsx({"Portada": [["Plan"]], "Plan": [head.split("|"), water.split("|")]}), "plan.xlsx"),
     ]

@@ -8,9 +8,14 @@ from typing import Any
 
 import pytest
 
+from tequio.paper import reading
+from tequio.planreader.answers import put_beside
 from tequio.planreader.matrix.headings import Meaning
 from tequio.planreader.matrix.layout import Layout
+from tequio.planreader.matrix.reader import read_matrix
+from tequio.planreader.matrix.sheets import read_sheets
 from tequio.planreader.recognise import read
+from tequio.planreader.rows import rows_of
 from tequio.planreader.tests import matrices
 from tests.chance import dice
 
@@ -133,3 +138,28 @@ def test_and_any_cells_under_any_meanings_read_again_as_they_were_stored() -> No
         assert first.matrix
         assert read(data, "plan.csv", Layout.from_json(first.matrix.layout.as_json())).drafts == first.drafts
         assert all(one.title and one.title.text for one in first.drafts)
+
+
+@pytest.mark.parametrize(
+    ("last", "budgets", "is_doubted"), [(3, ["Medir: $900"], True), (4, ["$900"], False), (5, ["Medir: $900"], True)]
+)
+def test_a_merged_budget_is_said_once(last: int, budgets: list[str], is_doubted: bool) -> None:
+    rows = [["Compromiso", "Actividad", "Fin", "Presupuesto"], ["Agua", "Medir", "2031", "$900"]]
+    rows += [["Agua", "Clorar", "2031"], ["Agua", "Publicar", "2031"], ["Luz", "Contar", "2031"]]
+    rows += [["Luz", "Cambiar", "2031", "$400"]]
+    merged = [(2, 4, last, 4)]
+
+    for data in (matrices.as_xlsx({"Plan": rows}, merged), matrices.as_ods(rows, merged)):
+        matrix = read_matrix(read_sheets(data, reading.read(data)))
+
+        assert [one.text.text for draft in matrix.drafts for one in draft.sections] == [*budgets, "Cambiar: $400"]
+        assert ("figure-merged" in {one.code for one in matrix.notes.findings}) == is_doubted
+
+
+def test_a_list_of_official_forms_repeats_a_merged_period_and_no_budget() -> None:
+    rows = [["Título", "Periodo", "Presupuesto", "Problema"], ["Agua", "2031", "$900", "Sed"], ["Luz", "", "", "Noche"]]
+    document = reading.read(matrices.as_xlsx({"Plan": rows}, [(2, 2, 3, 2), (2, 3, 3, 3)]))
+
+    said = " ".join(row.text for row in put_beside(list(rows_of(document, document.lines))))
+
+    assert (said.count("2031"), said.count("$900")) == (2, 1)

@@ -162,6 +162,15 @@ def test_a_workbook_is_read_with_its_merged_cells_its_dates_and_their_numbers() 
     assert tell_all(reading.read(held.getvalue())) == [BUY, (*SHOW[:3], BUY[3])]
 
 
+def test_a_target_that_is_merged_over_milestones_counts_once() -> None:
+    rows = [["Hito", "Término", "Meta"], [BUY[0], "mar-25", "6,000 expedientes"], [SHOW[0], "jun-26", ""]]
+
+    document = table(rows, (1, 2, 2, 2))
+
+    assert [one.target and one.target.number for one in read(document)[0][0].milestones] == [6000, None]
+    assert "figure-merged" in codes(document)
+
+
 def test_an_end_alone_is_no_doubt() -> None:
     document = reading.read("- Publicar a más tardar el 30 de junio de 2026 (Archivo General)".encode())
 

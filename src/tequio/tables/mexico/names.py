@@ -33,6 +33,12 @@ HEADER = (
     r"|invitad[oa]|integrante|voluntari[oa]|jef[ea] de (familia|manzana))s?\b"
     r"|\b(lider(es)?|lideresas?) (vecinal|comunitari[oa])(es|s)?\b"
 )
+# One part of a name, as official forms ask for it: whatever stands there is somebody's, however rare.
+PART_HEADER = (
+    r"^((primer|segundo) )?apellidos?\b"
+    r"|^nombre s($| con quien"
+    r"| (de la|del?) (persona|beneficiari|proveedor|contratista|adjudicad|representante|solicitante))"
+)
 # The name of something else, or something else about a person.
 NOT_HEADER = (
     r"\b(municipio|localidad|entidad|estado|colonia|dependencia|institucion|sujeto obligado|programa|obra|escuela"

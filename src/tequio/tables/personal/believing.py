@@ -31,7 +31,7 @@ def believe(
         if some.kind in CONTACTS:
             continue
         place, noun, kept = column.places[some.kind.code], read_noun(plains[column.name]), some
-        if some.kind is kinds.NAME:
+        if some.kind is kinds.NAME and not place.name_part:
             kept, names_things = _choose_names(some, noun, setting, is_named=place.named)
             has_places |= names_things
         tally = judge_candidates(kept, place)

@@ -22,19 +22,25 @@ COUNTING_HEADER = re.compile(
     r"\b(folios?|expedientes?|oficios?|contratos?|facturas?|montos?|importes?|costos?|precios?|total(es)?|fechas?|id"
     r"|claves?|cves?|codigos?|solicitud(es)?|registros?|consecutivos?|hora|horario|periodo|presupuesto|saldo|poliza)\b"
 )
+_NO_NAME = re.compile(
+    r"[-.x ]+|[ns][. ]?[adn]\.?|(?:no|sin|ver|v[eé]ase|dato|informaci[oó]n|persona) .*|no|s[ií]|true|false|null"
+    r"|nan|none|nota|(?:ningun|reservad|testad|an[oó]nim|desconocid)[oa]|confidencial|vacante|pendiente",
+    re.IGNORECASE,
+)
 
 
 @dataclass(frozen=True)
 class Place:
     """What a column's name says about it: it announces the kind, it is an institution's, it only counts.
 
-    `dialled`: it is called a telephone, and is no count of them.
+    `dialled`: it is called a telephone, and is no count of them. `name_part`: it asks for given names or a surname.
     """
 
     named: bool
     official: bool
     counting: bool
     dialled: bool = False
+    name_part: bool = False
 
 
 @dataclass(frozen=True, eq=False)
@@ -61,9 +67,11 @@ class Kind:
     def place(self, words: str) -> Place:
         """Read a column's name, given as plain words."""
         named = bool(self.header.search(words)) and not (self.not_header and self.not_header.search(words))
+        name_part = self.code == "name" and bool(re.search(names.PART_HEADER, words))
+        named |= name_part
         counting = not named and bool(COUNTING_HEADER.search(words))
         dialled = named and bool(re.search(telephone.OWN_HEADER, words))
-        return Place(named, bool(OFFICIAL_HEADER.search(words)), counting, dialled)
+        return Place(named, bool(OFFICIAL_HEADER.search(words)), counting, dialled, name_part)
 
 
 def _curp(text: str, place: Place) -> Verdict:
@@ -125,6 +133,8 @@ def _telephone(text: str, place: Place) -> Verdict:
 
 def _name(text: str, place: Place) -> Verdict:
     likely = names.likelihood(text)
+    if place.name_part and (likely or len(text.split()) == 1) and not _NO_NAME.fullmatch(text.strip()):
+        likely = max(likely, names.SOME)
     if likely == 0 or (likely < names.ENOUGH and not place.named):
         return Verdict.NO
     if likely < names.SOME:

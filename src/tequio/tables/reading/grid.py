@@ -94,6 +94,15 @@ _SEEN: Words = {
             "%(n)s cells were filled because they are merged with others.",
         ),
     ),
+    "merged-quantity": (
+        Severity.WARNING,
+        ngettext(
+            "Column “%(place)s”: a figure is merged over several cells. It stands only in the first, so that it is "
+            "added once; 1 cell was left empty.",
+            "Column “%(place)s”: figures are merged over several cells. Each stands only in its first, so that it is "
+            "added once; %(n)s cells were left empty.",
+        ),
+    ),
     "section-row": (
         Severity.WARNING,
         ngettext(
@@ -118,6 +127,7 @@ _LOSSES = {
     "cell-twice",
     "broken-cell",
     "cells-outside",
+    "merged-quantity",
 }
 
 

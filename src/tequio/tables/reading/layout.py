@@ -12,6 +12,7 @@ The rules, and why. They look at what is filled and at the kind of what is writt
    no word above a column of numbers, it is data and the file has no header. Years and 1, 2, 3… are names
    (“Municipio, 2019, 2020”).
 
+The national transparency formats are known by sipot.py, before any of these rules.
 What stands at the end is told by ending.py, what stands among the rows by body.py.
 """
 
@@ -41,6 +42,7 @@ from tequio.tables.reading.likeness import (
     row_text,
     usual_kinds,
 )
+from tequio.tables.reading.sipot import find_header_row
 
 __all__ = [
     "SAMPLE",
@@ -92,6 +94,8 @@ class Layout:
 def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
     """Find the header among the first rows of a file; give it at least SAMPLE rows where the file has them."""
     seen = rows[:SAMPLE]
+    if (known := find_header_row(seen)) is not None:
+        return Layout((known,), known + 1, tuple(range(known)))
     spans = tuple(merged)
     start = _first_wide(seen)
     if start is None:
@@ -348,7 +352,7 @@ def header_findings(rows: Sequence[Cells], layout: Layout, numbers: Sequence[int
     found: list[Finding] = []
     titles = [(at[index], rows[index]) for index in layout.title_rows if where_filled(rows[index])]
     row = at[layout.header_rows[0] if layout.header_rows else layout.first_data] if titles else 0
-    if _holds_table([cells for _number, cells in titles]):
+    if _holds_table([cells for _number, cells in titles]) and find_header_row(rows) is None:
         says_above = _(
             "The table that was read begins in row %(row)s. The rows above it seem another table, and are not in the "
             "data. Put each table in a file or sheet of its own."

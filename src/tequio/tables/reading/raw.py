@@ -14,6 +14,7 @@ from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.reading.delimited import open_delimited
 from tequio.tables.reading.dialect import Dialect
 from tequio.tables.reading.grid import Grid, GridSeen, Tab
+from tequio.tables.reading.quantities import is_quantity
 from tequio.tables.reading.sniffing import Kind, kind_of
 from tequio.tables.reading.workbook import read_grids
 
@@ -33,10 +34,11 @@ class _Watch(GridSeen):
             self.broken.setdefault(row, []).append(column)
 
 
-def read_cells(path: Path, *, scratch: Path, limits: Limits) -> Iterator[tuple[Tab, Grid]]:
+def read_cells(path: Path, *, scratch: Path, limits: Limits, adds_up: bool = False) -> Iterator[tuple[Tab, Grid]]:
     """Yield each sheet with its rows, which are read before the next one is asked for. Raises Unreadable.
 
     A CSV is one sheet without a name, quoted as spreadsheets do: an apostrophe or a backslash is part of its cell.
+    For a caller that `adds_up` rows, a merged quantity stands in its first row alone, and is BROKEN in the others.
     """
     kind = kind_of(path)
     if kind is Kind.DELIMITED:
@@ -53,15 +55,22 @@ def read_cells(path: Path, *, scratch: Path, limits: Limits) -> Iterator[tuple[T
         return watches[-1]
 
     for tab, grid in read_grids(path, watch, limits=limits):
-        yield tab, _complete_rows(grid, watches.pop())
+        yield tab, _complete_rows(grid, watches.pop(), adds_up=adds_up)
 
 
-def _complete_rows(grid: Grid, seen: _Watch) -> Grid:
+def _complete_rows(grid: Grid, seen: _Watch, *, adds_up: bool) -> Grid:
     under: dict[int, tuple[int, str]] = {}  # column: until which row, what
+    headings: dict[int, str] = {}  # the last words of each column
     for number, cells in grid:
         cells |= dict.fromkeys(seen.broken.pop(number, ()), BROKEN)
         under = {column: held for column, held in under.items() if held[0] >= number}
+        if adds_up:
+            cells |= {column: text for column, (_until, text) in under.items() if text == BROKEN}
         for span in seen.spans.pop(number, ()):
             if span.bottom > number and span.left in cells:
-                under[span.left] = (span.bottom, cells[span.left])
+                text, heading = cells[span.left], headings.get(span.left, "")
+                is_once = adds_up and is_quantity(text, heading, is_first=span.left == 0)
+                under[span.left] = (span.bottom, BROKEN if is_once else text)
+        if adds_up:
+            headings |= {column: text for column, text in cells.items() if text[:1].isalpha()}
         yield number, {column: text for column, (_until, text) in under.items()} | cells

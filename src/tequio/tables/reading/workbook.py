@@ -25,6 +25,7 @@ from tequio.tables.reading.grid import Grid, GridSeen, Tab, letters_of
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.ods import Ods
 from tequio.tables.reading.package import Package, too_wide
+from tequio.tables.reading.quantities import is_quantity
 from tequio.tables.reading.runs import Run, Runs, Stretch, as_grid, as_rows, hold_back
 from tequio.tables.reading.sheet import Margins, Row, Sheet
 from tequio.tables.reading.sniffing import OLE
@@ -33,6 +34,7 @@ from tequio.tables.reading.xls import Xls
 from tequio.tables.reading.xlsx import Xlsx
 
 _LONGEST_GAP = 1_000  # blank rows that are given one by one
+_Covered = dict[int, tuple[Span, str | None]]  # column: the merged cell over it, and its label; None for a quantity
 
 
 def tabs(path: Path, *, limits: Limits = DEFAULT) -> list[Tab]:
@@ -229,15 +231,15 @@ class _Reading:
         return ((blank, [None] * self.width) for blank in range(before + 1, after))
 
     def _fill_merged(self, some: Iterator[Row | Run]) -> Iterator[Row | Run]:
-        """Give each merged cell's value to the cells that it covers and that are empty."""
-        under: dict[int, tuple[int, str]] = {}  # column: until which row, what
+        """Give a merged label to the empty cells that it covers; a quantity stays in its first cell alone."""
+        under: _Covered = {}
         for one in some:
             if not under and self.seen.spans.keys().isdisjoint(one.numbers if isinstance(one, Run) else one[:1]):
                 yield one
             else:
                 yield from self._fill_rows(as_rows([one]), under)
 
-    def _fill_rows(self, rows: Iterator[Row], under: dict[int, tuple[int, str]]) -> Iterator[Row]:
+    def _fill_rows(self, rows: Iterator[Row], under: _Covered) -> Iterator[Row]:
         for number, row in rows:
             for span in self._starting_spans(number):
                 value = row[span.left - self.left] if span.left >= self.left else None
@@ -245,15 +247,29 @@ class _Reading:
                     self.seen.add("section-row", number)
                     self.margins.headings.append(number)
                 elif value:
-                    for column in range(span.left, min(span.right + 1, self.left + self.width)):
-                        under[column - self.left] = (span.bottom, value)
-            for column, (until, value) in list(under.items()):
-                if until < number:
+                    under |= self._cover_columns(span, value)
+            is_filled = bool(under and where_filled(row))
+            for column, (span, label) in list(under.items()):
+                at = column + self.left
+                if span.bottom < number:
                     del under[column]
-                elif row[column] is None and where_filled(row):
-                    row[column] = value
-                    self.seen.add("merged-cells", number, text=f"{letters_of(column + self.left)}{number}")
+                elif not is_filled or (number, at) == (span.top, span.left):
+                    continue
+                elif label is None:
+                    row[column] = None  # a file may keep a copy under the merged cell, which nobody sees
+                    self.seen.add("merged-quantity", number, span.left, f"{letters_of(at)}{number}")
+                elif row[column] is None:
+                    row[column] = label
+                    self.seen.add("merged-cells", number, text=f"{letters_of(at)}{number}")
             yield number, row
+
+    def _cover_columns(self, span: Span, value: str) -> _Covered:
+        """Say what each column of a merged cell gets; a key that reaches into a column of amounts is none of them."""
+        columns = range(span.left - self.left, min(span.right + 1 - self.left, self.width))
+        labelled = [at for at in columns if not is_quantity(value, self.header[at], is_first=at == 0)]
+        if columns[0] in labelled:
+            return dict.fromkeys(labelled, (span, value))
+        return dict.fromkeys(columns, (span, None))
 
     def _starting_spans(self, number: int) -> Iterator[Span]:
         """Yield the merged cells that begin in a row, from left to right; those that overlap in it are left out."""

@@ -40,6 +40,7 @@ _ON_A_PAGE: Mapping[str, Says] = {
 # For everybody, where the sentence quotes cells.
 _WITHOUT_CELLS: Mapping[str, Says] = {
     "written-several-ways": _("Column “%(column)s”: one thing is written in several ways."),
+    "merged-quantity": _("Column “%(column)s”: a figure that was merged over several cells stands only in the first."),
     "mixed-formats": _("Column “%(column)s”: its values were written in several ways."),
     "words-for-missing": _("Column “%(column)s”: some cells came with words that may mean “no value”."),
 }

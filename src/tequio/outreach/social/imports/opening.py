@@ -120,7 +120,7 @@ def _read_grids(name: str, data: bytes) -> Iterator[tuple[str, list[Row]]]:
     with TemporaryDirectory() as folder:
         path, cells = Path(folder) / "export", 0
         path.write_bytes(data)
-        for tab, grid in read_cells(path, scratch=path.parent, limits=_LIMITS):
+        for tab, grid in read_cells(path, scratch=path.parent, limits=_LIMITS, adds_up=True):
             rows = []
             for number, row in () if tab.is_hidden else islice(grid, MOST_ROWS + 1):
                 width = max(row, default=0) + 1

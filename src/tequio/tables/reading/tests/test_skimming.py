@@ -146,7 +146,7 @@ def test_runs_of_rows_load_as_single_rows_would(tmp_path: Path) -> None:
         found = loaded(path)
 
     assert written.call_count > 10
-    assert {"totals-row", "merged-cells", "cells-outside", "blank-rows"} <= {one.code for one in found[3]}
+    assert {"totals-row", "merged-quantity", "cells-outside", "blank-rows"} <= {one.code for one in found[3]}
     with carefully():
         assert loaded(path) == found
 
