@@ -66,7 +66,7 @@ format: venv ## Format the code
 	@$(BIN)/ruff check --fix .
 
 catalogue: venv ## Collect the messages to translate into the rooms' Spanish catalogues
-	@$(BIN)/python tests/catalogue.py
+	@$(BIN)/python tests/catalogue.py $(ARGS)
 
 bench: venv ## Measure the speed, as ratios against named peers in the same run
 	@$(BIN)/python -m benchmarks $(ARGS)

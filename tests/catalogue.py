@@ -4,12 +4,13 @@
     tests/catalogue.py                      collect the messages into the catalogues, keeping translations
     tests/catalogue.py --merge FILE.tsv…    the same, then take translations from files of lines
                                             "msgid<TAB>msgstr" (in *.plural.tsv: "singular<TAB>plural<TAB>
-                                            Spanish singular<TAB>Spanish plural"); \\n in them is a line break
+                                            Spanish singular<TAB>Spanish plural"); \\n in them is a line break;
+                                            a message with a context is written "context|msgid"
     tests/catalogue.py --check              change nothing; fail unless the catalogues are whole, and say why not
 
-What several rooms say stands in the catalogue of each. A room that begins to say what another says takes over its
-translation, and --merge changes it in all. Two translations of one message are a fault, since a build puts the words of
-all rooms into one file.
+What several rooms say stands in the catalogue of each. Two translations of one message are a fault, since a build puts
+the words of all rooms into one file. Nothing is written, until you have read the Spanish, when a file begins to use a
+message of another file (--same-sense allows it) or --merge would change a message of several files (--reword).
 
 No GNU gettext is needed: Babel reads Python, Django's own lexer turns templates into what Babel reads.
 English needs no catalogue: it is the msgids.
@@ -48,6 +49,7 @@ _NO_DATE = datetime(2026, 1, 1, tzinfo=UTC)
 _HEADER = "# Spanish (es-MX) messages of Tequio. Collected by `make catalogue`."
 
 Said = tuple[str, str | tuple[str, str], str | None]  # file, msgid (or singular and plural), context
+Uses = dict[tuple[str, str | None], tuple[object, set[str]]]  # by msgid and context: its Spanish, its files
 
 
 def main(argv: list[str]) -> int:
@@ -55,19 +57,28 @@ def main(argv: list[str]) -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--check", action="store_true", help="change nothing; fail if something is missing")
     parser.add_argument("--merge", nargs="+", type=Path, default=[], metavar="FILE.tsv", help="take translations")
+    parser.add_argument("--same-sense", action="store_true", help="the Spanish of the reused messages fits")
+    parser.add_argument("--reword", action="store_true", help="let --merge change messages of several files")
     asked = parser.parse_args(argv)
     rooms = [path for path in sorted(SOURCE.iterdir()) if path.is_dir()]
     said = {room: collect_messages(room) for room in rooms}
     catalogues = {room: read_catalogue(room) for room in rooms}
+    before = list_uses(catalogues)
+    updated = {room: update_catalogue([catalogues[room], *catalogues.values()], said[room]) for room in rooms}
+    reused = list_reuses(before, list_uses(updated))
     if asked.check:
         wrong = [f"{room.name}: {fault}" for room in rooms for fault in list_faults(catalogues[room], said[room])]
-        wrong += list_disagreements({room.name: catalogues[room] for room in rooms})
+        wrong += list_disagreements({room.name: catalogues[room] for room in rooms}) + reused
         print("\n".join(wrong) if wrong else "The Spanish catalogues are whole.")
         return int(bool(wrong))
-    known = list(catalogues.values())
-    catalogues = {room: update_catalogue([catalogues[room], *known], said[room]) for room in rooms}
+    catalogues = updated
     for note in merge_translations(catalogues.values(), asked.merge):
         print(note)
+    doubts = [] if asked.same_sense else reused
+    doubts += [] if asked.reword else list_rewordings(before, list_uses(catalogues))
+    if doubts:
+        print(*doubts, "Nothing was written.", sep="\n")
+        return 1
     for room, catalogue in catalogues.items():
         write_catalogue(room, catalogue)
     messages = [message for catalogue in catalogues.values() for message in catalogue if message.id]
@@ -151,12 +162,47 @@ def _find_translation(message: Message, known: Iterable[Catalog]) -> str | tuple
     return None
 
 
+def list_uses(catalogues: Mapping[Path, Catalog]) -> Uses:
+    """Return each translated message with its Spanish and the files that the catalogues list for it."""
+    uses: Uses = {}
+    for room, catalogue in catalogues.items():
+        for message in catalogue:
+            if message.id and is_translated(message):
+                _spanish, files = uses.setdefault(_key(message), (message.string, set()))
+                files.update(f"{room.name}/{file}" for file, _line in message.locations)
+    return uses
+
+
+def list_reuses(before: Uses, after: Uses) -> list[str]:
+    """Say which files begin to use a message that another file goes on using."""
+    found = []
+    for key, (spanish, old) in before.items():
+        _spanish, files = after.get(key, (spanish, old))
+        if files - old and files & old:
+            found.append(
+                f"reused in {' '.join(sorted(files - old))}: {key[0]!r} reads {spanish!r} in {min(files & old)}. "
+                "If that fits, run `tests/catalogue.py --same-sense`; if not, give yours a context."
+            )
+    return found
+
+
+def list_rewordings(before: Uses, after: Uses) -> list[str]:
+    """Say which messages of several files would get another Spanish."""
+    return [
+        f"{key[0]!r} would change from {before[key][0]!r} to {spanish!r} in {' '.join(sorted(files))}. "
+        "If that fits them all, add --reword; if not, give yours a context."
+        for key, (spanish, files) in after.items()
+        if key in before and before[key][0] != spanish and len(files) > 1
+    ]
+
+
 def merge_translations(catalogues: Iterable[Catalog], files: Iterable[Path]) -> list[str]:
     """Put translations from files of tab-separated lines into the catalogues; return what is worth a look."""
     notes: list[str] = []
     by_id: dict[object, list[Message]] = {}
     for message in chain.from_iterable(catalogues):
-        by_id.setdefault(message.id, []).append(message)
+        name = f"{message.context}|{_key(message)[0]}" if message.context else _key(message)[0]
+        by_id.setdefault((name, message.id[1]) if message.pluralizable else name, []).append(message)
     given: dict[object, object] = {}
     for file in files:
         for number, line in enumerate(file.read_text().splitlines(), start=1):

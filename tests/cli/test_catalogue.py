@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import gettext
+import json
 from pathlib import Path
 
+import allauth
 import pytest
 from babel.messages.catalog import Catalog
 
 from build_catalogue import compile_catalogues
+from tequio.config.languages.compiling import MESSAGES
 from tests import catalogue
 
 PYTHON = """
@@ -183,3 +186,55 @@ def test_a_singular_may_leave_the_number_out_but_name_no_other(translated: tuple
     message = have.add(("%(n)d milestone", "%(n)d milestones"), translated)
 
     assert catalogue.has_other_placeholders(message) is is_wrong
+
+
+@pytest.fixture
+def lines(room: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """The file from which the only message of the room was translated."""
+    monkeypatch.setattr(catalogue, "SOURCE", room.parent)
+    (room / "templates" / "room" / "page.html").unlink()
+    (room / "views.py").write_text('_("Take it back")')
+    lines = tmp_path / "words.tsv"
+    lines.write_text("Take it back\tRetirarla\n")
+    assert catalogue.main(["--merge", str(lines)]) == 0
+    return lines
+
+
+@pytest.mark.parametrize("name", ["room", "other"])
+def test_a_reused_message_neither_takes_nor_changes_its_spanish_unasked(
+    room: Path, lines: Path, name: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    (room.parent / name).mkdir(exist_ok=True)
+    (room.parent / name / "forms.py").write_text('_("Take it back")')
+    lines.write_text("Take it back\tDevolver aquí\n")
+
+    assert [catalogue.main(words) for words in ([], ["--check"], ["--same-sense", "--merge", str(lines)])] == [1, 1, 1]
+    assert f"reused in {name}/forms.py: 'Take it back' reads 'Retirarla' in room/views.py" in capsys.readouterr().out
+    assert catalogue.read_catalogue(room).get("Take it back").string == "Retirarla"
+
+    assert [catalogue.main(words) for words in (["--same-sense"], ["--check"])] == [0, 0]
+    assert catalogue.main(["--reword", "--merge", str(lines)]) == 0
+    assert catalogue.read_catalogue(room).get("Take it back").string == "Devolver aquí"
+
+
+def test_a_line_translates_one_context_and_a_renamed_file_is_no_reuse(room: Path, lines: Path) -> None:
+    (room / "views.py").rename(room / "pages.py")
+    (room / "forms.py").write_text('pgettext("text", "Take it back")')
+    lines.write_text("text|Take it back\tDevolver aquí\nTake it back\tRetirar\n")
+
+    assert catalogue.main(["--merge", str(lines)]) == 0
+    found = {one.context: one.string for one in catalogue.read_catalogue(room) if one.id}
+    assert found == {"text": "Devolver aquí", None: "Retirar"}
+
+
+def test_no_message_rewords_the_pages_of_allauth_by_accident() -> None:
+    theirs = gettext.translation("django", Path(allauth.__file__).parent / "locale", ["es"])
+    meant = {id for id, _context in catalogue.find_in_python((catalogue.SOURCE / "people" / "words.py").read_text())}
+
+    reworded = {
+        id
+        for context, id, plural, spanish, _rooms in json.loads(MESSAGES.read_bytes())
+        if not context and not plural and theirs.gettext(id) not in (id, spanish[0])
+    }
+
+    assert reworded - meant == {"Add", "Remove"}  # «Agregar» and «Quitar» fit there too

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.agreements.models import Pledge
 from tequio.agreements.vocab import State
@@ -37,7 +38,7 @@ def can_delete_pledge(actor: Actor, pledge: Pledge) -> Decision:
 def can_publish_pledge(actor: Actor, pledge: Pledge) -> Decision:
     """Make a draft public."""
     if pledge.state == State.PUBLISHED:
-        return no(_("It is public already."))
+        return no(pgettext_lazy("pledge", "It is public already."))
     return can_change_pledge(actor, pledge)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.kit.proactive import Progress
 
@@ -12,8 +13,8 @@ class State(models.TextChoices):
     """Where a pledge stands on its way to the public."""
 
     DRAFT = "draft", _("Draft")
-    PUBLISHED = "published", _("Published")
-    WITHDRAWN = "withdrawn", _("Withdrawn")
+    PUBLISHED = "published", pgettext_lazy("pledge", "Published")
+    WITHDRAWN = "withdrawn", pgettext_lazy("pledge", "Withdrawn")
 
 
 # How pages mark each: the kinds of components/badge.html.

@@ -9,6 +9,7 @@ from django import forms
 from django.db.models import QuerySet
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.consultations import queries
 from tequio.consultations.models import Consultation, Need
@@ -145,7 +146,7 @@ class JoinForm(RefusableForm):
             self.fields["into"] = forms.ModelChoiceField(
                 need.consultation.needs.filter(mechanism=Mechanism.CODED).exclude(pk=need.pk),
                 label=_("Its answers go to this other need"),
-                empty_label=_("None"),
+                empty_label=pgettext_lazy("need", "None"),
                 required=False,
             )
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from datetime import date, datetime
 
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.consultations import policies, queries
 from tequio.consultations.clarity import slots as clarity
@@ -92,7 +93,7 @@ def list_results_owed(officer: Officer, at: datetime) -> Sequence[Duty]:
     place = officer.office.institution.jurisdiction
     if not policies.can_keep_consultations(officer, place):
         return []
-    what, step = _("It closed, and people wait for its results"), _("Work on it")
+    what, step = _("It closed, and people wait for its results"), pgettext_lazy("consultation", "Work on it")
     return [
         Duty(f"{one.urn}:conclude", str(PART.name), what, one.address("workbench"), None, one.title, step, True)
         for one in place.consultations.without_results(on=place.day_of(at))

@@ -7,7 +7,7 @@ from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import ngettext
+from django.utils.translation import ngettext, pgettext_lazy
 
 from tequio.diagnostics import queries, vocab
 from tequio.diagnostics.models import Area, Brief, Diagnosis, Recipient
@@ -97,7 +97,7 @@ class DiagnosisForm(PartForm):
         if diagnosis.is_published:
             del self.fields["closes_on"], self.fields["reminder_days"]
         for name, label, kinds in () if diagnosis.is_published else _COUNTED:
-            choices = [("", _("None")), *queries.offer_questions(diagnosis, kinds).items()]
+            choices = [("", pgettext_lazy("question", "None")), *queries.offer_questions(diagnosis, kinds).items()]
             initial = getattr(diagnosis, name)
             self.fields[name] = forms.ChoiceField(label=label, choices=choices, initial=initial, required=False)
         if diagnosis.is_public:
@@ -159,7 +159,10 @@ class RecommendationForm(PartForm):
         label=_("Order of government that it is addressed to"), choices=vocab.Order.choices, initial=vocab.Order.STATE
     )
     institution = forms.ModelChoiceField(
-        Institution.objects.none(), label=_("Institution"), empty_label=_("None"), required=False
+        Institution.objects.none(),
+        label=_("Institution"),
+        empty_label=pgettext_lazy("institution", "None"),
+        required=False,
     )
     state = forms.ChoiceField(label=_("How it stands"), choices=vocab.Uptake.choices)
 

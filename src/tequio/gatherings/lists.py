@@ -9,6 +9,7 @@ from typing import Any, Literal
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 from ninja import Field, Schema
 
 from tequio.gatherings import policies, queries
@@ -75,7 +76,7 @@ def _fate_cells(lesson: Lesson) -> list[Any]:
         return []
     is_late = lesson.is_late(lesson.jurisdiction.day_of(clock.now()))
     return [
-        Badge(_("Late"), "late") if is_late else "",
+        Badge(pgettext_lazy("task", "Late"), "late") if is_late else "",
         Link(_("%(who)s sees to it") % {"who": lesson.answerer.name}, lesson.answerer.name_url),
         day(lesson.due_on),
     ]
@@ -106,7 +107,7 @@ LESSONS = PublicList(
         Column("due_on", _("By when"), date | None, where=DATA),
         Column("settled_on", _("When it was seen to"), date | None, where=DATA),
         Column("outcome", _("What was done"), where=DATA),
-        Column("fate", _("What became of it"), cell=_fate_cells, where=PAGE),
+        Column("fate", pgettext_lazy("task", "What became of it"), cell=_fate_cells, where=PAGE),
         Column("precision", _("How exact the day is: day, month or year"), Code, _precision, where=DATA),
         HEIR,
     ),

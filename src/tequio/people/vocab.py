@@ -51,7 +51,7 @@ class Level(models.TextChoices):
     """A jurisdiction's order of government."""
 
     COUNTRY = "country", _("Country")
-    STATE = "state", _("State")
+    STATE = "state", pgettext_lazy("order of government", "State")
     MUNICIPALITY = "municipality", _("Municipality")
 
 
@@ -160,7 +160,7 @@ class Scope(models.TextChoices):
     """R091: how far an organisation works."""
 
     NATIONAL = "national", _("National")
-    STATE = "state", _("State")
+    STATE = "state", pgettext_lazy("scope", "State")
     LOCAL = "local", _("Local")
 
 
@@ -169,28 +169,28 @@ class OrganisationState(models.TextChoices):
 
     UNCONFIRMED = "unconfirmed", _("Waiting for its address to be confirmed")
     PENDING = "pending", _("Waiting for the coordination")
-    PUBLISHED = "published", _("Published")
+    PUBLISHED = "published", pgettext_lazy("organisation", "Published")
     RETURNED = "returned", _("Returned with a reason")
-    WITHDRAWN = "withdrawn", _("Withdrawn")
+    WITHDRAWN = "withdrawn", pgettext_lazy("organisation", "Withdrawn")
 
 
 class Interest(models.TextChoices):
     """R089: how an ally inside the administration looks at sharing data."""
 
-    HIGH = "high", _("High")
-    MEDIUM = "medium", _("Medium")
-    LOW = "low", _("Low")
+    HIGH = "high", pgettext_lazy("interest", "High")
+    MEDIUM = "medium", pgettext_lazy("interest", "Medium")
+    LOW = "low", pgettext_lazy("interest", "Low")
     UNKNOWN = "unknown", _("Not known yet")
 
 
 class OutreachResult(models.TextChoices):
     """R191: what came of approaching an organisation."""
 
-    PLANNED = "planned", _("Planned")
+    PLANNED = "planned", pgettext_lazy("organisation", "Planned")
     APPROACHED = "approached", _("Approached, no answer yet")
     INTERESTED = "interested", _("Interested")
     JOINED = "joined", _("Joined")
-    DECLINED = "declined", _("Declined")
+    DECLINED = "declined", pgettext_lazy("organisation", "Declined")
 
 
 class LeaderChannel(models.TextChoices):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 
 class State(models.TextChoices):
@@ -96,7 +97,7 @@ class Direction(models.TextChoices):
 class RiskLevel(models.TextChoices):
     """004: the level of the logical framework at which an assumption stands."""
 
-    GOAL = "goal", _("Goal")
+    GOAL = "goal", pgettext_lazy("logical framework", "Goal")
     PURPOSE = "purpose", _("Purpose")
     BOTH = "both", _("Goal and purpose")
     UNKNOWN = "", _("Not stated")
@@ -130,7 +131,7 @@ class ProposalState(models.TextChoices):
     ACCEPTED = "accepted", _("Taken up")
     PARTLY = "partly", _("Taken up in part")
     REJECTED = "rejected", _("Not taken up")
-    DONE = "done", _("Done")
+    DONE = "done", pgettext_lazy("proposal", "Done")
 
 
 class ChannelKind(models.TextChoices):

@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.catalogue.queries.citing import MOST_OFFERED
 from tequio.catalogue.queries.datasets import published_datasets
@@ -81,7 +82,7 @@ class TopicForm(RefusableForm):
                 proposals,
                 label=_("Proposal that it comes from"),
                 help_text=_("Name the topic in your own words: a ranking stays, and a proposal may be erased."),
-                empty_label=_("None"),
+                empty_label=pgettext_lazy("proposal", "None"),
                 required=False,
             )
         for factor in ranking.factors:

@@ -9,6 +9,7 @@ from operator import attrgetter
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.consultations.priorities import policies, queries
 from tequio.consultations.priorities.models import Ranking
@@ -73,7 +74,9 @@ def _factor_columns(factor: str, score: Any, weight: Any, reason: Any) -> tuple[
 TOPIC_COLUMNS = (
     Column("rank", _("Its place, from first to last"), int, attrgetter("place")),
     Column("topic", _("Topic"), value=attrgetter("topic.title")),
-    Column("points", _("Points"), int, meaning=_("Product of the scores, each raised to its weight")),
+    Column(
+        "points", pgettext_lazy("score", "Points"), int, meaning=_("Product of the scores, each raised to its weight")
+    ),
     *_factor_columns(Factor.FEASIBILITY.value, _("Feasibility"), _("Weight of feasibility"), _("Why that feasibility")),
     *_factor_columns(Factor.DEMAND.value, _("Demand"), _("Weight of demand"), _("Why that demand")),
     *_factor_columns(Factor.DATA.value, _("Data available"), _("Weight of the data"), _("Why that score of the data")),

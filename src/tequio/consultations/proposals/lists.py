@@ -8,6 +8,7 @@ from functools import partial
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.consultations.models import Consultation
 from tequio.consultations.proposals import queries
@@ -104,7 +105,7 @@ PROPOSALS = PublicList(
         Filter("origin", _("Where it comes from"), Origin.choices),
     ),
     orders=(
-        Order(_("The most supported first"), ("-weight",)),
+        Order(pgettext_lazy("proposals", "The most supported first"), ("-weight",)),
         Order(_("The newest first"), ("-pk",), "new"),
         Order(_("The oldest first"), ("pk",), "old"),
     ),

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import ngettext, pgettext
 
 from tequio.consultations import queries as calls
 from tequio.consultations.models import Consultation
@@ -88,7 +88,7 @@ def list_scores_owed(officer: Officer, _at: datetime) -> Sequence[Duty]:
             what=ngettext("%(n)s proposal waits for your marks", "%(n)s proposals wait for your marks", n) % {"n": n},
             url=reverse("consultations:committee", args=[officer.office.institution.jurisdiction.slug, key]),
             about=title,
-            step=_("Work on it"),
+            step=pgettext("consultation", "Work on it"),
             is_awaited=True,
         )
         for (key, title), n in queries.count_owed(officer).items()

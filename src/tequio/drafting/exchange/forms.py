@@ -10,7 +10,7 @@ from django import forms
 from django.core import signing
 from django.core.exceptions import BadRequest
 from django.http import QueryDict
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.contributions.vocab import LONGEST_SOURCE, LONGEST_TEXT, Channel, Kind
@@ -88,7 +88,7 @@ class ReviewForm(RefusableForm):
         initial=Channel.LETTER,
     )
     source = forms.CharField(
-        label=_("Where they come from"),
+        label=pgettext_lazy("comments", "Where they come from"),
         help_text=_("This is public. Name the group or the organisation, never a person."),
         max_length=LONGEST_SOURCE,
         required=False,

@@ -13,6 +13,7 @@ from allauth.mfa.models import Authenticator
 from django import forms
 from django.conf import settings
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 from django.views.decorators.debug import sensitive_variables
 
 from tequio.formalities.signing import signer
@@ -52,7 +53,7 @@ class _SigningForm(RefusableForm):
         """Refuse once an account has had too many keys or PDF opened."""
         if is_spent(self.request, "signing", most=MOST_TRIES, who=f"account {self.request.user.pk}"):
             raise forms.ValidationError(
-                _("Too much was sent in a short time. %(wait)s") % {"wait": describe_wait(HOUR)}
+                pgettext_lazy("attempts", "Too much was sent in a short time. %(wait)s") % {"wait": describe_wait(HOUR)}
             )
 
 

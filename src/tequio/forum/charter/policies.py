@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.forum.charter.models import Charter, Reform
 from tequio.forum.charter.vocab import CharterState
@@ -42,5 +43,5 @@ def can_ask_signatures(actor: Actor, charter: Charter) -> Decision:
 def can_edit_reform_draft(actor: Actor, reform: Reform) -> Decision:
     """Publish or delete a reform that was never public."""
     if reform.is_public:
-        return no(_("It is public already."))
+        return no(pgettext_lazy("reform", "It is public already."))
     return can_change_body(actor, reform.body)

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime
 
 from django.conf import settings
-from django.utils.translation import get_language
+from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
 from tequio.forum.sessions import queries
@@ -73,7 +73,9 @@ def _call_blocks(session: Session) -> Iterator[writing.Block]:
     yield writing.Heading(_("Order of business"))
     rows = [_item_row(one) for point in points for one in (point, *point.subitems)]
     if rows:
-        yield writing.table((_("Point"), _("Matter"), _("Who presents it"), _("Papers")), rows, (1, 6, 2.4, 2.6))
+        yield writing.table(
+            (pgettext("agenda", "Point"), _("Matter"), _("Who presents it"), _("Papers")), rows, (1, 6, 2.4, 2.6)
+        )
     if loose:
         yield from (writing.Heading(_("Other papers")), writing.Items(tuple(one.title for one in loose)))
     if changes := list(session.amendments.select_related("item__parent")):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.gatherings.policies import can_edit_gathering
 from tequio.gatherings.tables import queries
@@ -14,7 +15,7 @@ from tequio.kit.policy import Decision, no
 def can_publish_table(actor: Actor, table: Table) -> Decision:
     """Make a table public, once its gathering is."""
     if table.is_public:
-        return no(_("It is public already."))
+        return no(pgettext_lazy("working table", "It is public already."))
     if not table.gathering.is_public:
         return no(_("Announce or report the gathering first."))
     return can_edit_gathering(actor, table.gathering)

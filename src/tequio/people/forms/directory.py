@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.people import queries
 from tequio.people.forms.people import CHOOSE, DAY
@@ -85,7 +86,7 @@ class AllyForm(RefusableForm):
     """A unit that could share data."""
 
     institution = forms.ChoiceField(label=_("Institution"))
-    unit = forms.CharField(label=_("Unit"), max_length=200, required=False)
+    unit = forms.CharField(label=pgettext_lazy("of an institution", "Unit"), max_length=200, required=False)
     shares = forms.CharField(label=_("Data that it could share"), widget=_LINES)
     interest = forms.ChoiceField(label=_("Interest"), choices=Interest.choices, initial=Interest.UNKNOWN)
     post = forms.ChoiceField(

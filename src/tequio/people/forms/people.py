@@ -13,7 +13,7 @@ from django.core.validators import validate_email
 from django.utils.dates import WEEKDAYS
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.part import Part, every_part
@@ -269,7 +269,7 @@ class DeleteAccountForm(RefusableForm):
 class PostForm(RefusableForm):
     """A post of an institution."""
 
-    unit = forms.CharField(label=_("Unit"), max_length=200, required=False)
+    unit = forms.CharField(label=pgettext_lazy("of an institution", "Unit"), max_length=200, required=False)
     title = forms.CharField(label=_("Post"), max_length=200, required=False)
 
 

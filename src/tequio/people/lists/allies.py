@@ -8,6 +8,7 @@ from typing import Any
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.kit.actor import Actor
 from tequio.people import policies
@@ -52,7 +53,7 @@ ALLIES = PublicList(
         URN,
         Column("institution", _("Institution"), value=attrgetter("institution.name"), where=PAGE | FILES),
         Column("institution", _("Its institution (urn)"), value=attrgetter("institution.urn"), where=API),
-        Column("unit", _("Unit")),
+        Column("unit", pgettext_lazy("of an institution", "Unit")),
         Column("data", _("Data that it could share"), value=attrgetter("shares"), where=PAGE | FILES),
         Column("shares", _("Data that it could share"), where=API),
         Column("interest", _("Interest"), Interest, is_internal=True),

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.kit import clock
 from tequio.people import policies, queries
@@ -62,7 +63,7 @@ DIRECTORY = PublicList(
             attrgetter("institution.sector"),
             where=FILES,
         ),
-        Column("unit", _("Unit"), where=DATA),
+        Column("unit", pgettext_lazy("of an institution", "Unit"), where=DATA),
         Column("post", _("Post"), value=attrgetter("title"), where=FILES),
         Column("title", _("Post"), where=API),
         Column("level", _("Level of the post"), where=DATA),

@@ -6,6 +6,7 @@ from datetime import date
 from operator import attrgetter
 
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.people.terms.models import TermDay
 from tequio.web.lists import Code, Column, ForPrograms, PublicList
@@ -17,7 +18,7 @@ TERM_DAYS = PublicList(
     lede=_("The law changed some names. Each document keeps the word of its day, and search finds both."),
     rows=lambda: TermDay.objects.select_related("jurisdiction"),
     columns=(
-        Column("term", _("Code"), Code),
+        Column("term", pgettext_lazy("identifier", "Code"), Code),
         Column("since", _("First day of the new name"), date | None),
         Column("source", _("Source")),
         Column("source_url", _("Where it is read")),

@@ -9,6 +9,7 @@ from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.evidence.vocab import EvidenceKind
 from tequio.kit import number
@@ -80,7 +81,9 @@ class CitationRow(Row):
     instrument = _long_field(_("Name of the plan or law"), required=True)
     period = short_field(_("Period"), 40)
     axis = short_field(_("Axis"), 240)
-    code = short_field(_("Code"), 40, help_text=_("Of the objective, strategy or line: 3.1.5"))
+    code = short_field(
+        pgettext_lazy("identifier", "Code"), 40, help_text=_("Of the objective, strategy or line: 3.1.5")
+    )
     text = _long_field(_("Text"), help_text=_("Copy it word for word from the plan or law."))
     article = short_field(_("Article"), 80)
     fraction = short_field(_("Fraction"), 80)

@@ -7,6 +7,7 @@ from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import name_version, offer_versions, write_address
@@ -24,7 +25,9 @@ class PhaseRow(Row):
     """A phase; a document may describe one inside another."""
 
     title = forms.CharField(label=_("Phase"), max_length=300)
-    depth = forms.TypedChoiceField(label=_("Where it stands"), choices=DEPTHS, coerce=int, initial=0)
+    depth = forms.TypedChoiceField(
+        label=pgettext_lazy("level of a phase", "Where it stands"), choices=DEPTHS, coerce=int, initial=0
+    )
     objective = forms.CharField(label=_("Objective"), widget=forms.Textarea(attrs=_FEW), required=False)
     start = WhenField(label=_("It starts"), required=False, help_text=_("mm/yyyy or dd/mm/yyyy"))
     end = WhenField(label=_("It ends"), required=False, is_end=True, help_text=_("mm/yyyy or dd/mm/yyyy"))

@@ -8,6 +8,7 @@ from typing import Any
 from django import forms
 from django.forms.formsets import BaseFormSet, formset_factory
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.kit.text import fold
 from tequio.people.models import Institution, Post
@@ -164,7 +165,7 @@ class PartyRow(NamedRow):
     folded: tuple[str, ...] = ("unit", "level", "post_names")
 
     pk = forms.IntegerField(required=False, widget=forms.HiddenInput)
-    unit = short_field(_("Unit"), 200)
+    unit = short_field(pgettext_lazy("of an institution", "Unit"), 200)
     level = short_field(_("Level of government"), 60)
     role = choice_field(_("Role"), PartyRole.choices)
     post_names = short_field(

@@ -9,7 +9,7 @@ from typing import Any
 
 from django import forms
 from django.http import QueryDict
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import when
@@ -41,7 +41,10 @@ class StepRow(NamedRow):
     end = WhenField(label=_("End"), required=False, is_end=True)
     means = forms.CharField(label=_("What will prove it"), widget=forms.Textarea(attrs={"rows": 2}), required=False)
     key_action = forms.ModelChoiceField(
-        label=_("Key action"), queryset=KeyAction.objects.none(), required=False, empty_label=_("None")
+        label=_("Key action"),
+        queryset=KeyAction.objects.none(),
+        required=False,
+        empty_label=pgettext_lazy("key action", "None"),
     )
     field_order = _COLUMNS
 

@@ -10,6 +10,7 @@ from typing import Any
 from django import forms
 from django.db.models import prefetch_related_objects
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.kit.event import json_value
 from tequio.kit.policy import Refused
@@ -179,7 +180,10 @@ class MilestoneForm(NodeForm):
     title = _long_field(_("What will be done"))
     purpose = _long_field(_("What for"), 2, required=False)
     key_action = forms.ModelChoiceField(
-        label=_("Key action"), queryset=KeyAction.objects.none(), required=False, empty_label=_("None")
+        label=_("Key action"),
+        queryset=KeyAction.objects.none(),
+        required=False,
+        empty_label=pgettext_lazy("key action", "None"),
     )
     objective = forms.ModelChoiceField(
         label=_("Objective"), queryset=Objective.objects.none(), required=False, empty_label=_("None")

@@ -165,6 +165,8 @@ class Words:
         for code, label in column.choices:
             if fold(text) == fold(code) or fold(text) in label_translations(label):
                 return code
+            if code in _FORMER_LABELS and fold(text) in label_translations(_FORMER_LABELS[code]):
+                return code
         offered = ", ".join(str(label) for code, label in column.choices if code)
         raise Unreadable(_("“%(words)s” is not one of: %(known)s.") % {"words": text, "known": offered})
 
@@ -180,6 +182,8 @@ _NOTHING: Mapping[str, Any] = {
     **dict.fromkeys(("lines", "orders"), []),
     "flag": False,
 }
+# Files that 0.2.0 wrote have these choices as their messages read without a context: «Objetivo», «Listo».
+_FORMER_LABELS = {"goal": gettext_lazy("Goal"), "done": gettext_lazy("Done")}
 _FLAG = Field("", "", choices=(("1", _YES), ("", _NO)))
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from django.conf import settings
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext
 
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import Answer, Contribution, Point
@@ -32,7 +32,7 @@ def annex(commitment: Commitment | ActionPlan) -> list[Block]:
         told = _("These are the first %(n)s of %(total)s comments.") % {"n": len(found.rows), "total": found.total}
         blocks.append(Paragraph(told))
     if rows:
-        columns = (str(COMMENT), _("Who"), _("Received"), _("Ruling"), _("Answer"))
+        columns = (str(COMMENT), _("Who"), pgettext("comment", "Received"), _("Ruling"), _("Answer"))
         blocks.append(table(columns, rows, (3.0, 1.0, 0.9, 1.0, 3.0)))
     if found.review is not None:
         words = _("Every point with its answer, in the matrix")

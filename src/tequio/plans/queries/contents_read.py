@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from tequio.planreader.draft import Day, DraftCommitment, DraftMeans, DraftParty, DraftResponsible, Quote
 from tequio.plans.queries.tables import Table, build_table, format_date
@@ -66,7 +67,13 @@ def _add_parties(draft: DraftCommitment, section: str, content: Content) -> None
     """List who answers or takes part: the post, never the person who holds it."""
     if any(one.field == section for one in draft.not_applicable):
         content.answers.append(_("Does not apply"))
-    columns = (_("Institution or organisation"), _("Unit"), _("Post"), _("Level of government"), _("Role"))
+    columns = (
+        _("Institution or organisation"),
+        pgettext("of an institution", "Unit"),
+        _("Post"),
+        _("Level of government"),
+        _("Role"),
+    )
     content.add_table(columns, (_party_cells(row) for row in draft.parties if row.section == section))
 
 
@@ -93,7 +100,9 @@ def _add_sdgs(draft: DraftCommitment, content: Content) -> None:
 
 
 def _add_values(draft: DraftCommitment, content: Content) -> None:
-    content.add_table((_("Value"), _("Why")), ([_words(one.value), _words(one.why)] for one in draft.ogp_values))
+    content.add_table(
+        (pgettext("principle", "Value"), _("Why")), ([_words(one.value), _words(one.why)] for one in draft.ogp_values)
+    )
 
 
 def _add_resources(draft: DraftCommitment, content: Content) -> None:
@@ -111,7 +120,7 @@ def _add_resources(draft: DraftCommitment, content: Content) -> None:
 
 
 def _add_citations(draft: DraftCommitment, content: Content) -> None:
-    columns = (_("Plan or law"), _("Code"), _("Text"))
+    columns = (_("Plan or law"), pgettext("identifier", "Code"), _("Text"))
     rows = [[_words(one.instrument), one.code, _words(one.text)] for one in draft.plan_citations]
     rows += [[_words(one.law), one.article or one.chapter, _words(one.text)] for one in draft.law_citations]
     content.add_table(columns, rows)

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.planreader.draft import DraftCommitment, DraftPhase, DraftRoadmap
@@ -130,7 +130,7 @@ def preview_context(reading: Reading) -> dict[str, Any]:
         "about_file": rest,
         "lines": lines_of(reading, doubts),
         "drafts": drafts,
-        "steps": [_("Choose the file"), _("Look at what was read"), _("Confirm")],
+        "steps": [_("Choose the file"), _("Look at what was read"), pgettext_lazy("instruction", "Confirm")],
     }
 
 

@@ -11,6 +11,7 @@ from typing import Any
 
 from django.utils.html import format_html_join
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from tequio.kit.event import json_value
 from tequio.plans.models import Commitment, Party, SdgLink, Share, Term, ValueLink
@@ -69,7 +70,13 @@ def build_table(columns: Sequence[str], rows: Iterable[Sequence[str]]) -> Table:
 
 
 def _party_table(rows: Sequence[Party]) -> Table:
-    columns = (_("Institution or organisation"), _("Unit"), _("Post"), _("Level of government"), _("Role"))
+    columns = (
+        _("Institution or organisation"),
+        pgettext("of an institution", "Unit"),
+        _("Post"),
+        _("Level of government"),
+        _("Role"),
+    )
     cells = ([join_names((p.name, p)), p.unit, posts_of(p), p.level, p.get_role_display()] for p in rows)
     return build_table(columns, cells)
 
@@ -114,7 +121,7 @@ def _citation_table(rows: Sequence[Any]) -> Table:
         _("Plan or law"),
         _("Period"),
         _("Axis"),
-        _("Code"),
+        pgettext("identifier", "Code"),
         _("Text"),
         _("Article"),
         _("Fraction"),
@@ -148,7 +155,7 @@ def _sdg_table(rows: Sequence[SdgLink]) -> Table:
 
 
 def _value_table(rows: Sequence[ValueLink]) -> Table:
-    return build_table((_("Value"), _("Why")), ([row.term.name, row.why] for row in rows))
+    return build_table((pgettext("principle", "Value"), _("Why")), ([row.term.name, row.why] for row in rows))
 
 
 def _goal_table(rows: Sequence[Any]) -> Table:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from tequio.kit.text import fold
 from tequio.planreader.draft import Coded, DraftCommitment, DraftKeyAction, DraftMilestone, Quote
@@ -62,7 +63,7 @@ def _find_in_parties(draft: DraftCommitment) -> _Asked:
         if name and len(name.text) > LONGEST_NAME:
             yield _("Institution or organisation"), name
         if unit and len(unit.text) > LONGEST_UNIT:
-            yield _("Unit") + _name_row(name), unit
+            yield pgettext("of an institution", "Unit") + _name_row(name), unit
 
 
 def _find_in_tree(draft: DraftCommitment) -> _Asked:

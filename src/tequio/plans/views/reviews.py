@@ -10,7 +10,7 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import ngettext, pgettext
 
 from tequio.contributions import queries as contributed
 from tequio.contributions.models import thread_url
@@ -82,7 +82,7 @@ def withdraw_review(request: Request, public_id: str) -> HttpResponse:
             "Nobody outside will see it, nor what was said of it. "
             "The public record keeps that it was under review, and your reason."
         ),
-        button=_("Take it back"),
+        button=pgettext("public review", "Take it back"),
         is_danger=True,
         back=Link(found.thing, queries.review_address(found)),
         done=_("The draft is no longer public. The record keeps that it was."),

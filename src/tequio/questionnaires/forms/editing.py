@@ -11,6 +11,7 @@ from django import forms
 from django.forms import BoundField
 from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.kit import text as words
 from tequio.kit.policy import Refused
@@ -57,7 +58,9 @@ class QuestionnaireForm(ValuesForm):
     purpose = forms.CharField(
         label=_("What it is for"), help_text=_("Whoever answers reads this first."), widget=_FEW, required=False
     )
-    audience = forms.ChoiceField(label=_("Who answers"), choices=_AUDIENCES, widget=forms.RadioSelect)
+    audience = forms.ChoiceField(
+        label=pgettext_lazy("questionnaire", "Who answers"), choices=_AUDIENCES, widget=forms.RadioSelect
+    )
     is_public = forms.BooleanField(
         label=_("What institutions answer is public"),
         help_text=_("What visitors write is only read by the coordination."),

@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.people.models import Institution, Jurisdiction
 from tequio.tracking.errands.models import LONGEST_TEXT
@@ -23,7 +24,9 @@ class ErrandForm(RefusableForm):
         widget=forms.CheckboxSelectMultiple,
     )
     due_on = forms.DateField(
-        label=_("Until when"), required=False, widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
+        label=pgettext_lazy("deadline", "Until when"),
+        required=False,
+        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
     )
 
     def __init__(self, data: Any = None, *, place: Jurisdiction) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 
 class EvaluationState(models.TextChoices):
@@ -11,4 +12,4 @@ class EvaluationState(models.TextChoices):
 
     DRAFT = "draft", _("Draft")
     OPEN = "open", _("Open to its evaluators")
-    PUBLISHED = "published", _("Published")
+    PUBLISHED = "published", pgettext_lazy("evaluation", "Published")

@@ -75,3 +75,6 @@ def test_its_button_says_so_in_spanish_and_asks_first(world, client_of, at) -> N
     piece.refresh_from_db()
     assert piece.state == "withdrawn"
     assert client.get(url).status_code == 403
+
+    again = worlds.hand_in(leaf, world.liaison, at, kind="agreement", title=piece.title)
+    assert again.state == "submitted"

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.http import Http404, HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
@@ -117,7 +117,7 @@ def review(request: Request, public_id: str, slug: str, evidence_id: str) -> Htt
 def withdraw(request: Request, public_id: str, slug: str, evidence_id: str) -> HttpResponse:
     """Ask whether to withdraw a piece that nobody reviewed yet; a POST withdraws it."""
     found = milestone_of(request, public_id)
-    piece = _find_piece(request, found, evidence_id)
+    piece = get_object_or_404(Evidence, milestone=found, public_id=evidence_id)
     back = Link(str(found), found.get_absolute_url() + "#evidence")
     if request.method == "POST":
         with showing_refusals(request):
@@ -131,7 +131,7 @@ def withdraw(request: Request, public_id: str, slug: str, evidence_id: str) -> H
         form=RefusableForm(None),
         title=_("Withdraw the evidence “%(title)s”?") % {"title": piece.title},
         lede=_(
-            "Nobody will review it, and a report of “finished” that rests on it alone no longer counts. "
+            "Nobody will review it, and a report of “finished” that depends on it no longer counts. "
             "The public record will say that it was withdrawn. This cannot be undone: "
             "you would have to hand it in again."
         ),

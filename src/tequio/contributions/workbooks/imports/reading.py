@@ -12,6 +12,7 @@ from django.conf import settings
 from django.utils import translation
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from tequio.contributions.workbooks.models import WorkbookRow
 from tequio.contributions.workbooks.vocab import EDITABLE, HEADINGS, MOST_BYTES, MOST_NEW, MOST_ROWS, Became, Cargo
@@ -63,7 +64,10 @@ class Reading:
         try:
             for count, line in enumerate(self._read_sheets(), start=1):
                 if count > most:
-                    raise Refused("upload", _("It has more than %(most)s rows: bring it in parts.") % {"most": most})
+                    raise Refused(
+                        "upload",
+                        pgettext("workbook", "It has more than %(most)s rows: bring it in parts.") % {"most": most},
+                    )
                 yield line
         except Unreadable as refusal:
             raise Refused("upload", refusal.say(translation)) from refusal

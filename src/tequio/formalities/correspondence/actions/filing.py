@@ -9,7 +9,7 @@ from typing import Any
 from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.forms.models import model_to_dict
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
@@ -186,7 +186,10 @@ def _date_letter(letter: Letter, values: Mapping[str, Any], at: datetime) -> Non
     if letter.direction not in Direction.values:
         raise Refused("direction", _("Say whether it came in or went out."))
     if letter.dated_on and letter.dated_on > letter.jurisdiction.day_of(at):
-        raise Refused("dated_on", _("A letter is signed before it is written down here: this day is in the future."))
+        raise Refused(
+            "dated_on",
+            pgettext_lazy("letter", "A letter is signed before it is written down here: this day is in the future."),
+        )
 
 
 def _keep_letter_file(letter: Letter, upload: UploadedFile[bytes], title: str, actor: Actor, at: datetime) -> File:

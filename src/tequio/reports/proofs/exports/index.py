@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from django.conf import settings
 from django.template.loader import render_to_string
 from django.urls import reverse
-from django.utils.translation import get_language
+from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
 from tequio.forum.standards.queries import Board, Lamp
@@ -192,5 +192,8 @@ def _lay_index(index: Index) -> Iterator[Block]:
 
 
 def _write_row(line: Line) -> tuple[str, str, str]:
-    files = (f"{one.name} ({one.weight})" if one.name else _("Left out:") + f" {one.url}" for one in line.items)
+    files = (
+        f"{one.name} ({one.weight})" if one.name else pgettext("file", "Left out:") + f" {one.url}"
+        for one in line.items
+    )
     return line.day_words, f"{line.proof.title}\n{line.url}", "\n".join(files)

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from tequio.gatherings.models import Gathering, Lesson
 from tequio.gatherings.queries.laying import lay_lessons, say_lesson
@@ -39,7 +40,7 @@ def say_task(scope: Scope, lesson: Lesson) -> str:
     if lesson.settled_on:
         fate = _("Seen to on %(day)s: %(outcome)s") % {"day": day(lesson.settled_on), "outcome": lesson.outcome}
         return join_lines(say_lesson(lesson), fate)
-    return join_lines(say_lesson(lesson), lesson.is_late(scope.today) and _("Late"))
+    return join_lines(say_lesson(lesson), lesson.is_late(scope.today) and pgettext("task", "Late"))
 
 
 @of_commitment
