@@ -41,6 +41,13 @@ OGP_WORDS = {
     "“Pending IRM Review” until it does": "empty: not recorded here",
     "Pending IRM Review": "",
 }
+# What 0.2.0 got by dividing rounded counts, by a part of its address. It is empty now, beside its range.
+DIVIDED = {
+    "/result": ("percent", "mean", "mean_place"),
+    "/encuestas-de-lenguaje": ("clear", "simple", "direct"),
+    "/ratings": ("clear", "simple", "direct"),
+    "/tasas-de-respuesta": ("rate",),
+}
 
 
 def lost(old: Any, new: Any, place: str = "") -> Iterator[str]:
@@ -101,6 +108,18 @@ def without_guesses(answer: dict[str, Any]) -> dict[str, Any]:
     return answer | {"text": text}
 
 
+def without_divided(told: Any, names: list[str]) -> Any:
+    """Return what was told without some figures of rounded counts, nor their descriptions. Exact ones stay."""
+    if isinstance(told, list):
+        return [without_divided(one, names) for one in told]
+    if not isinstance(told, dict) or told.get("rounded_to") == 1:
+        return told
+    if told.get("is_rounded", told.get("is_growing")) in (False, "false"):
+        return told
+    gone = ["es", "en"] if told.get("name") in names else names
+    return {name: without_divided(one, names) for name, one in told.items() if name not in gone}
+
+
 def words_in(told: Any) -> Iterator[str]:
     """Yield every text in what was told."""
     if isinstance(told, dict | list):
@@ -124,6 +143,10 @@ def test_answers_every_visitor_as_it_did(release: str, site: Installation, froze
     found = []
     for old, new in zip(then, now, strict=True):
         said = without_unanswered(with_signed_visitors(read(old))) if release == "v1" else read(old)
+        if divided := [name for part, names in DIVIDED.items() if part in old["path"] for name in names]:
+            said = without_divided(said, divided)
+        if "/practicas-candidatas." in old["path"] and "text" in new:  # its arithmetic now marks what is rounded
+            new["text"] = new["text"].replace(" ≈ ", " = ").replace("≈", "")
         found += [f"{old['path']}{one}" for one in lost(said, read(new))]
         found += [
             f"{old['path']} is {new[what]}, no {old[what]}" for what in ("status", "form") if old[what] != new[what]

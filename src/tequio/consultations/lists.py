@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime
-from fractions import Fraction
 from operator import attrgetter, itemgetter
 from typing import Annotated, Any
 
@@ -13,10 +12,10 @@ from django.utils.translation import gettext_lazy as _
 from tequio.consultations import policies, queries
 from tequio.consultations.models import Consultation
 from tequio.consultations.queries import Turnout, Unanswered
+from tequio.consultations.queries.turnout import bound_rate
 from tequio.consultations.vocab import BADGES, Mechanism, State
 from tequio.kit import clock, dataset
 from tequio.kit.part import leads_on
-from tequio.kit.share import whole_percent
 from tequio.kit.text import matches_search
 from tequio.people.models import Jurisdiction
 from tequio.web.api import code_schema
@@ -96,13 +95,11 @@ def _find_turnouts(place: Jurisdiction, *, is_internal: bool = False, text: str 
 def _sum_turnouts(place: Jurisdiction) -> Sequence[tuple[Any, Any]]:
     """Add up only what each call tells, so that the sums tell nothing more."""
     rows = _find_turnouts(place)
-    rated = [one for one in rows if one.rate is not None]
     figures: list[tuple[Any, Any]] = [
         (f"{sum(one.call.is_concluded for one in rows)} / {len(rows)}", _("Consultations with results")),
         (f"{sum(one.responses or 0 for one in rows):,}", _("Answers, at least")),
     ]
-    if rated:
-        share = Fraction(sum(one.responses or 0 for one in rated), sum(one.call.invited or 0 for one in rated))
+    if share := bound_rate(rows):
         figures.append((percent(share), _("Response rate, where it is known")))
     return figures
 
@@ -141,12 +138,26 @@ TURNOUT = PublicList(
             "rate",
             _("Response rate"),
             int | None,
-            lambda one: one.rate and whole_percent(one.rate),
-            lambda one: percent(one.rate),
-            meaning=_("Answers for each hundred people who were invited"),
+            lambda one: one.rate_bounds and one.rate_bounds.percent,
+            lambda one: percent(one.rate_bounds),
+            meaning=_("Answers for each hundred people who were invited; empty while it is unsure"),
         ),
         Column("on_site", _("On the site"), int | None, meaning=_ROUNDED, where=FILES),
         Column("on_paper", _("On paper"), int | None, meaning=_ROUNDED, where=FILES),
+        Column(
+            "rate_low",
+            _("Lowest possible response rate"),
+            int | None,
+            lambda one: one.rate_bounds and one.rate_bounds.percent_low,
+            where=FILES,
+        ),
+        Column(
+            "rate_high",
+            _("Highest possible response rate"),
+            int | None,
+            lambda one: one.rate_bounds and one.rate_bounds.percent_high,
+            where=FILES,
+        ),
         Column("channels", _("By channel"), cell=say_channels, where=PAGE),
     ),
     url=lambda one: one.call.get_absolute_url(),

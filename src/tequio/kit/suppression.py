@@ -2,6 +2,7 @@
 
 One table that is read once keeps its other counts exact: `hide_small`. Counts that are read again as they grow, or of
 which one is a part of another, would give a hidden one away by subtraction: they are all rounded, by `round_count`.
+A rounded count is never divided: its shares and means are ranges (`kit/bounds.py`).
 """
 
 from __future__ import annotations

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.clarity import queries
@@ -9,7 +10,10 @@ from tequio.consultations.clarity.models import ClaritySurvey
 from tequio.consultations.clarity.vocab import NAMES, Quality
 from tequio.people.policies import can_act_in
 from tequio.web.lists import API, DATA, FILES, PAGE, Column, Filter, ForPrograms, Order, PublicList, Urn
+from tequio.web.templatetags.tequio import percent
 from tequio.web.ways import Link, Way
+
+_ENDS = {"low": _("lowest possible percentage of yes"), "high": _("highest possible percentage of yes")}
 
 
 def _indicator_column(quality: Quality) -> Column:
@@ -17,10 +21,18 @@ def _indicator_column(quality: Quality) -> Column:
         return queries.tell_indicator(survey, quality)
 
     def show_percent(survey: ClaritySurvey) -> str:
-        return "" if (percent := read_percent(survey)) is None else f"{percent} %"
+        return percent(queries.bound_indicator(survey, quality))
 
-    meaning = _("Of a hundred readers, those who said yes; from rounded counts, and empty where they are few")
+    meaning = _("Of a hundred readers, those who said yes; empty where they are few, or the rounding leaves it unsure")
     return Column(quality.value, NAMES[quality], int | None, read_percent, show_percent, meaning)
+
+
+def _bound_column(quality: Quality, end: str) -> Column:
+    def read_end(survey: ClaritySurvey) -> int | None:
+        return getattr(queries.bound_indicator(survey, quality), f"percent_{end}", None)
+
+    heading = format_lazy("{}: {}", NAMES[quality], _ENDS[end])
+    return Column(f"{quality}_{end}", heading, int | None, read_end, where=DATA)
 
 
 CLARITY_SURVEYS = PublicList(
@@ -45,6 +57,7 @@ CLARITY_SURVEYS = PublicList(
         Column("readers", _("Answers counted"), int),
         *map(_indicator_column, Quality),
         Column("is_open", _("It takes answers"), bool),
+        *(_bound_column(quality, end) for quality in Quality for end in _ENDS),
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("title", "institution__name", "institution__short_name"),

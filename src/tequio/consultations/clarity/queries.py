@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from fractions import Fraction
 from typing import Any
 
 from django.db.models import QuerySet
 
 from tequio.consultations.clarity.models import ClaritySurvey
 from tequio.consultations.clarity.vocab import Quality, Rating
-from tequio.kit.share import whole_percent
+from tequio.kit.bounds import Bounds, bound_count, bound_shares
 from tequio.kit.suppression import round_count
 from tequio.kit.urn import parse
 from tequio.questionnaires.queries import with_least
@@ -26,7 +25,8 @@ class Quarter:
     year: int
     number: int
     readers: int
-    percent: int | None
+    percent: int | None  # only where its bounds leave no doubt
+    bounds: Bounds | None = None
 
 
 def all_surveys() -> QuerySet[ClaritySurvey]:
@@ -39,18 +39,26 @@ def tell_count(survey: Any, name: str) -> int | None:
     return round_count(survey.told.get(name, 0), survey.salt, name, survey.ruled_least)
 
 
+def bound_indicator(survey: Any, quality: Quality) -> Bounds | None:
+    """Return what share of the readers may have said yes to one question; None if few did."""
+    counts = [tell_count(survey, f"{quality}:{one}") for one in Rating]
+    return bound_shares(counts, bound_count(survey.readers), survey.ruled_least)[list(Rating).index(Rating.YES)]
+
+
 def tell_indicator(survey: ClaritySurvey, quality: Quality) -> int | None:
-    """Return how many of a hundred readers said yes to one question."""
-    return _take_percent(tell_count(survey, f"{quality}:{Rating.YES}"), survey.readers)
+    """Return how many of a hundred readers said yes to one question, where the rounding leaves no doubt."""
+    return share.percent if (share := bound_indicator(survey, quality)) else None
 
 
-def list_quarters(survey: ClaritySurvey) -> list[Quarter]:
+def list_quarters(survey: Any) -> list[Quarter]:
     """Return the quarters that had enough readers, in order."""
     found = []
     for when in sorted(name.removeprefix("quarter:") for name in survey.told if name.startswith("quarter:")):
         if readers := tell_count(survey, f"quarter:{when}"):
             year, number = map(int, when.split("-"))
-            found.append(Quarter(year, number, readers, _take_percent(tell_count(survey, f"plain:{when}"), readers)))
+            whole = bound_count(readers, survey.ruled_least, total=survey.readers)
+            (share,) = bound_shares([tell_count(survey, f"plain:{when}")], whole, survey.ruled_least)
+            found.append(Quarter(year, number, readers, share.percent if share else None, share))
     return found
 
 
@@ -62,7 +70,3 @@ def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
         one.urn: Resolved(one.title, one.get_absolute_url(), tenant=one.jurisdiction.urn, subject=one.urn)
         for one in found
     }
-
-
-def _take_percent(part: int | None, whole: int) -> int | None:
-    return None if part is None or not whole else whole_percent(Fraction(min(part, whole), whole))

@@ -21,13 +21,14 @@ from tequio.consultations.clarity.lists import CLARITY_SURVEYS
 from tequio.consultations.clarity.models import ClaritySurvey
 from tequio.consultations.clarity.vocab import Channel, Quality, Rating
 from tequio.kit import secret
+from tequio.kit.bounds import bound_count
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused, require
 from tequio.people.policies import can_act_in
 from tequio.people.queries import Request, Visitor
 from tequio.record import queries as record
 from tequio.web import rate
-from tequio.web.bars import Bar, make_bars
+from tequio.web.bars import Bar, make_rounded_bars
 from tequio.web.forms import posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
@@ -45,7 +46,7 @@ def show_survey(request: Request, public_id: str) -> HttpResponse:
         survey=survey,
         board=CLARITY_SURVEYS.link(request),
         sides=[
-            (vocab.NAMES[one], queries.tell_indicator(survey, one), _draw_sums(survey, one, Rating)) for one in Quality
+            (vocab.NAMES[one], queries.bound_indicator(survey, one), _draw_sums(survey, one, Rating)) for one in Quality
         ],
         channels=_draw_sums(survey, "channel", Channel),
         quarters=queries.list_quarters(survey),
@@ -110,8 +111,9 @@ def _refuse_floods(request: Request, survey: ClaritySurvey) -> None:
         raise Refused(None, f"{cause} {rate.describe_wait(rate.HOUR)}")
 
 
-def _draw_sums(survey: ClaritySurvey, name: str, words: type[Rating | Channel]) -> list[Bar]:
-    return make_bars(((one.label, queries.tell_count(survey, f"{name}:{one}")) for one in words), survey.readers)
+def _draw_sums(survey: Any, name: str, words: type[Rating | Channel]) -> list[Bar]:
+    counts = ((one.label, queries.tell_count(survey, f"{name}:{one}")) for one in words)
+    return make_rounded_bars(counts, survey.ruled_least, bound_count(survey.readers))
 
 
 def _find_survey(request: Request, public_id: str) -> ClaritySurvey:

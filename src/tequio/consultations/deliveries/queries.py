@@ -9,12 +9,14 @@ from django.db.models import QuerySet
 
 from tequio.consultations.deliveries.models import Delivery, Programme
 from tequio.consultations.deliveries.vocab import Outcome
+from tequio.kit.bounds import Bounds, bound_count, bound_share
 from tequio.kit.suppression import round_count
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
 from tequio.questionnaires.queries import with_least
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.web.bars import Bar, make_rounded_bars
 
 _MISREAD = str.maketrans("oil", "011")  # as Crockford's base32 reads them
 
@@ -27,6 +29,18 @@ def all_programmes() -> QuerySet[Programme]:
 def tell_outcome(programme: Any, outcome: Outcome) -> int | None:
     """Return how many deliveries had an outcome, as everybody may know, its institution too: rounded, None if few."""
     return round_count(programme.told.get(outcome, 0), programme.salt, outcome, programme.ruled_least)
+
+
+def make_outcome_bars(programme: Any) -> list[Bar]:
+    """Return each outcome with its share of the answers that are counted, whose number is published rounded down."""
+    counts, least = ((one.label, tell_outcome(programme, one)) for one in Outcome), programme.ruled_least
+    return make_rounded_bars(counts, least, Bounds(programme.answered, programme.answered + least - 1))
+
+
+def bound_rate(programme: Any) -> Bounds | None:
+    """Return what share of the deliveries may have an answer: less than a step is rounded off, and as many may wait."""
+    answers = Bounds(programme.answered, programme.answered + 2 * (programme.ruled_least - 1))
+    return bound_share(answers, bound_count(programme.deliveries_stated)) if programme.answered else None
 
 
 def delivery_by_code(place: Jurisdiction, typed: str) -> Delivery | None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from fractions import Fraction
 from functools import partial
 
 from django.contrib import messages
@@ -18,14 +17,12 @@ from django.views.decorators.http import require_safe
 from tequio.consultations.deliveries import actions, forms, policies, queries, vocab
 from tequio.consultations.deliveries.lists import PROGRAMMES
 from tequio.consultations.deliveries.models import Programme
-from tequio.consultations.deliveries.vocab import Outcome
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused, require
 from tequio.people.policies import can_act_in
 from tequio.people.queries import Request, Visitor
 from tequio.record import queries as record
 from tequio.web import rate
-from tequio.web.bars import make_bars
 from tequio.web.downloads import hand_over
 from tequio.web.forms import posted
 from tequio.web.lists import Column, describe_columns
@@ -49,8 +46,8 @@ def show_programme(request: Request, public_id: str) -> HttpResponse:
         "consultations/deliveries/programme.html",
         programme=programme,
         board=PROGRAMMES.link(request),
-        bars=make_bars(((one.label, queries.tell_outcome(programme, one)) for one in Outcome), programme.answered),
-        rate=Fraction(programme.answered, programme.deliveries_stated or 1),
+        bars=queries.make_outcome_bars(programme),
+        rate=queries.bound_rate(programme),
         is_open=policies.can_confirm_delivery(request.actor, programme, on=request.jurisdiction.day_of(now())),
         may_keep=policies.can_keep_programme(request.actor, programme),
         mark=record.about(programme.urn),

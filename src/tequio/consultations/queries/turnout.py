@@ -12,6 +12,7 @@ from django.db.models import Count, Q
 from django.utils.translation import gettext as _
 
 from tequio.consultations.models import Consultation
+from tequio.kit.bounds import Bounds
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST, count_in_steps, round_count
 from tequio.questionnaires.models import Response
@@ -43,8 +44,13 @@ class Turnout:
 
     @property
     def rate(self) -> Fraction | None:
-        """Answers for each person who was invited; more may answer than were."""
-        return Fraction(self.responses, self.call.invited) if self.responses and self.call.invited else None
+        """Answers for each person who was invited, once all are counted; more may answer than were."""
+        return Fraction(self.rate_bounds.low) if self.rate_bounds and not self.is_growing else None
+
+    @property
+    def rate_bounds(self) -> Bounds | None:
+        """The least and the most that its rate can be."""
+        return bound_rate([self])
 
     @property
     def in_words(self) -> str:
@@ -54,6 +60,14 @@ class Turnout:
         if self.responses is None:
             return _("Fewer than %(n)s") % {"n": 2 * self.least if self.is_growing else self.least}
         return _("More than %(n)s") % {"n": f"{self.responses:,}"} if self.is_growing else f"{self.responses:,}"
+
+
+def bound_rate(rows: Sequence[Turnout]) -> Bounds | None:
+    """Return the response rate of those calls that have one. Of a growing one, less than two steps are not counted."""
+    rated = [one for one in rows if one.responses and one.call.invited]
+    counted, invited = sum(one.responses or 0 for one in rated), sum(one.call.invited or 0 for one in rated)
+    waiting = sum(2 * one.least - 1 for one in rated if one.is_growing)
+    return Bounds(Fraction(counted, invited), Fraction(counted + waiting, invited)) if rated else None
 
 
 def count_turnouts(calls: Sequence[Consultation]) -> list[Turnout]:

@@ -61,7 +61,7 @@ def test_one_more_answer_changes_nothing_public_and_three_who_say_no_are_not_tol
         actions.rate_clarity(survey=survey, ratings=YES, actor=Visitor(), at=at + timedelta(days=92))
     survey = queries.all_surveys().get()
     assert (survey.readers, queries.tell_count(survey, "clear:no")) == (55, None)
-    assert queries.tell_indicator(survey, Quality.CLEAR) in (91, 100)  # 52, rounded to 50 or to 55
+    assert queries.tell_indicator(survey, Quality.CLEAR) is None  # 52, rounded to 50 or to 55
     assert len(queries.list_quarters(survey)) == 2
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
+from math import gcd
 from typing import Any
 
 from django.http import Http404, HttpResponse
@@ -16,11 +17,12 @@ from tequio.consultations.views.calls import find_call
 from tequio.consultations.vocab import Mechanism, Stage
 from tequio.contributions.models import thread_url
 from tequio.kit.clock import now
+from tequio.kit.suppression import LEAST
 from tequio.kit.text import matches_search
 from tequio.people.queries import Request
 from tequio.questionnaires import queries as asked
 from tequio.record import queries as record
-from tequio.web.bars import Bar, make_bars
+from tequio.web.bars import Bar, make_rounded_bars
 from tequio.web.downloads import answer_file
 from tequio.web.page import canonical, page
 from tequio.web.views.lists import hand_over_rows, show_list
@@ -44,13 +46,14 @@ def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
         return moved
     parts = [one for answer in queries.page_parts.ask(call, request.actor, at) for one in answer]
     waiting = queries.list_unanswered(request.jurisdiction, at, call) if call.is_public else []
+    told = _tell_call(call, at)
     return page(
         request,
         "consultations/consultation.html",
-        **_tell_call(call, at),
+        **told,
         **_tell_ways(call, at),
         parts={where: [one for one in parts if one.where == where] for where in ("way", "outcome", "body")},
-        bars=_draw_needs(call.results)[:_ON_PAGE],
+        bars=_draw_needs(call.results, told.get("turnout"))[:_ON_PAGE],
         waiting=waiting[:_ON_PAGE],
         more_waiting=len(waiting[_ON_PAGE:]),
         may_keep=policies.can_keep_consultations(request.actor, request.jurisdiction),
@@ -67,13 +70,14 @@ def show_report(request: Request, public_id: str) -> HttpResponse:
     if not (is_draft or call.is_concluded):
         raise Http404
     results = queries.write_results(call) if is_draft else call.results
+    told = _tell_call(call, now())
     return page(
         request,
         "consultations/report.html",
-        **_tell_call(call, now()),
+        **told,
         results=results,
         is_draft=is_draft,
-        bars=_draw_needs(results),
+        bars=_draw_needs(results, told.get("turnout")),
         quotations=queries.quotations_of(call, with_drafts=is_draft),
     )
 
@@ -133,7 +137,9 @@ def _tell_ways(call: Consultation, at: datetime) -> dict[str, Any]:
     }
 
 
-def _draw_needs(results: Mapping[str, Any]) -> list[Bar]:
+def _draw_needs(results: Mapping[str, Any], turnout: queries.Turnout | None) -> list[Bar]:
     needs = results.get("needs", ())
-    bars = make_bars((one["title"], one["mentions"]) for one in needs)
+    least, common = turnout.least if turnout else LEAST, gcd(*(one["mentions"] or 0 for one in needs))
+    # Published results keep their counts when the place changes its rounding.
+    bars = make_rounded_bars(((one["title"], one["mentions"]) for one in needs), common if common % least else least)
     return [replace(bar, note=Mechanism(one["mechanism"]).label) for bar, one in zip(bars, needs, strict=True)]

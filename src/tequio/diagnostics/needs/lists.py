@@ -17,18 +17,14 @@ from tequio.web.ways import Way
 
 
 def _write_arithmetic(need: Candidate) -> list[str]:
-    return [
-        f"{one.signal.kind_name}: {one.weight} × {one.signal.count} ÷ {one.signal.most} = {one.points}"
-        for one in need.weighing.terms
-        if one.is_added
-    ]
+    return [f"{one.signal.kind_name}: {one.arithmetic}" for one in need.weighing.terms if one.is_added]
 
 
 CANDIDATES = list_briefs(
     Candidate,
     Column("verdict", _("Decision"), CandidateVerdict),
     Column("action", _("What is to be done, or why nothing")),
-    Column("weight", _("Weight"), Decimal, cell=lambda one: str(one.weight)),
+    Column("weight", _("Weight"), Decimal, cell=lambda one: f"{one.weighing.mark}{one.weight}"),
     Column("judged_on", _("Day of its figures"), date),
     Column("arithmetic", _("How it was weighed"), list[str], _write_arithmetic, where=FILES),
     Column("matched", _("Words that matched"), list[str], where=DATA),

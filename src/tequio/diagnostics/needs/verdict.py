@@ -58,6 +58,12 @@ class Term:
     points: Decimal
     is_added: bool
 
+    @property
+    def arithmetic(self) -> str:
+        """The line written out. What comes from rounded counts is no equality."""
+        about = "≈" if self.signal.is_rounded else ""
+        return f"{self.weight} × {about}{self.signal.count} ÷ {about}{self.signal.most} {about or '='} {self.points}"
+
 
 @dataclass(frozen=True)
 class Weighing:
@@ -72,6 +78,11 @@ class Weighing:
     @property
     def total(self) -> Decimal:
         return sum(self.added, Decimal("0.0"))
+
+    @property
+    def mark(self) -> str:
+        """What stands before a total that comes from rounded counts."""
+        return "≈" if any(one.is_added and one.signal.is_rounded for one in self.terms) else ""
 
     @property
     def keys(self) -> str:

@@ -70,7 +70,7 @@ def list_figures(report: SocialReport) -> Iterator[dict[str, Any]]:
             "posted_on": date.fromisoformat(post["day"]) if post["day"] else None,
             "value": one.amount if one.value else None,
             "is_rounded": bool(one.margin),
-            "change": None if one.change in ("", NO_BASE) else Decimal(one.change),
+            "change": None if one.sure_change in ("", NO_BASE) else Decimal(one.change),
             "is_doubted": (one.network, one.label, one.metric) in doubted,
         }
 

@@ -26,8 +26,12 @@ def find_period(readings: Sequence[Reading]) -> list[date]:
     return [date.fromisoformat(end(days)) for end in (min, max)] if days else []
 
 
-def compare_figure(figure: Figure, before: Decimal) -> Figure:
-    """Return a figure with its change since the period before; from zero there is none."""
+def compare_figure(figure: Figure, before: Decimal, margin: str = "") -> Figure:
+    """Return a figure with its change since the period before; there is none from zero, nor if either is rounded."""
+    if margin:
+        return figure
+    if figure.margin and before:
+        return replace(figure, before=json_value(before))
     change = _round_cents((figure.amount - before) * 100 / abs(before)) if before else vocab.NO_BASE
     return replace(figure, change=change, before=json_value(before))
 
@@ -86,6 +90,7 @@ class Merged:
 
     def _keep_figure(self, new: Figure) -> None:
         """Of two that say the same thing keep the exact one, else the later; doubt them if they differ."""
+        new = replace(new, change=new.sure_change)
         old = self.figures.get(new.key, new)
         kept, other = (old, new) if new.margin and not old.margin else (new, old)
         if abs(kept.amount - other.amount) >= max(old.slack, new.slack):
@@ -117,7 +122,10 @@ class Merged:
             yield Figure(network, average, _round_cents(total.amount / len(days)), margin=margin, origin="average")
         if metric not in NEVER_SUMMED:
             before = [one for day, one in by_day.items() if self.earlier <= day < self.start]
-            yield compare_figure(total, add_figures(before).amount) if len(before) == len(days) == self.days else total
+            if len(before) == len(days) == self.days:
+                earlier = add_figures(before)
+                total = compare_figure(total, earlier.amount, earlier.margin)
+            yield total
             yield from _sum_months(days, "days")
 
     def _settle_posts(self, given: list[Figure], posts: dict[str, Post]) -> Iterator[Figure]:

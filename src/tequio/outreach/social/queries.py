@@ -6,18 +6,20 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from fractions import Fraction
 from typing import Any
 
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
+from tequio.kit.bounds import Bounds
 from tequio.kit.suppression import LEAST
 from tequio.outreach.social import document, vocab
 from tequio.outreach.social.doubts import write_amount
 from tequio.outreach.social.merging import add_figures
 from tequio.outreach.social.models import SocialReport
 from tequio.outreach.social.vocab import ALL, NETWORKS, Figure, Metric, Origin, Part
-from tequio.web.bars import make_bars
+from tequio.web.bars import make_range_bars
 from tequio.web.templatetags.tequio import month
 
 Told = dict[str, Any]
@@ -85,7 +87,7 @@ def describe_checks(report: SocialReport, checks: Sequence[Told]) -> list[Told]:
 
 
 def _describe_figure(figure: Figure) -> Told:
-    change = "–" if figure.change == vocab.NO_BASE else figure.change and f"{Decimal(figure.change):+,} %"
+    change = "–" if figure.change == vocab.NO_BASE else figure.sure_change and f"{Decimal(figure.change):+,} %"
     return {
         "figure": figure,
         "name": Metric(figure.metric).label,
@@ -126,7 +128,7 @@ def describe_networks(report: SocialReport) -> Iterator[Told]:
                 "name": name,
                 "leading": totals[:_LEADING] if totals[_LEADING:] else [],
                 "totals": totals,
-                "has_changes": any(one["change"] for one in totals),
+                "has_changes": any(one["change"] or one["before"] for one in totals),
                 "posts": posts,
                 "charts": list(_draw_charts([one for one in figures if one.value])),
             }
@@ -148,7 +150,9 @@ def _draw_charts(figures: Sequence[Figure]) -> Iterator[Told]:
         else:
             own = [one for one in own if one.metric == own[0].metric]
         if len(own) > (part not in vocab.AUDIENCES):
-            bars = make_bars((name_part(one, ()) or Metric(one.metric).label, one.amount) for one in own)
+            bars = make_range_bars(
+                (name_part(one, ()) or Metric(one.metric).label, one.amount, _bound_figure(one)) for one in own
+            )
             notes = [Origin.CORRECTED.label if one.origin == Origin.CORRECTED else "" for one in own]
             yield {
                 "caption": caption,
@@ -163,6 +167,11 @@ def _draw_charts(figures: Sequence[Figure]) -> Iterator[Told]:
                 "is_rounded": any(one.margin for one in own),
                 "bars": [replace(bar, note=note) for bar, note in zip(bars, notes, strict=True)],
             }
+
+
+def _bound_figure(figure: Figure) -> Bounds:
+    amount, margin = Fraction(figure.amount), Fraction(figure.margin or 0)
+    return Bounds(amount - margin, amount + margin)
 
 
 def _explain_chart(first: Figure) -> str:

@@ -180,6 +180,11 @@ class Figure:
         return Decimal(self.value or 0)
 
     @property
+    def sure_change(self) -> str:
+        """Its change, unless an earlier release worked that out from a rounded figure: a quoted one has no `before`."""
+        return "" if self.margin and self.before and self.change != NO_BASE else self.change
+
+    @property
     def slack(self) -> Decimal:
         """What it stands for is less than this away: its margin, or its last digit."""
         return Decimal(self.margin or Decimal(1).scaleb(-len(self.value.partition(".")[2])))

@@ -13,6 +13,7 @@ from django import forms
 from django.db.models import Count, QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.bounds import Bounds, bound_count, bound_shares
 from tequio.kit.share import whole_percent
 from tequio.kit.suppression import LEAST, hide_small
 from tequio.kit.text import fold, tidy
@@ -31,13 +32,17 @@ class Heard(TypedDict):
 
 @dataclass(frozen=True)
 class Share:
-    """One line of a balance. `count` and `percent` are None where they are not told; `expected` where unknown."""
+    """One line of a balance. `count` and `percent` are None where they are not told; `expected` where unknown.
+
+    The share of a rounded count has `bounds`, and a `percent` only where they leave no doubt.
+    """
 
     code: str
     label: str
     count: int | None
     percent: int | None
     expected: int | None
+    bounds: Bounds | None = None
 
 
 @dataclass(frozen=True)
@@ -170,7 +175,7 @@ def _weigh_side(
     if trait == Trait.GROUPS:  # one person may be in several: each is a whole of its own, with whoever is not in it
         told = {code: hide_small({code: (n := counts.get(code, 0)), "": total - n}, least)[code] for code in labels}
         told = {code: count or None for code, count in told.items()}  # "nobody" would mark the groups that have few
-        unsaid, whole = None, total
+        unsaid, whole = None, bound_count(total)
     else:
         known = Counter(dict.fromkeys(labels, 0))
         for code, count in counts.items():
@@ -178,21 +183,25 @@ def _weigh_side(
         known[""] += total - known.total()
         told = hide_small(known, least)
         unsaid = told.pop("")
-        whole = total - (unsaid or 0)
+        whole = bound_count(total - (unsaid or 0))
     if tell:
         exact = Counter(counts) if trait == Trait.GROUPS else known
         told = {code: tell(f"{trait}/{code}", exact[code]) for code in labels}
         unsaid = None if trait == Trait.GROUPS else tell(f"{trait}/", exact[""])
-        whole = max(total - (unsaid or 0), *(one or 0 for one in told.values()))
+        left_out = bound_count(unsaid, least) if unsaid else bound_count(0)
+        whole = Bounds(total - left_out.high, total - left_out.low)
+    counted = [told[code] for code in labels]
+    parts = bound_shares(counted, whole, least if tell else 1, may_overlap=trait == Trait.GROUPS)
     shares = [
         Share(
             code,
             label,
             told[code],
-            None if (people := told[code]) is None else whole_percent(Fraction(people, max(whole, 1))),
+            part.percent if part else None,
             whole_percent(Fraction(census[code], population.total)) if population and code in census else None,
+            part if tell else None,
         )
-        for code, label in labels.items()
+        for (code, label), part in zip(labels.items(), parts, strict=True)
     ]
     return Side(trait.value, str(trait.label), shares, unsaid)
 

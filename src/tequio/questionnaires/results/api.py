@@ -10,7 +10,7 @@ from django.shortcuts import get_object_or_404
 from ninja import Field, P, PathEx, Router, Schema
 
 from tequio.questionnaires.models import Questionnaire
-from tequio.questionnaires.results import queries
+from tequio.questionnaires.results import exports, queries
 from tequio.questionnaires.vocab import Kind
 from tequio.web.api import ID, REFUSALS, code_schema
 
@@ -23,7 +23,12 @@ class ResultCellOut(Schema):
     code: str = Field(description="Code of the option, or where its band of values begins")
     label: str = Field(description="Its words")
     count: int | None = Field(description="How many gave it, or put it first in a ranking; null where it is withheld")
-    mean_place: Decimal | None = Field(description="In a ranking; whoever left it out put it last")
+    mean_place: Decimal | None = Field(description="In a ranking; whoever left it out put it last. Null if rounded")
+    mean_place_low: Decimal | None = Field(description="The best that it can be, where counts are rounded")
+    mean_place_high: Decimal | None = Field(description="The worst that it can be, where counts are rounded")
+    percent: int | None = Field(description="Of those who answered; null where the rounding leaves it unsure")
+    percent_low: int | None = Field(description="The least that the per cent can be")
+    percent_high: int | None = Field(description="The most that the per cent can be")
 
 
 class ResultTableOut(Schema):
@@ -37,7 +42,9 @@ class ResultTableOut(Schema):
     versions: list[int] = Field(description="The versions whose answers are counted together")
     is_conditional: bool = Field(description="Whether only some were asked")
     answered: int | None = Field(description="How many answered it; null where that is withheld")
-    mean: Decimal | None = Field(description="Of a scale or a number, where it is told")
+    mean: Decimal | None = Field(description="Of a scale or a number, where counts are exact")
+    mean_low: Decimal | None = Field(description="The least that a scale's mean can be, where counts are rounded")
+    mean_high: Decimal | None = Field(description="The most that it can be")
     cells: list[ResultCellOut] = Field(description="Its answers; none for free texts and files")
 
 
@@ -64,5 +71,10 @@ def results(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
         "counted": told.counted,
         "on_paper": told.on_paper,
         "rounded_to": 1 if told.is_exact else told.least,
-        "tables": told.tables,
+        "tables": [_describe_table(one) for one in told.tables],
     }
+
+
+def _describe_table(table: queries.Table) -> dict[str, Any]:
+    cells = [vars(one) | exports.describe_share(one) for one in table.cells]
+    return vars(table) | exports.describe_mean(table) | {"cells": cells}

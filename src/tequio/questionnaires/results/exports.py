@@ -6,8 +6,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from tequio.kit.dictionary import column
-from tequio.kit.share import whole_percent
-from tequio.questionnaires.results.queries import Results, Table
+from tequio.questionnaires.results.queries import Cell, Results, Table
 from tequio.questionnaires.vocab import Kind
 
 RESULT_FIELDS = (
@@ -27,9 +26,21 @@ RESULT_FIELDS = (
         "Cuántos la dieron; al ordenar, cuántos la pusieron primero; vacío si se reserva",
         "How many gave it; in a ranking, how many put it first; empty if withheld",
     ),
-    column("percent", "integer", "Porcentaje de quienes respondieron", "Per cent of those who answered"),
-    column("mean_place", "decimal", "Lugar promedio, al ordenar", "Mean place, in a ranking"),
-    column("mean", "decimal", "Promedio de la pregunta", "Mean of the question"),
+    column(
+        "percent",
+        "integer",
+        "Porcentaje de quienes respondieron; vacío si el redondeo no permite saberlo",
+        "Per cent of those who answered; empty if the rounding leaves it unsure",
+    ),
+    column(
+        "mean_place",
+        "decimal",
+        "Lugar promedio, al ordenar; vacío si hay redondeo",
+        "Mean place, in a ranking; empty if rounded",
+    ),
+    column(
+        "mean", "decimal", "Promedio de la pregunta; vacío si hay redondeo", "Mean of the question; empty if rounded"
+    ),
     column("is_withheld", "boolean", "Se reserva por ser muy pocas personas", "Withheld, for being very few people"),
     column("is_rounded", "boolean", "Las cifras están redondeadas", "The figures are rounded"),
     column("responses", "integer", "Cuestionarios contados", "Responses counted"),
@@ -39,6 +50,14 @@ RESULT_FIELDS = (
         "Cuántos llegaron en papel; vacío si se reserva",
         "How many came on paper; empty if withheld",
     ),
+    column("percent_low", "integer", "Porcentaje mínimo posible", "The least that the per cent can be"),
+    column("percent_high", "integer", "Porcentaje máximo posible", "The most that the per cent can be"),
+    column("mean_place_low", "decimal", "Mejor lugar promedio posible, si hay redondeo", "Best mean place, if rounded"),
+    column(
+        "mean_place_high", "decimal", "Peor lugar promedio posible, si hay redondeo", "Worst mean place, if rounded"
+    ),
+    column("mean_low", "decimal", "Promedio mínimo posible, si hay redondeo", "Lowest possible mean, if rounded"),
+    column("mean_high", "decimal", "Promedio máximo posible, si hay redondeo", "Highest possible mean, if rounded"),
 )
 
 
@@ -49,12 +68,24 @@ def list_results(results: Results) -> Iterator[dict[str, Any]]:
         row = dict.fromkeys(one.name for one in RESULT_FIELDS) | whole | _describe_table(table)
         if not table.cells:
             yield row | {"is_withheld": table.answered is None}
-        for cell, bar in zip(table.cells, table.bars, strict=True):
-            percent = None if bar.share is None else whole_percent(bar.share)
-            said = {"option": cell.code, "answer": cell.label, "count": cell.count, "mean_place": cell.mean_place}
-            yield row | said | {"percent": percent, "is_withheld": cell.count is None}
+        for cell in table.cells:
+            said = {"option": cell.code, "answer": cell.label, "count": cell.count, "is_withheld": cell.count is None}
+            yield row | said | describe_share(cell)
+
+
+def describe_share(cell: Cell) -> dict[str, Any]:
+    """Return the per cent and the mean place of an answer, with their ranges, for files and the API."""
+    share = {name: cell.share and getattr(cell.share, name) for name in ("percent", "percent_low", "percent_high")}
+    low, high = cell.place_bounds.tenths if cell.place_bounds else (None, None)
+    return share | {"mean_place": cell.mean_place, "mean_place_low": low, "mean_place_high": high}
+
+
+def describe_mean(table: Table) -> dict[str, Any]:
+    """Return the mean of a question, or its range."""
+    low, high = table.mean_bounds.tenths if table.mean_bounds else (None, None)
+    return {"mean": table.mean, "mean_low": low, "mean_high": high}
 
 
 def _describe_table(table: Table) -> dict[str, Any]:
     asked = {"code": table.code, "question": table.text, "kind": table.kind, "versions": table.versions}
-    return asked | {"row": table.row, "answered": table.answered, "mean": table.mean}
+    return asked | {"row": table.row, "answered": table.answered} | describe_mean(table)

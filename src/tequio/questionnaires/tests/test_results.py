@@ -126,7 +126,7 @@ def test_the_public_reads_nothing_of_three_people_in_any_shape(answered: Version
     assert {count for _question, _option, count in told} <= {None, 35, 40}
     assert ("need", "parks", None) in told
     assert ("need", "bus", None) in told  # nobody and three look alike
-    assert [one["code"] for one in api.json()["tables"] if one["mean"]] in (["trust"], [])
+    assert [one["code"] for one in api.json()["tables"] if one["mean"] or one["mean_low"]] == ["trust"]
     assert book.active.max_row == len(data.json()["records"]) + 1
     for text in (page.text, table.text, data.text, api.text, str(list(book.active.values))):
         assert not [one for one in ("Eulalia", "pozo", "25.68", "19.4", "1999", "90–99") if one in text]

@@ -14,9 +14,9 @@ from tests.browser import LOOKS, Visit, axe, overflow
 pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
-# How much of its track each bar of the first chart fills.
+# How much of its track each bar of the first chart fills: its solid part, and its faint one.
 FILLED = """() => [...document.querySelector('.bars').querySelectorAll('svg')].map((one) =>
-  one.firstElementChild.getBoundingClientRect().width / one.getBoundingClientRect().width)"""
+  [...one.children].map((part) => part.getBoundingClientRect().width / one.getBoundingClientRect().width))"""
 
 
 def test_bars_are_as_long_as_their_share_and_a_withheld_one_has_no_length(
@@ -29,6 +29,9 @@ def test_bars_are_as_long_as_their_share_and_a_withheld_one_has_no_length(
 
     page = visit(address(version), look=LOOKS[0])
 
-    assert page.evaluate(FILLED) == pytest.approx([0.75, 0.25, 0, 0], abs=0.03)
+    water, bus, *withheld = page.evaluate(FILLED)
+    assert 0.70 < water[0] < 147 / 200 < water[1] < 0.79
+    assert 0.22 < bus[0] < 50 / 200 < bus[1] < 0.28
+    assert withheld == [[0], [0]]
     assert axe(page) == []
     assert overflow(page) <= 0

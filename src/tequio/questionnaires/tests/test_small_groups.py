@@ -20,6 +20,7 @@ from typing import Any
 from django.test import Client
 from django.urls import reverse
 
+from tequio.kit.bounds import bound_count, bound_mean, bound_shares
 from tequio.kit.suppression import count_in_steps, hide_small, round_count
 from tequio.questionnaires import actions
 from tequio.questionnaires.results import tasks
@@ -142,12 +143,18 @@ def read_figures(told: dict[str, Any]) -> dict[str, int | None]:
 def hold_shares(file: dict[str, Any]) -> None:
     """Compute each percentage and mean again from the told figures alone: then they tell the solver nothing more."""
     for row in file["records"]:
-        cells = [one for one in file["records"] if one["code"] == row["code"] and one["count"]]
-        told = sum(one["count"] for one in cells)
-        if row["percent"] is not None:
-            assert abs(row["percent"] - 100 * row["count"] / max(row["answered"], told)) <= 0.5
-        if row["mean"] is not None:
-            assert Decimal(row["mean"]) == round(Decimal(sum(int(c["option"]) * c["count"] for c in cells)) / told, 1)
+        if not (row["count"] and row["answered"]):
+            assert row["percent"] is row["percent_low"] is row["percent_high"] is None
+            continue
+        cells = {one["option"]: one["count"] for one in file["records"] if one["code"] == row["code"]}
+        whole = bound_count(row["answered"], 5, total=row["responses"])
+        shares = bound_shares(list(cells.values()), whole, 5, may_overlap=row["kind"] == "multiple")
+        assert (share := shares[list(cells).index(row["option"])])
+        assert all(row[name] == getattr(share, name) for name in ("percent", "percent_low", "percent_high"))
+        assert row["mean"] is None
+        if row["kind"] == "scale":
+            mean = bound_mean({int(point): bound_count(count, 5) for point, count in cells.items()}, whole)
+            assert (Decimal(row["mean_low"]), Decimal(row["mean_high"])) == mean.tenths
 
 
 def test_one_table_with_its_total_leaves_every_small_count_in_doubt() -> None:

@@ -23,6 +23,7 @@ from django.utils.translation import get_language, gettext_lazy, ngettext
 from django.utils.translation import gettext as _
 
 from tequio.kit import text
+from tequio.kit.bounds import Bounds
 from tequio.kit.language import find_language, lower_months
 from tequio.kit.link import slip
 from tequio.kit.month import Precision
@@ -281,13 +282,24 @@ def thousands(value: float | Decimal | None) -> str:
 
 
 @register.filter
-def percent(value: Fraction | int | str | None) -> str:
-    """Write a share (a Fraction, or “1/4”; rounded once, half up) or a whole number as a percentage."""
+def percent(value: Bounds | Fraction | int | str | None) -> str:
+    """Write a share (a Fraction, or “1/4”; rounded once, half up), its Bounds or a whole number as a percentage."""
     if value is None:
         return ""
+    if isinstance(value, Bounds):
+        if value.percent is not None:
+            return percent(value.percent)
+        return _("%(least)s to %(most)s") % {"least": value.percent_low, "most": percent(value.percent_high)}
     if isinstance(value, str):
         value = Fraction(value)
     return f"{whole_percent(value) if isinstance(value, Fraction) else value}\N{NO-BREAK SPACE}%"
+
+
+@register.filter
+def mean_range(value: Bounds) -> str:
+    """Write the least and the most that a mean can be."""
+    low, high = value.tenths
+    return str(low) if low == high else _("between %(least)s and %(most)s") % {"least": low, "most": high}
 
 
 @register.filter

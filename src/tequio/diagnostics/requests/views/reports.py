@@ -17,9 +17,10 @@ from tequio.diagnostics.requests.models import RequestReport
 from tequio.diagnostics.requests.queries import reports
 from tequio.diagnostics.requests.views.working import link_workbench, list_warnings
 from tequio.kit.policy import require
+from tequio.kit.suppression import LEAST
 from tequio.people.queries import Request
 from tequio.record import queries as record
-from tequio.web.bars import make_bars
+from tequio.web.bars import make_bars, make_rounded_bars
 from tequio.web.downloads import answer_file, hand_over
 from tequio.web.forms import RefusableForm, posted
 from tequio.web.page import canonical, page
@@ -55,7 +56,7 @@ def _draw_figures(request: Request, report: RequestReport) -> dict[str, Any]:
     return {
         "search": search,
         "tally": search.chosen,
-        "bars": make_bars((one.name, one.count) for one in reports.list_ranked(search.chosen)),
+        "bars": make_rounded_bars(((one.name, one.count) for one in reports.list_ranked(search.chosen)), LEAST),
         "loads": [replace(bar, label=bar.label.name, url=bar.label.name_url) for bar in make_bars(loaded)],
         "bodies": bodies,
         "elsewhere": whole.received - sum(one.received for one in bodies),

@@ -136,7 +136,8 @@ class Statement:
         before = rest.pop(self.earlier - 1) if len(rest) >= max(self.earlier, 2) and self.earlier else ""
         figure = self._make_figure(name, rest[0])
         if before:
-            figure = compare_figure(figure, Decimal(words.read_amount(before, figure.metric)[0]))
+            amount, margin = words.read_amount(before, figure.metric)
+            figure = compare_figure(figure, Decimal(amount), margin)
         elif rest[1:]:
             figure = words.add_change(figure, " ".join(rest[1:]))
         self.figures.append(figure)

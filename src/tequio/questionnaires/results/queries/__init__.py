@@ -15,4 +15,4 @@ from tequio.questionnaires.results.queries.reading import (
     secret_of,
     snapshot_of,
 )
-from tequio.questionnaires.results.queries.tables import Table
+from tequio.questionnaires.results.queries.tables import Cell, Table

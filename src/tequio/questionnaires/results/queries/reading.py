@@ -85,9 +85,10 @@ def results_of(
         rounding = None if is_exact else tell
         place, day = questionnaire.jurisdiction, _find_closing_day(questionnaire)
         balance = balance_of(heard, place, questionnaire.population, least=least, tell=rounding, on=day)
-    tables = lay_tables(published_questions(questionnaire), counts.get("questions", {}), tell, is_exact=is_exact)
+    questions, counted = published_questions(questionnaire), counts.get("responses", 0)
+    tables = lay_tables(questions, counts.get("questions", {}), tell, is_exact=is_exact, least=least, counted=counted)
     on_paper = tell("paper", counts.get("paper", 0))
-    return Results(questionnaire, counts.get("responses", 0), on_paper, is_exact, least, tables, heard, balance)
+    return Results(questionnaire, counted, on_paper, is_exact, least, tables, heard, balance)
 
 
 def _find_closing_day(questionnaire: Questionnaire) -> date | None:

@@ -1,7 +1,7 @@
 """Counts as tables that people read: one for each question, or for each row of a matrix.
 
 Every count passes through a teller, which may round or withhold it. Shares, bars, means and the order of the rows
-follow from what it told, so that they say nothing more.
+follow from what it told, so that they say nothing more. Of rounded counts, shares and means are ranges.
 """
 
 from __future__ import annotations
@@ -13,14 +13,16 @@ from decimal import Decimal
 
 from django.utils.translation import gettext as _
 
+from tequio.kit.bounds import Bounds, bound_count, bound_mean, bound_shares
+from tequio.kit.suppression import LEAST
 from tequio.questionnaires.models import Question
 from tequio.questionnaires.results.queries.counting import OPEN_ENDED, name_question
 from tequio.questionnaires.results.vocab import ANSWERED, IN_WORDS, MOST_ROWS, REST, SUM
 from tequio.questionnaires.vocab import DATES, MOST_DECIMALS, NUMBERS, OTHER, Kind
-from tequio.web.bars import Bar, make_bars
+from tequio.web.bars import Bar, make_bars, make_share_bar
+from tequio.web.templatetags.tequio import mean_range
 
 Teller = Callable[[str, int], int | None]  # is given the name of a cell and its count
-_MOSTLY = Decimal("0.9")  # of those who answered must be told of, for a mean to be
 
 
 @dataclass(frozen=True)
@@ -30,7 +32,15 @@ class Cell:
     code: str
     label: str
     count: int | None
-    mean_place: Decimal | None = None
+    mean_place: Decimal | None = None  # only of exact counts, as a table's `mean`
+    place_bounds: Bounds | None = None
+    share: Bounds | None = None  # of those who answered
+
+    @property
+    def note(self) -> str:
+        """Its mean place, in words."""
+        place = mean_range(self.place_bounds) if self.place_bounds else self.mean_place
+        return _("Mean place: %(place)s") % {"place": place} if place else ""
 
 
 @dataclass(frozen=True)
@@ -50,6 +60,8 @@ class Table:
     row_code: str = ""
     mean: Decimal | None = None
     unit: str = ""
+    mean_bounds: Bounds | None = None
+    is_exact: bool = True
 
     @property
     def heading(self) -> str:
@@ -59,19 +71,26 @@ class Table:
     @property
     def bars(self) -> list[Bar]:
         """Its cells for `components/bars.html`."""
-        counts = [one.count for one in self.cells]
-        whole = self.answered
-        if whole and self.kind != Kind.MULTIPLE:  # rounded parts may exceed their rounded whole
-            whole = max(whole, sum(filter(None, counts)))
-        bars = make_bars(zip((one.label for one in self.cells), counts, strict=True), whole)
-        notes = (one.mean_place and _("Mean place: %(place)s") % {"place": one.mean_place} for one in self.cells)
-        return [replace(bar, note=note or "") for bar, note in zip(bars, notes, strict=True)]
+        if self.is_exact:
+            bars = make_bars(((one.label, one.count) for one in self.cells), self.answered)
+        else:
+            bars = [make_share_bar(one.label, one.count, one.share) for one in self.cells]
+        return [replace(bar, note=cell.note) for bar, cell in zip(bars, self.cells, strict=True)]
 
 
 def lay_tables(
-    questions: Sequence[Question], counts: Mapping[str, Mapping[str, int]], tell: Teller, *, is_exact: bool
+    questions: Sequence[Question],
+    counts: Mapping[str, Mapping[str, int]],
+    tell: Teller,
+    *,
+    is_exact: bool,
+    least: int = LEAST,
+    counted: int | None = None,
 ) -> list[Table]:
-    """Lay out the questions of all versions, given the newest first; those that are no longer asked come last."""
+    """Lay out the questions of all versions, given the newest first; those that are no longer asked come last.
+
+    `least` is what the teller rounds to, and `counted` the published number of responses.
+    """
     alike: dict[str, list[Question]] = {}
     for question in questions:
         alike.setdefault(name_question(question), []).append(question)
@@ -90,9 +109,35 @@ def lay_tables(
             # Every question rounds this alike: the same crowd under many roundings would be known exactly.
             answered=tell(ANSWERED, cells[ANSWERED]),
             unit=question.unit,
+            is_exact=is_exact,
         )
-        tables += _Laying(same, name, cells, tell, is_exact).fill_table(table)
+        laid = _Laying(same, name, cells, tell, is_exact).fill_table(table)
+        tables += (_add_bounds(one, question, 1 if is_exact else least, counted) for one in laid)
     return tables
+
+
+def _add_bounds(table: Table, question: Question, least: int, counted: int | None) -> Table:
+    """Add what follows from the figures that a table publishes. It sees no others."""
+    if not table.answered:
+        return table
+    whole, counts = bound_count(table.answered, least, total=counted), [one.count for one in table.cells]
+    shares = bound_shares(counts, whole, least, may_overlap=table.kind == Kind.MULTIPLE)
+    cells, mean = [replace(one, share=share) for one, share in zip(table.cells, shares, strict=True)], None
+    if not table.is_exact and table.kind == Kind.RANKING:
+        cells = [replace(one, place_bounds=_bound_place(one.share, question)) for one in cells]
+    elif not table.is_exact and table.kind == Kind.SCALE and any(counts):
+        mean = bound_mean({int(one.code): bound_count(one.count, least) for one in cells}, whole)
+    return replace(table, cells=cells, mean_bounds=mean)
+
+
+def _bound_place(first: Bounds | None, question: Question) -> Bounds | None:
+    """Whoever did not put an option first put it second at best, and last at worst."""
+    last = _find_last_place(question)
+    return Bounds(2 - first.high, last - (last - 1) * first.low) if first else None
+
+
+def _find_last_place(question: Question) -> int:
+    return min(question.places + 1, len(question.options))
 
 
 @dataclass(frozen=True)
@@ -113,12 +158,14 @@ class _Laying:
                 yield replace(table, row=label, row_code=code, answered=answered, cells=self._list_cells(f"{code}:"))
         elif question.kind == Kind.RANKING:
             cells = [replace(one, mean_place=self._find_place(one.code, table.answered)) for one in self._list_cells()]
-            yield replace(table, cells=sorted(cells, key=lambda one: (one.mean_place is None, one.mean_place or 0)))
+            cells.sort(key=lambda one: (one.mean_place is None, one.mean_place or 0))
+            # Of rounded points it is an estimate, good only for the order.
+            yield replace(table, cells=cells if self.is_exact else [replace(one, mean_place=None) for one in cells])
         else:
             cells = self._list_bands() if question.kind in OPEN_ENDED else self._list_cells()
             if question.kind == Kind.MULTIPLE:
                 cells.sort(key=lambda one: -(one.count or 0))
-            yield replace(table, cells=cells, mean=self._find_mean(cells, table.answered))
+            yield replace(table, cells=cells, mean=self._find_mean(table.answered))
 
     def _tell_cell(self, cell: str, count: int) -> int | None:
         return self.tell(f"{self.name}/{cell}", count)
@@ -154,22 +201,15 @@ class _Laying:
         last = [Cell(code[1:], label, self._tell_cell(code, count)) for code, (label, count) in others.items()]
         return cells + [one for one in last if one.count != 0]
 
-    def _find_mean(self, cells: Sequence[Cell], answered: int | None) -> Decimal | None:
-        """Of people the public reads only the mean of a scale's told points: a true mean tells of the hidden ones."""
-        kind = self.same[0].kind
-        if not answered or (kind not in NUMBERS and kind != Kind.SCALE):
+    def _find_mean(self, answered: int | None) -> Decimal | None:
+        """Of people the public reads no true mean: it would tell of the hidden ones."""
+        if not answered or not self.is_exact or self.same[0].kind not in (*NUMBERS, Kind.SCALE):
             return None
-        if self.is_exact:
-            return round(Decimal(self.counts[SUM]).scaleb(-MOST_DECIMALS) / answered, 2)
-        told = sum(one.count or 0 for one in cells)
-        if kind != Kind.SCALE or told < _MOSTLY * answered:
-            return None
-        return round(Decimal(sum(int(one.code) * (one.count or 0) for one in cells)) / told, 1)
+        return round(Decimal(self.counts[SUM]).scaleb(-MOST_DECIMALS) / answered, 2)
 
     def _find_place(self, code: str, answered: int | None) -> Decimal | None:
         """Return an option's mean place; whoever left it out put it last. Points are told as so many first places."""
-        question, points = self.same[0], self.counts[f"{code}:{SUM}"]
-        last = min(question.places + 1, len(question.options))
+        last, points = _find_last_place(self.same[0]), self.counts[f"{code}:{SUM}"]
         firsts = self._tell_cell(code, points // max(last - 1, 1))
         if not answered or firsts is None:
             return None
