@@ -298,6 +298,8 @@ def sign_the_act(desk: Page) -> None:
     for line in desk.locator("[name=numbers]").all():
         line.check()
     send(desk)
+    desk.check("[name=shows_personal_data][value=no]")
+    send(desk)
 
 
 def anybody_reads_it(page: Page) -> None:

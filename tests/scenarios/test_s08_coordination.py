@@ -112,6 +112,8 @@ def sign_rules(desk: Page, site: str) -> None:
     for line in desk.locator("[name=numbers]").all():
         line.check()
     desk.click(SEND)
+    desk.check("[name=shows_personal_data][value=no]")
+    desk.click(SEND)
     desk.goto(site + Charter.objects.get(body__jurisdiction__slug=PLACE).address("enact_charter"))
     desk.fill("[name=in_force_on]", "2023-01-16")
     desk.click(SEND)

@@ -206,6 +206,7 @@ def build_with_cards(world: SimpleNamespace, workshop: Workshop) -> None:
     picture = draw_bricks([("Salud", "3"), ("Obra pública", "2"), ("Educación", "1")], "Ilustración")
     press(world.staff(workshop.address("gallery")), "Agregar una imagen")
     send(page, upload=("foto.png", picture), alt=ALT, team="Mesa 3, equipo A", credit="Equipo Maguey", consent="makers")
+    send(page, shows_personal_data="no")
 
 
 def ask_and_certify(world: SimpleNamespace, workshop: Workshop) -> str:

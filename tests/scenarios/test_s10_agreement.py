@@ -119,6 +119,8 @@ def sign(page: Page) -> None:
     page.set_input_files("[name=upload]", {"name": "firmas.pdf", "mimeType": "application/pdf", "buffer": make_pdf()})
     page.check("[name=numbers]")
     page.click("main button[type=submit]")
+    page.check("[name=shows_personal_data][value=no]")
+    page.click("main button[type=submit]")
     follow(page, "Convenio 001")
     press(page, "Ponerlo en vigor")
 

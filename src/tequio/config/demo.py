@@ -332,7 +332,9 @@ def _act_on_milestone(
     else:
         piece = Evidence.objects.filter(milestone=milestone).latest("pk")
         decision = {"accept": "accepted", "return": "returned"}[what]
-        tracking.review_evidence(evidence=piece, decision=decision, reason=rest[0], actor=actor, at=at)
+        tracking.review_evidence(
+            evidence=piece, decision=decision, reason=rest[0], shows_personal_data=False, actor=actor, at=at
+        )
 
 
 def _write_paper(title: str, milestone: Milestone, day: date) -> SimpleUploadedFile:

@@ -12,8 +12,10 @@ from django.utils.translation import gettext_lazy as _
 from tequio.evidence.models import P, Piece, PieceQuerySet
 from tequio.evidence.vocab import EvidenceKind, ReviewDecision
 from tequio.files import actions as files
+from tequio.files.queries import list_unanswered_scans
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Licence
 from tequio.kit import text
+from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
@@ -75,6 +77,14 @@ def ruling(decision: str, reason: str) -> tuple[bool, str]:
     if not is_accepted and not reason:
         raise Refused("reason", _("Say what is missing, so that it can be mended."))
     return is_accepted, reason
+
+
+def review_file(piece: Piece, shows_personal_data: bool | None, *, tenant: str, actor: Actor, at: datetime) -> None:
+    """Pass on what whoever accepts a piece says of its scans or photos; without an answer they stay private."""
+    if piece.file and (shows_personal_data or list_unanswered_scans(piece.file)):
+        piece.file = files.review_scans(
+            file=piece.file, shows_personal_data=shows_personal_data, tenant=tenant, actor=actor, at=at
+        )
 
 
 def _check_words(piece: Piece) -> None:

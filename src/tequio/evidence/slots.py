@@ -9,7 +9,7 @@ from functools import partial
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from tequio.evidence import policies
+from tequio.evidence import policies, queries
 from tequio.files import queries as files
 from tequio.kit.duty import Duty
 from tequio.people import queries as people
@@ -35,6 +35,9 @@ def fill() -> None:
 def sharing_duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     """Say of which files with personal data an officer still has to decide who reads them."""
     waiting = files.undecided(officer)
+    if asked := {file.pk for file in waiting if file.screening.needs_answer}:
+        asked &= {one.piece.file_id for one in queries.pieces_to_review(officer)}  # their review asks it
+        waiting = [file for file in waiting if file.pk not in asked]
     uses = files.uses_of([file.pk for file in waiting])
     return [
         Duty(

@@ -26,6 +26,7 @@ from tequio.files.events import (
 )
 from tequio.files.models import Blob, File, Screening
 from tequio.files.screening.finding import Screened
+from tequio.files.screening.scans import find_scans
 from tequio.files.sniff import names
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Consent, Licence, Sharing
 from tequio.kit import ids, text
@@ -49,6 +50,7 @@ def keep_file(
     lists_people: bool = False,
     consent: str | None = None,
     has_pictures: bool = False,
+    is_scan: bool | None = None,
 ) -> File:
     """Keep a file for ever, as received and as a copy that may be shown.
 
@@ -57,6 +59,7 @@ def keep_file(
     for the private trail; the site stands in if it is empty. Raises Refused, beside the field, if the file or what is
     said about it cannot be taken; nothing is left behind then. `consent` is None where nobody was asked; whoever was
     asked hands in no picture without it, nor a document that `has_pictures` by what was said of it.
+    A scan or photo is private until `review_scans`; the content tells what is one, unless `is_scan` does.
     """
     require(policies.can_keep_file(actor))
     title, credit = text.tidy(title), text.tidy(credit)
@@ -72,6 +75,7 @@ def keep_file(
         copy.write(shown)
         # Bytes first, then rows: a crash or a failed transaction leaves bytes without a row, swept after a day.
         original, public = _place_blob(received, kind), _place_blob(copy, kind)
+    scans = find_scans(kind, shown, is_scan=is_scan)
     file = File.objects.create(
         public_id=ids.public_id(),
         original=original,
@@ -84,11 +88,11 @@ def keep_file(
         consent=consent or "",
         uploaded_at=at,
         office=actor.handle,
-        is_private=bool(found.cause),
+        is_private=bool(found.cause or scans),
         left_out=found.left_out,
         cleaner=publiccopy.CLEANER,
     )
-    _save_screening(file, found, at=at)
+    _save_screening(file, found, scans, at=at)
     audit(
         FileKept(
             tenant=tenant or record.urn("site", record.site()),
@@ -199,9 +203,10 @@ def keep_screening(
     """
     require(policies.can_screen_file(actor))
     file = _lock_file(file)
-    kept = _save_screening(file, found, at=at)
+    kept = _save_screening(file, found, queries.list_scans(file), at=at)
     if not kept.sharing:
-        _share_copy(file, copy, is_private=bool(found.cause), left_out=found.left_out)
+        is_held = kept.withholds_scans and queries.is_unpublished(file)
+        _share_copy(file, copy, is_private=bool(found.cause) or is_held, left_out=found.left_out)
     trace = FileScreened(**_about(file, tenant), cause=found.cause, public_sha256=file.public_copy_id)
     audit(trace, actor=actor, at=at)
     return file
@@ -235,6 +240,28 @@ def decide_sharing(*, file: File, sharing: str, reason: str, actor: Actor, at: d
 
 
 @transaction.atomic
+def review_scans(*, file: File, shows_personal_data: bool | None, actor: Actor, at: datetime, tenant: str = "") -> File:
+    """Say whether the scans and photos of a file show personal data. With a yes, or no answer, it is private.
+
+    A no overrules neither what the search found nor an earlier decision: that takes `decide_sharing`, and a reason.
+    """
+    file = _lock_file(file)
+    require(policies.can_decide_sharing(actor, file))
+    if not (shows_personal_data or queries.list_unanswered_scans(file)):
+        return file
+    scans = queries.list_scans(file)
+    kept, _made = Screening.objects.get_or_create(file=file, defaults={"rules": 0, "screened_at": at})
+    kept.scans, kept.shows_personal_data, kept.office, kept.decided_at = scans, shows_personal_data, actor.handle, at
+    kept.sharing, kept.reason = Sharing.NONE if shows_personal_data else "", ""
+    kept.save()
+    _share_copy(file, None, is_private=bool(kept.cause) or shows_personal_data is not False, left_out=file.left_out)
+    sharing = Sharing.NONE if file.is_private else Sharing.PART if file.left_out else Sharing.WHOLE
+    trace = SharingDecided(**_about(file, tenant), sharing=sharing.value, public_sha256=file.public_copy_id)
+    audit(trace, actor=actor, at=at)
+    return file
+
+
+@transaction.atomic
 def renew_copy(*, file: File, copy: bytes | None, actor: Actor, at: datetime, tenant: str = "") -> None:
     """Put a public copy that was cleaned better in the place of the stored one.
 
@@ -251,7 +278,8 @@ def renew_copy(*, file: File, copy: bytes | None, actor: Actor, at: datetime, te
         found.is_unclean = is_private = True
         Screening.objects.filter(file=found).update(sharing="")
     elif found.is_unclean:
-        found.is_unclean, is_private = False, kept is not None and (bool(kept.cause) or kept.sharing == Sharing.NONE)
+        found.is_unclean = False
+        is_private = kept is not None and (bool(kept.cause) or kept.withholds_scans or kept.sharing == Sharing.NONE)
     _share_copy(found, copy, is_private=is_private, left_out=found.left_out)
     found.cleaner, found.cleaned_at = publiccopy.CLEANER, found.cleaned_at if found.public_copy_id == old else at
     found.save(update_fields=["cleaner", "cleaned_at", "is_unclean"])
@@ -267,9 +295,11 @@ def _about(file: File, tenant: str) -> dict[str, Any]:
     return {"tenant": tenant or record.urn("site", record.site()), "subject": record.urn("file", file.public_id)}
 
 
-def _save_screening(file: File, found: Screened, *, at: datetime) -> Screening:
+def _save_screening(file: File, found: Screened, scans: list[str], *, at: datetime) -> Screening:
     said = {"cause": found.cause, "found": found.as_json(), "left_out": found.left_out, "screened_at": at}
-    kept, _made = Screening.objects.update_or_create(file=file, defaults={"rules": screening.RULES, **said})
+    kept, _made = Screening.objects.update_or_create(
+        file=file, defaults={"rules": screening.RULES, "scans": scans, **said}
+    )
     return kept
 
 

@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.vocab import Sharing
+from tequio.files.vocab import SCAN_FIELD, Sharing
 from tequio.web.forms import RefusableForm
 
 
@@ -29,3 +29,9 @@ class SharingForm(RefusableForm):
         if not has_part:
             asked: Any = self.fields["sharing"]
             asked.choices = [one for one in Sharing.choices if one[0] != Sharing.PART]
+
+
+class ScanReviewForm(RefusableForm):
+    """Whether a scan or photo shows personal data."""
+
+    shows_personal_data = forms.TypedChoiceField(**SCAN_FIELD, widget=forms.RadioSelect)

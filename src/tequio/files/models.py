@@ -127,6 +127,10 @@ class Screening(models.Model):
     # What a copy for everybody would go without.
     left_out = models.JSONField(default=dict, blank=True)
     screened_at = models.DateTimeField()
+    # What only a person can read (screening/scans.py); null in an older file, until it is examined.
+    scans = models.JSONField(null=True, blank=True)
+    # What its reviewer answered on seeing them.
+    shows_personal_data = models.BooleanField(null=True, blank=True)
     # Empty until somebody decided.
     sharing = models.CharField(max_length=5, choices=Sharing.choices, blank=True)
     reason = models.TextField(blank=True)
@@ -144,9 +148,19 @@ class Screening(models.Model):
         return reverse("files:sharing", kwargs={"public_id": self.file.public_id})
 
     @property
+    def needs_answer(self) -> bool:
+        """Whether it has scans or photos about which nobody has answered or decided."""
+        return bool(self.scans) and self.shows_personal_data is None and not self.sharing
+
+    @property
+    def withholds_scans(self) -> bool:
+        """Whether its scans or photos are a reason to keep it private."""
+        return bool(self.scans) and self.shows_personal_data is not False
+
+    @property
     def has_findings(self) -> bool:
         """Whether there is something to tell to whoever answers for the file."""
-        return bool(self.cause or self.found or self.file.is_unclean)
+        return bool(self.cause or self.found or self.scans or self.file.is_unclean)
 
     @property
     def is_grave(self) -> bool:

@@ -17,7 +17,8 @@ from django.db.models import ManyToOneRel, Q
 from tequio.files import screening, storage
 from tequio.files.models import Blob, File, Screening
 from tequio.files.screening.finding import WHOLE, Screened
-from tequio.files.sniff import KINDS, names
+from tequio.files.screening.scans import find_scans
+from tequio.files.sniff import BY_MEDIA_TYPE, KINDS, names
 from tequio.files.vocab import Cause
 from tequio.kit.actor import Actor
 from tequio.kit.crawl import Brought
@@ -118,24 +119,52 @@ def screenings_for(actor: Actor, pks: Collection[int]) -> dict[int, Screening]:
     return {pk: one for pk, one in found.items() if pk in allowed}
 
 
+def list_scans(file: File) -> list[str]:
+    """Return the scans and photos of a file; one that was stored before they were looked for is examined now."""
+    kept = getattr(file, "screening", None)
+    if kept and kept.scans is not None:
+        return list(kept.scans)
+    if file.is_inherited:
+        return []
+    try:
+        with open(file.public_copy) as copy:
+            return find_scans(BY_MEDIA_TYPE[file.public_copy.media_type], copy.read())
+    except FileNotFoundError:  # a backup may bring it back
+        return ["1"]
+
+
+def list_unanswered_scans(file: File | None) -> list[str]:
+    """Return the scans and photos of a file unless somebody has answered or decided about them."""
+    kept = getattr(file, "screening", None)
+    is_settled = kept and (kept.sharing or kept.shows_personal_data is not None)
+    return [] if file is None or is_settled else list_scans(file)
+
+
 def undecided(actor: Actor) -> list[File]:
     """Return the files that nobody reads until an actor decides, the oldest first.
 
-    A table whose columns were left out is shown, and needs no decision.
+    A table whose columns were left out is shown, and needs no decision. A scan that an earlier release published
+    without asking is shown too, and needs one.
     """
     if actor.is_visitor:
         return []
     waiting = (
         File.objects.filter(screening__sharing="").select_related("screening").exclude(screening__cause=Cause.WAITING)
     )
-    found = list(waiting.filter(is_private=True).order_by("uploaded_at", "pk"))
+    unanswered = Q(screening__scans__0__isnull=False, screening__shows_personal_data=None)
+    found = list(waiting.filter(Q(is_private=True) | unanswered).order_by("uploaded_at", "pk"))
     mine = judged([one.pk for one in found], actor)
     return [one for one in found if one.pk in mine]
 
 
 def uses_of(pks: Collection[int]) -> dict[int, Use]:
     """Return what some files were handed in for, where their room says so."""
-    return {pk: use for answer in uses.ask(pks) for pk, use in answer.items()} if pks else {}
+    found: dict[int, Use] = {}
+    for answer in uses.ask_lazily(pks) if pks else ():
+        found.update(answer)
+        if found.keys() >= set(pks):
+            break
+    return found
 
 
 def visible_originals(pks: Collection[int], actor: Actor) -> set[int]:
@@ -151,6 +180,11 @@ def people_lists_among(pks: Collection[int]) -> set[int]:
 def is_public(file: File) -> bool:
     """Tell whether everybody may see a file's public copy."""
     return not file.is_private and bool(shown([file.pk], Anybody()))
+
+
+def is_unpublished(file: File) -> bool:
+    """Tell whether a file is private, or belongs to something that is not public yet."""
+    return file.is_private or (not is_public(file) and bool(uses_of([file.pk])))
 
 
 def public_copies(hashes: Collection[str]) -> dict[str, PublicFile]:
@@ -248,4 +282,9 @@ def _read_ticket(ticket: str, actor: Actor) -> tuple[str, str]:
 
 def _ask_slot(slot: Slot[[Collection[int], Actor], Collection[int]], pks: Iterable[int], actor: Actor) -> set[int]:
     asked = set(pks)
-    return asked & {pk for answer in slot.ask(asked, actor) for pk in answer}
+    left = set(asked)
+    for answer in slot.ask_lazily(asked, actor):
+        left.difference_update(answer)
+        if not left:
+            break
+    return asked - left

@@ -10,6 +10,7 @@ from tequio.kit.ids import PUBLIC_ID
 app_name = "files"
 urlpatterns = [
     re_path(rf"^archivos/(?P<public_id>{PUBLIC_ID})/original$", views.original, name="original"),
+    re_path(rf"^archivos/(?P<public_id>{PUBLIC_ID})/imagenes/(?P<number>[0-9]{{1,6}})$", views.show_scan, name="scan"),
     # No file is called so: a name has its ending.
     re_path(rf"^archivos/(?P<public_id>{PUBLIC_ID})/datos-personales$", views.sharing, name="sharing"),
     re_path(rf"^archivos/(?P<public_id>{PUBLIC_ID})/(?P<name>[^/]+)$", views.public_copy, name="public_copy"),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from django.contrib import messages
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
@@ -12,13 +12,13 @@ from django.utils.http import content_disposition_header
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from tequio.files import actions, policies, queries
-from tequio.files.forms import SharingForm
+from tequio.files import actions, picture, policies, queries
+from tequio.files.forms import ScanReviewForm, SharingForm
 from tequio.files.models import Blob, File, Screening
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.clock import now
 from tequio.kit.policy import require
-from tequio.web.forms import posted
+from tequio.web.forms import RefusableForm, posted
 from tequio.web.page import keep_private, page
 
 _RANGE = re.compile(r"bytes=([0-9]{0,18})-([0-9]{0,18})")
@@ -37,7 +37,9 @@ def public_copy(request: FileRequest, public_id: str, name: str) -> HttpResponse
     """Serve the copy that may be shown."""
     file = get_object_or_404(File.objects.select_related("public_copy"), public_id=public_id)
     is_public = queries.is_public(file)
-    if not is_public and not queries.visible([file.pk], request.actor):
+    if not is_public and not queries.shown([file.pk], request.actor):
+        raise Http404
+    if file.is_private and not queries.known([file.pk], request.actor):
         return _explain_private(request, file)
     if name != file.name:
         return redirect("files:public_copy", public_id=file.public_id, name=file.name, permanent=True)
@@ -66,25 +68,51 @@ def sharing(request: FileRequest, public_id: str) -> HttpResponse:
     """Show what was found in a file to those who know it, and let whoever reviews it say who reads it."""
     file = get_object_or_404(File.objects.select_related("screening", "original", "public_copy"), public_id=public_id)
     found = queries.screenings_for(request.actor, [file.pk]).get(file.pk)
-    form, may_decide = None, policies.can_decide_sharing(request.actor, file)
+    form, may_decide = None, found.may_decide if found else policies.can_decide_sharing(request.actor, file)
     if found is None and may_decide and file.is_picture:  # whoever appears in it may change their mind
         found = getattr(file, "screening", None)
     if found is None:
         raise Http404
-    if request.method == "POST":
-        require(may_decide)
+    if request.method == "POST" and not may_decide:
+        require(policies.can_decide_sharing(request.actor, file))
     if may_decide:
-        start = {"sharing": found.sharing, "reason": found.reason}
-        form = SharingForm(posted(request), has_part=bool(found.left_out), initial=start)
+        form, decide = _choose_form(request, found)
         if form.is_valid():
             with form.showing_refusals():
-                actions.decide_sharing(file=file, **form.arguments, actor=request.actor, at=now())
+                decide(file=file, **form.arguments, actor=request.actor, at=now())
                 messages.success(request, _("Your decision is kept, with your office and the day."))
-                return redirect(request.path)
+                return redirect(_find_next_page(found))
     return _show_sharing(request, file, found, form)
 
 
-def _show_sharing(request: FileRequest, file: File, found: Screening, form: SharingForm | None) -> HttpResponse:
+@require_safe
+def show_scan(request: FileRequest, public_id: str, number: str) -> HttpResponse:
+    """Serve a scanned page or a photo of a file as a picture, to its office and whoever reviews it."""
+    file = get_object_or_404(File.objects.select_related("screening", "public_copy"), public_id=public_id)
+    scans = queries.list_scans(file) if queries.known([file.pk], request.actor) else []
+    if not 0 < int(number) <= len(scans):
+        raise Http404
+    painted = picture.render_scan(file, scans[int(number) - 1])
+    if painted is None:
+        return redirect(file)
+    return HttpResponse(painted, content_type="image/jpeg", headers={"Cache-Control": "private, no-store"})
+
+
+def _choose_form(request: FileRequest, found: Screening) -> tuple[RefusableForm, Callable[..., File]]:
+    """Ask first what a scan shows. A form that was sent is read as the one that it was."""
+    if "shows_personal_data" in request.POST or (found.needs_answer and "sharing" not in request.POST):
+        return ScanReviewForm(posted(request)), actions.review_scans
+    start = {"sharing": found.sharing, "reason": found.reason}
+    return SharingForm(posted(request), has_part=bool(found.left_out), initial=start), actions.decide_sharing
+
+
+def _find_next_page(found: Screening) -> str:
+    """Lead back to where a scan stands once its question is answered, unless more is left to decide."""
+    use = queries.uses_of([found.file_id]).get(found.file_id) if found.needs_answer and not found.is_grave else None
+    return use.url if use else found.get_absolute_url()
+
+
+def _show_sharing(request: FileRequest, file: File, found: Screening, form: RefusableForm | None) -> HttpResponse:
     """Show what was found in a file, what it was handed in for, and the way to the original."""
     use = queries.uses_of([file.pk]).get(file.pk)
     may_open = bool(queries.visible_originals([file.pk], request.actor))
@@ -94,9 +122,7 @@ def _show_sharing(request: FileRequest, file: File, found: Screening, form: Shar
 
 
 def _explain_private(request: FileRequest, file: File) -> HttpResponse:
-    """Say why a file is not shown, where its room shows it; elsewhere it does not exist."""
-    if not (file.is_private and queries.shown([file.pk], request.actor)):
-        raise Http404
+    """Say why a file is not shown, though its room shows it."""
     # The record never tells the hash of what a visitor sent: the installation kept it for her.
     sha256 = "" if file.office == SYSTEM.handle else file.ref.sha256
     use = queries.uses_of([file.pk]).get(file.pk)

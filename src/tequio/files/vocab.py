@@ -62,6 +62,20 @@ CONSENT_FIELD: dict[str, Any] = {
 }
 
 
+# For the TypedChoiceField that asks whoever sees a scan or photo. No answer is chosen beforehand.
+SCAN_FIELD: dict[str, Any] = {
+    "label": _("Does it show personal data?"),
+    "help_text": _(
+        "For example a CURP, a voter's card, a private telephone or address, or the names and signatures of private "
+        "persons."
+    ),
+    "choices": [("yes", _("Yes: the file stays private")), ("no", _("No: the file may be published"))],
+    "coerce": lambda answer: answer == "yes",
+    "empty_value": None,
+    "error_messages": {"required": _("Look at the file and say whether it shows personal data.")},
+}
+
+
 class Cause(models.TextChoices):
     """Why a file is not for everybody: what its office and whoever reviews it read."""
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Generic, ParamSpec, TypeVar
 
 P = ParamSpec("P")
@@ -27,3 +27,7 @@ class Slot(Generic[P, T]):
     def ask(self, *args: P.args, **kwargs: P.kwargs) -> list[T]:
         """Return the answers from the ground up."""
         return [filler(*args, **kwargs) for filler in self._fillers]
+
+    def ask_lazily(self, *args: P.args, **kwargs: P.kwargs) -> Iterator[T]:
+        """Yield the same answers one by one, for a caller that may not need them all."""
+        return (filler(*args, **kwargs) for filler in self._fillers)

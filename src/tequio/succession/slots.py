@@ -20,6 +20,8 @@ from tequio.kit.dictionary import dictionaries
 from tequio.notices import queries as notices
 from tequio.people import queries as people
 from tequio.people.models import Institution
+from tequio.people.queries import Officer
+from tequio.people.vocab import COORDINATION
 from tequio.record import queries as record
 from tequio.succession import policies, queries, tasks
 from tequio.succession.holdings import held_kinds
@@ -32,6 +34,8 @@ def fill() -> None:
     """Speak in the slots of the rooms below."""
     record.resolvers.add(queries.resolve_urns)
     files.visibility.add(_decrees_visible)
+    files.judges.add(_find_judged_decrees)
+    files.uses.add(_find_decree_uses)
     jobs.timetables.add(tasks.timetable)
     notices.summaries.add(queries.sum_up_news)
     dictionaries.add(lambda: [*SUCCESSIONS.fields, *describe_passed()])
@@ -51,6 +55,21 @@ def _decrees_visible(pks: Collection[int], actor: Actor) -> set[int]:
     rows = Succession.objects.filter(decree_file__in=pks).select_related("jurisdiction")
     shown = (one for one in rows if one.is_public or policies.can_keep_successions(actor, one.jurisdiction))
     return {one.decree_file_id for one in shown if one.decree_file_id}
+
+
+def _find_by_decree(pks: Collection[int]) -> dict[int, Succession]:
+    rows = Succession.objects.filter(decree_file__in=pks).select_related("jurisdiction")
+    return {one.decree_file_id: one for one in rows if one.decree_file_id}
+
+
+def _find_judged_decrees(pks: Collection[int], actor: Actor) -> set[int]:
+    if isinstance(actor, Officer) and actor.role != COORDINATION:
+        return set()
+    return {pk for pk, one in _find_by_decree(pks).items() if policies.can_keep_successions(actor, one.jurisdiction)}
+
+
+def _find_decree_uses(pks: Collection[int]) -> dict[int, files.Use]:
+    return {pk: files.Use(one.decree_title, one.get_absolute_url()) for pk, one in _find_by_decree(pks).items()}
 
 
 def _tell_fate(institution: Institution, at: datetime) -> dict[str, Any]:

@@ -49,7 +49,9 @@ def tell_pact(plan: ActionPlan, told: Told, who: Told) -> None:
     paper = actions.send_pact(pact=pact, **who).instrument
     if paper and "scan" in told:
         scan = SimpleUploadedFile("firmas.pdf", typeset.pdf(Paper(told["scan"], "es-mx", today.isoformat())))
-        add_scan(instrument=paper, upload=scan, numbers=range(1, len(told["parties"]) + 1), **who)
+        add_scan(
+            instrument=paper, upload=scan, numbers=range(1, len(told["parties"]) + 1), shows_personal_data=False, **who
+        )
         actions.enact_pact(pact=pact, **who)
 
 

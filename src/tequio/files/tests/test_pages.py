@@ -110,6 +110,7 @@ def test_only_pictures_and_pdf_open_in_the_page(
     client: Client, site: str, at: datetime, name: str, content: bytes, shown: str
 ) -> None:
     file = kept(at, name, content)
+    File.objects.update(is_private=False)  # a picture has been reviewed
     shown_to_all.add(file.pk)
 
     response = get(client, file)

@@ -156,10 +156,14 @@ def add_scan(
     upload: UploadedFile[bytes],
     numbers: Collection[int],
     signed_on: date | None = None,
+    shows_personal_data: bool | None = None,
     actor: Actor,
     at: datetime,
 ) -> Instrument:
-    """Keep a scan of signatures on paper, for the lines that it bears; `signed_on` is today unless told."""
+    """Keep a scan of signatures on paper, for the lines that it bears; `signed_on` is today unless told.
+
+    It is private until whoever keeps the sheet says, here or on seeing it, that it shows no personal data.
+    """
     instrument = _lock_instrument(instrument.pk)
     require(policies.can_keep_sheet(actor, instrument))
     place, lines = instrument.jurisdiction, list(instrument.signatories.filter(order__in=numbers))
@@ -174,6 +178,7 @@ def add_scan(
         credit=place.name[:CREDIT_LENGTH],
         licence=Licence.OFFICIAL_TEXT,
         dated_on=signed_on,
+        is_scan=True,
         tenant=place.urn,
         actor=actor,
         at=at,
@@ -183,6 +188,8 @@ def add_scan(
     for line in lines:
         line.scan, line.signed_on = scan, signed_on
     _settle_lines(instrument, lines, LineState.SCAN, actor, at)
+    if shows_personal_data is not None:
+        files.review_scans(file=scan, shows_personal_data=shows_personal_data, tenant=place.urn, actor=actor, at=at)
     return instrument
 
 

@@ -154,7 +154,9 @@ class ScanForm(RefusableForm):
 
     upload = forms.FileField(
         label=_("The scan"),
-        help_text=_("A PDF or a picture. It is searched for personal data before anybody else sees it."),
+        help_text=_(
+            "A PDF or a picture. Next you see it and say whether it shows personal data; until then it is private."
+        ),
         widget=forms.FileInput(attrs={"accept": ".pdf,.jpg,.jpeg,.png,.webp"}),
     )
     signed_on = forms.DateField(label=_("The day on which they signed"), widget=DayInput)

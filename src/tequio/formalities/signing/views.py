@@ -141,6 +141,7 @@ def add_scan(request: Request, public_id: str) -> HttpResponse:
         lede=_("Your office attests that they were put on this very document. This cannot be undone."),
         back=_back_to(instrument),
         done=_("The scan is kept, and the sheet says whose signatures it bears."),
+        then=_redirect_to_scan,
     )
 
 
@@ -172,6 +173,11 @@ def _answer_signing(
             return redirect(line.instrument)
     more |= {"instrument": line.instrument, "is_mine": queries.holds_line(request.actor, line)}
     return page(request, "formalities/signing/sign.html", line=line, form=form, way=way, **more)
+
+
+def _redirect_to_scan(instrument: Instrument) -> HttpResponse:
+    scans = instrument.signatories.exclude(scan=None).values_list("scan__public_id", flat=True)
+    return redirect("files:sharing", public_id=scans.latest("scan_id"))
 
 
 def _back_to(instrument: Instrument) -> Link:

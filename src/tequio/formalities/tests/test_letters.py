@@ -15,6 +15,7 @@ from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tequio.files.tests import scans
 from tequio.formalities.correspondence import actions, papers, queries
 from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.queries import normalise_number
@@ -123,6 +124,18 @@ def test_a_turned_letter_stands_on_a_desk_until_it_ends(world, at, ending) -> No
 
     assert duties_of(world.liaison, at) == []
     assert liaison.get(letter.get_absolute_url()).status_code == (404 if ending == "corrected" else 200)
+
+
+def test_publishing_a_letter_does_not_publish_a_scan_that_nobody_has_seen(world, at) -> None:
+    letter, keeper = worlds.registered(world, at), browse(world.coordination)
+    upload = SimpleUploadedFile("a.jpg", scans.draw("JPEG"))
+    asked = keeper.post(letter.get_absolute_url() + "escaneo/", {"upload": upload}).url
+    actions.publish_letter(letter=letter, actor=world.coordination, at=at)
+    letter.refresh_from_db()
+    assert Client().head(letter.scan.get_absolute_url()).status_code == 403
+
+    assert keeper.post(asked, {"shows_personal_data": "no"}).url == letter.get_absolute_url()
+    assert Client().head(letter.scan.get_absolute_url()).status_code == 200
 
 
 def test_the_public_version_has_no_mail_and_a_withdrawn_letter_is_gone(world, at) -> None:

@@ -88,7 +88,8 @@ def test_three_ways_of_signing_end_in_a_sheet_that_nobody_changes(world: Any) ->
     worlds.sign_by_key(world.lines[1], world.liaison, AT)
     assert fresh(world).completed_at is None
     sent = {"upload": SimpleUploadedFile("f.pdf", worlds.make_pdf("Firmas")), "numbers": 3, "signed_on": "2024-06-24"}
-    assert enter(world.coordination).post(world.instrument.address("instrument_scan"), sent).status_code == 302
+    keeper = enter(world.coordination)
+    keeper.post(keeper.post(world.instrument.address("instrument_scan"), sent).url, {"shows_personal_data": "no"})
 
     instrument, stranger = fresh(world), enter()
     assert (states(world), instrument.completed_at) == (["platform", "pades", "scan"], AT)
@@ -299,6 +300,20 @@ def test_a_scan_with_personal_data_is_shown_only_to_whoever_keeps_it(world: Any)
     url = world.instrument.signatories.get(order=3).scan.get_absolute_url()
     assert [enter(who).head(url).status_code for who in (None, world.coordination)] == [403, 200]
     assert "Say who may read the scan" in enter(world.coordination).get(world.instrument.get_absolute_url()).text
+
+
+@pytest.mark.parametrize(("answer", "status"), [("", 403), ("yes", 403), ("no", 200)])
+def test_a_scan_is_private_until_its_keeper_has_seen_it(world: Any, answer: str, status: int) -> None:
+    keeper, upload = enter(world.coordination), SimpleUploadedFile("a.pdf", worlds.make_pdf())
+    sent = {"upload": upload, "numbers": [3], "signed_on": AT.date()}
+    asked = keeper.post(world.instrument.address("instrument_scan"), sent).url
+    scan = world.instrument.signatories.get(order=3).scan
+    assert enter().head(scan.get_absolute_url()).status_code == 403
+    assert f'<img src="/archivos/{scan.public_id}/imagenes/1"' in keeper.get(asked).text
+
+    keeper.post(asked, {"shows_personal_data": answer})
+
+    assert (enter().head(scan.get_absolute_url()).status_code, states(world)[2]) == (status, "scan")
 
 
 def test_a_void_document_says_why_and_its_files_are_gone(world: Any) -> None:

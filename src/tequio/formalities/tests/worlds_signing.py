@@ -71,7 +71,9 @@ def sign_by_key(line: Signatory, officer: Officer, at: datetime, whose: str = "P
 def scan(instrument: Instrument, actor: Any, at: datetime, numbers: Any = None) -> Instrument:
     numbers = numbers or [one.order for one in Signatory.objects.filter(instrument=instrument) if not one.is_signed]
     upload = SimpleUploadedFile("firmas.pdf", make_pdf("Hoja de firmas."))
-    return actions.add_scan(instrument=instrument, upload=upload, numbers=numbers, actor=actor, at=at)
+    return actions.add_scan(
+        instrument=instrument, upload=upload, numbers=numbers, shows_personal_data=False, actor=actor, at=at
+    )
 
 
 @cache

@@ -100,7 +100,14 @@ class Retelling:
         if instrument := actions.freeze_act(**self.by).instrument:
             numbers = [one.order for one in instrument.signatories.all()]
             scan = self.draw("Hoja de firmas, sin firma alguna")
-            add_scan(instrument=instrument, upload=scan, numbers=numbers, signed_on=self.end.date(), **self.who)
+            add_scan(
+                instrument=instrument,
+                upload=scan,
+                numbers=numbers,
+                shows_personal_data=False,
+                signed_on=self.end.date(),
+                **self.who,
+            )
 
     def approve(self, **said: Any) -> Vote | None:
         """Approve something by unanimity."""

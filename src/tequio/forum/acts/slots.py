@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import datetime
 
 from django.conf import settings
@@ -12,7 +13,7 @@ from tequio.files import queries as files
 from tequio.formalities.signing import queries as signing
 from tequio.forum.acts import policies, queries
 from tequio.forum.acts.lists import ACTS
-from tequio.forum.acts.models import Addendum
+from tequio.forum.acts.models import Act, Addendum
 from tequio.forum.acts.vocab import HAS_ACT
 from tequio.forum.floor.queries import session_addenda
 from tequio.forum.models import Body
@@ -42,6 +43,7 @@ def fill() -> None:
     files.visibility.add(queries.show_originals)
     files.originals.add(queries.keep_originals)
     files.judges.add(queries.keep_originals)
+    files.uses.add(_find_uses)
     signing.keepers.add(queries.keeps_sheet)
     session_panels.add(show_act)
     session_addenda.add(list_addenda)
@@ -74,3 +76,8 @@ def list_unapproved(body: Body, at: datetime) -> list[Matter]:
             Matter(act.urn, text % {"session": act.session}, act.session.get_absolute_url(), act.session.name)
             for act in queries.find_unapproved(body, at)
         ]
+
+
+def _find_uses(pks: Collection[int]) -> dict[int, files.Use]:
+    found = Act.objects.filter(original__in=pks).select_related("session__body__jurisdiction")
+    return {one.original_id: files.Use(str(one.session), one.get_absolute_url()) for one in found if one.original_id}

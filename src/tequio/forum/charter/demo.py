@@ -29,7 +29,12 @@ def tell_rules(plan: Any, told: Told, who: Told) -> None:
     sample = exports.write_rules(charter, [(one.title, one.institution) for one in lines])
     scan = SimpleUploadedFile("firmas-de-muestra.pdf", sample)
     signing.add_scan(
-        instrument=charter.instrument, upload=scan, numbers=[one.order for one in lines], signed_on=day, **who
+        instrument=charter.instrument,
+        upload=scan,
+        numbers=[one.order for one in lines],
+        signed_on=day,
+        shows_personal_data=False,
+        **who,
     )
     actions.enact_charter(charter=charter, in_force_on=day, **who)
 

@@ -18,6 +18,7 @@ from django.test import Client
 from lxml import html
 
 from tequio.files.models import File
+from tequio.files.tests import scans
 from tequio.formalities.signing import actions as signing
 from tequio.formalities.signing import signer
 from tequio.formalities.tests import worlds_letters, worlds_signing
@@ -174,6 +175,18 @@ def test_an_act_that_was_signed_on_paper_is_kept_as_it_is(board: Any, keeper: Cl
     assert names == ["LEEME.txt", "acta-firmada.pdf", "acta.json", "acta.html", "SHA256SUMS"]
     made = actions.add_addendum(act=queries.find_act(session), values=CORRECTION, actor=board.keeper, at=AT)
     assert made.instrument.signatories.first().office == board.keeper.office
+
+
+@pytest.mark.parametrize("answer", ["", "yes", "no"])
+def test_a_scanned_act_waits_for_its_keeper_to_see_it(board: Any, keeper: Client, client: Client, answer: str) -> None:
+    session = worlds_floor.held(board, AT)
+    asked = keeper.post(session.address("paper_act"), {"upload": SimpleUploadedFile("a.pdf", scans.draw("PDF"))}).url
+
+    keeper.post(asked, {"shows_personal_data": answer})
+
+    names = zipfile.ZipFile(BytesIO(client.get(session.address("act_package")).getvalue())).namelist()
+    is_served = client.get(session.address("act_pdf"), follow=True).getvalue().startswith(b"%PDF")
+    assert is_served == ("acta-firmada.pdf" in names) == (answer == "no")
 
 
 def test_the_list_does_not_call_an_act_signed_that_somebody_did_not_sign(board: Any, client: Client) -> None:

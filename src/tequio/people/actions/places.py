@@ -184,6 +184,7 @@ def change_image(
             title=tidy(logo_alt),
             credit=changed.name,
             licence=Licence.RESERVED,
+            is_scan=False,
             dated_on=None,
             actor=actor,
             at=at,

@@ -23,7 +23,7 @@ def tell_ruling(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any
         SimpleUploadedFile("muestra.pdf", typeset.pdf(sample)),
         [one.order for one in ruling.instrument.signatories.all()],
     )
-    add_scan(instrument=ruling.instrument, upload=scan, numbers=numbers, **who)
+    add_scan(instrument=ruling.instrument, upload=scan, numbers=numbers, shows_personal_data=False, **who)
     actions.publish_ruling(ruling=ruling, **who)
     actions.set_ceremony(
         ruling=ruling, ceremony=told["ceremony"], ceremony_on=date.fromisoformat(told["on"]), venue=told["venue"], **who

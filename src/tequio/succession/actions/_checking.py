@@ -66,7 +66,7 @@ def _keep_decree(succession: Succession, upload: Any, actor: Actor, at: datetime
         actor=actor,
         at=at,
     )
-    if kept.is_private:
+    if kept.screening.cause:
         raise Refused("upload", _("This file seems to hold personal data. Send only the decree, or give its address."))
     if kept.original_id == succession.decree_sha256:
         forget_file(file=kept, tenant=place, actor=SYSTEM, at=at)

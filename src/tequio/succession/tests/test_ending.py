@@ -18,6 +18,7 @@ from django.urls import reverse
 from tequio.agreements.forms import PledgeForm
 from tequio.agreements.models import Pledge
 from tequio.files.models import File
+from tequio.files.tests import scans
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
@@ -237,6 +238,16 @@ def test_a_draft_its_file_and_its_new_successor_are_private_and_a_citation_is_co
     assert all(words in read(made) for words in ("Gaceta 7", "Faltaba el número.", urls[1], "responde la coordinación"))
     fact = record.entries_of(made.urn).get(type="succession.citation-corrected")
     assert fact.stated.data["text"] == hash_text(read(step("text", made)))
+
+
+def test_a_scanned_decree_is_private_until_somebody_has_seen_it(w: Any) -> None:
+    made = draft(w.old, w.heir, upload=SimpleUploadedFile("d.pdf", scans.draw("PDF")), **w.by)
+    actions.publish_succession(succession=made, **w.by)
+    assert Client().head(made.decree_file.get_absolute_url()).status_code == 403
+
+    w.chief.post(made.decree_file.screening.get_absolute_url(), {"shows_personal_data": "no"})
+
+    assert Client().head(made.decree_file.get_absolute_url()).status_code == 200
 
 
 def test_a_deleted_draft_leaves_no_file(w: Any) -> None:

@@ -88,11 +88,20 @@ def submit_evidence(
 
 
 @transaction.atomic
-def review_evidence(*, evidence: Evidence, decision: str, reason: str = "", actor: Actor, at: datetime) -> Review:
+def review_evidence(
+    *,
+    evidence: Evidence,
+    decision: str,
+    reason: str = "",
+    shows_personal_data: bool | None = None,
+    actor: Actor,
+    at: datetime,
+) -> Review:
     """Accept a piece, or return it with a reason.
 
     The acceptance that completes a claim makes the milestone finished in the same fact; a return takes a claim back
     when an announced kind is left without a piece. Raises Denied unless the actor is a second person who may review it.
+    A scan or photo is accepted but stays private unless `shows_personal_data` is False.
     """
     milestone = _telling.lock_milestone(evidence.milestone)
     evidence = _lock_piece(evidence, milestone)
@@ -110,6 +119,7 @@ def review_evidence(*, evidence: Evidence, decision: str, reason: str = "", acto
     }
     fact: EvidenceAccepted | EvidenceReturned
     if is_accepted:
+        checks.review_file(evidence, shows_personal_data, tenant=about["tenant"], actor=actor, at=at)
         completes = _accept_piece(evidence, standing, actor=actor, at=at)
         fact = EvidenceAccepted(
             **about, value=evidence.value, status=standing.code, completes=completes, evidence=evidence.proofs
@@ -171,7 +181,7 @@ def _cite_version(piece: Evidence, version: Version, *, has_other: bool) -> None
 
 def _lock_piece(evidence: Evidence, milestone: Milestone) -> Evidence:
     related = Evidence.objects.select_related(
-        "office__institution", "office__role", "file__original", "file__public_copy", "cited"
+        "office__institution", "office__role", "file__original", "file__public_copy", "file__screening", "cited"
     )
     found = related.select_for_update(of=("self",)).get(pk=evidence.pk)
     found.milestone = milestone

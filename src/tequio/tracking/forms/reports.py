@@ -13,7 +13,9 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import name_version
 from tequio.evidence.vocab import EvidenceKind, ReviewDecision
-from tequio.files.vocab import CONSENT_FIELD, CREDIT_LENGTH, TITLE_LENGTH, Licence
+from tequio.files.models import File
+from tequio.files.queries import list_unanswered_scans
+from tequio.files.vocab import CONSENT_FIELD, CREDIT_LENGTH, SCAN_FIELD, TITLE_LENGTH, Licence
 from tequio.plans.models import Milestone
 from tequio.tracking.queries import day_of_undone_end
 from tequio.tracking.vocab import Status
@@ -137,3 +139,19 @@ class ReviewForm(RefusableForm):
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
     )
+
+    def __init__(self, *args: Any, file: File | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.scans = list_unanswered_scans(file)
+        # An answer that was sent counts, though somebody else gave one meanwhile.
+        if self.scans or self.add_prefix("shows_personal_data") in self.data:
+            asked: Any = forms.TypedChoiceField(**SCAN_FIELD, required=False, widget=forms.RadioSelect)
+            asked.is_needed = True
+            self.fields = {"shows_personal_data": asked, **self.fields}
+
+    def clean_shows_personal_data(self) -> bool | None:
+        """Require the answer to accept a piece, not to return it."""
+        answer: bool | None = self.cleaned_data["shows_personal_data"]
+        if answer is None and self["decision"].data == ReviewDecision.ACCEPTED:
+            raise forms.ValidationError(SCAN_FIELD["error_messages"]["required"])
+        return answer

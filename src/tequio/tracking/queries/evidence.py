@@ -47,6 +47,7 @@ _LOADED = (
     "office__institution",
     "office__role",
     "file__public_copy",
+    "file__screening",
     "file__original",
     "cited",
 )

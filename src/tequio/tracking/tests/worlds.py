@@ -60,7 +60,7 @@ def hand_in(leaf: Milestone, by: Any, at: datetime, kind: str = "report", **more
 
 def accept(piece: Evidence, by: Any, at: datetime) -> None:
     """Accept a piece."""
-    actions.review_evidence(evidence=piece, decision="accepted", actor=by, at=at)
+    actions.review_evidence(evidence=piece, decision="accepted", shows_personal_data=False, actor=by, at=at)
 
 
 def give_back(piece: Evidence, by: Any, at: datetime, reason: str = "Falta la firma.") -> None:

@@ -105,7 +105,7 @@ def review(request: Request, public_id: str, slug: str, evidence_id: str) -> Htt
     """Accept or return a piece of evidence."""
     found = milestone_of(request, public_id)
     piece = _find_piece(request, found, evidence_id)
-    form = ReviewForm(request.POST, prefix=piece.public_id)
+    form = ReviewForm(request.POST, prefix=piece.public_id, file=piece.file)
     if form.is_valid():
         with form.showing_refusals():
             actions.review_evidence(evidence=piece, **form.cleaned_data, actor=request.actor, at=clock.now())
@@ -246,7 +246,7 @@ def _review_form(row: queries.PieceRow, bound: dict[str, Any]) -> ReviewForm | N
         return None
     form: ReviewForm | None = bound.get("review_form")
     is_back = form is not None and row.evidence == bound["reviewed"]
-    return form if is_back else ReviewForm(prefix=row.evidence.public_id)
+    return form if is_back else ReviewForm(prefix=row.evidence.public_id, file=row.evidence.file)
 
 
 def _status_to_confirm(row: queries.LeafRow) -> str:

@@ -38,7 +38,7 @@ def tell_cards(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> No
         rows = queries.read_face(card).rows
         alt = told["alt"] % "; ".join(", ".join(row) for row in rows)
         upload = SimpleUploadedFile("bloques.png", draw_bricks(rows, told["mark"]))
-        values = told["picture"] | {"upload": upload, "alt": alt, "team": team}
+        values = told["picture"] | {"upload": upload, "alt": alt, "team": team, "shows_personal_data": False}
         actions.publish_picture(workshop=workshop, values=values, **who)
 
 

@@ -102,14 +102,17 @@ def cite_dataset(dataset: Dataset) -> list[Citation]:
     ]
 
 
-def pictures_of(workshop: Workshop) -> QuerySet[GalleryPicture]:
+def pictures_of(workshop: Workshop, *, with_private: bool = False) -> QuerySet[GalleryPicture]:
     """Return the gallery of a workshop; `has_source` where a picture's data can still be cited."""
     found = workshop.pictures.select_related("file", "preview", "team", "card__grouped__version__dataset__jurisdiction")
+    if not with_private:
+        found = found.filter(file__is_private=False)
     return found.annotate(has_source=Exists(readable_cards().filter(pk=OuterRef("card"))))
 
 
 def show_picture_files(files: Collection[int], actor: Actor) -> set[int]:
     """Return which of some files stand in a gallery. Their originals, which may tell a place, are shown to nobody."""
     del actor
-    found = GalleryPicture.objects.filter(Q(file__in=files) | Q(preview__in=files)).values_list("file", "preview")
-    return {key for pair in found for key in pair}
+    found = GalleryPicture.objects.filter(Q(file__in=files) | Q(preview__in=files))
+    rows = found.values_list("file", "preview", "file__is_private")
+    return {key for file, preview, is_private in rows for key in ([file] if is_private else [file, preview])}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import datetime
 from typing import Any
 
@@ -9,15 +10,18 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.queries.citing import citers
-from tequio.files.queries import visibility
-from tequio.gatherings.queries import REPORT, Panel
+from tequio.files.queries import Use, judges, uses, visibility
+from tequio.gatherings.queries import REPORT, Panel, manages
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.paper.writing import Block, Heading, Paragraph
+from tequio.people.queries import Officer
 from tequio.record.queries.beside import returned
 from tequio.training.cards import actions, queries
 from tequio.training.cards.events import PictureErased
+from tequio.training.cards.models import GalleryPicture
 from tequio.training.cards.vocab import ON_THE_PAGE
 from tequio.training.models import Workshop
+from tequio.training.policies import can_manage_workshop
 from tequio.training.queries import panels, report_sections, tools
 from tequio.web.ways import Link
 
@@ -29,6 +33,8 @@ def fill() -> None:
     report_sections.add(report_gallery)
     citers.add(queries.cite_dataset)
     visibility.add(queries.show_picture_files)
+    judges.add(_find_judged)
+    uses.add(_find_uses)
     returned.add(repeat_taking_down)
 
 
@@ -44,7 +50,7 @@ def show_exercise(workshop: Workshop, actor: Actor, at: datetime) -> Panel | Non
 
 def report_gallery(workshop: Workshop) -> list[Block]:
     """Lead from the report to the gallery. It holds no picture: it is for ever, and a consent is not."""
-    if not workshop.pictures.exists():
+    if not queries.pictures_of(workshop).exists():
         return []
     says = _("The pictures, with their descriptions and credits, are in the gallery: %(address)s")
     return [
@@ -59,3 +65,18 @@ def repeat_taking_down(type: str, body: dict[str, Any]) -> None:
         actions.erase_picture_again(
             public_id=body["data"]["picture"], actor=SYSTEM, at=datetime.fromisoformat(body["at"])
         )
+
+
+def _find_workshops(files: Collection[int]) -> dict[int, Workshop]:
+    found = GalleryPicture.objects.filter(file__in=files).select_related("workshop__gathering__jurisdiction")
+    return {one.file_id: one.workshop for one in found}
+
+
+def _find_judged(files: Collection[int], actor: Actor) -> set[int]:
+    if isinstance(actor, Officer) and not (actor.jurisdiction_id and manages(actor, actor.jurisdiction_id)):
+        return set()
+    return {pk for pk, one in _find_workshops(files).items() if can_manage_workshop(actor, one)}
+
+
+def _find_uses(files: Collection[int]) -> dict[int, Use]:
+    return {pk: Use(str(one), one.address("gallery")) for pk, one in _find_workshops(files).items()}

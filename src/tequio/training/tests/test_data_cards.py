@@ -126,6 +126,19 @@ def test_a_picture_is_cleaned_and_erased_when_consent_is_withdrawn(
     assert picture.alt not in client.get(world.classroom.get_absolute_url()).text
 
 
+@pytest.mark.parametrize(("answer", "statuses"), [("", [403, 404]), ("yes", [403, 404]), ("no", [200, 200])])
+def test_a_picture_and_its_small_copy_wait_for_the_answer(
+    world: Any, at: datetime, client: Client, answer: str, statuses: list[int]
+) -> None:
+    picture = show_picture(world, at, upload=take_photograph(1800), shows_personal_data=None)
+
+    browser(world.coordination).post(picture.file.screening.get_absolute_url(), {"shows_personal_data": answer})
+
+    assert [client.head(one.get_absolute_url()).status_code for one in (picture.file, picture.preview)] == statuses
+    assert (picture.alt in client.get(world.classroom.address("gallery")).text) == (answer == "no")
+    assert picture.alt in browser(world.coordination).get(world.classroom.address("gallery")).text
+
+
 def test_its_words_are_corrected_and_a_restore_does_not_bring_it_back(world: Any, at: datetime, client: Client) -> None:
     picture = show_picture(world, at)
     for _twice in range(2):

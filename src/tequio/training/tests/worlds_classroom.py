@@ -70,7 +70,7 @@ def take_photograph(width: int = 40) -> SimpleUploadedFile:
 
 def show_picture(world: SimpleNamespace, at: datetime, **more: Any) -> GalleryPicture:
     """Publish a photograph."""
-    values = CAPTION | {"upload": take_photograph()} | more
+    values = CAPTION | {"upload": take_photograph(), "shows_personal_data": False} | more
     return actions.publish_picture(workshop=world.classroom, values=values, actor=world.coordination, at=at)
 
 

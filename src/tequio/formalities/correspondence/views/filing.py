@@ -100,7 +100,15 @@ def attach_file(request: Request, public_id: str, is_scan: bool = False) -> Http
     require(policies.can_attach_file(request.actor, letter, is_scan=is_scan))
     form = forms.AnnexForm(posted(request), request.FILES or None, is_scan=is_scan)
     save = partial(actions.attach_file, letter=letter, is_scan=is_scan)
-    return _answer_on(request, letter, form, save, title=_("Add its scan") if is_scan else _("Add an annex"))
+    title = _("Add its scan") if is_scan else _("Add an annex")
+    return _answer_on(
+        request,
+        letter,
+        form,
+        save,
+        title=title,
+        then=lambda file: redirect(file.screening if file.screening.needs_answer else letter),
+    )
 
 
 @login_required

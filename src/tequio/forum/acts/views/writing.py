@@ -101,9 +101,8 @@ def keep_paper_act(request: Request, public_id: str) -> HttpResponse:
     form = forms.PaperForm(posted(request), request.FILES or None)
     if form.is_valid():
         with form.showing_refusals():
-            return redirect(
-                actions.bring_paper_act(session=act.session, **form.arguments, actor=request.actor, at=now())
-            )
+            act = actions.bring_paper_act(session=act.session, **form.arguments, actor=request.actor, at=now())
+            return redirect(act.original.screening if act.original and act.original.screening.needs_answer else act)
     title, lede = _("Publish an act signed on paper"), _("It takes the place of the draft, and changes no more.")
     return page(request, "web/form.html", form=form, title=title, button=title, lede=lede, back=_back_to(act))
 

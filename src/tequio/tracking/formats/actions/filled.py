@@ -77,16 +77,26 @@ def prove_indicator(
 
 @transaction.atomic
 def review_indicator(
-    *, piece: FormatEvidence, decision: str, reason: str = "", actor: Actor, at: datetime
+    *,
+    piece: FormatEvidence,
+    decision: str,
+    reason: str = "",
+    shows_personal_data: bool | None = None,
+    actor: Actor,
+    at: datetime,
 ) -> FormatEvidence:
     """Accept a piece of evidence of an indicator, or return it with a reason."""
     filled = _lock_filled_format(piece.filled)
-    piece = FormatEvidence.objects.select_related("office__institution", "file__original", "file__public_copy").get(
-        pk=piece.pk
-    )
+    piece = FormatEvidence.objects.select_related(
+        "office__institution", "file__original", "file__public_copy", "file__screening"
+    ).get(pk=piece.pk)
     piece.filled = filled
     require(policies.can_review_indicator(actor, piece))
     is_accepted, piece.reason = checks.ruling(decision, reason)
+    if is_accepted:
+        checks.review_file(
+            piece, shows_personal_data, tenant=filled.commitment.plan.jurisdiction.urn, actor=actor, at=at
+        )
     piece.state = EvidenceState.ACCEPTED if is_accepted else EvidenceState.RETURNED
     piece.reviewer, piece.reviewed_at = officer(actor).office, at
     piece.save()

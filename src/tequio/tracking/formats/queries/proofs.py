@@ -31,6 +31,7 @@ _LOADED = (
     _PLACE,
     "office__institution",
     "file__public_copy",
+    "file__screening",
     "file__original",
 )
 

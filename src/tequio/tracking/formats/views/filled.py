@@ -97,8 +97,10 @@ def prove(request: Request, public_id: str, slug: str, filled_id: str) -> HttpRe
 def review(request: Request, public_id: str, slug: str, filled_id: str, piece_id: str) -> HttpResponse:
     """Accept or return evidence of an indicator."""
     found = filled_of(request, public_id, filled_id)
-    piece = get_object_or_404(FormatEvidence.objects.select_related("filled"), filled=found, public_id=piece_id)
-    form = ReviewForm(request.POST, prefix=piece.public_id)
+    piece = get_object_or_404(
+        FormatEvidence.objects.select_related("filled", "file__screening"), filled=found, public_id=piece_id
+    )
+    form = ReviewForm(request.POST, prefix=piece.public_id, file=piece.file)
     if form.is_valid():
         with form.showing_refusals():
             actions.review_indicator(piece=piece, **form.cleaned_data, actor=request.actor, at=clock.now())
@@ -173,7 +175,7 @@ def _show_filled_format(
     rows = queries.indicator_rows(found, request.actor)
     screenings = files.screenings_for(request.actor, [one.file_id for row in rows for one in row.pieces if one.file_id])
     mine = queries.indicators_to_review(request.actor).filter(filled=found)
-    reviews = {piece.pk: ReviewForm(prefix=piece.public_id) for piece in mine}
+    reviews = {piece.pk: ReviewForm(prefix=piece.public_id, file=piece.file) for piece in mine}
     if reviewed and reviewed[0] in reviews:
         reviews[reviewed[0]] = reviewed[1]
     return page(

@@ -30,7 +30,10 @@ from tequio.training.policies import can_follow_up_workshop, can_manage_workshop
 
 @transaction.atomic
 def publish_picture(*, workshop: Workshop, values: Mapping[str, Any], actor: Actor, at: datetime) -> GalleryPicture:
-    """Publish an `upload`, cleaned, with `alt`, `credit`, `licence`, `consent` and perhaps `team` and `card`."""
+    """Publish an `upload`, cleaned, with `alt`, `credit`, `licence`, `consent` and perhaps `team` and `card`.
+
+    Only the organisers see it until one says, on seeing it or as `shows_personal_data`, that it shows none.
+    """
     workshop = hold_workshop(workshop)
     require(can_follow_up_workshop(actor, workshop, at))
     if values.get("consent") not in Consent.values:
@@ -48,8 +51,11 @@ def publish_picture(*, workshop: Workshop, values: Mapping[str, Any], actor: Act
     if workshop.pictures.filter(file__original=made.file.original_id).exists():
         raise Refused("upload", _("This picture is in the gallery already."))
     small = _shrink_picture(made.file)
-    made.preview = files.keep_file(upload=small, **said) if small else made.file
+    made.preview = files.keep_file(upload=small, is_scan=False, **said) if small else made.file
     made.save()
+    if (answer := values.get("shows_personal_data")) is not None:
+        files.review_scans(file=made.file, shows_personal_data=answer, tenant=said["tenant"], actor=actor, at=at)
+        made.refresh_from_db()
     record(_tell_picture(made), actor=actor, at=at)
     return made
 

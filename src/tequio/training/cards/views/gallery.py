@@ -6,7 +6,7 @@ from functools import partial
 
 from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
@@ -28,12 +28,13 @@ from tequio.web.ways import Link
 def show_gallery(request: Request, public_id: str) -> HttpResponse:
     """Show what the teams built."""
     workshop = find_workshop(request, public_id)
+    may_manage = can_manage_workshop(request.actor, workshop)
     return page(
         request,
         "training/cards/gallery.html",
         gathering=workshop.gathering,
-        pictures=queries.pictures_of(workshop),
-        may_manage=can_manage_workshop(request.actor, workshop),
+        pictures=queries.pictures_of(workshop, with_private=bool(may_manage)),
+        may_manage=may_manage,
         may_add=can_follow_up_workshop(request.actor, workshop, now()),
     )
 
@@ -48,10 +49,13 @@ def add_picture(request: Request, public_id: str) -> HttpResponse:
         PictureForm(posted(request), request.FILES or None, workshop=workshop),
         partial(actions.publish_picture, workshop=workshop),
         title=_("Add a picture"),
-        lede=_("It is public at once. The record says that your office answers for the consent."),
-        button=_("Publish the picture"),
+        lede=_(
+            "Next you see it and say whether it shows personal data. "
+            "The record says that your office answers for the consent."
+        ),
+        button=_("Upload the picture"),
         back=Link(_("Gallery"), workshop.address("gallery")),
-        done=_("The picture is in the gallery."),
+        then=lambda made: redirect(made.file.screening),
     )
 
 
