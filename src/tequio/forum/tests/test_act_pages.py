@@ -198,3 +198,17 @@ def test_the_list_does_not_call_an_act_signed_that_somebody_did_not_sign(board: 
     signing.note_unsigned(signatory=last, reason="Dejó el cargo.", actor=board.keeper, at=AT)
 
     assert "Cerrada sin todas las firmas" in read_page(client.get("/nl/actas/"))
+
+
+def test_a_scanned_annex_is_asked_about_before_the_act_is_published(board: Any, keeper: Client) -> None:
+    session = worlds_floor.opened(board, AT)
+    by = noting(board, session, AT)
+    paper = sessions.add_paper(title="Plano", upload=SimpleUploadedFile("plano.pdf", scans.draw("PDF")), **by)
+    floor.take_agreement(values={"text": "Se aprueba el plano."}, papers=[paper], **by)
+    worlds_acts.close(board, session, AT)
+    act, question = queries.find_act(session).get_absolute_url(), paper.file.screening.get_absolute_url()
+
+    assert "porque puede contener datos personales" in read_page(keeper.get(act))
+    assert question in keeper.get(f"{act}publicar/").text
+    keeper.post(question, {"shows_personal_data": "no"})
+    assert "datos personales" not in read_page(keeper.get(f"{act}publicar/"))

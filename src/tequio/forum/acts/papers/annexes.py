@@ -110,7 +110,7 @@ def _describe_annex(annex: Annex) -> list[str]:
     if annex.file is None:
         said.append(_("It is read at %(url)s") % {"url": annex.url})
     elif annex.file.is_private:
-        said.append(_("It is not published, for it holds personal data."))
+        said.append(_("It is not published, for it may hold personal data."))
     return said
 
 

@@ -129,9 +129,15 @@ def _list_consequences(draft: assembly.Draft) -> list[Link]:
     said = [_("The act and its session change no more. A mistake is then corrected by an addendum, beside it.")]
     letters = (one for one in draft.annexes if one.letter and not one.letter.is_public)
     said += [_("This letter becomes public with the act: %(title)s") % {"title": one.title} for one in letters]
-    private = (one for one in draft.annexes if one.file and one.file.is_private)
-    said += [_("This annex is listed, and stays private: %(title)s") % {"title": one.title} for one in private]
-    return [Link(one, "") for one in said]
+    links = [Link(one, "") for one in said]
+    for one in draft.annexes:
+        if one.file and one.file.is_private:
+            says, url = _("This annex is listed, and stays private: %(title)s"), ""
+            if (found := getattr(one.file, "screening", None)) and found.needs_answer:
+                says = _("Say first whether this annex shows personal data, or the act lists it as private: %(title)s")
+                url = found.get_absolute_url()
+            links.append(Link(says % {"title": one.title}, url))
+    return links
 
 
 def _find_draft(request: Request, public_id: str) -> Act:
