@@ -46,8 +46,8 @@ _TITLE = re.compile(r"\s*(?:etapa|fase|eje|componente|objetivo|linea|bloque|secc
 _FOOT = re.compile(r"[\s*]*(?:total(?:es)?|notas?|fuente|observaciones) ?(?:[:\t]|$)")
 _FEWEST_TITLES = 3
 _MOST = Decimal(10**12)  # more than any target
-# Where no heading says which column is the milestone itself: the first of these that there is.
 _FIGURE = re.compile(r"[\s$]*\d")
+# Where no heading says which column is the milestone itself: the first of these that there is.
 _INSTEAD = ("target", "means", "")
 
 

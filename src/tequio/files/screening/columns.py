@@ -22,6 +22,7 @@ OFFICE = re.compile(
 )
 # Whoever is listed as one of these, or with a private home, is no official, though a column tells a post.
 NEIGHBOURS = re.compile(r"\b(vecin(al(es)?|[oaxe]?s?)|beneficiari[oa]s?|colonos|derechohabientes?)\b")
+SUPPLIERS = re.compile(r"\b(proveedor(a|as|es)?|contratistas?)\b")  # their “responsable” holds no office
 PRIVATE = re.compile(r"\b(domicilio|direccion|telefono|celular|correo)s? particular(es)?\b")
 SIGNED = re.compile(r"\b(firmas?|huella|asistio|asistencia)\b")  # a column of an attendance list
 MOST = 0.5
@@ -65,7 +66,7 @@ def lists_officials(plain: Mapping[str, str], names: Sequence[Suspicion]) -> boo
     """Tell whether a table says what office its people hold."""
     if any(NEIGHBOURS.search(plain[one.column]) for one in names) or any(map(PRIVATE.search, plain.values())):
         return False
-    return any(OFFICE.search(one) for one in plain.values())
+    return any(OFFICE.search(one) and not SUPPLIERS.search(one) for one in plain.values())
 
 
 def _find_people(plain: Mapping[str, str], told: Sequence[Suspicion]) -> list[str]:

@@ -81,7 +81,8 @@ def _is_scanned(page: Any, until: float) -> bool:
 
 
 def _calls_drawings(drawing: Any) -> bool:
-    return isinstance(drawing, pikepdf.Stream) and len(drawing.get("/Resources", {}).get("/XObject", ())) > 0
+    resources: Any = drawing.get("/Resources", {}) if isinstance(drawing, pikepdf.Stream) else {}
+    return len(resources.get("/XObject", ())) > 0
 
 
 @dataclass

@@ -294,3 +294,12 @@ def test_one_person_in_a_child_sheet_of_a_transparency_format_is_left_out(tmp_pa
     found = screen(tmp_path, "formato.xlsx", people.workbook(main, child))
 
     assert found.left_out == {"Hoja 2": ["Nombre(s)", "Primer apellido"]}
+
+
+def test_whoever_answers_for_a_supplier_is_no_official(tmp_path: Path) -> None:
+    header = ["ID", "Nombre(s)", "Primer apellido", "Razón social de los proveedores y/o responsables"]
+    child = [["", "1", "1", "2"], ["", "70101", "70102", "70103"], header, ["1", "Yatziri", "Canché", ""]]
+
+    found = screen(tmp_path, "formato.xlsx", people.workbook(child))
+
+    assert list(found.left_out.values()) == [["Nombre(s)", "Primer apellido"]]
