@@ -77,7 +77,8 @@ def is_quantity(text: str, heading: str, *, is_first: bool = False) -> bool:
     if _GOES_ON.match(after.casefold()) or _THING.fullmatch(" ".join(name.words)):
         return name.is_money
     is_target = name.words[:1] == ("meta",) and "." not in number
-    return is_measure or is_target or "," in number or after.lstrip("% ")[:1].islower()
+    is_counted = len(after.split()) == 1 or after.lstrip("% ")[:1].islower()
+    return is_measure or is_target or "," in number or is_counted
 
 
 @lru_cache(maxsize=1024)
@@ -97,6 +98,8 @@ def _is_label(number: str, heading: str, *, is_first: bool) -> bool:
         return False
     if re.search(r"[\d$]", own) or not (number.isdecimal() or is_small or words.startswith("lat")):
         return False  # “Ejercicio 2024” and “Capítulo 1000” head amounts
+    if words.startswith(("partida", "capitulo", "ramo")) and (len(number) > 5 or re.fullmatch(r"\d\d000", number)):
+        return False  # what the budget line holds: its key has at most five digits
     if _ALWAYS.fullmatch(words) or (is_year and (_YEAR.match(words) or name.is_event)):
         return True
     if thing := _THING.fullmatch(words):

@@ -20,10 +20,13 @@ class Units:
 
     counts: Counter[tuple[int, Format]] = field(default_factory=Counter)
     rows: dict[tuple[int, Format], array[int]] = field(default_factory=lambda: defaultdict(lambda: array("L")))
+    with_unit: set[int] = field(default_factory=set)  # columns in which money or percentages were seen
 
     def add(self, column: int, shown: Format, rows: Sequence[int]) -> None:
         """Remember numbers of one format. Leave zeros out: they are the same in any unit."""
         self.counts[column, shown] += len(rows)
+        if shown.unit:
+            self.with_unit.add(column)
         kept = self.rows[column, shown]
         kept.extend(rows[: _KEPT - len(kept)])
 

@@ -20,7 +20,7 @@ from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Finding, note
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
 from tequio.tables.reading import layout
-from tequio.tables.reading.cells import where_filled
+from tequio.tables.reading.cells import kind_of, where_filled
 from tequio.tables.reading.grid import Grid, GridSeen, Tab, letters_of
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.ods import Ods
@@ -267,7 +267,8 @@ class _Reading:
         """Say what each column of a merged cell gets; a key that reaches into a column of amounts is none of them."""
         columns = range(span.left - self.left, min(span.right + 1 - self.left, self.width))
         labelled = [at for at in columns if not is_quantity(value, self.header[at], is_first=at == 0)]
-        if columns[0] in labelled:
+        is_formatted = span.left in self.seen.units.with_unit and kind_of(value) in ("number", "year")
+        if columns[0] in labelled and not is_formatted:
             return dict.fromkeys(labelled, (span, value))
         return dict.fromkeys(columns, (span, None))
 

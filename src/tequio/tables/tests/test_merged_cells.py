@@ -55,7 +55,8 @@ QUANTITIES = (
     "Apoyo=1.3 MDP|Apoyo=S/ 1,300|Apoyo=Hasta $900|Meta=12 talleres|Meta=12 TALLERES|Ejercicio 2024=2000|"
     "Ejercicio=1300|Teléfono=900|Estado=25|Avance / Trimestre=45|Meta / Año=2000|Obra=12.5|"
     "Año anterior=2000|Capítulo 1000=900|Número de contratos=4|No. de beneficiarios=30|Número=4|No=4|Municipio=900|"
-    "Monto por año=2000|Longitud=12.5|Días=3|Contrato=$900|Apoyo=1.300.000|Apoyo=0.45|Superficie=12 Ha|Apoyo=-900"
+    "Monto por año=2000|Longitud=12.5|Días=3|Contrato=$900|Apoyo=1.300.000|Apoyo=0.45|Superficie=12 Ha|Apoyo=-900|"
+    "Partida presupuestal=1250000|Partida=50000|Dotación=500 Kg|Alcance=300 Personas|Pavimentación=850 M2"
 )
 LABELS = (
     "Año=2000|Ejercicio fiscal=2024|Año de pago=2024|Periodo=2024-2025|Clave=19039|Municipio=039|Partida=2111|No.=1|"
@@ -108,3 +109,15 @@ def test_however_cells_are_merged_the_sums_are_those_that_the_sheet_shows(tmp_pa
         assert [sum(int("".join(filter(str.isdecimal, row[at] or "0"))) for row in read) for at in (2, 3)] == sums, rows
         assert [row[0] for row in read] == years
         assert ("merged-quantity" in said(sheet)) == is_merged
+
+
+@pytest.mark.parametrize("amount", [2000, 2111])
+def test_what_is_shown_as_money_is_a_quantity_under_any_heading(tmp_path: Path, amount: int) -> None:
+    def dress(sheet) -> None:
+        sheet.merge_cells("B2:B3")
+        sheet["B2"].number_format = '"$"#,##0.00'
+
+    rows = [["Obra", "Partida"], ["Pozo", amount], ["Aula", None], ["Cancha", 300]]
+    sheet = workbook.read(workbook_of(tmp_path / "x.xlsx", rows, dress))
+
+    assert [row[1] for _number, row in whole(sheet)] == [str(amount), None, "300"]
