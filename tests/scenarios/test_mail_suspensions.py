@@ -63,6 +63,8 @@ def test_the_doctor_names_the_sender_that_is_refused_at_rcpt(smtp):
 def test_a_fault_that_met_only_two_is_forgiven_at_the_second_try(smtp):
     smtp.unknown = set(FIVE)
     send(*FIVE[:2])
+    with clock.frozen(NOON):
+        assert "2 (550 5.1.1)" in list(check_worker())[-1].says
     smtp.unknown.clear()
     send(FIVE[0], hours=1)
     send(hours=24)

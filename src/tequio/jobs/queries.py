@@ -14,7 +14,8 @@ from django_tasks.base import Task, TaskResultStatus
 from django_tasks_db.models import DBTaskResult, get_date_max
 
 from tequio.jobs.models import Pulse, SuspendedAddress
-from tequio.jobs.vocab import MAIL, POSTPONED, Rhythm
+from tequio.jobs.vocab import MAIL, POSTPONED, SECOND_TRY, Rhythm
+from tequio.kit import clock
 from tequio.kit.slot import Slot
 from tequio.web.letters import Letter
 
@@ -91,6 +92,12 @@ def suspended_since(addresses: Iterable[str]) -> dict[str, datetime]:
     rows = SuspendedAddress.objects.filter(pk__in=hashes.values()).exclude(status=SuspendedAddress.Status.DOUBTED)
     found = dict(rows.values_list("pk", "since")) if hashes else {}
     return {one: found[key] for one, key in hashes.items() if key in found}
+
+
+def list_new_refusals() -> list[str]:
+    """Return the code with which each address was refused whose mails wait for their second try."""
+    rows = SuspendedAddress.objects.filter(status=SuspendedAddress.Status.NEW, since__gt=clock.now() - SECOND_TRY)
+    return list(rows.values_list("code", flat=True))
 
 
 def due(now: datetime) -> QuerySet[Row]:

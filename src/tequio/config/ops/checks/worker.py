@@ -38,6 +38,10 @@ def check_worker() -> Iterator[Finding]:
             "the mail server. Mails are tried again for four days, at least every three hours."
         )
         yield warning("mail", " ".join([says % {"n": failing}, why]), advice)
+    if codes := jobs.list_new_refusals():
+        says = _("Addresses that the mail server refused in the last day: %(n)d (%(codes)s).")
+        advice = _("Their mails are tried once more after a day. If those addresses exist, mend the server by then.")
+        yield warning("mail", says % {"n": len(codes), "codes": ", ".join(sorted(set(codes)))}, advice)
     if state.failed:
         says = ngettext("%(n)d task failed for good.", "%(n)d tasks failed for good.", state.failed)
         yield warning(
