@@ -30,6 +30,7 @@ SHEETS = [spreadsheet.Sheet("Datos", [spreadsheet.Column("Hito")], [["Uno"]])]
 WRITERS = {
     "paper/typeset.py",
     "paper/word.py",
+    "paper/pdfpage.py",  # only a picture of an upload, for its reviewer
     "paper/spreadsheet.py",
     "tables/reports/marked.py",
     "tables/dictionary.py",

@@ -227,7 +227,9 @@ UNHELD = {
     "proposals": {"answer reference state": _SOURCES},
     "publication-plans": {"jurisdiction kept_in_time kept_late overdue pending": _DERIVED},
     "questionnaires": {"audience is_public purpose title": _QUESTIONNAIRES},
-    "ratings": {"clear direct readers simple": _TAKING_PART},
+    "ratings": {
+        "clear clear_low clear_high direct direct_low direct_high readers simple simple_low simple_high": _TAKING_PART
+    },
     "response-times": {"answered in_time median_days overdue received waiting": _DERIVED},
     "responses": {"answers": _DERIVED},
     "reviews": {"opens_on": _DERIVED},
