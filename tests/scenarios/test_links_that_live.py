@@ -19,7 +19,7 @@ from tequio.copies.tests.conftest import folder, web
 from tequio.copies.tests.worlds import PAGE, URL, WORDS
 from tequio.files import storage
 from tequio.files.tasks import remove_leftovers
-from tequio.files.tests import makers, people
+from tequio.files.tests import makers, people, scans
 from tequio.kit import clock, crawl
 from tequio.kit.actor import SYSTEM
 from tequio.plans import actions as plans
@@ -188,6 +188,13 @@ def test_personal_data_wait_for_the_coordination(world, web, client_of) -> None:
     assert copy.get_absolute_url() in client_of(world.coordination).get("/escritorio/").text
     actions.decide_copy(copy=copy, state="kept", reason="Es oficial.", actor=world.coordination, at=world.at)
     assert work(world).is_shown
+
+
+def test_a_linked_scan_waits_for_the_coordination(world, web) -> None:
+    web.pages[URL] = scans.draw("PDF")
+    copy = publish(world)
+
+    assert (copy.state, ask(copy.content_url).status_code) == ("held", 404)
 
 
 def test_it_is_withdrawn_shown_and_erased_with_a_reason(world, client_of, django_capture_on_commit_callbacks) -> None:

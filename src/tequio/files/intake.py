@@ -17,6 +17,7 @@ from tequio.files import publiccopy, screening, sniff, storage
 from tequio.files.publiccopy import webpage
 from tequio.files.queries import Cleaned, Gist
 from tequio.files.screening.finding import WHOLE
+from tequio.files.screening.scans import find_scans
 from tequio.files.screening.texts import Look
 from tequio.files.sniff import names
 from tequio.files.vocab import Cause
@@ -95,7 +96,8 @@ def _clean_document(brought: Brought) -> Cleaned:
             found, body = publiccopy.make_screened(kind, received.file, screening.screen(kind, received.path, WHOLE))
         except Refused as refusal:
             raise Unreached("unreadable") from refusal
-    return Cleaned(body, kind.media_type, kind.extension, found.cause, sum(map(len, found.left_out.values())))
+    cause = found.cause or (Cause.UNREAD if find_scans(kind, body) else "")
+    return Cleaned(body, kind.media_type, kind.extension, cause, sum(map(len, found.left_out.values())))
 
 
 @dataclass

@@ -69,7 +69,7 @@ def sharing(request: FileRequest, public_id: str) -> HttpResponse:
     file = get_object_or_404(File.objects.select_related("screening", "original", "public_copy"), public_id=public_id)
     found = queries.screenings_for(request.actor, [file.pk]).get(file.pk)
     form, may_decide = None, found.may_decide if found else policies.can_decide_sharing(request.actor, file)
-    if found is None and may_decide and file.is_picture:  # whoever appears in it may change their mind
+    if found is None and may_decide:  # the search may have missed something, and a consent may be withdrawn
         found = getattr(file, "screening", None)
     if found is None:
         raise Http404

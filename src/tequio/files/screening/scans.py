@@ -54,20 +54,21 @@ def _find_parts(content: bytes) -> Iterator[str]:
 
 def _find_pages(content: bytes, is_scan: bool) -> Iterator[str]:
     until = time.monotonic() + AT_ONCE.seconds
+    seen: set[tuple[int, int]] = set()
     with pikepdf.open(BytesIO(content)) as pdf:
         for number, page in enumerate(pdf.pages, start=1):
-            if is_scan or _is_scanned(page, until):
+            if is_scan or _is_scanned(page, _Ink(until, seen)):
                 yield str(number)
 
 
-def _is_scanned(page: Any, until: float) -> bool:
+def _is_scanned(page: Any, ink: _Ink) -> bool:
     """Judge by what a page draws: a scanner's stamp or text layer says nothing about the picture under it."""
     resources = page.obj.get("/Resources", {})
     stamps = [one.get("/AP", {}).get("/N") for one in page.obj.get("/Annots", ()) if one is not None]
     if any(map(_calls_drawings, stamps)):
         return True
     try:
-        ink, box = _Ink(until), pikepdf.Rectangle(page.mediabox)
+        box = pikepdf.Rectangle(page.mediabox)
         page.contents_coalesce()
         if "/Contents" in page.obj:
             ink.measure(page.obj.Contents, resources, 1)
@@ -77,7 +78,7 @@ def _is_scanned(page: Any, until: float) -> bool:
         return True
     if not ink.has_text:
         return ink.has_shapes or ink.pictures > 0
-    return ink.pictures >= LEAST_SHARE * min(abs(box.width * box.height), _LETTER_SHEET)
+    return ink.pixels >= LEAST_PIXELS or ink.pictures >= LEAST_SHARE * min(abs(box.width * box.height), _LETTER_SHEET)
 
 
 def _calls_drawings(drawing: Any) -> bool:
@@ -90,7 +91,9 @@ class _Ink:
     """What a page draws; `pictures` is their area in square points, summed because scanners cut pages in strips."""
 
     until: float
+    seen: set[tuple[int, int]]  # the pictures of the document so far: a letterhead is shown once
     pictures: float = 0
+    pixels: int = 0  # of its largest new picture, which can be enlarged however small it is drawn
     has_text: bool = False
     has_shapes: bool = False
     drawings: int = 0
@@ -118,8 +121,9 @@ class _Ink:
                     scale *= _scale_area(step.operands)
                 case "Do":
                     self._measure_object(resources["/XObject"][step.operands[0]], resources, scale)
-                case "INLINE IMAGE":
+                case "INLINE IMAGE" if isinstance(step, pikepdf.ContentStreamInlineImage):
                     self.pictures += scale
+                    self.pixels = max(self.pixels, step.iimage.width * step.iimage.height)
                 case "Tj" | "TJ" | "'" | '"':
                     self.has_text = True
                 case _:
@@ -131,6 +135,9 @@ class _Ink:
             self.measure(drawn, drawn.get("/Resources", resources), scale)
         else:
             self.pictures += scale
+            if drawn.objgen not in self.seen:
+                self.seen.add(drawn.objgen)
+                self.pixels = max(self.pixels, int(drawn["/Width"]) * int(drawn["/Height"]))
 
 
 def _scale_area(matrix: Any) -> float:

@@ -77,7 +77,7 @@ SCANS: dict[str, Callable[[], bytes]] = {
 }
 TYPED: dict[str, Callable[[], bytes]] = {
     "typed.pdf": lambda: people.pdf("Informe"),
-    "logo.pdf": lambda: paste_in_pdf(140, 60),
+    "logo.pdf": lambda: paste_in_pdf(100, 50),
     "typed.docx": lambda: people.docx("Informe"),
     "logo.docx": lambda: paste_in_docx((300, 100)),
 }

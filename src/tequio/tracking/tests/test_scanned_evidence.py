@@ -171,3 +171,21 @@ def test_of_two_answers_the_yes_holds(world: Any, first: str, second: str) -> No
     world.client.post(piece.file.screening.get_absolute_url(), {"shows_personal_data": first})
 
     assert (review(world, piece, second), is_public(piece)) == ("accepted", False)
+
+
+def test_its_reviewer_can_hide_a_document_in_which_nothing_was_found(world: Any) -> None:
+    piece = submit(world, "typed.pdf")
+    review(world, piece)
+    address = piece.file.screening.get_absolute_url()
+    assert address in world.client.get(piece.get_absolute_url()).text
+    assert address not in Client().get(piece.get_absolute_url()).text
+
+    world.client.post(address, {"sharing": "none"})
+
+    assert not is_public(piece)
+
+
+def test_a_sharp_picture_is_asked_about_however_small_it_is_drawn(world: Any) -> None:
+    piece = submit(world, "crop.pdf", scans.paste_in_pdf(198, 70))
+
+    assert (review(world, piece), is_public(piece)) == ("submitted", False)

@@ -56,9 +56,10 @@ def decide(request: Request, public_id: str, slug: str, proposal_id: str) -> Htt
         with form.showing_refusals():
             if "withdraw" in request.POST:
                 actions.withdraw_move(**act)
+                messages.success(request, _("The proposed dates were withdrawn."))
             else:
                 actions.decide_move(accept="accept" in request.POST, **form.cleaned_data, **act)
-            messages.success(request, _("The answer is kept, with your office and the day."))
+                messages.success(request, _("The answer is kept, with your office and the day."))
             return redirect("tracking:milestone_dates", request.jurisdiction.slug, public_id, slug)
     return _show_dates(request, found, form=MoveForm(None, milestone=found), answer=form)
 

@@ -105,7 +105,7 @@ def review(request: Request, public_id: str, slug: str, filled_id: str, piece_id
         with form.showing_refusals():
             actions.review_indicator(piece=piece, **form.cleaned_data, actor=request.actor, at=clock.now())
             messages.success(request, _("Your review is kept, with your office and the day."))
-            return redirect(found)
+            return redirect(f"{found.get_absolute_url()}#p-{piece.public_id}")
     return _show_filled_format(request, found, reviewed=(piece.pk, form))
 
 
