@@ -136,7 +136,8 @@ def test_a_refused_review_comes_back_open_beside_its_piece(
     text = answer.content.decode()
 
     assert answer.status_code == 422
-    assert f'evidencia/{piece.public_id}/revisar/#p-{piece.public_id}"' in text
+    form = text.partition(f'evidencia/{piece.public_id}/revisar/#errors"')[2].partition("</form>")[0]
+    assert form.count('id="errors"') == text.count('id="errors"') == 1
     assert "Di qué falta" in text
     folds = re.findall(r"</?details[^>]*>", text.partition(f"{piece.public_id}-decision")[0])
     assert not folds or folds[-1] == "</details>" or folds[-1].endswith(" open>")
