@@ -40,9 +40,14 @@ def keep(at: datetime) -> Keep:
     return kept
 
 
-def test_the_public_copy_is_given_and_an_original_that_differs_is_not(keep: Keep, shown: set[int]) -> None:
+def test_the_public_copy_is_given_and_an_original_that_differs_is_not(
+    keep: Keep, shown: set[int], at: datetime, monkeypatch: pytest.MonkeyPatch
+) -> None:
     picture = keep("mesa.jpg", makers.picture())
     shown.add(picture.pk)
+    assert not queries.public_copies([picture.public_ref.sha256]), "nobody has seen the photo yet"
+    monkeypatch.setattr(queries.judges, "_fillers", [lambda pks, actor: pks])
+    actions.review_scans(file=picture, shows_personal_data=False, actor=SYSTEM, at=at)
 
     found = queries.public_copies([picture.ref.sha256, picture.public_ref.sha256, "0" * 64])
 
