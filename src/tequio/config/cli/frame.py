@@ -9,6 +9,7 @@ ours ends with a traceback.
 
 from __future__ import annotations
 
+import atexit
 import gc
 import gettext
 import os
@@ -146,7 +147,9 @@ def set_up(*, begins: bool = False) -> None:
     # Thousands of modules come in and none goes: to look for rubbish among them takes a fifth of the start.
     gc.disable()
     django.setup()
+    gc.freeze()
     gc.enable()
+    atexit.register(gc.unfreeze)
     translation.activate("es-mx" if _shell_language() == "es" else "en")
     from tequio.config.ops import explaining
 

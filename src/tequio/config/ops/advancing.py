@@ -8,9 +8,7 @@ All other steps see every model. They run in the order in which they were writte
 from __future__ import annotations
 
 from collections.abc import Iterable
-from functools import cache
 
-from django.apps import apps
 from django.db import connection
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
 from django.db.migrations import AddConstraint, AddField, AddIndex, AlterField, CreateModel
@@ -71,8 +69,6 @@ def apply_pending() -> None:
     if not (lacking := {one for one, _backwards in executor.migration_plan(ends)}):
         return
     executor.recorder.ensure_schema()
-    # Each key that is drawn asks this of today's models, and each model that is drawn makes Django forget the answers.
-    vars(apps).setdefault("get_swappable_settings_name", cache(apps.get_swappable_settings_name))
     state = ProjectState(real_apps=executor.loader.unmigrated_apps)
     every = [one for one, _backwards in executor.migration_plan(ends, clean_start=True)]
     for migration in (one for one in every if one not in lacking):
