@@ -42,12 +42,13 @@ demo: venv ## Set up the demo and serve it at http://127.0.0.1:8000 (ARGS=--no-s
 serve: venv ## Serve this installation: web and worker in one command
 	@$(BIN)/tequio serve $(ARGS)
 
-test: venv ## Run the tests on SQLite and on PostgreSQL (ARGS=--changed: what a change can reach)
+test: venv ## Run the quick tests: some minutes, on SQLite, without root (ARGS go to pytest)
 	@$(BIN)/python tests/run.py $(ARGS)
 
-check: venv ## Exactly what CI runs: format, lint, types, contracts, migrations, catalogue, tests
+check: venv ## What CI runs: lint, types, the quick tests, then the slow ones, also on PostgreSQL
+	@$(BIN)/python -m tests.debian check
 	@$(MAKE) --no-print-directory -j2 -O lint types
-	@$(MAKE) --no-print-directory test
+	@$(BIN)/python tests/run.py --check $(ARGS)
 
 lint: venv
 	$(BIN)/ruff format --check .
@@ -72,9 +73,11 @@ bench: venv ## Measure the speed, as ratios against named peers in the same run
 	@$(BIN)/python -m benchmarks $(ARGS)
 
 interop: venv ## Let real clients (CKAN, GDAL, QGIS, DuckDB, R…) read the demo with 1,000 datasets
+	@$(BIN)/python -m tests.debian soak
 	@$(BIN)/python tests/run.py --soak --on sqlite -n 0 tests/interop $(ARGS)
 
-soak: venv ## Everything on both databases, fuzz and kill rounds whole
-	@TEQUIO_SOAK=1 $(BIN)/python tests/run.py --soak $(ARGS)
+soak: venv ## Run every test on both databases, nothing shortened: hours (PART=scenarios runs one part)
+	@$(BIN)/python -m tests.debian soak
+	@$(BIN)/python tests/run.py --soak $(PART:%=--part %) $(ARGS)
 
 .PHONY: help venv pins demo serve test check lint types format catalogue bench interop soak

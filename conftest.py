@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import os
+import shutil
 import socket
 from collections.abc import Iterator
 from datetime import UTC, datetime
+from functools import partial
 from typing import Any
 from unittest.mock import patch
 
@@ -14,9 +17,8 @@ from django.utils import translation
 
 pytest_plugins = [
     "tests.chance",
-    "tests.statements",
     "tests.same_sql",
-    "tests.second",
+    "tests.tiers",
     "tests.flush",
     "tests.browser",
     "tests.smtp",
@@ -25,9 +27,13 @@ pytest_plugins = [
 ]
 
 
-def pytest_configure() -> None:
-    """Hash passwords quickly: how slowly a site does it is Django's to test."""
+def pytest_configure(config: pytest.Config) -> None:
+    """Hash passwords quickly, and keep the processes that tests start away from the shell's own site."""
     settings.PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
+    os.environ["TEQUIO_HOME"] = str(settings.HOME / "children")
+    os.environ["DATABASE_URL"] = os.environ.get("TEQUIO_TEST_DATABASE_URL", "")
+    if settings.TESTING:  # the settings made a temporary home
+        config.add_cleanup(partial(shutil.rmtree, settings.HOME, ignore_errors=True))
 
 
 @pytest.hookimpl(trylast=True)

@@ -1,4 +1,4 @@
-"""A real browser for tests. A pytest plugin: put `pytest_plugins = ("tests.browser",)` in the test's module.
+"""A real browser for tests, a pytest plugin.
 
     @pytest.mark.browser
     def test_a_visitor_reads_it(visit, live_server, both_widths):
@@ -22,8 +22,8 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, ConsoleMessage, Page, sync_playwright
 
-from tests import debian
 from tests.chance import IS_SOAK
+from tests.programs import need
 from tests.waiting import HANG
 
 
@@ -115,7 +115,7 @@ def chromium() -> Iterator[Browser]:
     # Playwright runs a loop in this thread, and Django then refuses the database here: tests are not requests.
     os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "1"
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=debian.browser(), args=SWITCHES)
+        browser = playwright.chromium.launch(executable_path=need("chromium-headless-shell"), args=SWITCHES)
         yield browser
         browser.close()
 

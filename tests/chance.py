@@ -5,7 +5,7 @@
 
     chance = dice(7)               for a test that throws its own dice
 
-In `make soak` every property runs. What fails there says how to repeat it: `@reproduce_failure`, or TEQUIO_SEED.
+What fails in a soak says how to repeat it: `@reproduce_failure`, or TEQUIO_SEED.
 """
 
 from __future__ import annotations
@@ -15,8 +15,7 @@ import sys
 from collections.abc import Iterable
 from random import Random, SystemRandom
 
-import pytest
-from hypothesis import HealthCheck, is_hypothesis_test, settings
+from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
 IS_SOAK = bool(os.environ.get("TEQUIO_SOAK"))
@@ -53,11 +52,3 @@ def seed(usual: int) -> int:
 def dice(usual: int) -> Random:
     """Return what a test throws that draws its own cases."""
     return Random(seed(usual))
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Let every property run in a soak."""
-    for item in items:
-        if is_hypothesis_test(getattr(item, "obj", None)):
-            item.add_marker(pytest.mark.soak)

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import subprocess
 from collections.abc import Iterable
+from functools import cache
 from pathlib import Path
 
 import grimp
@@ -32,7 +33,7 @@ def since(revision: str) -> list[Path]:
 
 def reached(changed: Iterable[Path]) -> list[Path]:
     """Return the files of tests that a change in some files (from the root of the project) can reach."""
-    graph = grimp.build_graph("tequio", ROOMLESS, cache_dir=None)
+    graph = _build_graph()
     tests = {one: _room(one) for one in graph.modules if _is_test(one)}
     touched: set[str] = set()
     for path in changed:
@@ -43,6 +44,11 @@ def reached(changed: Iterable[Path]) -> list[Path]:
     below = touched.union(*(graph.find_downstream_modules(one) for one in touched))
     rooms = {_room(one) for one in below if one not in tests} - {ROOMLESS}
     return sorted(_path(one) for one, room in tests.items() if one in below or _opens(room, rooms))
+
+
+@cache
+def _build_graph() -> grimp.ImportGraph:
+    return grimp.build_graph("tequio", ROOMLESS, cache_dir=None)
 
 
 def _opens(room: str, rooms: set[str]) -> bool:

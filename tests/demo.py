@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import shutil
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,7 +11,7 @@ import pytest
 
 from tests.cli.installation import Installation
 from tests.ports import free_port
-from tests.programs import alone
+from tests.programs import build_once
 
 DATASETS = 12
 
@@ -32,23 +31,22 @@ class Told:
 
 def copy_demo(folders: pytest.TempPathFactory, datasets: int = DATASETS) -> Told:
     """Return a demo of one's own, with so many invented datasets."""
-    own = folders.getbasetemp()
-    with alone("demo"):
-        told = _tell_once(own.parent if "PYTEST_XDIST_WORKER" in os.environ else own, datasets)
-    return _copy(told, folders.mktemp("demo") / "home")
+    return _copy(_build_demo(folders, datasets), folders.mktemp("demo") / "home")
 
 
-def _tell_once(shared: Path, datasets: int) -> Told:
+def _build_demo(folders: pytest.TempPathFactory, datasets: int) -> Told:
     """Set it up from a shell that is set to a real installation, which it must leave alone."""
-    home, note = shared / f"demo-{datasets}", shared / f"demo-{datasets}.json"
-    if not note.exists():
+
+    def build(folder: Path) -> None:
         # Its witness answers while it is set up: not at the port of a demo that somebody has open here.
-        told = Told(home, free_port()) if datasets == DATASETS else _copy(_tell_once(shared, DATASETS), home)
-        real = Installation(shared / "real", "postgres://nobody/real")
+        home, real = folder / "home", Installation(folder / "real", "postgres://nobody/real")
+        told = Told(home, free_port()) if datasets == DATASETS else _copy(_build_demo(folders, DATASETS), home)
         said = real.run(*told.command(datasets))
         assert not real.home.exists()
-        note.write_text(json.dumps([told.port, said]))
-    return Told(home, *json.loads(note.read_text()))
+        (folder / "said.json").write_text(json.dumps([told.port, said]))
+
+    folder = build_once(folders, f"demo-{datasets}", build)
+    return Told(folder / "home", *json.loads((folder / "said.json").read_text()))
 
 
 def _copy(told: Told, home: Path) -> Told:

@@ -4,7 +4,7 @@
     golang.verify_log(folder, vkey, proofs=[…])         a published log; raises Refused, and says what does not hold
     golang.judge_notes(notes, vkeys)                    many notes at once
 
-The programs are in tests/go/. Debian packages what they need; where that is not installed and may be, it is installed.
+The programs are in tests/go/.
 """
 
 from __future__ import annotations
@@ -12,7 +12,6 @@ from __future__ import annotations
 import base64
 import json
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -22,11 +21,8 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any, NamedTuple
 
-import pytest
+from tests.programs import need
 
-from tests.debian import install
-
-PACKAGES = ("golang-go", "golang-golang-x-mod-dev")
 _LIBRARY = Path("/usr/share/gocode")
 _SOURCES = Path(__file__).resolve().parent / "go"
 _BUILT = Path(sys.prefix) / "go"
@@ -43,25 +39,10 @@ class Opened(NamedTuple):
     by: list[str]
 
 
-def is_here() -> bool:
-    """Tell whether the compiler and the library are installed."""
-    return shutil.which("go") is not None and (_LIBRARY / "src/golang.org/x/mod/sumdb/tlog").is_dir()
-
-
-def ready() -> bool:
-    """Install Go if it is missing and that is ours to do; tell whether it is there now."""
-    if not is_here():
-        install(*PACKAGES)
-    return is_here()
-
-
 def require() -> None:
     """Skip the test that asks if there is no Go; fail it where CI=true, for there it must run."""
-    if not ready():
-        missing = f"NOT RUN: Go is missing (apt-get install {' '.join(PACKAGES)})"
-        if os.environ.get("CI", "").lower() in ("1", "true"):
-            pytest.fail(missing)
-        pytest.skip(missing)
+    need("golang-go")
+    need("golang-golang-x-mod-dev")
 
 
 def verify_log(folder: Path, vkey: str, proofs: Sequence[Path] = (), witnesses: Sequence[str] = ()) -> dict[str, Any]:

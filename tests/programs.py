@@ -1,30 +1,22 @@
-"""Other people's programs, as their users run them. Those of Debian are installed where they are missing."""
+"""Other people's programs, as their users run them."""
 
 from __future__ import annotations
 
 import fcntl
 import os
+import shutil
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import NoReturn
 
 import pytest
 
-from tests.debian import install
+from tests.debian import find_package
 
-# By which file each is known, and its packages.
-_DEBIAN = {
-    "calc": ("/usr/lib/libreoffice/program/libsclo.so", ("libreoffice-calc-nogui",)),
-    "writer": ("/usr/lib/libreoffice/program/libswlo.so", ("libreoffice-writer-nogui",)),
-    "uno": ("/usr/lib/python3/dist-packages/uno.py", ("python3-uno",)),
-    "gdal": ("/usr/bin/ogr2ogr", ("gdal-bin",)),
-    "poppler": ("/usr/bin/pdftotext", ("poppler-utils",)),
-    "qgis": ("/usr/lib/python3/dist-packages/qgis/core", ("python3-qgis", "qgis-providers")),
-    "r": ("/usr/bin/Rscript", ("r-base-core",)),
-}
+IS_CI = os.environ.get("CI", "").lower() in ("1", "true")
 _BEGIN_QGIS = "from qgis.core import *\nqgis = QgsApplication([], False)\nqgis.initQgis()\n"
 # QGIS may crash while Python takes it apart.
 _END_QGIS = "\nimport os, sys\nsys.stdout.flush()\nos._exit(0)\n"
@@ -39,21 +31,30 @@ def alone(name: str) -> Iterator[None]:
         yield
 
 
+def build_once(folders: pytest.TempPathFactory, name: str, build: Callable[[Path], object]) -> Path:
+    """Return a folder that the first process of a run fills, while the others that need it wait."""
+    own = folders.getbasetemp()
+    folder = (own.parent if "PYTEST_XDIST_WORKER" in os.environ else own) / name
+    with folder.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not (done := folder.with_suffix(".done")).exists():
+            shutil.rmtree(folder, ignore_errors=True)
+            folder.mkdir()
+            build(folder)
+            done.touch()
+    return folder
+
+
 def miss(what: str) -> NoReturn:
-    """Say aloud that a client was not tried: a failure where CI=true."""
-    if os.environ.get("CI", "").lower() in ("1", "true"):
+    """Say aloud that a test could not run: a failure where CI=true."""
+    if IS_CI:
         pytest.fail(f"NOT RUN: {what}")
     pytest.skip(f"NOT RUN: {what}")
 
 
-def need(program: str) -> None:
-    """Bring `calc`, `writer`, `uno`, `gdal`, `poppler`, `qgis` or `r`."""
-    sign, packages = _DEBIAN[program]
-    with alone("apt"):
-        if not Path(sign).exists():
-            install(*packages)
-    if not Path(sign).exists():
-        miss(f"{program} is missing (apt-get install {' '.join(packages)})")
+def need(package: str) -> str:
+    """Return the command of a system package; without it the test does not run."""
+    return find_package(package) or miss(f"apt-get install {package}")
 
 
 def find_reference(*parts: str) -> Path:
@@ -75,6 +76,7 @@ def run(*command: str | Path, folder: Path | None = None, **settings: str) -> st
 
 def run_qgis(script: str, folder: Path) -> str:
     """Run a script in QGIS without a window, with all of `qgis.core`; `folder` is its home."""
-    need("qgis")
+    need("python3-qgis")
+    need("qgis-providers")
     home = {"HOME": str(folder), "XDG_RUNTIME_DIR": str(folder), "QT_QPA_PLATFORM": "offscreen"}
     return run("/usr/bin/python3", "-c", _BEGIN_QGIS + script + _END_QGIS, folder=folder, **home)

@@ -1,41 +1,66 @@
 # ruff: noqa: T201 — a command prints
-"""What `make test` runs: the suite on SQLite, then its statements on PostgreSQL (`tests/second.py`).
+"""Run a tier of the tests: the quick one (`make test`), the check or the soak. `pytest --markers` explains the marks.
 
-Tests marked `long` run only where some are chosen: by a path, `-k`, `-m long`, or `--changed` (what a change can
-reach). `make soak` runs everything on both databases, and shortens nothing.
-Installs Chromium, PostgreSQL, Go and vnu's Java if they are missing and it may. What cannot run is said aloud;
-with CI=true it is a failure. Every argument that is not ours goes to pytest: `make test ARGS="-k evidence"`.
+It starts pytest once for each pass, with a private PostgreSQL where one is needed, and installs nothing.
+Every argument that is not ours goes to pytest and narrows the tier: `make test ARGS="-k evidence"`.
 """
 
 from __future__ import annotations
 
 import argparse
 import os
-import shutil
 import signal
 import subprocess
 import sys
 import tempfile
 import time
 from collections import Counter
-from contextlib import ExitStack
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field
+from glob import glob
 from pathlib import Path
+from typing import NamedTuple
 from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(ROOT))
 
-from tests import allocator, changed, golang, postgres, vnu  # noqa: E402
-from tests.debian import BROWSERS, browser, install  # noqa: E402
+from tests import changed, postgres  # noqa: E402
+from tests.programs import IS_CI  # noqa: E402
 
-IS_CI = os.environ.get("CI", "").lower() in ("1", "true")
 NOTHING_COLLECTED = 5
-# One more than there are processors: somebody always waits for a browser, a server or a command.
-WORKERS = str((os.cpu_count() or 1) + 1)
-# What tests call and the smallest Debian lacks, each with its package.
-TOOLS = {"git": "git", "ps": "procps", "curl": "curl", "openssl": "openssl"}
+PROCESSORS = len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
 IN_MEMORY, SPARE = Path("/dev/shm"), 8 * 1024**3
+# The parts of the soak. Each runs once on each database.
+PARTS = {
+    "apps-a-l": "src/tequio/[a-l]*/",
+    "apps-m-p": "src/tequio/[m-p]*/",
+    "apps-q-z": "src/tequio/[q-z]*/",
+    "contracts": "tests/contracts tests/house tests/security",
+    "scenarios": "tests/scenarios",
+    "commands": "tests/cli",
+    "releases": "tests/released",
+    "clients": "tests/interop",
+}
+
+
+class Pass(NamedTuple):
+    """One run of pytest."""
+
+    name: str
+    database: str
+    marks: str = ""
+    paths: tuple[str, ...] = ()
+    workers: int = PROCESSORS + 1  # one always waits for a browser, a server or a command
+
+
+QUICK = Pass("quick", "sqlite", "quick", workers=PROCESSORS)
+CHECK = [
+    QUICK,
+    Pass("check", "sqlite", "not quick and not soak"),
+    Pass("check", "postgres", "postgres and database and not (soak or browser or one_database)"),
+]
+SOAK = {"sqlite": "", "postgres": "database and not browser"}
 
 
 @dataclass
@@ -45,6 +70,7 @@ class Tally:
     counts: Counter[str] = field(default_factory=Counter)
     codes: list[int] = field(default_factory=list)
     skipped: list[str] = field(default_factory=list)
+    lines: list[str] = field(default_factory=list)
 
     def exit_code(self) -> int:
         """Return pytest's kind of exit code: 0 only if something ran and nothing failed."""
@@ -57,34 +83,46 @@ class Tally:
 
 
 def main(argv: list[str]) -> int:
-    """Run the suite on each database and sum up."""
+    """Run each pass and sum up."""
     asked, passed_on = _parser().parse_known_args(argv)
     if asked.since is not None:
         passed_on += _reached(asked.since)
-    if not (asked.soak or asked.marks or any(map(_is_choice, passed_on))):
-        print('Without the long tests: make test ARGS="-m long" runs them, as make soak does.', flush=True)
-        asked.marks = "not long"
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     signal.signal(signal.SIGINT, signal.default_int_handler)  # a shell's job in the background would not hear it
-    if not asked.soak:
+    if asked.soak:
+        os.environ["TEQUIO_SOAK"] = "1"
+    else:
         _stay_in_memory()
-    if missing := [package for program, package in TOOLS.items() if not shutil.which(program)]:
-        install(*missing)
-    tally = Tally()
-    started = time.monotonic()
-    with ExitStack() as at_the_end:
-        is_brief = len(asked.databases) > 1 and not asked.soak
-        heard = at_the_end.enter_context(tempfile.TemporaryDirectory(prefix="tequio-heard-")) if is_brief else ""
-        os.environ["TEQUIO_TEST_STATEMENTS"] = heard
-        if "sqlite" in asked.databases:
-            _sqlite(asked, passed_on, tally)
-        if "postgres" in asked.databases:
-            _postgres(asked, passed_on, tally, at_the_end)
+    # Hundreds of processes start: each would read every source again where the shell forbids keeping what it read.
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+    tally, started = Tally(), time.monotonic()
+    for one in list_passes(asked, passed_on):
+        try:
+            with _open_database(one) as url:
+                _pytest(one, url, passed_on, tally)
+        except postgres.NoPostgres as no:
+            tally.skipped.append(f"PostgreSQL ({no}: apt-get install postgresql, or set TEQUIO_TEST_DATABASE_URL)")
     return _sum_up(tally, time.monotonic() - started)
 
 
-def _is_choice(word: str) -> bool:
-    return word.startswith("-k") or os.path.exists(ROOT / word.partition("::")[0])
+def list_passes(asked: argparse.Namespace, passed_on: list[str]) -> list[Pass]:
+    """Return the passes of a tier, narrowed as the command line says."""
+    if asked.soak:
+        has_paths = any(os.path.exists(ROOT / word.partition("::")[0]) for word in passed_on if "/" in word)
+        parts = {"soak": ()} if has_paths else {name: list_paths(name) for name in asked.parts or PARTS}
+        passes = [Pass(name, on, SOAK[on], paths) for name, paths in parts.items() for on in SOAK]
+    else:
+        passes = CHECK if asked.check else [QUICK._replace(database=on) for on in asked.databases or ["sqlite"]]
+    if asked.marks:
+        passes = [one._replace(marks=f"{one.marks} and ({asked.marks})".removeprefix(" and ")) for one in passes]
+    if asked.workers is not None:
+        passes = [one._replace(workers=asked.workers) for one in passes]
+    return [one for one in passes if not asked.databases or one.database in asked.databases]
+
+
+def list_paths(part: str) -> tuple[str, ...]:
+    """Return the folders and files of a part of the soak."""
+    return tuple(path for pattern in PARTS[part].split() for path in sorted(glob(pattern, root_dir=ROOT)))
 
 
 def _stay_in_memory() -> None:
@@ -97,13 +135,15 @@ def _stay_in_memory() -> None:
 
 
 def _parser() -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--soak", action="store_true", help="run everything on each database, the long tests whole")
+    parser = argparse.ArgumentParser(description=__doc__, allow_abbrev=False)
+    parser.add_argument("--check", action="store_true", help="run the quick tests, then all that are not marked soak")
+    parser.add_argument("--soak", action="store_true", help="run everything on each database, nothing shortened")
+    parser.add_argument("--part", dest="parts", action="append", choices=PARTS, help="run only this part of the soak")
     parser.add_argument(
         "--changed", dest="since", nargs="?", const="", metavar="REVISION", help="run what a change can reach"
     )
-    parser.add_argument("--on", dest="databases", default="sqlite,postgres", type=_databases, help="sqlite,postgres")
-    parser.add_argument("-n", dest="workers", default=WORKERS, help="processes that share the tests (0: none)")
+    parser.add_argument("--on", dest="databases", type=_databases, help="sqlite,postgres")
+    parser.add_argument("-n", dest="workers", type=int, help="processes that share the tests (0: none)")
     parser.add_argument("-m", dest="marks", default="", help="which marks to run, as for pytest")
     return parser
 
@@ -125,69 +165,30 @@ def _databases(text: str) -> list[str]:
     return named
 
 
-def _sqlite(asked: argparse.Namespace, passed_on: list[str], tally: Tally) -> None:
-    marks = []
-    if not _has_browser():
-        tally.skipped.append(f"the browser's tests (no Chromium: apt-get install {BROWSERS[0]})")
-        marks = ["not browser"]
-    if not golang.ready():
-        tally.skipped.append(f"Go's opinion of the public record (apt-get install {' '.join(golang.PACKAGES)})")
-    if not vnu.ready():
-        tally.skipped.append(f"the Nu Html Checker (apt-get install {' '.join(vnu.PACKAGES.values())})")
-    environment = {**os.environ, "TEQUIO_TEST_DATABASE_URL": "", "DATABASE_URL": ""}
-    _pytest("SQLite", environment, marks, asked, passed_on, tally)
+def _open_database(one: Pass) -> AbstractContextManager[str]:
+    """Give the URL of a pass's database: empty for SQLite."""
+    if one.database == "sqlite":
+        return nullcontext("")
+    if url := os.environ.get("TEQUIO_TEST_DATABASE_URL"):
+        return nullcontext(url)
+    # Each process has sites of its own there. One site on a small server: tests/cli/test_few_locks.py.
+    return postgres.cluster(f"max_locks_per_transaction={64 * max(one.workers, 3)}")
 
 
-def _postgres(asked: argparse.Namespace, passed_on: list[str], tally: Tally, at_the_end: ExitStack) -> None:
-    url = os.environ.get("TEQUIO_TEST_DATABASE_URL", "")
-    if not url:
-        try:
-            if postgres.binaries() is None:
-                install("postgresql")
-            # Each process has sites of its own there. One site on a small server: tests/cli/test_few_locks.py.
-            url = at_the_end.enter_context(postgres.cluster(f"max_locks_per_transaction={64 * int(WORKERS)}"))
-        except postgres.NoPostgres as no:
-            tally.skipped.append(f"PostgreSQL ({no}: apt-get install postgresql, or set TEQUIO_TEST_DATABASE_URL)")
-            return
-    environment = {**os.environ, "TEQUIO_TEST_DATABASE_URL": url, "DATABASE_URL": url}
-    if "sqlite" in asked.databases:
-        environment["TEQUIO_TEST_SECOND"] = "1"
-    _pytest("PostgreSQL", environment, ["not browser"], asked, passed_on, tally)
-
-
-def _has_browser() -> bool:
-    if not browser():
-        install(BROWSERS[0])
-    return bool(browser())
-
-
-def _pytest(
-    name: str,
-    environment: dict[str, str],
-    marks: list[str],
-    asked: argparse.Namespace,
-    passed_on: list[str],
-    tally: Tally,
-) -> None:
-    """Run pytest once, in a home of its own, and count what it says."""
-    if asked.soak:
-        environment["TEQUIO_SOAK"] = "1"
-    if asked.marks:
-        marks = [*marks, f"({asked.marks})"]
-    with tempfile.TemporaryDirectory(prefix="tequio-test-") as home:
-        report = Path(home) / "report.xml"
-        command = [sys.executable, "-m", "pytest", "-q", "-p", "tests.quick", "-p", "tests.slowest"]
-        command += [f"--junitxml={report}", f"--basetemp={Path(home) / 'files'}", "-m", " and ".join(marks)]
-        if asked.workers != "0":
-            command += ["-n", asked.workers, "--dist", "worksteal"]
-            environment |= {} if asked.soak else allocator.lend()
-        print(f"\n{f' {name} ':=^80}", flush=True)
-        environment["TEQUIO_HOME"] = str(Path(home) / "home")
-        # Hundreds of processes start: each would read every source again where the shell forbids keeping what it read.
-        environment.pop("PYTHONDONTWRITEBYTECODE", None)
-        code = _wait(subprocess.Popen([*command, *passed_on], cwd=ROOT, env=environment))
-        tally.codes.append(code)
-        tally.counts += _counted(report)
+def _pytest(one: Pass, url: str, passed_on: list[str], tally: Tally) -> None:
+    """Run pytest once, in a temporary folder of its own, and count what it says."""
+    title, started = f"{one.name} on {one.database}", time.monotonic()
+    print(f"\n{f' {title} ':=^80}", flush=True)
+    with tempfile.TemporaryDirectory(prefix="tequio-test-") as folder:
+        report = Path(folder, "report.xml")
+        command = [sys.executable, "-m", "pytest", "-q", "-p", "tests.slowest", "-m", one.marks]
+        command += [f"--junitxml={report}", f"--basetemp={folder}/files", f"-n{one.workers}", "--dist=worksteal"]
+        environment = os.environ | {"TEQUIO_TEST_DATABASE_URL": url}
+        tally.codes.append(_wait(subprocess.Popen([*command, *one.paths, *passed_on], cwd=ROOT, env=environment)))
+        counts = _counted(report)
+    tally.counts += counts
+    seconds = time.monotonic() - started
+    tally.lines.append(f"{title}: {counts.total()} tests, {counts['failed']} failed, {seconds:.0f} s")
 
 
 def _wait(tests: subprocess.Popen[bytes]) -> int:
@@ -213,7 +214,7 @@ def _counted(report: Path) -> Counter[str]:
 
 def _sum_up(tally: Tally, seconds: float) -> int:
     code = tally.exit_code()
-    print()
+    print("", *tally.lines, sep="\n")
     for what in tally.skipped:
         print(f"{'FAILED, because it was' if IS_CI else 'WARNING:'} NOT RUN: {what}")
     counts = tally.counts

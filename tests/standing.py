@@ -21,11 +21,13 @@ def standing(
     django_db_setup: None, django_db_blocker: Any, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[SimpleNamespace]:
     """Build the world of `tests/contracts/world.py`; nothing of it stays."""
+    from tequio.people.models import Role
     from tequio.people.tests.kept import kept
     from tests.contracts import world  # models exist only once Django is ready
 
     store = override_settings(FILES_ROOT=tmp_path_factory.mktemp("files"))
     with django_db_blocker.unblock(), store, clock.frozen(AT), transaction.atomic():
+        Role.objects.all().delete()  # as after real transactions: the world is built once, whatever ran before
         built = kept(world.build, with_files=True)(AT)
         connection.check_constraints()  # PostgreSQL would look at all of it again after each test
         yield built

@@ -2,14 +2,12 @@
 
     vnu.check({"home": html, …})      its errors and warnings; without it no test (a failure where CI=true)
 
-Its makers publish it in npm. Debian packages Java and npm; where they are not installed and may be, they are installed.
+Its makers publish it in npm. The first test that needs it fetches it into the virtual environment.
 """
 
 from __future__ import annotations
 
 import json
-import os
-import shutil
 import subprocess
 import sys
 import tarfile
@@ -18,30 +16,17 @@ from collections.abc import Mapping
 from hashlib import sha256
 from pathlib import Path
 
-import pytest
+from tests.programs import miss, need
 
-from tests.debian import install
-
-PACKAGES = {"java": "default-jre-headless", "npm": "npm"}
 VERSION = "26.9.27"
 SHA256 = "5970d3ffca91a627cf0965e5d91bb2e4242307c29292998de0b419d6a901b2b7"
 _JAR = Path(sys.prefix) / f"vnu-{VERSION}.jar"
 
 
-def ready() -> bool:
-    """Bring Java and the checker if they are missing and that is ours to do; tell whether they are there now."""
-    needed = ["java"] if _JAR.exists() else ["java", "npm"]
-    if missing := [PACKAGES[program] for program in needed if not shutil.which(program)]:
-        install(*missing)
-    if not _JAR.exists() and shutil.which("npm"):
-        _fetch_checker()
-    return _JAR.exists() and shutil.which("java") is not None
-
-
 def _fetch_checker() -> None:
     """Take the one file out of the package; none of its scripts runs."""
     with tempfile.TemporaryDirectory(dir=sys.prefix) as folder:
-        subprocess.run(["npm", "pack", "--silent", f"vnu-jar@{VERSION}"], cwd=folder, stdout=subprocess.DEVNULL)
+        subprocess.run([need("npm"), "pack", "--silent", f"vnu-jar@{VERSION}"], cwd=folder, stdout=subprocess.DEVNULL)
         for package in Path(folder).glob("*.tgz"):
             assert sha256(package.read_bytes()).hexdigest() == SHA256, "this is not the package that was pinned"
             with tarfile.open(package) as opened:
@@ -52,9 +37,11 @@ def _fetch_checker() -> None:
 
 def check(pages: Mapping[str, str]) -> list[str]:
     """Return each error and warning about some pages, by their names. Java starts once for all."""
-    if not ready():
-        missing = f"NOT RUN: the Nu Html Checker is missing (apt-get install {' '.join(PACKAGES.values())})"
-        (pytest.fail if os.environ.get("CI", "").lower() in ("1", "true") else pytest.skip)(missing)
+    need("default-jre-headless")
+    if not _JAR.exists():
+        _fetch_checker()
+    if not _JAR.exists():
+        miss("npm did not deliver the Nu Html Checker")
     names = list(pages)
     with tempfile.TemporaryDirectory(prefix="tequio-vnu-") as folder:
         for number, html in enumerate(pages.values()):

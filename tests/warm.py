@@ -2,7 +2,7 @@
 
 The command line itself, the settings and all that depends on them each command reads as ever; `Installation.start`
 starts a process that has read nothing. Its lines are JSON: the script and its words, the environment, the folder, and
-where its output goes; each is answered with the exit code.
+its three streams; each is answered with the exit code.
 """
 
 from __future__ import annotations
@@ -13,9 +13,9 @@ import json
 import os
 import subprocess
 import sys
-import tempfile
 from functools import cache
 from importlib import import_module
+from tempfile import TemporaryDirectory, TemporaryFile
 from typing import IO, Any
 
 READ = """
@@ -25,13 +25,15 @@ READ = """
 """
 
 
-def run(words: list[str], environment: dict[str, str]) -> tuple[int, str, str]:
+def run(words: list[str], environment: dict[str, str], given: str = "") -> tuple[int, str, str]:
     """Run Python with some words (`-c SCRIPT`, `-m MODULE …`); return its exit code and what it said and complained."""
-    with tempfile.TemporaryFile("w+") as said, tempfile.TemporaryFile("w+") as complained:
+    with TemporaryFile("w+") as heard, TemporaryFile("w+") as said, TemporaryFile("w+") as complained:
+        heard.write(given)
+        heard.flush()
         nursery = _nursery()
         assert nursery.stdin
         assert nursery.stdout
-        files = [f"/proc/{os.getpid()}/fd/{one.fileno()}" for one in (said, complained)]
+        files = [f"/proc/{os.getpid()}/fd/{one.fileno()}" for one in (heard, said, complained)]
         nursery.stdin.write(json.dumps([words, environment, os.getcwd(), *files]) + "\n")
         nursery.stdin.flush()
         code = int(nursery.stdout.readline())
@@ -62,7 +64,8 @@ def _serve() -> None:
     _read_all()
     assert len(os.listdir("/proc/self/task")) == 1, "what is forked loses every other thread"
     gc.freeze()
-    gc.set_threshold(20_000, 20, 20)  # as in quick.py
+    atexit.register(gc.unfreeze)
+    gc.set_threshold(20_000, 20, 20)  # as in memory.py
     answers = os.dup(1)
     for line in sys.stdin:
         child = os.fork()
@@ -84,7 +87,7 @@ def _read_all() -> None:
     from django.db.migrations.loader import MigrationLoader
 
     gc.disable()
-    with tempfile.TemporaryDirectory() as home:
+    with TemporaryDirectory() as home:
         os.environ |= {"TEQUIO_HOME": home, "DATABASE_URL": "", "DJANGO_SETTINGS_MODULE": "tequio.config.settings"}
         apps.get_app_configs = list
         django.setup()
@@ -125,10 +128,10 @@ def _run(*command: Any) -> None:
         raise
 
 
-def _become(words: list[str], environment: dict[str, str], folder: str, said: str, complained: str) -> None:
+def _become(words: list[str], environment: dict[str, str], folder: str, *streams: str) -> None:
     """Go on as if this process had been started with these words."""
-    for place, (path, how) in enumerate([("/dev/null", os.O_RDONLY), (said, os.O_WRONLY), (complained, os.O_WRONLY)]):
-        os.dup2(os.open(path, how), place)
+    for place, path in enumerate(streams):
+        os.dup2(os.open(path, os.O_RDWR), place)
     os.environ.clear()
     os.environ.update(environment)
     os.chdir(folder)
@@ -143,4 +146,5 @@ def _become(words: list[str], environment: dict[str, str], folder: str, said: st
 
 
 if __name__ == "__main__":
+    _serve.__code__ = _serve.__code__.replace(co_stacksize=2**17)  # as in memory.py
     _serve()

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.cli.installation import WORLD, Installation, installation
-from tests.cli.wheel import build_wheel
+from tests.cli.installation import POSTGRES, WORLD, Installation, installation
+from tests.cli.wheel import build_wheel, install_wheel
+from tests.programs import build_once
 
 
 @pytest.fixture(scope="session")
@@ -38,4 +39,12 @@ def logged(tmp_path_factory: pytest.TempPathFactory, peopled: Installation) -> I
 @pytest.fixture(scope="session")
 def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The wheel built from this tree."""
-    return build_wheel(tmp_path_factory.mktemp("tree"))
+    (built,) = build_once(tmp_path_factory, "wheel", build_wheel).glob("dist/*.whl")
+    return built
+
+
+@pytest.fixture(scope="session")
+def program(tmp_path_factory: pytest.TempPathFactory, wheel: Path) -> Path:
+    """The command `tequio`, in an environment that holds only the wheel and what it declares for this database."""
+    extra = "postgres" if POSTGRES else ""
+    return build_once(tmp_path_factory, "installed", lambda venv: install_wheel(wheel, venv, extra)) / "bin" / "tequio"

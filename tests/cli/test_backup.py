@@ -24,7 +24,7 @@ from tests.chance import IS_SOAK, dice
 from tests.cli.installation import PAGES, PLACES, POSTGRES, WORLD, Installation, installation
 from tests.waiting import moment
 
-pytestmark = pytest.mark.usefixtures("the_database")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database")]
 
 
 @pytest.fixture(scope="module")
@@ -316,9 +316,8 @@ while True:
 """
 
 
-@pytest.mark.soak
 @pytest.mark.one_database
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_restore_that_is_killed_leaves_the_old_site_or_the_new_one(kept: Path, other: Installation) -> None:
     for stage in ("Building the tables", "Restoring the database"):
         dies_at(stage, other, kept)

@@ -21,6 +21,8 @@ from tequio.files import bucket
 from tequio.kit import clock
 from tests.s3 import KEYS
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def world(db: None, settings: Any, tmp_path: Path, at: datetime) -> SimpleNamespace:

@@ -1,26 +1,16 @@
-"""Which tests run: what a change can reach, and on the second database what uses one."""
+"""Which tests a change can reach."""
 
 from __future__ import annotations
 
-import os
 from pathlib import Path
 
 import pytest
 
-from tests import changed, warm
+from tests import changed
+
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).resolve().parents[2]
-TESTS = """
-import pytest
-
-def test_that_counts(): pass
-def test_that_asks(db): pass
-def test_that_drives_a_process(the_database): pass
-@pytest.mark.one_database
-def test_that_is_dear(db): pass
-@pytest.mark.django_db
-def test_that_is_marked(): pass
-"""
 
 
 def reached(*paths: str) -> set[str]:
@@ -58,20 +48,3 @@ def test_a_changed_test_reaches_itself() -> None:
     own = str(Path(__file__).relative_to(ROOT))
 
     assert reached(own) == {own}
-
-
-@pytest.mark.parametrize(
-    ("soak", "chosen"),
-    [
-        ("", {"test_that_asks", "test_that_drives_a_process", "test_that_is_marked"}),
-        ("1", {"test_that_asks", "test_that_drives_a_process", "test_that_is_marked", "test_that_is_dear"}),
-    ],
-)
-def test_the_second_database_runs_what_uses_it(tmp_path: Path, soak: str, chosen: set[str]) -> None:
-    (tmp_path / "test_some.py").write_text(TESTS)
-    words = ["-q", "--collect-only", "-c", "pyproject.toml", "-p", "conftest", str(tmp_path)]
-    environment = {**os.environ, "TEQUIO_TEST_SECOND": "1", "TEQUIO_SOAK": soak}
-
-    _code, said, complained = warm.run(["-m", "pytest", *words], environment)
-
-    assert {line.rpartition("::")[2] for line in said.splitlines() if "::" in line} == chosen, said + complained

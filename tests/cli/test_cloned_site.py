@@ -23,7 +23,7 @@ from tests.cli.test_log import FACT
 from tests.cli.test_serve import serving
 from tests.waiting import HANG, until
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 REFRESH = """
 from datetime import timedelta
@@ -99,7 +99,7 @@ def read(url: str) -> str:
         return str(answer.read().decode())
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_copy_that_published_something_is_named_and_the_true_site_goes_on_in_the_next_log(
     original: Installation, clone: Installation, witness: Neighbour
 ) -> None:
@@ -146,7 +146,7 @@ for row in Entry.objects.filter(subject__contains=":log:").order_by("id"):
 """
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_copy_that_only_refreshed_its_checkpoint_is_in_nobodys_way(
     original: Installation, clone: Installation, witness: Neighbour
 ) -> None:

@@ -13,7 +13,7 @@ import pytest
 from tequio.config.given import kept
 from tests.cli.installation import WORLD, Installation, installation
 
-pytestmark = pytest.mark.usefixtures("the_database")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database")]
 
 GIVEN = {
     "site": "nl",

@@ -15,7 +15,7 @@ from tests.cli.installation import Installation, installation
 from tests.cli.test_serve import serving
 from tests.demo import copy_demo
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.soak
 HEIR = ("--institution", "Universidad del Norte", "--sector", "academia", "--email", "coordina@uni.example")
 
 WORK = """

@@ -16,7 +16,7 @@ from tequio.config.given import kept
 from tequio.config.ops import archive
 from tests.cli.installation import Installation, installation
 
-pytestmark = pytest.mark.usefixtures("the_database")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database")]
 TEQUIO = str(Path(sys.executable).with_name("tequio"))
 
 
@@ -39,7 +39,7 @@ def from_cron(site: Installation, **limits: int) -> subprocess.CompletedProcess[
     return subprocess.run(command, cwd="/", capture_output=True, text=True, preexec_fn=limit)
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_cron_makes_a_dated_backup_of_the_database_that_the_home_names(site: Installation) -> None:
     made = from_cron(site)
 

@@ -14,6 +14,8 @@ from tequio.tables.tests import planted
 from tests import warm
 from tests.cli.installation import COMMAND, OURS
 
+pytestmark = pytest.mark.slow
+
 
 def tequio(*words: str | Path, code: int = 0) -> str:
     """Run a command where there is no installation at all, and return what it prints."""

@@ -20,6 +20,8 @@ from tequio.tables.tests.brought import reference_table
 from tests import warm
 from tests.cli.installation import COMMAND, OURS
 
+pytestmark = pytest.mark.slow
+
 GOOD = "clave,nombre\n01001,Aguascalientes\n19039,Monterrey\n"
 WARNED = "clave,nombre\n01001,León\n19039,LEON\n"
 RAGGED = "folio,obra,monto\n1,Pozo,10\n2,Calle, tramo 2,20\n3,Puente,30\n4,Barda,40\n5,Aula,50\n"

@@ -18,6 +18,7 @@ from tests.cli.test_serve import BEATS, children, serving
 from tests.waiting import HANG, until
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.usefixtures("the_database"),
     pytest.mark.skipif(not POSTGRES, reason="PostgreSQL has a turn of its own"),
 ]
@@ -45,7 +46,7 @@ def soonest(address: str) -> float:
     return min(took for _status, took in answers)
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_site_says_at_once_that_its_database_is_away_and_recovers_by_itself(
     tmp_path: Path, server: postgres.Server
 ) -> None:

@@ -12,7 +12,7 @@ from tequio.kit import journal
 from tests import postgres
 from tests.cli.installation import POSTGRES
 
-pytestmark = pytest.mark.skipif(not POSTGRES, reason="PostgreSQL has a turn of its own")
+pytestmark = [pytest.mark.slow, pytest.mark.skipif(not POSTGRES, reason="PostgreSQL has a turn of its own")]
 
 
 def test_deleted_rows_leave_the_files_once_nobody_sees_them(django_db_blocker: Any, monkeypatch: Any) -> None:

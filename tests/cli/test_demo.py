@@ -14,7 +14,7 @@ from tests.cli.test_backup import contents
 from tests.demo import Told, copy_demo
 from tests.released.conftest import ask
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 ENTER = """
 from tequio.people.models import User
@@ -212,7 +212,6 @@ def test_progress_is_told_a_line_per_stage(told: tuple[Installation, str]) -> No
 
 
 @pytest.mark.soak
-@pytest.mark.long
 def test_it_and_its_restored_copy_keep_to_their_record(told: tuple[Installation, str], tmp_path: Path) -> None:
     demo, copy = told[0], Installation(tmp_path / "copy")
     origin = (demo.home / "log" / "checkpoint").read_text().splitlines()[0]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 import shutil
 import subprocess
@@ -16,25 +15,13 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
-from tests import debian
 from tests.cli.installation import Installation, installation
 from tests.ports import free_port
+from tests.programs import need
 from tests.waiting import HANG
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 ADDRESS = "https://datos.example.org"
-
-
-def require(program: str) -> str:
-    """Return where a program is, installed if that is ours to do; without it, skip the test that asks."""
-    if not shutil.which(program):
-        debian.install(program)
-    if not (found := shutil.which(program)):
-        missing = f"NOT RUN: {program} is missing (apt-get install {program})"
-        if os.environ.get("CI", "").lower() in ("1", "true"):
-            pytest.fail(missing)
-        pytest.skip(missing)
-    return found
 
 
 def check(*command: str | Path) -> str:
@@ -134,7 +121,7 @@ def configure_nginx(folder: Path, plain: int) -> list[str]:
         f"user root; daemon off; pid {folder}/pid; error_log {folder}/error.log; worker_processes 1; events {{}}\n"
         f"http {{ {temporary} gzip on; include {folder}/site.conf; }}"
     )
-    return [require("nginx"), "-p", str(folder), "-c", str(folder / "nginx.conf")]
+    return [need("nginx"), "-p", str(folder), "-c", str(folder / "nginx.conf")]
 
 
 def configure_caddy(folder: Path, plain: int) -> list[str]:
@@ -143,7 +130,7 @@ def configure_caddy(folder: Path, plain: int) -> list[str]:
     site = (folder / "tequio.caddy").read_text()
     tls = f"{{\n\ttls {folder}/fullchain.pem {folder}/privkey.pem\n"
     (folder / "Caddyfile").write_text(own + site.replace("{\n", tls, 1))
-    return [require("caddy"), "run", "--config", str(folder / "Caddyfile")]
+    return [need("caddy"), "run", "--config", str(folder / "Caddyfile")]
 
 
 PROXIES = {"nginx": configure_nginx, "caddy": configure_caddy}
@@ -151,7 +138,7 @@ PROXIES = {"nginx": configure_nginx, "caddy": configure_caddy}
 
 def test_nginx_and_caddy_take_their_files(site: Installation, tmp_path: Path) -> None:
     for program in PROXIES:
-        require(program)
+        need(program)
     site.run("deploy", str(tmp_path), TEQUIO_BASE_URL="https://localhost:8443")
     make_certificate(tmp_path)
 

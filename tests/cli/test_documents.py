@@ -11,7 +11,7 @@ import pytest
 
 from tests.cli.installation import ROOT, Installation, installation
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 DOCUMENTS = ROOT / "src" / "tequio" / "planreader" / "tests" / "documents"
 FORM, SHEET = DOCUMENTS / "ficha-agua.txt", DOCUMENTS / "hoja-archivos.txt"

@@ -20,18 +20,16 @@ from urllib.parse import urljoin
 import pytest
 
 from tequio.people.tests.codes import make_code
-from tests.chance import IS_SOAK
 from tests.cli.installation import Installation, installation
 from tests.cli.test_cloned_site import Neighbour
 from tests.cli.test_deploy import PROXIES, make_certificate
 from tests.cli.test_serve import serving
 from tests.cli.visiting import Visitor
-from tests.cli.wheel import install_wheel
 from tests.ports import free_port
 from tests.smtp import Mailbox
 from tests.waiting import HANG, until
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 HOST = "gobiernoabierto.nl.example"
 PASSWORD = "una mesa larga de madera"
 FOUNDING = {
@@ -236,10 +234,8 @@ def mailbox() -> Iterator[Mailbox]:
     made.stop()
 
 
-@pytest.mark.soak
-@pytest.mark.skipif(not IS_SOAK, reason="takes minutes: the check tries wheel, proxy, cron and recovery apart")
-def test_from_a_wheel_to_another_machine(wheel: Path, tmp_path: Path, mailbox: Mailbox, name_server: None) -> None:
-    program, port, front = install_wheel(wheel, tmp_path / "fresh", "postgres"), free_port(), tmp_path / "front"
+def test_from_a_wheel_to_another_machine(program: Path, tmp_path: Path, mailbox: Mailbox, name_server: None) -> None:
+    port, front = free_port(), tmp_path / "front"
     options = [word for name, value in FOUNDING.items() for word in (f"--{name}", value)]
     with ExitStack() as at_the_end:
         first, second = (

@@ -9,7 +9,7 @@ import pytest
 
 from tests.cli.installation import Installation, installation
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 # Somebody asks about a public commitment; the worker indexes what she wrote. Prints the id of the entry.
 ASKED = """

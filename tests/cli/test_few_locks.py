@@ -11,6 +11,7 @@ from tests import postgres
 from tests.cli.installation import PLACES, POSTGRES, Installation
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.usefixtures("the_database"),
     pytest.mark.skipif(not POSTGRES, reason="PostgreSQL has a turn of its own"),
 ]

@@ -20,7 +20,6 @@ from cryptography.hazmat.primitives.twofactor.totp import TOTP
 from openpyxl import Workbook
 
 from tests.cli.installation import Installation
-from tests.cli.wheel import install_wheel
 from tests.ports import free_port
 from tests.waiting import HANG, until
 
@@ -75,9 +74,9 @@ class Person:
 
 
 @pytest.fixture
-def site(wheel, tmp_path, smtp, chromium):
+def site(program, tmp_path, smtp, chromium):
     """A new municipality, served from an environment that holds only the wheel and what it declares."""
-    program, port, log = install_wheel(wheel, tmp_path / "venv"), free_port(), tmp_path / "serve.log"
+    port, log = free_port(), tmp_path / "serve.log"
     url = f"http://127.0.0.1:{port}"
     given = {"PYTHONPATH": "", "TEQUIO_EMAIL_URL": f"smtp://127.0.0.1:{smtp.port}"}
     how = {"cwd": tmp_path, "env": Installation(tmp_path / "home").environment | given, "text": True}

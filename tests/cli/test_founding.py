@@ -22,7 +22,7 @@ from tequio.config.given import kept
 from tests.cli.installation import COMMAND, Installation, installation
 from tests.waiting import HANG
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 LONGEST = 60.0  # seconds of silence
 WAITS = re.compile(r"> $")

@@ -12,6 +12,8 @@ from tequio.tables.query.tests import attacks
 from tests.chance import IS_SOAK
 from tests.cli.installation import Installation, installation
 
+pytestmark = pytest.mark.slow
+
 NEW = [one for one in hostile.KINDS if one.startswith("new: ")]
 SAMPLE = ["cross joins", "read_text", "http", "COPY TO", "duckdb_databases", "repeat", *NEW[::2]]
 

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from tequio.config.given import kept
 from tests.cli.installation import Installation
+
+pytestmark = pytest.mark.slow
 
 ASK = "from django.conf import settings; print(settings.BASE_URL, settings.SECOND_FACTOR_REQUIRED)"
 

@@ -11,7 +11,7 @@ from tests.chance import IS_SOAK, dice
 from tests.cli.installation import ROOT, Installation, installation
 from tests.waiting import moment
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 DOCUMENTS = ROOT / "src" / "tequio" / "planreader" / "tests" / "documents"
 FILES = [str(DOCUMENTS / "ficha-agua.txt"), str(DOCUMENTS / "hoja-archivos.txt")]
@@ -27,7 +27,6 @@ print(ImportedDocument.objects.count(), confirmed.count(), orphans, *sorted(
 ROUNDS = 25 if IS_SOAK else 2
 
 
-@pytest.mark.soak
 def test_a_killed_import_leaves_nothing_half_done(tmp_path: Path, peopled: Installation) -> None:
     with installation(tmp_path, "killed", like=peopled) as place:
         plan = place.tell(PLAN).strip()

@@ -17,7 +17,7 @@ from tequio.config.languages import compiling, faults, folders, po, translating
 from tequio.forum.standards import vocab as standards
 from tests.cli.installation import Installation, installation
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 
 HEAD = (
     'msgid ""\nmsgstr ""\n"Content-Type: text/plain; charset=UTF-8\\n"\n"Plural-Forms: nplurals=2; plural=n>1;\\n"\n\n'
@@ -117,7 +117,7 @@ def test_a_folder_in_the_home_is_a_language_of_pages_mails_and_papers(tmp_path: 
         assert "Call its folder like fr" in checked["portugues"]["faults"][0]["says"]
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_backup_carries_the_folder(tmp_path: Path, peopled: Installation) -> None:
     with installation(tmp_path, "spoken", like=peopled) as site:
         drop(site.home / "locale", "pt_BR", HEAD + PORTUGUESE)

@@ -8,7 +8,7 @@ import pytest
 
 from tests.cli.installation import Installation, installation
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 PLANTED = "xilotepetl"
 BEGIN = """

@@ -9,6 +9,8 @@ import pytest
 
 from tests.waiting import HANG
 
+pytestmark = pytest.mark.slow
+
 # Python takes `finger` apart with the modules, after it has stopped handling signals.
 PRESSED_LATE = """
 import os, runpy, signal

@@ -13,7 +13,7 @@ from tequio.tlog.note import VerifierKey
 from tequio.tlog.tiles import audit
 from tests.cli.installation import Installation, installation
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 # One more public fact, about the first commitment.
 FACT = """

@@ -13,7 +13,7 @@ from tests import golang
 from tests.cli.installation import Installation, installation
 from tests.cli.test_log import FACT, elsewhere, published, site
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 __all__ = ["elsewhere", "site"]
 

@@ -10,6 +10,8 @@ from tequio.config.given.mail import MailServer, read_server
 from tequio.config.given.trouble import Trouble
 from tests.cli.installation import Installation
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("url", "host", "port", "user", "password"),

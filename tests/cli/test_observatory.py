@@ -18,7 +18,7 @@ from tests.cli.installation import installation
 from tests.cli.test_serve import serving
 from tests.waiting import HANG, moment, until
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 
 PATIENCE = 10  # seconds
 PLAN = "from tequio.plans.tests import worlds\nworlds.nuevo_leon(datetime.now(UTC))"
@@ -51,7 +51,7 @@ def read():
     return dict(ObservedSite.objects.values_list("name", "standing"))
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_each_is_named_and_none_stops_the_others(db, at, blank, tmp_path, settings, monkeypatch, client):
     settings.HOME = tmp_path
     monkeypatch.setattr(keeper, "PACE", Pace(pause=0, longest_rest=0))
@@ -94,7 +94,7 @@ def test_whoever_runs_the_server_adds_and_reads_a_site(peopled, tmp_path):
         assert f"{nobody.url}: Could not be verified\n  The site did not answer" in home.run("observatory", "read")
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_served_site_reads_by_itself(logged, tmp_path):
     with installation(tmp_path, "observer", like=logged) as home, simulate("jal") as far:
         far.promise(*far.add_place("Zapopan"), "Contratos a la vista", "2023-01-31")

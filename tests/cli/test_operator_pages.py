@@ -1,7 +1,7 @@
 """Every command block of the operator's pages works on a fresh Debian 12, as root, in the layout that they describe.
 
 Placeholders are filled in, and a line that serves runs as a unit. What is not the real thing: certificates are our own,
-so certbot's line is left out; Postfix's and fetchmail's commands get their mail from a pipe; `make test` runs one file.
+so certbot's line is left out; Postfix's and fetchmail's commands get their mail from a pipe.
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ from tests.cli.blocks import NAMES, name_blocks
 from tests.cli.container import Container, boot, bootstrap_debian
 from tests.cli.installation import POSTGRES
 from tests.cli.shell import list_init_answers
-from tests.cli.test_deploy import require
 from tests.cli.wheel import commit_tree
+from tests.programs import need
 from tests.waiting import until
 
 pytestmark = [
@@ -41,7 +41,7 @@ cp fullchain.pem /usr/local/share/ca-certificates/site.crt && update-ca-certific
 
 @pytest.fixture(scope="module")
 def debian(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
-    require("debootstrap")
+    need("debootstrap")
     root = bootstrap_debian(tmp_path_factory.mktemp("debian") / "system")
     with (root / "etc/hosts").open("a") as hosts:
         hosts.write(f"\n127.0.0.1 {HOST} sitio.lan abierto.uni.example\n")
@@ -101,7 +101,10 @@ def test_make_sets_up_all_that_the_demo_and_the_tests_need(server: Container) ->
     start_unit(server, "cd clone", demo)
     assert "Guanajuato" in read_page(server, LOCAL)
     server.run("systemctl stop terminal")
-    said = server.run(f"cd clone\nCI=true {test} ARGS='-n 0 src/tequio/jobs/tests/test_process.py'", online=True)
+    server.run("useradd -m newcomer\ngit clone file:///opt/origin ~newcomer/clone\nchown -R newcomer: ~newcomer")
+    newcomer = "cd ~newcomer/clone\nCI=true runuser -u newcomer --"
+    server.run(f"{newcomer} make venv", online=True)
+    said = server.run(f"{newcomer} {test}")
     assert " passed, 0 failed" in said
 
 

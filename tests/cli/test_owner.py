@@ -12,7 +12,7 @@ import pytest
 
 from tests.cli.installation import Installation
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 NOBODY = 65534
 
 

@@ -21,7 +21,7 @@ from tests.cli.test_serve import serving
 from tests.ports import free_port
 from tests.waiting import until
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 
 @dataclass(frozen=True)
@@ -61,7 +61,7 @@ def stack() -> Iterator[ExitStack]:
         yield made
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_two_sites_cosign_each_other_and_a_rewrite_is_refused(
     peopled: Installation, tmp_path: Path, stack: ExitStack
 ) -> None:

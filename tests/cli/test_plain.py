@@ -18,7 +18,7 @@ from typer.testing import CliRunner
 
 from tequio.config.cli.whole import app
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 
 TITLE = "Informe del año"
 BODY = (

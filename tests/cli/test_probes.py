@@ -19,7 +19,7 @@ from tequio.config.probes.answering import may_read_metrics
 from tequio.config.probes.counts import Counts
 from tests.cli.installation import Installation
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 ASKED = """
 import time

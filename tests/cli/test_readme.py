@@ -11,16 +11,17 @@ from urllib.request import ProxyHandler, build_opener
 
 import pytest
 
+from tests.chance import IS_SOAK
 from tests.cli.blocks import NAMES, name_blocks, read_blocks, strip_comments
-from tests.cli.installation import OURS, ROOT
+from tests.cli.installation import OURS, POSTGRES, ROOT
 from tests.cli.shell import list_init_answers, run_lines
-from tests.cli.wheel import commit_tree, install_wheel, read_pins
+from tests.cli.wheel import commit_tree, read_pins
 from tests.house.sources import nobody
 from tests.house.test_hygiene import texts
 from tests.ports import free_port
 from tests.waiting import until
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 ACTIVATE = ". venv/bin/activate"
 TWINS = {
     "README.md": "LEEME.md",
@@ -34,6 +35,8 @@ TWINS = {
 def environment() -> dict[str, str]:
     """A shell that has our Python, and neither our packages nor our settings."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith((*OURS, "PYTHON", "VIRTUAL_ENV"))}
+    if not IS_SOAK:
+        kept["PIP_COMPILE"] = "0"  # a minute, mostly for modules that nothing imports
     return kept | {"PATH": f"{sys.base_prefix}/bin:{os.defpath}", "LC_ALL": "C.UTF-8"}
 
 
@@ -66,11 +69,13 @@ def check_site(folder: Path, environment: dict[str, str]) -> None:
     assert "Traceback" not in examined + log.read_text()
 
 
-def test_the_wheel_needs_only_what_it_declares(wheel: Path, tmp_path: Path, environment: dict[str, str]) -> None:
-    install_wheel(wheel, tmp_path / "venv")
+def test_the_wheel_needs_only_what_it_declares(program: Path, tmp_path: Path, environment: dict[str, str]) -> None:
+    (tmp_path / "venv").symlink_to(program.parents[1])
 
     installed = {path.name for path in tmp_path.glob("venv/lib/*/site-packages/*")}
-    assert installed & {"tequio", "pytest", "babel", "psycopg", "obstore"} == {"tequio"}
+    assert installed & {"tequio", "pytest", "babel", "psycopg", "obstore"} == (
+        {"tequio", "psycopg"} if POSTGRES else {"tequio"}
+    )
     check_site(tmp_path, environment)
 
 
@@ -86,7 +91,7 @@ def test_a_clone_installs_with_exactly_the_tested_versions(tmp_path: Path, envir
     check_site(clone, environment)
 
 
-@pytest.mark.long  # what the registry has today decides it
+@pytest.mark.soak  # what the registry has today decides it
 @pytest.mark.parametrize("source", ["./clone", '"git+file://$PWD/clone"'], ids=["path", "git"])
 def test_it_also_installs_without_pins(source: str, tmp_path: Path, environment: dict[str, str]) -> None:
     commit_tree(tmp_path / "clone")

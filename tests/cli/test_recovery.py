@@ -14,7 +14,7 @@ from tests.cli.installation import Installation, installation
 from tests.cli.test_cloned_site import Neighbour, state_of
 from tests.cli.test_log import FACT
 
-pytestmark = pytest.mark.usefixtures("the_database")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database")]
 
 PASSWORD = "maguey-nube-telar-9"
 SET_PASSWORD = f"""
@@ -103,7 +103,7 @@ def test_a_site_goes_on_elsewhere_with_its_backup_and_its_recovery_key(
     assert (empty.home / "secret").read_text() == (site.home / "secret").read_text()
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_site_without_its_secrets_says_what_is_missing_and_what_to_do(
     site: Installation, empty: Installation, email: str, tmp_path: Path
 ) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
 from collections import Counter
@@ -10,17 +11,16 @@ from pathlib import Path
 
 import psycopg
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from tests import postgres, run
-from tests.statements import Heard, find_repeats
+from tests import debian, postgres, run
+from tests.programs import need
 
 ROOT = Path(__file__).resolve().parents[2]
 
 
-@pytest.mark.skipif(postgres.binaries() is None, reason="no PostgreSQL here")
+@pytest.mark.slow
 def test_a_private_cluster_answers_and_leaves_nothing_behind() -> None:
+    need("postgresql")
     with postgres.cluster() as url:
         home = Path(url.split("@")[1].split("/")[0].replace("%2F", "/"))
         with psycopg.connect(url) as connection:
@@ -61,94 +61,83 @@ def test_the_exit_code_is_zero_only_if_something_ran_and_nothing_failed_or_was_l
     assert run.Tally(codes=codes, skipped=skipped).exit_code() == expected
 
 
-@pytest.mark.long
-def test_the_last_line_says_how_many_passed_and_failed(tmp_path: Path) -> None:
-    one = tmp_path / "test_one.py"
-    one.write_text("def test_right():\n    pass\n\n\ndef test_wrong():\n    assert False\n")
-    command = [sys.executable, "tests/run.py", "--on", "sqlite", "-n", "0", str(one)]
-
-    done = subprocess.run(command, cwd=ROOT, env={**os.environ, "CI": ""}, capture_output=True, text=True)
-
-    assert done.returncode == 1
-    assert done.stdout.splitlines()[-1].startswith("1 passed, 1 failed in ")
-
-
 @pytest.mark.parametrize(
-    ("words", "marks"),
+    ("words", "passes"),
     [
-        ("", "not long"),
-        ("-x --maxfail 3", "not long"),
-        ("--soak", ""),
-        ("-m long", "long"),
-        ("-k evidence", ""),
-        ("tests/cli", ""),
-        ("tests/cli/test_serve.py::test_one", ""),
+        ("", ["quick sqlite"]),
+        ("--on postgres src/tequio/plans", ["quick postgres"]),
+        ("--check -k evidence", ["quick sqlite", "check sqlite", "check postgres"]),
+        ("--check --on postgres", ["check postgres"]),
+        ("--soak --part releases", ["releases sqlite", "releases postgres"]),
+        ("--soak --on sqlite tests/cli/test_serve.py::test_one", ["soak sqlite"]),
     ],
 )
-def test_the_long_tests_run_when_they_are_chosen_and_in_a_soak(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], words: str, marks: str
-) -> None:
-    passes = []
-    monkeypatch.setattr(os, "environ", dict(os.environ))
-    monkeypatch.setattr(run.signal, "signal", lambda *_: None)
-    for database in ("_sqlite", "_postgres"):
-        monkeypatch.setattr(run, database, lambda asked, *_: passes.append(asked.marks))
+def test_the_command_line_chooses_the_passes(words: str, passes: list[str]) -> None:
+    chosen = run.list_passes(*run._parser().parse_known_args(words.split()))
 
-    run.main(words.split())
-
-    assert passes == [marks, marks]
-    assert ("Without the long tests" in capsys.readouterr().out) == (marks == "not long")
+    assert [f"{one.name} {one.database}" for one in chosen] == passes
 
 
-@given(
-    st.dictionaries(st.text(), st.builds(Heard, st.sets(st.sampled_from("abcdef")), st.integers(0, 9), st.booleans()))
-)
-def test_the_second_database_hears_every_trait_and_every_singular_test(heard: dict[str, Heard]) -> None:
-    repeats = find_repeats(heard)
-    told = {trait for test in heard.keys() - repeats for trait in heard[test].traits}
+def test_each_file_of_tests_is_in_one_part_of_the_soak() -> None:
+    paths = [ROOT / path for part in run.PARTS for path in run.list_paths(part)]
+    held = [file for path in paths for file in (path.rglob("test_*.py") if path.is_dir() else [path])]
 
-    assert all(heard[test].traits <= told and not heard[test].is_singular for test in repeats)
+    assert sorted(held) == sorted(file for top in ("src", "tests") for file in (ROOT / top).rglob("test_*.py"))
+
+
+@pytest.mark.parametrize(("is_ci", "outcome"), [(False, pytest.skip), (True, pytest.fail)])
+def test_a_missing_package_is_named_and_fails_in_ci(monkeypatch, is_ci: bool, outcome) -> None:
+    monkeypatch.setitem(debian.SOAK, "some-package", "no-such-command")
+    monkeypatch.setattr("tests.programs.IS_CI", is_ci)
+
+    with pytest.raises((pytest.skip.Exception, pytest.fail.Exception), match="apt-get install some-package") as raised:
+        need("some-package")
+
+    assert raised.type is outcome.Exception
 
 
 SMALL_SITE = """
 from tequio.config.settings import DATABASES
 INSTALLED_APPS = ["django.contrib.auth", "django.contrib.contenttypes"]
 """
-MISTAKES = """
+MARKED = """
 import pytest
-from django.db import DatabaseError, connection
 from django.contrib.auth.models import Group
 
-pytestmark = pytest.mark.django_db
-groups = Group.objects.filter(user=None)
-
-@pytest.mark.parametrize("name", ["a", "b", "c", "d", "nul\\0"])
-def test_reading(name):
-    assert not groups.filter(name=name)
-
-def test_a_lock_over_an_outer_join():
-    assert not groups.filter(name="a").select_for_update()
-
-@pytest.mark.parametrize("length", [1, 2, 900])
-def test_writing(length):
-    assert not groups.update(name="n" * length)
-
-def test_going_on_after_an_error():
-    with pytest.raises(DatabaseError):
-        connection.cursor().execute("SELECT nothing")
-    assert not groups.filter(name="a")
+def test_plain(): pass
+def test_reads(db): pass
+def test_commits(transactional_db): pass
+@pytest.mark.slow
+def test_command(the_database): pass
+@pytest.mark.browser
+def test_browser(transactional_db): pass
+@pytest.mark.one_database
+def test_dear(the_database): pass
+@pytest.mark.soak
+def test_long(the_database): pass
+@pytest.mark.postgres
+def test_lock(db): assert not Group.objects.filter(user=None).select_for_update()
 """
 
 
-@pytest.mark.skipif(postgres.binaries() is None, reason="no PostgreSQL here")
-def test_the_second_pass_leaves_out_repeats_and_catches_what_only_postgresql_refuses(tmp_path: Path) -> None:
-    (one := tmp_path / "test_one.py").write_text(MISTAKES)
+@pytest.mark.slow
+def test_the_check_runs_each_test_once_and_catches_what_only_postgresql_refuses(tmp_path: Path) -> None:
+    need("postgresql")
+    (tmp_path / "test_one.py").write_text(MARKED)
+    (tmp_path / "test_two.py").write_text("import pytest\npytestmark = pytest.mark.slow\ndef test_file(): pass")
     (tmp_path / "small.py").write_text(SMALL_SITE)
-    (tmp_path / "pytest.ini").write_text("[pytest]\npythonpath = .\naddopts = -p tests.statements -p tests.second")
-    command = [sys.executable, "tests/run.py", "-n", "0", "--ds=small", str(one)]
+    (tmp_path / "pytest.ini").write_text("[pytest]\npythonpath = .\naddopts = -p tests.tiers")
+    command = [sys.executable, "tests/run.py", "--check", "-n", "0", "-rpf", "--ds=small", str(tmp_path)]
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "PYTEST_"))}
 
-    said = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True).stdout
+    done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True)
 
-    assert "\n10 passed in " in said, said
-    assert "\n4 failed, 1 passed, 5 deselected" in said, said
+    passes = done.stdout.split("= check on ")
+    assert [set(re.findall(r"(?m)^PASSED \S*::test_(\w+)", one)) for one in passes] == [
+        {"plain", "reads", "commits", "dear", "lock"},
+        {"command", "browser", "file"},
+        {"commits", "command"},
+    ], done.stdout
+    assert re.search(r"(?m)^FAILED \S*::test_lock", passes[-1])
+    assert done.stdout.splitlines()[-1].startswith("10 passed, 1 failed in ")
+    assert done.returncode == 1

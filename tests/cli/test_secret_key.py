@@ -11,7 +11,7 @@ import pytest
 
 from tests.cli.installation import Installation, installation
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 LOOK = """
 from tequio.config.ops import doctor

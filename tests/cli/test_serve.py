@@ -22,7 +22,7 @@ from tests.cli.installation import Installation, installation
 from tests.ports import free_port
 from tests.waiting import HANG, until
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 
 @pytest.fixture(scope="module")
@@ -207,7 +207,7 @@ print(bool(beat and beat.timestamp() > {at}))
 """
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_when_the_web_dies_everything_ends_and_says_so(place: Installation) -> None:
     with serving(place) as (process, address):
         pids = children(process)
@@ -219,7 +219,7 @@ def test_when_the_web_dies_everything_ends_and_says_so(place: Installation) -> N
         urllib.request.urlopen(address, timeout=HANG)
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_killing_it_outright_leaves_no_orphans(place: Installation) -> None:
     with serving(place) as (process, _):
         pids = children(process)
@@ -254,7 +254,7 @@ def test_a_site_without_a_name_shows_its_setup_code_and_stops_cleanly(tmp_path: 
     assert all(map(is_gone, pids.values()))
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_without_an_address_links_carry_the_port_that_serves_and_doctor_asks_the_one_that_is_set(
     place: Installation,
 ) -> None:

@@ -22,7 +22,7 @@ from tests.cli.installation import COMMAND, POSTGRES, Installation, installation
 from tests.cli.test_commands import OPTIONS
 from tests.ports import free_port
 
-pytestmark = pytest.mark.usefixtures("the_database")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database")]
 
 AT_ONCE = 5.0
 REFUSED, WRONG_USAGE, NOT_READY = 1, 2, 3
@@ -253,7 +253,7 @@ ls >&2
 
 
 @pytest.mark.one_database
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_disk_that_is_full_or_can_only_be_read(tmp_path: Path) -> None:
     command = ["unshare", "--map-root-user", "--mount", "sh", "-c", SMALL_DISK, str(tmp_path)]
     there = Installation(tmp_path / "home")

@@ -9,7 +9,7 @@ import pytest
 
 from tests.cli.installation import Installation, installation
 
-pytestmark = pytest.mark.usefixtures("the_database")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database")]
 
 STATEMENT = "from django.db import connection; connection.cursor().execute({!r})"
 TABLES = "from django.db import connection; print(sorted(connection.introspection.table_names()))"

@@ -14,7 +14,7 @@ from tequio.config.given import kept
 from tequio.config.version import parse_version, read_version
 from tests.cli.installation import ROOT, Installation
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 PACKAGE = Path("src", "tequio")
 PROJECT = """
 [project]

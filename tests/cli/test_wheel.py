@@ -7,9 +7,12 @@ import subprocess
 import zipfile
 from pathlib import Path
 
+import pytest
+
 from tests.cli.installation import Installation
 from tests.cli.test_commands import OPTIONS
-from tests.cli.wheel import install_wheel
+
+pytestmark = pytest.mark.slow
 
 
 def test_it_holds_templates_styles_catalogue_and_demo_and_no_tests(wheel: Path) -> None:
@@ -26,8 +29,7 @@ def test_it_holds_templates_styles_catalogue_and_demo_and_no_tests(wheel: Path) 
     assert [name for name in names if "/tests/" in name or name.endswith((".po", ".pyc"))] == []
 
 
-def test_it_installs_into_a_fresh_environment_and_founds_a_site(wheel: Path, tmp_path: Path) -> None:
-    program = install_wheel(wheel, tmp_path / "fresh")
+def test_it_installs_into_a_fresh_environment_and_founds_a_site(program: Path, tmp_path: Path) -> None:
     environment = {**Installation(tmp_path / "home").environment, "PYTHONPATH": ""}
 
     def run(*words: str) -> str:
@@ -43,5 +45,5 @@ def test_it_installs_into_a_fresh_environment_and_founds_a_site(wheel: Path, tmp
     assert "2 rows" in run("data", "check", "places.csv")
     assert '"site": "nl"' in run("init", *OPTIONS, "--json")
     where = run("manage", "shell", "--no-imports", "-c", "import tequio; print(tequio.__file__)")
-    assert Path(where.strip()).is_relative_to(tmp_path / "fresh")
+    assert Path(where.strip()).is_relative_to(program.parents[1])
     assert os.listdir(tmp_path / "home" / "static")

@@ -12,16 +12,14 @@ from pathlib import Path
 from tests.cli.installation import ROOT
 
 
-def build_wheel(folder: Path) -> Path:
-    """Build it in a copy: other tests read the catalogues that a build writes."""
+def build_wheel(folder: Path) -> None:
+    """Build it in a copy, into `dist/` there: other tests read the catalogues that a build writes."""
     for name in ("src", "demo"):
         shutil.copytree(ROOT / name, folder / name, ignore=shutil.ignore_patterns("__pycache__", "*.mo", "*.egg-info"))
     for name in ("pyproject.toml", "README.md", "LICENSE", "build_catalogue.py", "build_look.py", "build_version.py"):
         shutil.copy(ROOT / name, folder / name)
     build = [sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", str(folder / "dist")]
     subprocess.run(build, cwd=folder, check=True, capture_output=True)
-    (built,) = (folder / "dist").glob("*.whl")
-    return built
 
 
 def commit_tree(folder: Path) -> Path:

@@ -4,13 +4,17 @@ from __future__ import annotations
 
 from types import SimpleNamespace
 
+import pytest
 from django.db import connection
 
 from tequio.config.ops import rows
 from tequio.record import guard
 from tests.house.sources import nobody
 
+pytestmark = pytest.mark.slow
 
+
+@pytest.mark.postgres
 def test_each_table_is_filled_again_with_its_rows(standing: SimpleNamespace, db: None) -> None:
     tables = rows.tables(rows.applied_migrations())
     dumped = {one: list(rows.dump_rows(one)) for one in tables}

@@ -10,6 +10,8 @@ import pytest
 from tests.chance import IS_SOAK
 from tests.installation import empty_database
 
+pytestmark = pytest.mark.slow
+
 TOLD = """
 import json
 from django.core.management import call_command

@@ -17,7 +17,7 @@ from tequio.people.models import User
 from tests import same_sql
 from tests.chance import IS_SOAK
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture(autouse=True)
@@ -41,7 +41,6 @@ def vary(model: type[Model], number: int) -> Iterator[QuerySet]:
         yield from (rows.select_related().filter(asked).order_by(f"{one.name}__pk") for asked in (had, lacked))
 
 
-@pytest.mark.soak
 def test_whatever_the_table_and_the_second_time_too() -> None:
     """Every table is read in a soak, and every tenth in the check."""
     for model in list(apps.get_models())[:: 1 if IS_SOAK else 10]:

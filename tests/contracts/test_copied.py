@@ -18,6 +18,8 @@ from tequio.plans.models import Deliverable
 from tequio.questionnaires.models import Answer
 from tests.standing import AT
 
+pytestmark = [pytest.mark.slow, pytest.mark.postgres]
+
 EXEMPT = {
     "ark.continuation.old_url": "the site of which this one holds the whole ark",
     "forum.session.remote_url": "the door of a meeting, often private",

@@ -11,6 +11,8 @@ from django.urls import reverse
 
 from tequio.record.models import Entry, Trail
 
+pytestmark = pytest.mark.slow
+
 # The address that deletes; the page that leads there, if not its own; a draft of the standing world; what was public.
 DRAFTS = (
     ("plans:delete_plan", "plans:edit_plan", "draft_plan", "plan"),
@@ -56,6 +58,7 @@ def browser(standing: SimpleNamespace) -> Client:
     return client
 
 
+@pytest.mark.postgres
 @EACH
 def test_a_draft_goes_once_its_page_has_said_so(
     db: None, standing: SimpleNamespace, browser: Client, delete: str, edit: str, draft: str, public: str

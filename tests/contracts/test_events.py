@@ -31,6 +31,8 @@ from tequio.record import actions, leaf, queries
 from tests.contracts import rooms
 from tests.house.sources import ROOT, nobody, own_modules
 
+pytestmark = pytest.mark.slow
+
 FROZEN = "events.json"
 IS_ACCEPTED = os.environ.get("TEQUIO_ACCEPT") == "1"
 AT = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)

@@ -33,6 +33,8 @@ from tequio.portal.reactions import REACTIONS, forget_download, forget_words
 from tequio.tracking.tests import worlds as following
 from tests.standing import AT
 
+pytestmark = pytest.mark.slow
+
 ADDRESS = "/datos/todo.zip"
 
 
@@ -55,6 +57,7 @@ def rows(files: dict[str, str], name: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(files[f"{name}.csv"][1:], newline="")))
 
 
+@pytest.mark.postgres
 def test_its_tables_join_are_explained_and_lead_to_pages_that_open(world: SimpleNamespace) -> None:
     files = download()
     explained = {(one["file"], one["field"]) for one in rows(files, "diccionario")}
@@ -77,6 +80,7 @@ def test_its_tables_join_are_explained_and_lead_to_pages_that_open(world: Simple
     assert "CC BY 4.0" in files["README.txt"]
 
 
+@pytest.mark.postgres
 def test_it_holds_what_each_room_published(world: SimpleNamespace) -> None:
     following.report(world.milestone, "stuck", world.liaison, AT, note="Falta una firma.")
     files = download()
@@ -102,6 +106,7 @@ def test_a_file_that_the_dictionary_knows_is_among_its_tables() -> None:
     assert known - otherwise - derived - moving <= {one.name for one in every_table()}
 
 
+@pytest.mark.postgres
 def test_it_holds_nothing_private_whoever_asks_first(world: SimpleNamespace) -> None:
     inside = Client()
     inside.force_login(world.coordination.user)
@@ -123,6 +128,7 @@ def test_it_holds_nothing_private_whoever_asks_first(world: SimpleNamespace) -> 
     assert [one for one in (*secrets, world.draft.title, world.leader.name) if one in whole] == []
 
 
+@pytest.mark.postgres
 def test_what_is_withdrawn_or_hidden_leaves_it_at_once(world: SimpleNamespace) -> None:
     by: dict[str, Any] = {"actor": world.coordination, "at": AT}
     Contribution.objects.filter(pk=world.asked.pk).update(text="Palabras de más")
@@ -136,6 +142,7 @@ def test_what_is_withdrawn_or_hidden_leaves_it_at_once(world: SimpleNamespace) -
     assert [one for one in (world.lab.title, world.milestone.public_id, world.milestone.title) if one in whole] == []
 
 
+@pytest.mark.postgres
 def test_what_is_public_no_more_does_not_stay_in_the_kept_file(world: SimpleNamespace, tmp_path: Path) -> None:
     download()
     (kept,) = tmp_path.rglob("*.zip")

@@ -21,6 +21,8 @@ from tests.contracts import leftovers
 from tests.contracts.leftovers import ENGLISH, SAMPLES, SPANISH, Written, find_leftovers, judge_page, texts_of
 from tests.house.sources import ROOT, nobody
 
+pytestmark = pytest.mark.slow
+
 
 def test_no_template_holds_words_that_are_never_translated() -> None:
     """Also in the branches that no page of the tables takes."""

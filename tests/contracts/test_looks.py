@@ -84,7 +84,6 @@ def find_static(url: str) -> Path | None:
     return Path(found) if found else None
 
 
-@pytest.mark.soak
 def test_axe_finds_nothing_and_each_page_fits_desk_and_telephone(
     pages: dict[str, Shown], window: Page, site_url: str
 ) -> None:

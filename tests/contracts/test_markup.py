@@ -15,7 +15,7 @@ from tests.contracts.opened import Shown, open_pages
 from tests.contracts.world import ROLES
 from tests.house.sources import nobody
 
-pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.one_database]
 
 # HTML allows it on no box to tick, but browsers obey it: without it, Back gives one row the ticks of another.
 ON_PURPOSE = re.compile(r'Attribute “autocomplete” is only allowed .*type="checkbox" name="[-\w]+-\d+-')

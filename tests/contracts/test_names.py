@@ -15,6 +15,8 @@ from tequio.people.models import Institution, Office
 from tests.contracts.test_pages import ROWS, asked
 from tests.house.sources import nobody
 
+pytestmark = pytest.mark.slow
+
 # Where a name may stand as words, each with its reason.
 UNLINKED = {
     "ancestor::a": "it is a link already, or part of the title of something else",
@@ -50,7 +52,7 @@ def find_unlinked(page: bytes, names: Iterable[str]) -> Iterator[str]:
 
 @pytest.mark.django_db
 @pytest.mark.one_database
-@pytest.mark.long
+@pytest.mark.soak
 def test_no_public_page_names_an_institution_without_leading_to_it(standing: SimpleNamespace) -> None:
     bodies = list(Institution.objects.listed().select_related("jurisdiction"))
     titles = list(Office.objects.values_list("title", flat=True))

@@ -40,6 +40,8 @@ from tequio.tracking.models import Evidence
 from tests.chance import tries
 from tests.standing import AT
 
+pytestmark = [pytest.mark.slow, pytest.mark.postgres]
+
 
 @pytest.fixture
 def world(standing: SimpleNamespace, db: None) -> SimpleNamespace:
@@ -347,10 +349,9 @@ def kept_connection() -> Iterator[None]:
         signal.connect(close_old_connections)
 
 
-@pytest.mark.soak
 @pytest.mark.one_database
 @pytest.mark.usefixtures("kept_connection")
-@pytest.mark.long
+@pytest.mark.soak
 def test_no_question_breaks_it_or_gets_an_answer_that_is_not_declared(world: SimpleNamespace) -> None:
     found = schemathesis.openapi.from_wsgi("/api/v1/openapi.json", application)
     for operation in found.get_all_operations():

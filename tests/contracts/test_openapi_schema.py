@@ -12,6 +12,8 @@ from ninja.openapi.schema import OpenAPISchema
 
 from tequio.config.api import root
 
+pytestmark = pytest.mark.slow
+
 SNAPSHOT = Path(__file__).with_name("openapi.json")
 
 

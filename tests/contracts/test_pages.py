@@ -16,7 +16,6 @@ from __future__ import annotations
 import csv
 import os
 from collections.abc import Iterator
-from contextlib import nullcontext
 from fcntl import LOCK_EX, flock
 from functools import partial
 from types import SimpleNamespace
@@ -40,11 +39,10 @@ from tests.chance import IS_SOAK
 from tests.contracts import leftovers, rooms
 from tests.contracts import world as worlds
 from tests.house.sources import ROOT, nobody
-from tests.second import IS_BRIEF, IS_SECOND
-from tests.statements import hear_apart
 
 TABLE = "pages.csv"
-IS_ACCEPTED = os.environ.get("TEQUIO_ACCEPT") == "1" and not IS_SECOND  # which is asked less
+IS_BRIEF = connection.vendor == "postgresql" and not IS_SOAK
+IS_ACCEPTED = os.environ.get("TEQUIO_ACCEPT") == "1" and not IS_BRIEF  # which is asked less
 REFUSALS = {"login", "403", "404"}
 ASKS_FOR_THE_HEAD = "citizen"  # our own pages: allauth takes that for another try to sign in
 READS_ENGLISH = ("liaison", "civil_society", "foreign")
@@ -165,14 +163,6 @@ def _heard(statements: list[str], execute: Any, sql: str, *rest: Any) -> Any:
     return execute(sql, *rest)
 
 
-def ask_roles(row: Row, world: SimpleNamespace) -> Iterator[tuple[str, tuple[str, int, str]]]:
-    """Let the roles ask; in the short pass over the second database, a few."""
-    few = _choose_few(row)
-    for role in few if IS_BRIEF else _choose_roles(row):
-        with nullcontext() if role in few else hear_apart():
-            yield role, answer(row, role, world, language_of(role))
-
-
 def _choose_roles(row: Row) -> list[str]:
     """Return everybody. In the check, four read what is open to all: no refusal and no form goes unasked."""
     is_open = row["method"] == "GET" and all(row[role] == "200" for role in worlds.ROLES)
@@ -214,8 +204,8 @@ def test_each_line_stands_in_the_table_of_its_room() -> None:
     nobody(rooms.find_misplaced(TABLE, told, find_owners().get))
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
-@pytest.mark.one_database
 def test_each_address_finds_the_view_that_trying_every_route_finds(
     world: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -229,13 +219,30 @@ def test_each_address_finds_the_view_that_trying_every_route_finds(
 
 
 @pytest.mark.django_db
+@pytest.mark.parametrize("app", TABLES)
+def test_each_route_answers(app: str, world: SimpleNamespace) -> None:
+    """One request to each: the first line that lets somebody in."""
+    chosen: dict[str, Row] = {}
+    for row in sorted(TABLES[app], key=lambda row: row[_choose_few(row)[-1]] in REFUSALS):
+        chosen.setdefault(row["name"], row)
+    roles = {name: _choose_few(row)[-1] for name, row in chosen.items()}
+
+    answers = {name: answer(row, roles[name], world, leftovers.SPANISH)[0] for name, row in chosen.items()}
+
+    assert answers == {name: row[roles[name]] for name, row in chosen.items()}
+
+
+@pytest.mark.slow
+@pytest.mark.postgres
+@pytest.mark.django_db
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: f"{row['name']}-{row['method']}-{row['arguments']}")
 def test_each_role_gets_its_answer(row: Row, world: SimpleNamespace) -> None:
     record.site()  # remembered by a process that serves
     # Whoever is first on a machine pays for the copies of a version. Not so for `answer`, which would be kept whole.
     if row["name"].startswith("catalogue:") and row["method"] == "GET" and row["name"] != "catalogue:answer":
         answer(row, "coordination", world, "es")
-    asked = dict(ask_roles(row, world))
+    roles = _choose_few(row) if IS_BRIEF else _choose_roles(row)
+    asked = {role: answer(row, role, world, language_of(role)) for role in roles}
     answers = {role: said for role, (said, _, _) in asked.items()}
     most = max(count for _, count, _ in asked.values())
 
@@ -244,9 +251,8 @@ def test_each_role_gets_its_answer(row: Row, world: SimpleNamespace) -> None:
         ACCEPTED.append(row)
     assert answers == {role: row[role] for role in asked}
     assert most <= int(row["queries"]), "this page asks the database more often than it did"
-    if not IS_SECOND:
-        with hear_apart():
-            nobody(sorted(set(judge_words(row, {role: page for role, (_, _, page) in asked.items()}, world))))
+    if not IS_BRIEF:
+        nobody(sorted(set(judge_words(row, {role: page for role, (_, _, page) in asked.items()}, world))))
 
 
 @pytest.fixture(scope="module", autouse=True)

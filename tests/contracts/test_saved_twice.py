@@ -27,6 +27,7 @@ BELOW = {"drafting.phase-changed": ["contributions.thread-opened"]}
 
 
 # `by` holds the actor, who coordinates the place unless the line says otherwise, and the instant.
+@pytest.mark.postgres
 @pytest.mark.parametrize(("fact", "action"), SAVES)
 def test_what_is_saved_without_a_change_is_no_news(standing: SimpleNamespace, fact: str, action: str) -> None:
     def stated(days: int) -> list[str]:

@@ -23,7 +23,7 @@ from tests.contracts import world as worlds
 from tests.contracts.test_pages import ROWS, Row, asked
 from tests.house.sources import nobody, templates
 
-pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.one_database]
 
 
 def reads_the_word(view: Any) -> bool:
@@ -31,7 +31,8 @@ def reads_the_word(view: Any) -> bool:
     view = inspect.unwrap(view)
     called = [getattr(inspect.getmodule(view), name, None) for name in view.__code__.co_names]
     own = [one for one in called if inspect.isfunction(one) and one.__module__ == view.__module__]
-    return any('get("formato")' in inspect.getsource(one) for one in (view, *own))
+    naming = [one for one in (view, *own) if "formato" in inspect.unwrap(one).__code__.co_consts]
+    return any('get("formato")' in inspect.getsource(one) for one in naming)
 
 
 # The pages that give their table when their address says `formato=csv`.

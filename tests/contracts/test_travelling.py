@@ -75,6 +75,7 @@ def test_is_still_read_as_the_first_release_wrote_it() -> None:
             assert one.name in columns or one.null or one.has_default() or isinstance(one, CharField | TextField), one
 
 
+@pytest.mark.postgres
 def test_holds_nothing_private(standing: SimpleNamespace, db: None, at: datetime) -> None:
     for name, which, columns in PRIVATE:
         assert rows_of(name).filter(which).update(**dict.fromkeys(columns.split(), CANARY)), name
@@ -92,6 +93,7 @@ def test_holds_nothing_private(standing: SimpleNamespace, db: None, at: datetime
     nobody(one for one in secrets if one and one.encode() in whole)
 
 
+@pytest.mark.postgres
 def test_holds_only_bytes_that_everybody_downloads(standing: SimpleNamespace, db: None, at: datetime) -> None:
     rows_of("tracking.evidence").filter(pk=standing.pending.pk).update(state="accepted")  # its file is private
     rows_of("files.file").filter(pk=standing.accepted.file_id).update(original=standing.pending.file.original)

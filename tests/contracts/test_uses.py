@@ -10,9 +10,10 @@ from django.test import Client
 from tequio.people import queries
 from tequio.people.models import Institution, Post
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
+@pytest.mark.postgres
 def test_each_use_of_an_institution_or_a_post_opens(standing: SimpleNamespace, client: Client) -> None:
     place = standing.jurisdiction
     things = [

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ctypes.util
 import json
 import shutil
 import sys
@@ -10,8 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from tests.debian import install
-from tests.programs import alone, miss, run
+from tests.programs import alone, need, run
 
 _PINS = Path(__file__).parents[2] / "requirements" / "ckan.txt"
 _HOME = Path(sys.prefix, "ckan")
@@ -20,11 +18,7 @@ _HOME = Path(sys.prefix, "ckan")
 @cache
 def provide_python() -> Path:
     """Return the Python that has CKAN, ckanext-harvest and ckanext-dcat as they are pinned."""
-    with alone("apt"):
-        if not ctypes.util.find_library("magic"):
-            install("libmagic1")
-    if not ctypes.util.find_library("magic"):
-        miss("CKAN needs libmagic (apt-get install libmagic1)")
+    need("libmagic1")
     python, installed = _HOME / "bin" / "python", _HOME / _PINS.name
     with alone("ckan"):
         if not installed.exists() or installed.read_bytes() != _PINS.read_bytes():

@@ -17,6 +17,8 @@ import requests
 from tests.interop.served import Demo, Published, fetch
 from tests.programs import run
 
+pytestmark = pytest.mark.slow
+
 FEW = 25_000  # rows of the tables that the short check reads whole
 
 

@@ -5,10 +5,13 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from typing import Any
 
+import pytest
 from ckanapi import RemoteCKAN
 
 from tests.interop.ckan_code import harvest
 from tests.interop.served import Demo
+
+pytestmark = pytest.mark.slow
 
 MAPS = "res_format:GEOJSON"  # these have every kind of file
 

@@ -30,7 +30,7 @@ from tests.interop.hard import DIRTY, connect_narrowly, publish_tables, relay, w
 from tests.interop.served import Demo, Published, fetch
 from tests.programs import find_reference, need, run
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 ROWS = 1_000_000 if IS_SOAK else 80_000  # of the large table: 110 MB of Parquet, or 9
 Rows = list[dict[str, Any]]
 _READ: dict[str, Callable[[str], Any]] = {
@@ -144,7 +144,7 @@ def test_csvw_finds_its_description_by_the_csv_and_reads_it_typed(
 
 
 def read_with_gdal(source: str) -> Rows:
-    need("gdal")
+    need("gdal-bin")
     return list(json.loads(run("ogr2ogr", "-f", "GeoJSON", "/vsistdout/", source))["features"])
 
 
@@ -158,7 +158,7 @@ def place_row(layer: Published, row: dict[str, str]) -> Any:
 def test_gdal_reads_the_csv_the_geojson_and_the_shapefile(demo: Demo) -> None:
     layers = [one for one in demo.tables if one.has_map]
     assert layers
-    need("gdal")
+    need("gdal-bin")
     for layer in layers[: None if demo.is_whole else 2]:
         url, rows = f"/vsicurl/{drop_number(layer.url)}", layer.read_csv()
         label = next(one["name"] for one in layer.columns if one["kind"] == "string" and one["role"] != "geometry")

@@ -33,7 +33,7 @@ with warnings.catch_warnings():
     from sickle import Sickle, oaiexceptions
 
 # rdflib's parser of JSON-LD uses a class that rdflib has given up.
-pytestmark = pytest.mark.filterwarnings("ignore:ConjunctiveGraph is deprecated")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore:ConjunctiveGraph is deprecated")]
 
 HYDRA, SPDX = Namespace("http://www.w3.org/ns/hydra/core#"), Namespace("http://spdx.org/rdf/terms#")
 SYNTAXES = {"ttl": "text/turtle", "xml": "application/rdf+xml", "jsonld": "application/ld+json"}

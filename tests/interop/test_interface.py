@@ -13,6 +13,8 @@ from tequio.web.api import PER_MINUTE
 from tests.interop.served import Demo, fetch
 from tests.programs import run
 
+pytestmark = pytest.mark.slow
+
 
 def test_the_document_is_openapi_3_1(demo: Demo) -> None:
     document = json.loads(fetch(f"{demo.url}/api/v1/openapi.json"))
@@ -23,7 +25,6 @@ def test_the_document_is_openapi_3_1(demo: Demo) -> None:
     assert list(OpenAPIV31SpecValidator(document).iter_errors()), "the validator notices nothing"
 
 
-@pytest.mark.soak
 def test_the_catalogue_answers_only_what_the_document_says(demo: Demo, tmp_path: Path) -> None:
     chosen = ("--include-tag", "catalogue") if demo.is_whole else ("--include-path-regex", "/dataset")
     how = ("--max-examples", "25") if demo.is_whole else ("--max-examples", "3", "--phases", "fuzzing", "--seed", "18")

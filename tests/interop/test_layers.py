@@ -30,6 +30,8 @@ from tests.chance import tries
 from tests.interop.served import Demo, Published, fetch
 from tests.programs import find_reference, need, run, run_qgis
 
+pytestmark = pytest.mark.slow
+
 KINDS = ("Point", "LineString", "Polygon")
 BOX = (-101.69, 21.11, -101.66, 21.14)  # it holds a part of each of the demo's layers
 Rows = dict[int, tuple[Any, dict[str, Any]]]  # by id: the geometry, and the other cells
@@ -191,7 +193,7 @@ def test_no_request_gets_an_answer_that_its_document_does_not_declare(demo, laye
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_ogr2ogr_copies_a_layer_to_a_geopackage(demo, layers, kind, tmp_path: Path) -> None:
-    need("gdal")
+    need("gdal-bin")
     layer, file = layers[kind], tmp_path / "capa.gpkg"
     copy = ("ogr2ogr", "-preserve_fid", "-oo", "PAGE_SIZE=300", file, f"OAPIF:{locate(demo, layer)}")
     run(*copy, "-nln", "toda")
@@ -215,7 +217,7 @@ def read_with_gdal(published: Published, source: Any, **how: Any) -> Rows:
 
 
 def test_ogrinfo_finds_a_layer_from_the_landing_page_with_its_count_and_extent(demo, layers) -> None:
-    need("gdal")
+    need("gdal-bin")
     layer = layers["Point"]
 
     told = run("ogrinfo", "-so", f"OAPIF:{demo.url}/{layer.place}/capas/", layer.public_id)
@@ -299,7 +301,7 @@ print(json.dumps(told))
 """
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_qgis_pages_through_each_layer_asks_for_a_box_and_draws_it(demo, layers, tmp_path: Path) -> None:
     root, names = f"{demo.url}/datos/capas/", [layers[kind].public_id for kind in KINDS]
 

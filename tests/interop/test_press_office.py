@@ -12,6 +12,8 @@ from tequio.paper.tests.reports import REPORT, WORDS, take_photo
 from tequio.paper.word import write_docx
 from tests.programs import need, run
 
+pytestmark = pytest.mark.slow
+
 # It types as people do, at the cursor of the window.
 OFFICE = """
 import os, pathlib, subprocess, time, uno
@@ -110,10 +112,10 @@ EDITED = WORDS | {
 }
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_what_is_typed_in_writer_comes_back_in_its_passage(tmp_path: Path) -> None:
-    need("writer")
-    need("uno")
+    need("libreoffice-writer-nogui")
+    need("python3-uno")
     files = {"report.docx": write_docx(REPORT), "report.odt": write_odt(REPORT), "photo.jpg": take_photo((40, 30))}
     for name, data in files.items():
         (tmp_path / name).write_bytes(data)

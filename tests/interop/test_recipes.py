@@ -25,6 +25,8 @@ from tests.interop.duckdb_client import run_sql
 from tests.interop.served import Demo, Published, fetch
 from tests.programs import need, run, run_qgis
 
+pytestmark = pytest.mark.slow
+
 Rows = list[dict[str, Any]]
 _TRUTHS = {"true": True, "false": False, "1.0": True, "0.0": False}  # Calc keeps them as numbers
 
@@ -90,9 +92,9 @@ def test_python(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
         assert_same(table, read_csv(tmp_path / "got.csv"))
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_r(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
-    need("r")
+    need("r-base-core")
     for table in choose_tables(demo, is_newest):
         lines = copy_recipe(table, "R", is_newest)
         (tmp_path / "recipe.R").write_text(f'{lines}\nwrite.csv(datos, "got.csv", row.names = FALSE, na = "")\n')
@@ -110,7 +112,7 @@ def test_duckdb(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
         assert_same(table, read_csv(tmp_path / "got.csv"))
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_qgis(demo: Demo, is_newest: bool, tmp_path: Path) -> None:
     for table in choose_tables(demo, is_newest):
         address = copy_recipe(table, "QGIS", is_newest)
@@ -133,9 +135,9 @@ print(json.dumps(rows, default=lambda cell: cell.toString("yyyy-MM-dd") if isins
         assert_same(table, [cells for _is_placed, cells in got], without=where)
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_spreadsheet_opens_the_file_and_the_address(demo: Demo, tmp_path: Path) -> None:
-    need("calc")
+    need("libreoffice-calc-nogui")
     for table in choose_tables(demo, is_newest=False):
         (link,) = find_recipe(table, "Excel").xpath(".//a/@href")
         (file := tmp_path / f"downloaded{Path(link).suffix}").write_bytes(fetch(urljoin(table.url, link)))

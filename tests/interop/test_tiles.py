@@ -18,6 +18,8 @@ from shapely.geometry import shape
 from tests.interop.served import Demo, Published, fetch
 from tests.programs import need, run, run_qgis
 
+pytestmark = pytest.mark.slow
+
 HALF = math.pi * 6378137  # metres from the middle of Web Mercator to its edge
 QGIS = """
 import json
@@ -142,7 +144,7 @@ def test_a_decoder_finds_every_place_with_its_cells(layers) -> None:
 
 
 def test_gdal_reads_a_zoom_of_the_tiles_as_one_layer(layers) -> None:
-    need("gdal")
+    need("gdal-bin")
     for table, told in layers:
         zoom = list_tiles(told)[0][0]
         whole = shapely.box(*to_metres(*told["bounds"][:2]), *to_metres(*told["bounds"][2:]))
@@ -158,7 +160,7 @@ def test_gdal_reads_a_zoom_of_the_tiles_as_one_layer(layers) -> None:
         hold_against_truth(table, zoom, found)
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_qgis_paints_each_place_where_it_is_and_chooses_it_by_its_cells(layers, tmp_path: Path) -> None:
     asked = []
     for table, told in layers:

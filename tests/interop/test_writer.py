@@ -12,10 +12,12 @@ from tequio.paper.manuscripts.to_odt import write_open_copy
 from tequio.paper.tests.copies import GUIDE, track_changes
 from tests.programs import need, run
 
+pytestmark = pytest.mark.slow
 
-@pytest.mark.long
+
+@pytest.mark.soak
 def test_what_writer_saves_again_has_the_same_text_anchors_comments_and_changes(tmp_path: Path) -> None:
-    need("writer")
+    need("libreoffice-writer-nogui")
     word = write_word_copy(GUIDE)
     files = {"word.docx": word, "open.odt": write_open_copy(GUIDE), "tracked.docx": track_changes(word)}
     for name, data in files.items():

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import json
 import shutil
-import subprocess
-import sys
 import tarfile
 from collections.abc import Iterator
 from pathlib import Path
@@ -15,7 +13,8 @@ import psycopg
 import pytest
 
 import tequio
-from tests.cli.installation import POSTGRES, ROOT, Installation, installation
+from tests import warm
+from tests.cli.installation import POSTGRES, Installation, installation
 
 HERE = Path(__file__).parent
 RELEASES = sorted((folder.name for folder in HERE.glob("v*")), key=lambda name: int(name[1:]))
@@ -110,13 +109,7 @@ def frozen(samples: Path) -> dict[str, Any]:
 
 def ask(program: str, place: Installation, told: Any) -> Any:
     """Hand something to one of the programs beside this file, inside an installation; return its answer."""
-    done = subprocess.run(
-        [sys.executable, str(HERE / program)],
-        cwd=ROOT,
-        env=place.environment,
-        input=json.dumps(told),
-        capture_output=True,
-        text=True,
-    )
-    assert done.returncode == 0, done.stderr
-    return json.loads(done.stdout)
+    script = f"import runpy, sys; sys.path[0] = {str(HERE)!r}; runpy.run_module({program[:-3]!r}, run_name='__main__')"
+    code, said, complained = warm.run(["-c", script], place.environment, json.dumps(told))
+    assert code == 0, complained
+    return json.loads(said)

@@ -16,7 +16,7 @@ from tests.cli.test_continuing import HEIR, WORK
 from tests.released.conftest import ask, since
 from tests.released.looking import opened
 
-pytestmark = [since("v2"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, since("v2"), pytest.mark.one_database]
 
 
 @pytest.fixture

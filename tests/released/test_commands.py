@@ -13,6 +13,8 @@ from tequio.config.version import read_version
 from tests.cli.installation import Installation
 from tests.released.conftest import ask
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.one_database
 def test_does_what_it_did(site: Installation, samples: Path, tmp_path: Path) -> None:

@@ -27,6 +27,8 @@ from tests.cli.installation import Installation
 from tests.released.conftest import ask, since
 from tests.released.monitor import has_source
 
+pytestmark = pytest.mark.slow
+
 ASKED = "SELECT municipio, count(*) AS obras, sum(monto) AS monto FROM data GROUP BY municipio ORDER BY municipio"
 
 
@@ -102,7 +104,7 @@ def test_is_a_record_that_the_site_still_keeps_to(
 
 
 @since("v2")
-@pytest.mark.long
+@pytest.mark.soak
 @pytest.mark.one_database
 def test_is_a_record_that_its_own_monitor_finds_kept_after_the_upgrade(
     release: str, site: Installation, frozen: dict[str, Any]

@@ -13,7 +13,7 @@ from tests.cli.installation import Installation, installation
 from tests.released.conftest import ask, since
 from tests.released.test_offers import refusals
 
-pytestmark = since("v2")
+pytestmark = [pytest.mark.slow, since("v2")]
 # What `worker.py` said when the release itself did that work: what waited, and how many mails some people got.
 WAITED = {"v2": {"jobs": 32, "deliveries": 555}}
 MAILS = {"v2": {"a@red.example": 3, "invitada@nl.example": 1, "vecina1@nl.example": 4, "ciudadania@nl.example": 18}}

@@ -12,6 +12,8 @@ from tests.released import offered as present
 from tests.released.conftest import since
 from tests.released.looking import tables
 
+pytestmark = pytest.mark.slow
+
 # Two migrations as they were first committed, those that mend them, and the tables that differed.
 FIRST = {
     "record.migrations.0003_the_log": "record_0003_as_first_written.py",

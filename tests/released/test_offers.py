@@ -15,6 +15,8 @@ from tests.cli.installation import Installation
 from tests.released import offered as present
 from tests.released.conftest import ask
 
+pytestmark = pytest.mark.slow
+
 
 def calls(arguments: str) -> Iterator[tuple[list[str], list[str]]]:
     """Yield the calls that were accepted, by place and by name: the shortest, the longest, and all by name."""

@@ -14,6 +14,8 @@ from tests.cli.installation import Installation
 from tests.released.conftest import ask
 from tests.released.offered import DOORS, defined
 
+pytestmark = pytest.mark.slow
+
 renames = pytest.importorskip("tequio.kit.renames", reason="the first release had no names that moved")
 
 

@@ -14,11 +14,13 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tests.released.conftest import since
 from tests.released.looking import names
 from tests.released.monitor import COMMITS
 
-pytestmark = since("v2")
+pytestmark = [pytest.mark.slow, since("v2")]
 MACHINE = re.compile(rb"(?<![\w.])/(?:tmp|home|root|Users)/|tequio-samples-|site-packages|/src/tequio/")
 
 

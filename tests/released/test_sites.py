@@ -16,6 +16,8 @@ from tests.cli.installation import Installation
 from tests.released.conftest import ask
 from tests.released.looking import columns, rows
 
+pytestmark = pytest.mark.slow
+
 # Words that explain data to people: they may be said better.
 WORDED = ("description_es", "description_en")
 # Where Django writes down every table that there is: a new one adds rows.
@@ -129,7 +131,6 @@ def words_in(told: Any) -> Iterator[str]:
         yield told
 
 
-@pytest.mark.soak
 def test_answers_every_visitor_as_it_did(release: str, site: Installation, frozen: dict[str, Any]) -> None:
     # What the interface says of itself is held by test_offers.py, field by field.
     then = [one for one in frozen["answers"] if not one["path"].endswith("openapi.json")]

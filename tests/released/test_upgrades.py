@@ -5,10 +5,14 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tests.cli.installation import Installation, installation
 from tests.released import offered as present
 from tests.released.conftest import since
 from tests.released.looking import columns, rows, tables
+
+pytestmark = pytest.mark.slow
 
 
 @since("v2")

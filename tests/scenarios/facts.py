@@ -228,7 +228,7 @@ def read_source(number: str) -> str:
 def read_text(document: bytes) -> str:
     """Return the words of a PDF, as Poppler reads them cell by cell, or of a Word file."""
     if document.startswith(b"%PDF"):
-        programs.need("poppler")
+        programs.need("poppler-utils")
         command = ["pdftotext", "-raw", "-enc", "UTF-8", "-", "-"]
         return subprocess.run(command, input=document, capture_output=True, check=True).stdout.decode()
     with zipfile.ZipFile(BytesIO(document)) as package:

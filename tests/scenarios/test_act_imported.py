@@ -15,7 +15,6 @@ from tequio.planreader.tests.documents import ACTS
 from tequio.planreader.tests.test_acts import KINDS, make_scan
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 

@@ -12,10 +12,12 @@ from tests.house.sources import nobody
 from tests.scenarios import test_lies
 from tests.scenarios.altering import edit
 
+pytestmark = pytest.mark.slow
+
 world = test_lies.world
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_the_monitor_is_silent_after_successions_and_names_an_heir_changed_in_secret(world: SimpleNamespace) -> None:
     bodies = world.institutions
     end(bodies.culture, bodies.participation, at=world.at)

@@ -30,6 +30,8 @@ from tests.scenarios.altering import Change, edit
 from tests.scenarios.lies import one
 from tests.scenarios.test_said_otherwise import MONDAY, look, named, served, world
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["served", "world"]
 
 LATER = datetime(2026, 6, 12, 15, 0, tzinfo=UTC)  # every date of the plan has passed

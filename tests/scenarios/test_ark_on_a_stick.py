@@ -19,7 +19,7 @@ from tests.cli.installation import Installation
 from tests.demo import copy_demo
 from tests.waiting import HANG
 
-pytestmark = [pytest.mark.long, pytest.mark.one_database]
+pytestmark = [pytest.mark.soak, pytest.mark.one_database]
 
 
 @pytest.fixture(scope="module")

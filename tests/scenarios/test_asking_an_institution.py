@@ -15,6 +15,8 @@ from tequio.record import queries as record
 from tequio.replay.monitor import Asked, watch
 from tests.standing import AT
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.one_database
 def test_the_monitor_finds_nothing_amiss(live_server: Any, settings: Any, tmp_path: Path) -> None:

@@ -20,7 +20,7 @@ from tequio.record import keeper
 from tequio.record.actions import record
 from tests.scenarios.test_lies import look
 
-pytest_plugins = ("tests.flush",)
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.one_database

@@ -22,7 +22,7 @@ from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds
 
 AT = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -34,6 +34,7 @@ def world() -> Iterator[SimpleNamespace]:
         yield world
 
 
+@pytest.mark.postgres
 def test_a_version_is_handed_in_and_its_pages_say_what_became_of_it(world: SimpleNamespace, client: Client) -> None:
     leaf, version = world.leaf, world.version
     client.force_login(world.liaison.user)
@@ -89,6 +90,7 @@ def test_only_a_version_that_stands_is_evidence_and_only_once(world: SimpleNames
     assert refuse(world.version) == "version"
 
 
+@pytest.mark.postgres
 def test_a_commitment_names_the_version_that_it_delivers(world: SimpleNamespace, client: Client) -> None:
     client.force_login(world.coordination.user)
     world.lab.refresh_from_db()

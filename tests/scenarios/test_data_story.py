@@ -13,7 +13,6 @@ from tequio.lab.tests import worlds
 from tequio.lab.tests.worlds_stories import BY_PLACE
 from tests.browser import LOOKS, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 

@@ -18,7 +18,7 @@ from tequio.replay.monitor import Asked, watch
 from tests.browser import Visit
 from tests.scenarios.altering import edit, swap, swap_copy
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 # What CSV and JSON may write differently.
 TYPED = """monto,exacto,grande,medida,dia,hora,activo,clave,nota
 1.50,12345678901234567.891,9007199254740993,1e-30,2023-01-02,2023-01-02 10:00:00.5,sí,007,"=1+1, ""dijo""

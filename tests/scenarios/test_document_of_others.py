@@ -21,7 +21,8 @@ from tequio.plans.models import Commitment, Leftover
 from tequio.plans.tests import worlds
 from tests.browser import Visit
 
-pytest_plugins = ("tests.browser",)
+pytestmark = pytest.mark.slow
+
 REFERENCE = os.environ.get("TEQUIO_REFERENCE")
 
 
@@ -60,6 +61,7 @@ def test_a_table_of_a_ministry_becomes_a_draft_and_what_was_left_finds_its_place
     assert not Commitment.objects.filter(pk=made.pk).exists()
 
 
+@pytest.mark.postgres
 @pytest.mark.django_db
 def test_the_command_line_keeps_what_no_field_took(at: datetime, tmp_path: Path) -> None:
     world: SimpleNamespace = worlds.drafts(at)

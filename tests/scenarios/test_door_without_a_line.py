@@ -19,12 +19,11 @@ from tequio.gatherings.registration.models import Registration
 from tequio.gatherings.tests import worlds
 from tequio.gatherings.tests.worlds_forum import forum, offer
 from tequio.kit import clock
-from tests import debian
 from tests.browser import Visit, axe, overflow
+from tests.programs import need
 from tests.scenarios.test_without_a_line import Line, cookies_of
 from tests.waiting import HANG, until
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.one_database]
 
 HOLDS_NAMES = """async () => {
@@ -112,13 +111,13 @@ def lose_answer(page: Page, world: Any, monkeypatch: pytest.MonkeyPatch) -> None
         until(lambda: queries.count_list(world.seating)["arrived"] == 120)
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_300_people_check_in_offline_on_two_telephones_and_each_is_counted_once(
     world: Any, visit: Visit, chromium: Browser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, at: datetime
 ) -> None:
     def start_telephone() -> Any:
         context = chromium.browser_type.launch_persistent_context(
-            tmp_path / "telephone", executable_path=debian.browser(), args=["--no-sandbox"]
+            tmp_path / "telephone", executable_path=need("chromium-headless-shell"), args=["--no-sandbox"]
         )
         context.set_default_timeout(HANG * 1000)
         return context

@@ -17,7 +17,7 @@ from tequio.web.printouts import find_printout
 
 ORDINALS = ["Primero", "Segundo", "Tercero", "Cuarto", "Quinto", "Sexto", "Séptimo", "Octavo", "Noveno"]
 LETTER = re.compile(r"(?:USAIL|SEA|IACIP/)[-/ A-Z]*\d+/\d{4}")
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -34,6 +34,7 @@ def find_letters(text: str) -> set[str]:
     return {re.sub(r"\W", "", one) for one in LETTER.findall(text)}
 
 
+@pytest.mark.postgres
 def test_the_act_says_what_the_scenario_asks(act: Act) -> None:
     told, said = act.document, read_words(act.document)
     agreements, came = told["agreements"], told["attendance"]

@@ -41,13 +41,14 @@ from tests.chance import IS_SOAK, dice
 from tests.scenarios import calendars
 from tests.scenarios.calendars import FIRST, HOURS, Oracle, Said, Thing, by
 
+pytestmark = pytest.mark.slow
+
 START = datetime(2024, 3, 4, 18, tzinfo=UTC)
 CALENDARS, MOMENTS, STEPS = 60 if IS_SOAK else 3, 12, 8
 
 
-@pytest.mark.soak
 @pytest.mark.one_database
-@pytest.mark.long
+@pytest.mark.soak
 def test_nothing_public_leaves_without_its_sign_off_and_nothing_else_is_held(db: None) -> None:
 
     chance, seen = dice(170), Counter[str]()

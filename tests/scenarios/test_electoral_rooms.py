@@ -44,6 +44,8 @@ from tests.contracts.test_pages import ROWS
 from tests.house.sources import ROOT
 from tests.scenarios.calendars import by
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> Iterator[SimpleNamespace]:
@@ -65,6 +67,7 @@ def count_mails(words: str) -> int:
     return sum(words in one.subject for one in mail.outbox)
 
 
+@pytest.mark.postgres
 def test_what_a_page_refuses_is_rolled_back_and_stays_on_the_legal_desk(world: SimpleNamespace, at: datetime) -> None:
     met, client = workshops.announced(world, at, 5, is_for_servants=True), browse(world.coordination)
     ban(world)
@@ -85,6 +88,7 @@ def test_what_a_page_refuses_is_rolled_back_and_stays_on_the_legal_desk(world: S
     assert "Palabras reservadas" in Client().get(met.get_absolute_url()).text
 
 
+@pytest.mark.postgres
 def test_a_retry_asks_again_and_waiting_is_no_failure(
     world: SimpleNamespace, at: datetime, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -107,6 +111,7 @@ def test_a_retry_asks_again_and_waiting_is_no_failure(
         assert all(len(one.worker_ids) == 1 for one in jobs.Row.objects.filter(queue_name="mail"))
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("then", ["signed", "cancelled", "passed"])
 def test_a_reminder_waits_and_leaves_only_while_it_is_true(world: SimpleNamespace, at: datetime, then: str) -> None:
     seating = open_list(world, 1)
@@ -142,6 +147,7 @@ def test_what_was_announced_for_its_days_is_listed_and_stays_readable(world: Sim
     assert Client().get(july.get_absolute_url()).status_code == 200
 
 
+@pytest.mark.postgres
 def test_the_cached_front_page_learns_of_a_period_above_and_costs_the_same_for_many(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -178,6 +184,7 @@ def test_results_reports_and_the_survey_of_who_attended_go_on(world: SimpleNames
     )
 
 
+@pytest.mark.postgres
 def test_a_questionnaire_may_be_kept_and_closed_but_not_opened_again(world: SimpleNamespace, at: datetime) -> None:
     asked = surveys.questionnaire(world, at, sections=calls.SECTIONS, audience="anybody", is_public=False)
     surveys.publish(asked, world, at)
@@ -196,6 +203,7 @@ def test_every_page_that_warns_exists() -> None:
     assert {name for one in outlets.ask() for name in one.pages} <= {row["name"] for row in ROWS}
 
 
+@pytest.mark.postgres
 def test_the_demo_gives_fourteen_workshops_and_says_what_is_invented(db: None, at: datetime) -> None:
     world = plans.nuevo_leon(at)
     legal(world, at)

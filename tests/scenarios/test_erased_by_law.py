@@ -38,7 +38,7 @@ from tequio.tlog import verify
 from tequio.tlog.finding import Finding, Word
 from tequio.tracking.tests import worlds
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.postgres, pytest.mark.django_db]
 
 ASKED = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)
 LATER = datetime(2023, 7, 3, 16, 30, tzinfo=UTC)

@@ -10,6 +10,8 @@ from tequio.paper import typeset, word
 from tequio.paper.writing import Paper, table
 from tests.scenarios.facts import count_left_out, find_missing, read_facts, read_source, read_text
 
+pytestmark = pytest.mark.slow
+
 SOURCE = """El 3 de marzo de 2021 la Secretaría del Agua revisó 1,250 pozos, durante enero 2021 - junio 2022.
 
 1. Reparar las fugas del acueducto norte.

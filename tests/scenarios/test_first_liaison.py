@@ -151,18 +151,18 @@ def report_and_prove(liaison: Client, leaf: Milestone) -> Evidence:
     return leaf.evidence.get()
 
 
-@pytest.mark.parametrize(
-    "typed",
-    [
-        BODY,
-        "instituto estatal de la juventud",
-        "INSTITUTO ESTATAL DE LA JÚVENTUD",
-        "  Instituto   Estatal  de la Juventud ",
-        "IEJ",
-        "Injuve",
-        "Instituto de la Juventud del Estado",
-    ],
-)
+SPELLINGS = [
+    "instituto estatal de la juventud",
+    "INSTITUTO ESTATAL DE LA JÚVENTUD",
+    "  Instituto   Estatal  de la Juventud ",
+    "IEJ",
+    "Injuve",
+    "Instituto de la Juventud del Estado",
+]
+
+
+@pytest.mark.postgres
+@pytest.mark.parametrize("typed", [BODY, *(pytest.param(one, marks=pytest.mark.slow) for one in SPELLINGS)])
 def test_a_liaison_of_an_institution_that_was_typed_reports_and_proves(typed: str) -> None:
     coordination = found_site()
     known = {"name": BODY, "short_name": "IEJ", "sector": "government"}

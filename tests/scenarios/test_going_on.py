@@ -54,6 +54,8 @@ from tequio.tracking.evaluations import actions as evaluations
 from tequio.tracking.tests import worlds as tracking
 from tests.standing import AT
 
+pytestmark = pytest.mark.slow
+
 HEIR = {"institution": "Universidad del Norte", "sector": "academia", "email": "a@uni.example", "password": "x7-" * 6}
 LINE = "uni.example/bitacora"
 
@@ -304,6 +306,7 @@ def test_hears_of_a_wrong_answer_before_the_ark_is_read(home: Path, wrong: dict[
     assert [refused.value.field] == list(wrong)
 
 
+@pytest.mark.postgres
 def test_hands_all_on_in_its_own_ark(old: SimpleNamespace, db: None, tmp_path: Path, monkeypatch: Any) -> None:
     walk_little(monkeypatch, "ark:continuation", "ark:relic", "forum:session", "tracking:evaluation")
     with live_at(tmp_path / "second", "uni.example"):

@@ -33,7 +33,6 @@ from tequio.tracking.queries import Span
 from tequio.tracking.tests import worlds
 from tests.browser import Visit
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 

@@ -29,6 +29,8 @@ from tests.scenarios.lies_of_asking import ASKING, DOCUMENTS
 from tests.scenarios.unseen import UNHELD, UNSEEN
 from tests.standing import AT
 
+pytestmark = pytest.mark.slow
+
 NAMED = (*PLACES, *PLANS, *PROGRESS, *REPORTS, *DOCUMENTS, *VOICES, *ASKING)
 OF_FILES = frozenset({"file", "paper", "cell"})  # making every paper of a site takes half a minute
 EVERYWHERE = frozenset({"id", "urn", "url", "entry"})

@@ -29,6 +29,8 @@ from tequio.tracking.links.tasks import check_links
 from tequio.tracking.tests import worlds
 from tequio.tracking.tests.conftest import client_of
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["client_of", "folder", "web"]
 
 ARCHIVE = "/nl/copias/copias.warc.gz"
@@ -116,6 +118,7 @@ def test_x09_when_the_original_dies_the_copy_leads(world, web, later) -> None:
     assert b'href="http://sitio.example/informe?a=1&amp;b=2"' in read(page)
 
 
+@pytest.mark.postgres
 def test_an_installation_without_network_calls_nothing_lost(world, web) -> None:
     web.pages["http://otro.example/"] = PAGE
     other = worlds.hand_in(world.leaf, world.liaison, world.at, url="http://otro.example/")
@@ -141,6 +144,7 @@ def test_whoever_handed_it_in_reads_why_there_is_none_and_tries_again(world, web
     assert str(work(world, 2).taken_on) == "2023-06-14"
 
 
+@pytest.mark.postgres
 def test_tries_come_to_an_end(world, web) -> None:
     web.pages.clear()
 
@@ -148,6 +152,7 @@ def test_tries_come_to_an_end(world, web) -> None:
     assert web.asked.count(URL) == 6
 
 
+@pytest.mark.postgres
 def test_a_host_gets_its_rest_and_then_few_visits_at_a_time(world, web) -> None:
     web.pages[URL] = 429, {"Retry-After": "172800"}, b""
     work(world)
@@ -179,6 +184,7 @@ def test_a_link_that_is_handed_in_again_has_a_copy_of_that_day(world) -> None:
     assert all(f"copia del {day}/06".encode() in read(world.leaf.get_absolute_url()) for day in (12, 14))
 
 
+@pytest.mark.postgres
 def test_personal_data_wait_for_the_coordination(world, web, client_of) -> None:
     web.pages[URL] += ("<table>" + "".join("<tr><td>" + "<td>".join(row) for row in people.neighbours())).encode()
     copy = publish(world)
@@ -197,6 +203,7 @@ def test_a_linked_scan_waits_for_the_coordination(world, web) -> None:
     assert (copy.state, ask(copy.content_url).status_code) == ("held", 404)
 
 
+@pytest.mark.postgres
 def test_it_is_withdrawn_shown_and_erased_with_a_reason(world, client_of, django_capture_on_commit_callbacks) -> None:
     copy, client = publish(world), client_of(world.coordination)
     url = copy.get_absolute_url()
@@ -212,6 +219,7 @@ def test_it_is_withdrawn_shown_and_erased_with_a_reason(world, client_of, django
     assert not storage.holds(copy.sha256)
 
 
+@pytest.mark.postgres
 def test_an_older_backup_does_not_bring_back_what_was_erased(world) -> None:
     beside.returned.ask("copies.copy-erased", {"subject": publish(world).urn, "data": {}})
 
@@ -225,6 +233,7 @@ def test_the_copy_of_a_piece_that_was_taken_back_goes(world) -> None:
     assert work(world) is None
 
 
+@pytest.mark.postgres
 def test_of_two_workers_one_visits(world) -> None:
     actions.notice_links(links=tasks.settle_copies(world.at), actor=SYSTEM, at=world.at)
     copy = LinkCopy.objects.get(original=URL)

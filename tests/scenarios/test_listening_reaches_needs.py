@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+import pytest
 from django.test import Client
 
 from tequio.diagnostics.tests import worlds_requests
@@ -11,6 +12,8 @@ from tequio.kit.clock import frozen
 from tequio.outreach.inbox import actions as inbox
 from tequio.outreach.inbox.vocab import Arrival
 from tequio.people.tests import worlds as people
+
+pytestmark = pytest.mark.slow
 
 BOARD = "/nl/practicas-candidatas/tablero/"
 

@@ -19,7 +19,7 @@ from tequio.questionnaires.tests import worlds_answering as surveys
 from tests.browser import NARROW, Look, Visit, axe, overflow
 from tests.waiting import HANG
 
-pytest_plugins = ("tests.browser", "tests.flush")
+pytestmark = pytest.mark.slow
 
 AT = datetime(2023, 8, 14, 15, 0, tzinfo=UTC)
 _TWO = [{"code": "a", "label": "Agua"}, {"code": "b", "label": "Luz"}]

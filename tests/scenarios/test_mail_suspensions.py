@@ -31,6 +31,7 @@ def received(smtp):
     return sorted(mail["To"] for mail in smtp.mails)
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("step", "answer"),
     [
@@ -73,6 +74,7 @@ def test_a_fault_that_met_only_two_is_forgiven_at_the_second_try(smtp):
     assert queries.suspended_since(FIVE) == {}
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(("others", "suspended"), [([], 0), (["luz@example.org"], 3)])
 def test_refusals_days_apart_are_alike_only_if_no_mail_left_between(smtp, others, suspended):
     smtp.unknown = set(FIVE)

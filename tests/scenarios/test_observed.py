@@ -10,11 +10,13 @@ from tequio.replay.manners import Pace
 from tequio.replay.survey import survey_site
 from tests.scenarios.test_lies import world
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["world"]
 
 
 @pytest.mark.one_database
-@pytest.mark.long
+@pytest.mark.soak
 def test_commitments_replications_and_the_catalogue_are_copied(world, client):
     who = {"actor": SYSTEM, "at": world.at}
     site = actions.add_site(place=world.jurisdiction, address=world.site, is_private=True, **who)

@@ -14,7 +14,6 @@ from tests.scenarios import test_without_a_line as offline
 from tests.scenarios.test_without_a_line import BULK, LEFT, WAITING, cookies_of
 from tests.waiting import until
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 world = offline.world
 

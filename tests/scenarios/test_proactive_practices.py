@@ -17,7 +17,7 @@ from tequio.practices.bank import queries
 from tequio.practices.tests import worlds_bank as worlds
 from tequio.practices.tests.test_bank import BANK, browse, read, read_rows
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.postgres, pytest.mark.django_db]
 
 
 @pytest.fixture

@@ -23,7 +23,6 @@ from tequio.kit import clock
 from tequio.tracking.tests import worlds
 from tests.browser import LOOKS, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 MONDAY = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)

@@ -32,7 +32,6 @@ from tequio.plans.models import Commitment
 from tests.browser import LOOKS, Visit
 from tests.scenarios.places import found_place
 
-pytest_plugins = ("tests.browser",)
 pytestmark = pytest.mark.browser
 
 PLACE = "nl-s01-captura"

@@ -29,7 +29,6 @@ from tequio.plans.tests import worlds
 from tests.browser import LOOKS, Visit, axe, overflow
 from tests.scenarios.places import found_with_drafts
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 PLACE = "nl-s01-revision"

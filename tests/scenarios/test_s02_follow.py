@@ -31,7 +31,6 @@ from tequio.plans.models import Commitment, Milestone
 from tests.browser import LOOKS, Visit, axe
 from tests.scenarios.places import found_place
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 PLACE = "nl-s02-hitos"

@@ -27,7 +27,6 @@ from tequio.people.tests import worlds
 from tests.browser import LOOKS, Visit, axe, overflow
 from tests.waiting import HANG
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 PLACE = "gto-s03"
@@ -66,7 +65,7 @@ ORDINALS = ["Primero", "Segundo", "Tercero", "Cuarto", "Quinto", "Sexto", "Sépt
 SEND = "main form .buttons button.btn:not(.plain)"
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_the_eighteenth_session_ends_in_an_act_that_eight_have_signed(
     live_server: Any, visit: Visit, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -46,7 +46,6 @@ from tequio.tracking.formats import actions as tracking
 from tequio.tracking.formats.models import FilledFormat, IndicatorFormat
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 PLACE = "gto-s04-ejes"
@@ -134,7 +133,7 @@ def cookie(actor: Any) -> dict[str, str]:
     return {"sessionid": client.cookies["sessionid"].value}
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_five_axes_answer_the_same_indicators_each_in_its_own_name(
     world: SimpleNamespace, visit: Visit, client: Client
 ) -> None:

@@ -13,7 +13,6 @@ from tequio.kit import clock
 from tests.browser import axe, overflow
 from tests.scenarios.places import found_place
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

@@ -37,13 +37,12 @@ from tests.browser import Visit, axe, overflow
 from tests.scenarios.places import found_place
 from tests.scenarios.test_proposals_and_selection import press, sign_in
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 PLACE = "nl-s05"
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_call_ends_in_three_winners_two_mentions_and_a_bank(
     visit: Visit, live_server: Any, settings: Any, tmp_path: Path
 ) -> None:

@@ -26,7 +26,6 @@ from tests.browser import LOOKS, Visit, axe, overflow
 from tests.scenarios.places import found_with_plan
 from tests.smtp import Mailbox
 
-pytest_plugins = ("tests.browser", "tests.flush", "tests.smtp")
 pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 PLACE = "nl-s06-directorio"

@@ -28,7 +28,6 @@ from tequio.tracking.tests import worlds
 from tests.browser import Visit
 from tests.scenarios.places import found_place
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 PLACE = "nl-s06-pesos"

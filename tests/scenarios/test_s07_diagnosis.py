@@ -26,7 +26,6 @@ from tequio.kit import clock
 from tests.browser import LOOKS, Visit, axe, overflow
 from tests.scenarios.places import found_place
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 PLACE = "nl-s07"
@@ -34,7 +33,7 @@ SOURCES = ("Métrica de Gobierno Abierto", "Alcalde, ¿Cómo Vamos?", "Gobierno 
 AREAS = {"Gobierno del Estado": ("culture", 58), "Monterrey": ("participation", 24), "San Pedro": ("monitoring", 15)}
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_three_comptrollers_ask_and_96_institutions_answer(
     live_server: Any, at: datetime, visit: Visit, settings: Any
 ) -> None:

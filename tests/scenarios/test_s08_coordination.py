@@ -26,7 +26,6 @@ from tequio.people import actions as people
 from tests.browser import LOOKS, Visit, axe, overflow
 from tests.scenarios.places import found_with_plan
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 PLACE = "nl-s08-coalicion"
@@ -43,7 +42,7 @@ LESSONS = {"achievement": "Logros", "challenge": "Desafíos", "learning": "Apren
 SEND = "main form .buttons button.btn:not(.plain)"
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_coalition_signs_its_rules_coordinates_in_turns_and_gives_account(live_server: Any, visit: Visit) -> None:
     with clock.frozen(AGREED):
         world = found_with_plan(PLACE, AGREED)

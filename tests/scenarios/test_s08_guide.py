@@ -24,7 +24,6 @@ from tequio.record import queries as record
 from tests.browser import LOOKS, Visit, axe, overflow
 from tests.scenarios.places import found_place
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 PLACE = "nl-s08-guia"

@@ -35,7 +35,6 @@ from tests.browser import LOOKS, Visit, axe, overflow
 from tests.house.sources import ROOT
 from tests.scenarios.places import found_with_plan
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 PLACE = "nl-s09"
@@ -50,7 +49,7 @@ ALT = "Tres torres de bloques: la de salud es la más alta."
 SEND = "main form[method=post] .buttons button[type=submit]:not([name=more])"
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_workshop_becomes_a_report_and_the_evidence_of_a_commitment(
     live_server: Any, visit: Visit, settings: Any, tmp_path: Path
 ) -> None:

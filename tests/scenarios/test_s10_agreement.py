@@ -28,7 +28,6 @@ from tests.browser import LOOKS, Visit, axe, overflow
 from tests.scenarios.places import found_with_drafts
 from tests.scenarios.test_s10_repository import fill, follow, press, read
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 PLACE = "nl-s10-convenio"

@@ -27,7 +27,6 @@ from tequio.kit import clock
 from tests.browser import LOOKS, Visit, overflow
 from tests.scenarios.places import found_place
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 PLACE = "nl-s10-datos"
@@ -53,7 +52,7 @@ def world(live_server: Any, at: datetime) -> SimpleNamespace:
     return made
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_repository_is_reviewed_and_a_dataset_is_opened_without_its_people(
     world: SimpleNamespace, at: datetime, visit: Visit, settings: Any, live_server: Any
 ) -> None:

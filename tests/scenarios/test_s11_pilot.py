@@ -29,7 +29,6 @@ from tests.scenarios.s11_programme import PLACE, choose_topic, form_team, have_r
 from tests.scenarios.test_s09_workshop import download, press, read, send
 from tests.scenarios.test_s12_outreach import lend_browser
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 

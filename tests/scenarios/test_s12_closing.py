@@ -24,7 +24,7 @@ from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds as tracking
 from tests.house.sources import ROOT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 FEBRUARY, JULY = datetime(2024, 2, 28, 17, tzinfo=UTC), datetime(2024, 7, 31, 17, tzinfo=UTC)
 PHASES = (("Planeación", date(2023, 1, 1), date(2023, 12, 1)), ("Socialización", date(2024, 1, 1), date(2024, 6, 1)))
@@ -64,6 +64,7 @@ def carry_out(world: SimpleNamespace) -> None:
         tell_lessons(world.plan, told, by | {"at": JULY})
 
 
+@pytest.mark.postgres
 def test_the_final_report_is_assembled_and_an_empty_link_is_listed(site: str) -> None:
     with clock.frozen(JULY):
         world = tracking.nuevo_leon(FEBRUARY)

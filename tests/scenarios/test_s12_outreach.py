@@ -23,7 +23,6 @@ from tests.house.sources import ROOT
 from tests.scenarios import s12_guard, s12_inbox, s12_report, s12_social
 from tests.scenarios.test_s09_workshop import press, read, send
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 BEFORE, LAUNCH, MAY, JUNE = (datetime(2024, *day, 17, tzinfo=UTC) for day in ((2, 1), (2, 28), (5, 31), (6, 24)))
@@ -31,7 +30,7 @@ TOLD = {line[2]: line[3] for line in json.loads((ROOT / "demo/campaigns/nuevo-le
 CALENDAR = "/nl/calendario-de-difusion/"
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_guide_is_made_known_within_the_electoral_law(live_server: Any, visit: Visit, settings: Any) -> None:
     settings.BASE_URL = live_server.url
     with transaction.atomic():

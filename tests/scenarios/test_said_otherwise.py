@@ -40,6 +40,8 @@ from tequio.tracking.tests import worlds
 from tests.chance import IS_SOAK
 from tests.contracts import world as everything
 
+pytestmark = pytest.mark.slow
+
 MONDAY = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)
 TUESDAY = datetime(2023, 6, 13, 15, 0, tzinfo=UTC)
 
@@ -99,7 +101,7 @@ def test_an_honest_site_is_what_its_record_says(world: SimpleNamespace) -> None:
     assert counted["pages-match"] == 2 + Milestone.objects.filter(commitment__state="published").count()
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_site_that_shows_all_that_it_can_is_what_its_record_says(served: SimpleNamespace) -> None:
     everything.build(MONDAY)
     keeper.settle(at=MONDAY)
@@ -356,7 +358,7 @@ def test_what_a_crash_took_from_the_memory_is_heard_again(world: SimpleNamespace
     assert [one["thing"] for one in named(found)] == [world.under_way.urn]
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_the_command_prints_what_it_found_and_says_by_its_code_how_bad_it_is(world: SimpleNamespace) -> None:
     # The bound on requests is the interface's own; a page less makes the test quicker, not the command.
     asked = ["record", "monitor", world.site, "--state", str(world.state), "--pages", "1", "--json"]

@@ -23,13 +23,13 @@ from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Session
 from tequio.forum.tests import worlds, worlds_floor
 from tequio.kit import clock
-from tests import chance, debian
+from tests import chance
 from tests.browser import Visit, axe, overflow
+from tests.programs import need
 from tests.scenarios.test_without_a_line import Line, cookies_of, line
 from tests.waiting import HANG, until
 
 __all__ = ["line"]
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 AT = datetime(2023, 6, 12, 16, 0, tzinfo=UTC)
@@ -71,7 +71,7 @@ def press(page: Page, selector: str) -> None:
 
 
 def start_browser(chromium: Browser, home: Path, cookies: dict[str, str], url: str) -> tuple[BrowserContext, Page]:
-    how = {"executable_path": debian.browser(), "args": ["--no-sandbox"], "locale": "es-MX"}
+    how = {"executable_path": need("chromium-headless-shell"), "args": ["--no-sandbox"], "locale": "es-MX"}
     context = chromium.browser_type.launch_persistent_context(home, **how)  # type: ignore[arg-type]
     context.set_default_timeout(HANG * 1000)
     context.add_cookies([{"name": name, "value": value, "url": url} for name, value in cookies.items()])

@@ -22,7 +22,7 @@ from tequio.catalogue.tests.worlds_planning import add_plans
 from tequio.catalogue.tests.worlds_shelf import keep_apart, rows, take_back
 from tests.scenarios.altering import edit, invent
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -39,6 +39,7 @@ def read_unlike(thing: Any) -> str:
     return found
 
 
+@pytest.mark.postgres
 def test_a_page_names_what_is_not_as_it_was_signed(world: Any) -> None:
     take_back(world, at := world.by["at"])
     dataset, gone = world.shelved, world.dataset_withdrawn
@@ -88,6 +89,7 @@ def test_the_text_of_an_earlier_release_stays_as_it_was_signed(world: Any) -> No
     assert not re.search("quality|changes|summaries", write_contents(version)[0])
 
 
+@pytest.mark.postgres
 def test_only_the_dataset_that_a_plan_cites_keeps_its_line(world: Any) -> None:
     at = world.by["at"]
     world.dataset, other = (worlds.published(world, at, rows(one)) for one in ("Cine", "Circo"))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+import pytest
 from django.test import Client
 
 from tequio.plans import actions
@@ -11,6 +12,7 @@ from tequio.plans.tests import worlds
 from tequio.tracking.tests import worlds as tracking
 
 
+@pytest.mark.postgres
 def test_is_proven_by_a_liaison_and_keeps_that_when_it_gets_milestones(db: None, at: datetime) -> None:
     world = worlds.new_place(at)
     made, by = worlds.plain(world, at, is_bare=True), {"actor": world.coordination, "at": at}

@@ -25,7 +25,7 @@ from tests.archival import find_faults
 from tests.scenarios import sources_eighteenth as eighteenth
 from tests.scenarios.facts import find_missing, read_facts, read_source, read_text, tell_missing
 
-pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.one_database]
 
 AT = datetime(2023, 1, 5, 17, tzinfo=UTC)
 NUMBERS = ("000", "001", "002", "003", "004")
@@ -132,7 +132,7 @@ def withhold(source: str) -> str:
     return source
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_the_act_of_001_with_its_annexes(monkeypatch: pytest.MonkeyPatch) -> None:
     """It has 415 of the 445 facts, 93 %; and 98 % of those that may be published.
 

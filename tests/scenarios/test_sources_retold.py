@@ -11,7 +11,7 @@ from tests.cli.installation import Installation
 from tests.demo import copy_demo
 from tests.scenarios.facts import find_missing, read_facts, read_source, read_text, tell_missing
 
-pytestmark = [pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
 # Each source, the kind of report that retells it, and the least share of its facts that no narrative is needed for.
 SOURCES = [("002", "final", 0.85), ("003", "workshop", 0.85)]

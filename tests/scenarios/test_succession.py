@@ -38,7 +38,8 @@ from tequio.tracking.queries import Span, owed_in
 from tequio.tracking.tests import worlds
 from tests.browser import LOOKS, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
+pytestmark = pytest.mark.slow
+
 DAY, HEIR = timedelta(days=1), "Agencia de las Artes"
 
 
@@ -108,6 +109,7 @@ def live_next_day(w: SimpleNamespace, at: datetime) -> None:
     assert any(HEIR.upper() in one.body for one in mail.outbox if one.to == w.readers[:1])
 
 
+@pytest.mark.postgres
 def test_everything_has_somebody_and_each_citizen_is_told_once(world: SimpleNamespace, at: datetime) -> None:
     other = world.institutions.monitoring
     end(world.old, HEIR, other, on=at.date() + DAY, choices={"seats": other}, **world.by)
@@ -147,7 +149,7 @@ def test_the_monitor_is_silent_until_the_site_tells_it_otherwise(
     assert known.monitoring.public_id in lies
 
 
-@pytest.mark.long
+@pytest.mark.soak
 @pytest.mark.browser
 def test_it_was_done_without_javascript_and_the_old_page_leads_on(
     visit: Visit, world: SimpleNamespace, at: datetime

@@ -6,6 +6,7 @@ from datetime import date, datetime
 from pathlib import Path
 from typing import Any
 
+import pytest
 from django.core.cache import cache
 
 from tequio.config.api import root
@@ -16,6 +17,8 @@ from tequio.replay.monitor import Asked, watch
 from tequio.succession.tests.promised import DAY, before, succeed
 from tequio.tracking.actions import withdraw_evidence
 from tequio.tracking.tests import worlds
+
+pytestmark = pytest.mark.slow
 
 
 def test_is_silent_until_who_answers_changes_without_a_fact(

@@ -31,10 +31,11 @@ from tests.scenarios import test_succession_rooms
 from tests.scenarios.test_succession_rooms import TODAY, leave_to
 from tests.standing import AT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 heir = test_succession_rooms.heir
 
 
+@pytest.mark.postgres
 def test_a_late_letter_is_turned_again_by_the_coordination_and_stays_late(standing: Any, heir: Any) -> None:
     letter, later = standing.oficio_private, AT + timedelta(days=3)
     by = {"letter": letter, "actor": standing.coordination, "at": later}
@@ -57,6 +58,7 @@ def test_a_late_letter_is_turned_again_by_the_coordination_and_stays_late(standi
     assert (due(standing.coordination), due(heir)) == ([], [TODAY])
 
 
+@pytest.mark.postgres
 def test_a_signature_a_message_and_an_unissued_letter_fall_to_the_coordination(standing: Any, heir: Any) -> None:
     old, chief = standing.institutions.culture, standing.coordination
     line, duty = standing.instrument.signatories.get(order=2), f"{standing.instrument.urn}:sign-2"
@@ -76,6 +78,7 @@ def test_a_signature_a_message_and_an_unissued_letter_fall_to_the_coordination(s
     assert not Letter.objects.filter(state="draft").exists()
 
 
+@pytest.mark.postgres
 def test_the_review_tells_beforehand(standing: Any, client: Client) -> None:
     old, seat = standing.institutions.culture, JurySeat.objects.filter(jury__stage="scoring").earliest("pk")
     JurySeat.objects.get_or_create(jury=seat.jury, institution=old)
@@ -119,6 +122,7 @@ def test_old_pages_lead_on_and_forms_offer_it_only_where_it_stands(standing: Any
     assert [old.name in str(one) for one in fields] == [True, False, False, False]
 
 
+@pytest.mark.postgres
 def test_a_table_says_what_passed_to_whom_and_nothing_private(standing: Any, client: Client) -> None:
     other = standing.institutions.participation
     made = end(reread(standing.institutions.culture), "Agencia Sucesora", other, choices={"datasets": other}, at=AT)

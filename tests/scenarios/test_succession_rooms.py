@@ -51,7 +51,7 @@ from tequio.succession.tests.test_forum import reread
 from tequio.succession.tests.worlds import end
 from tests.standing import AT
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.postgres, pytest.mark.django_db]
 TODAY = AT.date()
 # What an office of the successor may do afterwards, and might not before.
 RIGHTS: Mapping[str, Callable[[Any, Any], object]] = {

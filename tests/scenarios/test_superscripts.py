@@ -28,6 +28,8 @@ from tequio.tables.reading.tests.test_xls import record, words, xls_of
 from tequio.tables.reading.workbook import read_grids
 from tests.chance import dice
 
+pytestmark = pytest.mark.slow
+
 # Bars part the runs; ^ raises one, and _ lowers it.
 CASES = {
     "10|^3| habitantes": "10³ habitantes",

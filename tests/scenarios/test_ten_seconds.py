@@ -20,7 +20,6 @@ from tequio.tracking.tests import worlds
 from tequio.tracking.vocab import Outcome
 from tests.browser import NARROW, Look, Visit, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 HEIGHT, MOST_STEPS = 640, 10

@@ -10,7 +10,6 @@ import pytest
 from tequio.lab.tests import worlds
 from tests.browser import NARROW, Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True), pytest.mark.one_database]
 
 

@@ -35,7 +35,7 @@ from tequio.replay.monitor import Asked, watch
 from tests import browser, smtp
 from tests.waiting import moment, until
 
-pytestmark = [pytest.mark.long, pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
+pytestmark = [pytest.mark.soak, pytest.mark.browser, pytest.mark.usefixtures("nothing_counted")]
 
 FILES = sorted(Path(__file__).parent.glob("test_s[0-9][0-9]_*.py"))
 # What each story gets anew, as it does alone, besides the fixtures of its own file. None of them touches the database.

@@ -24,7 +24,6 @@ from tequio.record.tasks import deliver
 from tests.browser import LOOKS, Visit, axe, overflow
 from tests.smtp import Mailbox
 
-pytest_plugins = ("tests.browser", "tests.flush", "tests.smtp")
 pytestmark = pytest.mark.browser
 
 ADDRESS = "vecina@example.org"

@@ -36,7 +36,6 @@ from tests.browser import Visit, axe, overflow
 from tests.chance import IS_SOAK
 from tests.waiting import HANG
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = pytest.mark.browser
 
 MONDAY = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)

@@ -16,7 +16,7 @@ from tequio.record import queries as record
 from tests.contracts.test_pages import ROWS, asked
 from tests.house.sources import nobody
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 
 BODY, POST, PERSON = "Consejo Quetzalcóatl", "Jefatura Xocoyote", "Ing. Tonatiuh Inventado"
 LEFT = "Oficio que firma Citlalmina"  # which no field takes

@@ -15,7 +15,7 @@ from tequio.plans.actions.documents import MOST_LINES
 from tequio.plans.forms.rows import MOST_ROWS, MeansRow, build_rows
 from tequio.plans.models import ImportedDocument
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 
 
 @pytest.mark.parametrize(

@@ -23,6 +23,7 @@ def test_nothing_unseen_survives_in_a_text() -> None:
     assert tidy("\0") == ""
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("address", ["/registro/atom/", "/historial/jurisdiction/{place.public_id}/atom/"])
 def test_a_control_character_does_not_cost_everybody_the_feed(world: SimpleNamespace, address: str) -> None:
     place = world.jurisdiction
@@ -58,6 +59,7 @@ def test_a_formula_in_the_directory_stays_a_text(world: SimpleNamespace) -> None
     assert cell("uno") == "uno"
 
 
+@pytest.mark.postgres
 def test_centuries_do_not_make_a_calendar_of_megabytes(world: SimpleNamespace) -> None:
     Milestone.objects.filter(pk=world.milestone.pk).update(start=date(1, 1, 1), end=date(9999, 12, 31))
 

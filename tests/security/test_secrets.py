@@ -25,6 +25,7 @@ from tequio.web import rate
 NAME = "Vecina Que Alguien Insultó"
 
 
+@pytest.mark.postgres
 def test_the_name_under_a_hidden_text_is_hidden_too(world: SimpleNamespace) -> None:
     said, _token = contributions.submit_contribution(
         thing=world.milestone.urn,
@@ -100,6 +101,7 @@ def test_links_to_unsubscribe_outlive_the_secret_key(world: SimpleNamespace, set
     assert world.ask("anonymous").get(address).status_code == 404
 
 
+@pytest.mark.postgres
 def test_what_was_changed_after_it_was_read_is_not_published(world: SimpleNamespace) -> None:
     told = {"name": "Barrio unido", "scope": "local", "about": "Cuida parques"}
     found = people.register_organisation(

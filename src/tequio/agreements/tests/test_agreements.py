@@ -48,6 +48,7 @@ def cited(pledge: Pledge) -> str:
     return str(next(one["data"]["text"] for one in facts if one["subject"] == pledge.urn))
 
 
+@pytest.mark.slow
 def test_seven_institutions_pledge_thirteen_practices(world: SimpleNamespace) -> None:
     for number, practices in enumerate((3, 3, 2, 2, 1, 1, 1)):
         body = people.add_institution(
@@ -66,6 +67,7 @@ def test_seven_institutions_pledge_thirteen_practices(world: SimpleNamespace) ->
     assert "24/06/2024" in board
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("stated", [1, 3])
 def test_the_number_of_the_letter_is_that_of_its_practices(world: SimpleNamespace, stated: int) -> None:
     with pytest.raises(Refused, match=f"{stated}.*2") as refused:
@@ -93,6 +95,7 @@ def test_what_a_letter_cannot_say_is_refused_beside_its_field(world: SimpleNames
     assert refused.value.field == field
 
 
+@pytest.mark.slow
 def test_a_pledge_names_an_institution_and_a_public_commitment_of_its_place() -> None:
     world = plans.drafts(AT)
     with pytest.raises(Refused) as refused:
@@ -127,6 +130,7 @@ def test_only_the_coordination_reads_a_draft(world: SimpleNamespace) -> None:
     assert record.resolve([pledge.urn]) == {}
 
 
+@pytest.mark.postgres
 def test_the_institution_says_how_a_practice_stands_and_nobody_else_does(world: SimpleNamespace) -> None:
     pledge = worlds.published(world, AT)
     report: dict[str, Any] = {"pledge": pledge, "number": 2, "at": AT}
@@ -145,6 +149,8 @@ def test_the_institution_says_how_a_practice_stands_and_nobody_else_does(world: 
     assert queries.published_pledges().get().progress == "in-progress"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("first", "second", "whole"),
     [
@@ -168,6 +174,7 @@ def test_the_board_is_narrowed_by_how_a_pledge_stands(
     assert f'">{Progress(whole).label}</span>' in read(BOARD)
 
 
+@pytest.mark.postgres
 def test_a_pledge_is_found_once_by_words_of_several_of_its_practices(world: SimpleNamespace) -> None:
     pledge = worlds.published(world, AT)
 
@@ -212,6 +219,7 @@ def test_a_pledge_is_found_and_named_by_its_urn(world: SimpleNamespace) -> None:
     assert BOARD in read("/nl/")
 
 
+@pytest.mark.slow
 def test_nothing_says_that_a_pledge_is_owed(world: SimpleNamespace) -> None:
     pledge = worlds.published(world, AT)
     later = AT.replace(year=2026)

@@ -62,6 +62,7 @@ def count_facts(pledge: Pledge) -> int:
     return record.feed().filter(subject=pledge.urn).count()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("practices", "published"),
     [
@@ -84,6 +85,7 @@ def test_only_a_practice_with_the_same_words_stays_published(
     assert [one.title for one in kept if one.url or one.reported_on] == published
 
 
+@pytest.mark.postgres
 def test_what_an_institution_reported_is_not_said_of_another(world: SimpleNamespace) -> None:
     corrected = correct(world, institution=world.institutions.participation)
 
@@ -142,6 +144,7 @@ def test_saving_without_a_change_states_nothing(world: SimpleNamespace, keeper: 
     assert count_facts(world.pledge) == before
 
 
+@pytest.mark.slow
 def test_a_second_click_is_answered_as_the_first(world: SimpleNamespace, keeper: Client) -> None:
     draft = worlds.draft(world, AT)
     letter = typed(keeper, address_of(draft, "corregir"))

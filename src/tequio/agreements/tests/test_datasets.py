@@ -16,6 +16,8 @@ from tequio.people.tests import worlds as places
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_dataset_is_linked_to_its_pledge_while_that_stands(client: Client, at: datetime) -> None:
     world = places.nuevo_leon(at)
     pledge, dataset = worlds.published(world, at), catalogue.published(world, at)

@@ -11,7 +11,6 @@ from tequio.agreements.tests import worlds
 from tequio.people.tests import worlds as places
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

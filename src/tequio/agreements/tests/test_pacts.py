@@ -63,6 +63,8 @@ def is_cited(pact: Pact) -> bool:
     return bool(hashlib.sha256(served).hexdigest() == json.loads(bytes(newest.entry))["data"]["text"])
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_it_is_public_once_all_signed_and_then_never_changes(world: SimpleNamespace, at: datetime) -> None:
     pact: Any = worlds.sign(world, worlds.propose(world, at), at)
     pages = (pact.get_absolute_url(), pact.instrument.address("instrument_pdf"))
@@ -88,6 +90,8 @@ def test_it_is_public_once_all_signed_and_then_never_changes(world: SimpleNamesp
         actions.remove_part(part=pact.promises.get(), **world.by)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_nobody_signs_before_the_meeting_or_while_anything_lacks(world: SimpleNamespace, at: datetime) -> None:
     pact = worlds.propose(world, at)
     for wrong, said in (
@@ -125,6 +129,8 @@ def test_what_cannot_be_agreed_is_refused_beside_its_field(world: SimpleNamespac
         assert refused.value.field == field
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_it_comes_back_if_somebody_will_not_sign_and_keeps_its_number(world: SimpleNamespace, at: datetime) -> None:
     pact: Any = actions.send_pact(pact=worlds.propose(world, at), **world.by)
     ours, theirs = pact.instrument.signatories.all()
@@ -144,6 +150,7 @@ def test_it_comes_back_if_somebody_will_not_sign_and_keeps_its_number(world: Sim
     assert actions.send_pact(pact=worlds.propose(world, at), **world.by).number == "002/2023"
 
 
+@pytest.mark.postgres
 def test_it_ends_after_its_last_day_or_early_with_a_reason(world: SimpleNamespace, at: datetime) -> None:
     early, whole = worlds.enact(world, at), worlds.enact(world, at)
     with pytest.raises(Refused):
@@ -162,6 +169,7 @@ def test_it_ends_after_its_last_day_or_early_with_a_reason(world: SimpleNamespac
     assert duties_of(world.liaison, at) == []
 
 
+@pytest.mark.postgres
 def test_the_paper_has_the_approved_clauses_and_what_was_typed_stays_text(world: SimpleNamespace, at: datetime) -> None:
     for text, said in (("{partes} {objeto} {conjuntos}", "vigencia"), (worlds.SHORT + "{monto}", "monto")):
         with pytest.raises(Refused, match=said):
@@ -180,6 +188,7 @@ def test_the_paper_has_the_approved_clauses_and_what_was_typed_stays_text(world:
     assert (paper.count("{"), "no es para firma" in paper) == (1, False)
 
 
+@pytest.mark.slow
 def test_a_promise_is_judged_at_the_frequency_that_was_signed(world: SimpleNamespace, at: datetime) -> None:
     pact, dataset = worlds.enact(world, at), datasets.published(world, at, frequency="annual")
     link: dict[str, Any] = {"promise": pact.promises.get(), "dataset": dataset, "at": at}
@@ -205,6 +214,7 @@ def test_a_promise_is_judged_at_the_frequency_that_was_signed(world: SimpleNames
     assert judge(pact, at, 31)[0] == "missing"
 
 
+@pytest.mark.slow
 def test_a_table_without_places_is_no_geojson(world: SimpleNamespace, at: datetime) -> None:
     pact = worlds.enact(world, at, format="geojson")
     for text, how in ((datasets.REQUESTS, "other-format"), (datasets.PARKS, "kept")):
@@ -213,7 +223,7 @@ def test_a_table_without_places_is_no_geojson(world: SimpleNamespace, at: dateti
         assert judge(pact, at)[0] == how
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_each_party_is_reminded_once_with_or_without_an_account(world: SimpleNamespace, at: datetime) -> None:
     by, place = world.by, world.jurisdiction
     school = people.add_institution(jurisdiction=place, name="Universidad", sector="academia", **by)
@@ -242,6 +252,7 @@ def test_each_party_is_reminded_once_with_or_without_an_account(world: SimpleNam
     assert is_cited(pacts[1]), "an organisation leaves the mapping, and what it signed stays"
 
 
+@pytest.mark.slow
 def test_its_pages_cost_the_same_however_much_is_promised(world: SimpleNamespace, at: datetime) -> None:
     def cost(pact: Pact) -> int:
         with CaptureQueriesContext(connection) as asked:

@@ -43,6 +43,7 @@ def test_the_letter_to_sign_has_its_practices_and_its_post(at: datetime, client:
     assert [one for one in wanted if one not in paper] == []
 
 
+@pytest.mark.slow
 def test_years_after_the_plan_it_is_followed_and_no_page_file_or_mail_blames(at: datetime, client: Client) -> None:
     world, later = plans.nuevo_leon(at), at.replace(year=2026)
     pledge = worlds.published(world, at, commitment=world.lab)
@@ -75,6 +76,7 @@ def test_years_after_the_plan_it_is_followed_and_no_page_file_or_mail_blames(at:
     assert not [one for one in mail.outbox if BOARD in one.body or worlds.TITLES[1] in one.body]
 
 
+@pytest.mark.postgres
 def test_a_pasted_list_is_not_numbered_twice(at: datetime, client: Client) -> None:
     world = places.nuevo_leon(at)
     client.force_login(world.coordination.user)
@@ -83,6 +85,7 @@ def test_a_pasted_list_is_not_numbered_twice(at: datetime, client: Client) -> No
     assert [one.title for one in Pledge.objects.get().practices.all()] == ["Rutas", "3 museos"]
 
 
+@pytest.mark.postgres
 def test_the_demo_has_the_institutions_of_its_source(at: datetime) -> None:
     world = plans.nuevo_leon(at)
     for _day, who, kind, told in json.loads(

@@ -26,7 +26,7 @@ from tequio.plans.tests import worlds as plans
 from tequio.record import queries as record
 from tequio.tracking.tests import worlds as tracking
 
-pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.one_database]
 # Most of the time of a walk; the ark of the demo has them (tests/scenarios/test_ark_on_a_stick.py).
 DEAR = re.compile(r"xlsx|pdf|docx|png|formato=|ver=|/preguntas/|/historial/|/fechas/")
 

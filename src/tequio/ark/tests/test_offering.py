@@ -72,7 +72,8 @@ def fill_disk(*_given: object) -> None:
     raise OSError(errno.ENOSPC, "No space left on device")
 
 
-@pytest.mark.parametrize("store", ["db", pytest.param("shared", marks=pytest.mark.long)], ids=["folder", "bucket"])
+@pytest.mark.slow
+@pytest.mark.parametrize("store", ["db", pytest.param("shared", marks=pytest.mark.soak)], ids=["folder", "bucket"])
 def test_takes_one_click_and_is_anybodys(world: Any, client: Any, tmp_path: Path, request: Any, store: str) -> None:
     request.getfixturevalue(store)
     world.inside.post(PAGE)
@@ -89,6 +90,7 @@ def test_takes_one_click_and_is_anybodys(world: Any, client: Any, tmp_path: Path
     assert "memoria pública de Nuevo León" in client.get(f"/registro/{Ark.objects.get().seal}/").text
 
 
+@pytest.mark.slow
 def test_is_replaced_by_the_next_and_deleted_by_the_coordination(
     world: Any, client: Any, django_capture_on_commit_callbacks: Any
 ) -> None:
@@ -103,6 +105,7 @@ def test_is_replaced_by_the_next_and_deleted_by_the_coordination(
     assert (client.get(ZIP).status_code, client.post(PAGE).status_code) == (404, 403)
 
 
+@pytest.mark.slow
 def test_ends_with_a_withdrawal_though_no_worker_runs_and_anybody_asks_anew(world: Any, client: Any) -> None:
     ark, other = ask(world), people.mexico(AT)
 
@@ -114,6 +117,7 @@ def test_ends_with_a_withdrawal_though_no_worker_runs_and_anybody_asks_anew(worl
     assert client.post(PAGE).status_code == 302
 
 
+@pytest.mark.postgres
 def test_outlasts_what_is_hidden_or_erased_unless_it_may_hold_it(world: Any, client: Any) -> None:
     held, _token = contributions.ask(world, world.lab, AT)
     error = contributions.report(world, AT)
@@ -129,6 +133,7 @@ def test_outlasts_what_is_hidden_or_erased_unless_it_may_hold_it(world: Any, cli
     assert client.head(ZIP).status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stage", [vocab.Stage.OUTDATED, vocab.Stage.FAILED])
 def test_is_written_for_strangers_three_times_a_day(world: Any, client: Any, stage: vocab.Stage) -> None:
     actions.promise_ark(place=world.jurisdiction, actor=SYSTEM, at=AT)
@@ -144,6 +149,8 @@ def test_is_written_for_strangers_three_times_a_day(world: Any, client: Any, sta
         assert client.post(PAGE).status_code == 302
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_is_deleted_with_a_version_that_is_erased(world: Any, django_capture_on_commit_callbacks: Any) -> None:
     version = catalogue.publish(world, catalogue.draft(world, AT), AT)
     stored = str(ask(world).blob_id)
@@ -172,6 +179,8 @@ def test_is_not_sealed_if_something_is_withdrawn_meanwhile(world: Any, tmp_path:
     assert (list(tmp_path.glob("arca*")), record.count_entries(names.SEALED)) == ([], 0)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_stays_when_the_next_fails_which_is_told(world: Any, client: Any, monkeypatch: Any) -> None:
     first = ask(world)
     monkeypatch.setattr(front, "pack_front", fill_disk)
@@ -183,6 +192,7 @@ def test_stays_when_the_next_fails_which_is_told(world: Any, client: Any, monkey
     assert list(storage.temporaries().iterdir()) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("statuses", "failures"), [([503, 200], 0), ([503, 503], 1), ([500], 1)])
 def test_asks_a_busy_page_again_and_tells_of_a_broken_one(
     world: Any, monkeypatch: Any, statuses: list[int], failures: int
@@ -195,6 +205,7 @@ def test_asks_a_busy_page_again_and_tells_of_a_broken_one(
     assert ("Direcciones que fallaron" in Client().get(PAGE).text) == bool(failures)
 
 
+@pytest.mark.postgres
 def test_tells_how_far_it_is_and_when_its_worker_is_lost(world: Any, client: Any) -> None:
     actions.ask_for_ark(place=world.jurisdiction, actor=SYSTEM, at=AT - timedelta(hours=2))
     assert "Ningún proceso la terminó" in world.inside.get(PAGE).text

@@ -11,6 +11,8 @@ from tequio.files.tests import makers, scans
 from tequio.tracking.actions import review_evidence
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("answer", [None, True, False])
 def test_the_bytes_follow_the_answer(db: None, at: datetime, answer: bool | None) -> None:

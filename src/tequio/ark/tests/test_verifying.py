@@ -94,6 +94,7 @@ def test_a_byte_changed_in_any_file_is_named(ark: Path) -> None:
     assert judge_ark(ark).exit_code == 1
 
 
+@pytest.mark.slow
 def test_it_is_caught_though_the_manifests_were_rewritten(ark: Path) -> None:
     for name in set(list_files(ark)) - {names.MANIFEST, names.TAG_MANIFEST}:
         flip(ark / name)
@@ -108,6 +109,7 @@ def test_it_is_caught_though_the_manifests_were_rewritten(ark: Path) -> None:
     assert worlds.follow_readme(ark) == ["0", "1", "1"]
 
 
+@pytest.mark.slow
 def test_a_seal_that_was_rewritten_too_is_not_in_the_log(ark: Path) -> None:
     before = sha256((ark / names.MANIFEST).read_bytes()).hexdigest()
     flip(ark / names.OMITTED)
@@ -120,6 +122,7 @@ def test_a_seal_that_was_rewritten_too_is_not_in_the_log(ark: Path) -> None:
     assert worlds.follow_readme(ark) == ["1", "0", "1"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("index", "size"), [(0, 1), (0, 7), (2, 7), (4, 5), (5, 7), (6, 7), (8, 11)])
 def test_a_shell_finds_the_seal_anywhere_in_a_log_and_that_nobody_signed_it(ark: Path, index: int, size: int) -> None:
     path: list[bytes] = []
@@ -150,6 +153,7 @@ def test_each_missing_or_added_file_is_named(ark: Path) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_the_command_takes_the_readers_key_and_needs_no_installation(ark: Path, tmp_path: Path) -> None:
     old, key = map(str, Policy.parse((ark / names.POLICY).read_text()).keys)
     (policy := tmp_path / "policy").write_text(

@@ -107,6 +107,7 @@ def test_every_way_of_calling_gets_the_same_answer_and_every_wrong_one_an_error(
     assert refuse("status_show", "/otro") == refuse("help_show", name="x") == (404, "Not Found Error")
 
 
+@pytest.mark.slow
 def test_no_value_of_any_parameter_breaks_an_action(world: SimpleNamespace) -> None:
     dataset = worlds.published(world, now(), WORKS)
     odd = [-1, 10**18 - 1, 10**400, 1e308, True, ["a", 1], {"monto": {}}, {"monto": "NaN"}, '["', "\x1b\n'\"", ",", " "]
@@ -116,6 +117,7 @@ def test_no_value_of_any_parameter_breaks_an_action(world: SimpleNamespace) -> N
             assert post(action, base | {name: value}).status_code in (200, 400, 404, 409), (action, name, value)
 
 
+@pytest.mark.slow
 def test_names_and_ids_outlast_a_correction_and_a_version(world: SimpleNamespace) -> None:
     dataset = worlds.published(world, world.by["at"], rows("Cine"), keywords=["agua, luz", "x", "Niñez"])
     before, client = call("package_search")["results"][0], Client()
@@ -152,6 +154,7 @@ def publish_three(world: SimpleNamespace) -> Institution:
     return other
 
 
+@pytest.mark.slow
 def test_a_search_narrows_and_sorts_in_as_many_queries_whatever_it_shows(world: SimpleNamespace) -> None:
     publish_three(world)
     find()
@@ -175,6 +178,7 @@ def test_a_search_narrows_and_sorts_in_as_many_queries_whatever_it_shows(world: 
     assert Client().get("/catalog.ttl?fq=groups:salud").text.count("dcat:Dataset") == 1
 
 
+@pytest.mark.postgres
 def test_datasets_are_counted_by_groups_and_a_wrong_search_is_refused(world: SimpleNamespace) -> None:
     other = publish_three(world)
     own = f"organization:aguas-{other.public_id}"
@@ -212,6 +216,7 @@ def test_datasets_are_counted_by_groups_and_a_wrong_search_is_refused(world: Sim
     assert len(find(fq=own)) == call("organization_show", id=other.public_id)["package_count"] == 3
 
 
+@pytest.mark.slow
 def test_records_are_the_rows_with_their_types(world: SimpleNamespace) -> None:
     dataset = worlds.published(world, now(), WORKS)
     words = {"monto": {"title": "Monto", "unit": "pesos"}}
@@ -245,6 +250,7 @@ def test_records_are_the_rows_with_their_types(world: SimpleNamespace) -> None:
     assert (keys["records"], keys["total"]) == ([{"cve_mun": "019"}], 3)
 
 
+@pytest.mark.postgres
 def test_records_are_refused_rather_than_guessed_or_cut(
     world: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -262,6 +268,7 @@ def test_records_are_refused_rather_than_guessed_or_cut(
     assert "limit" in post("datastore_search", table | {"sort": "obra"}).json()["error"]
 
 
+@pytest.mark.slow
 def test_a_table_from_another_ckan_keeps_its_own_numbers(world: SimpleNamespace) -> None:
     dataset = worlds.published(world, now(), "_id,taller\n17,Cine\n12,Danza\n")
 
@@ -269,6 +276,7 @@ def test_a_table_from_another_ckan_keeps_its_own_numbers(world: SimpleNamespace)
     assert found["records"] == [{"_id": 12, "taller": "Danza"}, {"_id": 17, "taller": "Cine"}]
 
 
+@pytest.mark.postgres
 def test_only_what_is_public_leaves_and_only_while_it_is(world: SimpleNamespace) -> None:
     draft, dataset = worlds.draft(world, now(), keywords=["secreto"]), worlds.published(world, now(), rows("Cine"))
     worlds.keep(world, draft, now(), rows("Danza"))

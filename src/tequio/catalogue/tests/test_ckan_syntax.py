@@ -96,12 +96,14 @@ wishes = st.recursive(
 )
 
 
+@pytest.mark.slow
 @tries(150)
 @given(wishes)
 def test_whatever_is_written_in_the_subset_is_read_back(wish: Wish) -> None:
     assert read(write(wish)) == wish
 
 
+@pytest.mark.slow
 @tries(300)
 @given(
     st.lists(st.sampled_from([*'()[]{}":*+-!\\/~ \n', "a", "ñ", "tags:", " OR ", " AND ", "NOT ", " TO "])).map("".join)
@@ -134,6 +136,7 @@ def test_instants_are_those_of_solr(text: str, instant: str) -> None:
             read_instant(text, at)
 
 
+@pytest.mark.slow
 @tries(100)
 @given(st.text(CROCKFORD, min_size=10, max_size=10), st.text())
 def test_ids_and_names_are_valid_in_ckan_and_lead_back(public_id: str, title: str) -> None:

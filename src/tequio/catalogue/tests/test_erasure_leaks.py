@@ -40,6 +40,8 @@ from tequio.tables.query.question import Question
 from tests.ports import free_port
 from tests.s3 import BUCKET, serve_bucket
 
+pytestmark = pytest.mark.postgres
+
 # It stands in a cell, and in the name of a column, as in a file without a header.
 LEAK = f"taller,asistentes,{PLANTED}\nCine,10,a\nDanza con {PLANTED},11,b\n"
 SAID = {"reason": "Tenía un domicilio.", "is_understood": "on"}
@@ -62,6 +64,7 @@ def erase(world: SimpleNamespace, django_capture_on_commit_callbacks: Any) -> Ca
     return send
 
 
+@pytest.mark.slow
 def test_nothing_of_a_leak_is_left_in_any_file_table_or_answer(
     world: SimpleNamespace, at: datetime, tmp_path: Path, erase: Callable[..., str]
 ) -> None:
@@ -120,6 +123,7 @@ def list_addresses(version: Version) -> tuple[list[str], list[str]]:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["erased", "version withdrawn", "dataset withdrawn"])
 def test_no_program_gets_the_rows_of_a_map_that_was_taken_back(
     world: SimpleNamespace, at: datetime, tmp_path: Path, erase: Callable[..., str], way: str
@@ -161,6 +165,7 @@ def test_postgresql_writes_anew_every_table_that_held_a_leak(
     assert held <= rewritten if connection.vendor == "postgresql" else not rewritten
 
 
+@pytest.mark.slow
 def test_versions_with_the_same_rows_are_named_and_keep_their_bytes_until_they_go(
     world: SimpleNamespace, at: datetime, tmp_path: Path, erase: Callable[..., str]
 ) -> None:
@@ -182,6 +187,7 @@ def test_versions_with_the_same_rows_are_named_and_keep_their_bytes_until_they_g
     assert (find_planted(tmp_path), list(storage.stored_hashes())) == (set(), [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "wrong", [{"is_understood": ""}, {"reason": " "}, {"reason": f"Salía la CURP {make_curp(1)}."}, {"also": ["x"]}]
 )
@@ -197,6 +203,7 @@ def test_nothing_is_erased_by_a_form_that_does_not_hold(
     assert not Version.objects.filter(standing="erased").exists()
 
 
+@pytest.mark.slow
 def test_every_machine_drops_its_own_copies(
     world: SimpleNamespace, at: datetime, settings: Any, tmp_path: Path, erase: Callable[..., str]
 ) -> None:
@@ -217,6 +224,7 @@ def test_every_machine_drops_its_own_copies(
     assert {one.name for one in there.iterdir()} == {stands.sha256, "on its way"}
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_a_bucket_loses_the_bytes_at_once_or_when_it_answers_again(
     world: SimpleNamespace,

@@ -62,6 +62,7 @@ def take(world: SimpleNamespace, address: str) -> bytes:
     return b"".join(answer)
 
 
+@pytest.mark.slow
 def test_a_program_pages_through_an_answer_and_keeps_it(world: SimpleNamespace, client: Client) -> None:
     answer = client.get(
         f"{world.url}tabla.json?tema.es=Salud&filas=10&orden=folio&columnas=folio,fecha_recepcion,monto"
@@ -128,6 +129,7 @@ def test_a_wrong_question_is_told_what_to_do(world: SimpleNamespace, client: Cli
     assert client.get(f"{world.url}respuesta.csv?nada=1").json()["status"] == 400
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("action", [withdraw_version, withdraw_dataset, erase_version])
 def test_nothing_that_was_kept_answers_for_what_was_taken_back(world: SimpleNamespace, at: datetime, action) -> None:
     urls = [f"{world.url}{one}?agrupar=tema" for one in ("tabla/", "tabla.json", "respuesta.csv")]
@@ -200,6 +202,7 @@ DOTTED = st.builds("{}.{}".format, KEYS, st.sampled_from([*vocab.Test, *vocab.PA
 VALUES = st.sampled_from(["2023", "9999", "0000", "ene-23", "1,5", "1.234", "sí", "2023-01-05T10:00", "-.filas"])
 
 
+@pytest.mark.slow
 @tries(300)
 @given(
     st.lists(

@@ -82,6 +82,8 @@ def test_who_knows_no_sql_finds_the_three_topics_of_2023_in_three_clicks(visit: 
         assert (axe(seen), overflow(seen)) == ([], 0)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_pages_follow_each_other_in_the_order_of_a_heading(world: SimpleNamespace, at: datetime) -> None:
     url = publish_table(world, at)
     world.version.columns.filter(name="monto").update(title="Monto pagado", unit="MXN")
@@ -100,6 +102,7 @@ def test_pages_follow_each_other_in_the_order_of_a_heading(world: SimpleNamespac
     assert third.click("Ir a la primera").rows == first.rows
 
 
+@pytest.mark.slow
 def test_facets_filter_add_up_and_let_go(world: SimpleNamespace, at: datetime) -> None:
     page = Page(publish_table(world, at)).click("2023").click("Salud", "//aside").click("Agua", "//aside")
 
@@ -112,6 +115,7 @@ def test_facets_filter_add_up_and_let_go(world: SimpleNamespace, at: datetime) -
     assert page.send("Buscar", {"buscar": "nada"}).read("//p[@class='empty-title']")
 
 
+@pytest.mark.slow
 def test_a_filter_reads_what_people_type_and_keeps_what_it_cannot(world: SimpleNamespace, at: datetime) -> None:
     start = Page(publish_table(world, at))
     money, days = (start.send("Continuar", {"filtrar": one}) for one in ("monto", "fecha_recepcion"))
@@ -142,6 +146,7 @@ def test_months_are_drawn_in_their_places_and_lead_to_their_rows(world: SimpleNa
     assert start.send("Calcular", {"medir": "monto.promedio"}).read("//*[@class='figure-value']") == ["3,500.50"]
 
 
+@pytest.mark.slow
 def test_it_cites_its_version_and_sends_crawlers_away(world: SimpleNamespace, at: datetime) -> None:
     page = Page(f"{publish_table(world, at)}?tema=Salud&utm_source=chat")
 
@@ -152,6 +157,7 @@ def test_it_cites_its_version_and_sends_crawlers_away(world: SimpleNamespace, at
     assert "Disallow: /*/datos/*/tabla/?\n" in Client().get("/robots.txt").text
 
 
+@pytest.mark.slow
 def test_names_and_cells_stay_text_and_every_link_answers(world: SimpleNamespace, at: datetime) -> None:
     names = ["a <b>b</b>", '"x"",y"', "count", "-orden", "orden", "tema.es", "~1"]
     cells = ["<script>alert(1)</script>", '"a&b=c\nd"', "Z'); DROP TABLE data --"]

@@ -52,6 +52,7 @@ def read_cells(page: Page) -> dict[str, str]:
     return dict(zip(page.read("//main//dl//dt"), page.read("//main//dl//dd/*[1]"), strict=True))
 
 
+@pytest.mark.slow
 def test_a_ruling_has_its_summary_infographic_and_public_version_and_months_are_counted(
     world: Any, at: datetime
 ) -> None:
@@ -80,6 +81,7 @@ def test_only_an_address_of_the_web_is_a_link_and_only_rows_that_stand_have_a_pa
     assert Client().get(address.format(1)).status_code == 410
 
 
+@pytest.mark.slow
 def test_a_work_leads_to_all_the_works_of_its_committee(world: Any, at: datetime) -> None:
     work = open_table(worlds.published(world, at, WORKS).current).click("Obra 1", "//tbody")
 
@@ -87,6 +89,7 @@ def test_a_work_leads_to_all_the_works_of_its_committee(world: Any, at: datetime
     assert [row[0] for row in work.click("Todas", "//dl/div[dt = 'comite']").rows] == ["Obra 0", "Obra 1"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("decision", "has_names"),
     [

@@ -61,6 +61,7 @@ def count_facets(**asked: Any) -> dict[str, int]:
     return {str(one.label): one.count for facet in facets for one in facet.first}
 
 
+@pytest.mark.slow
 def test_words_forgive_accents_case_plurals_and_an_unfinished_end(world: SimpleNamespace) -> None:
     for text in ("ARBOL", "escuela árboles", "plantel", "altura maxima", "espec", "¿qué árboles hay?"):
         assert find(q=text) == [SCHOOLS], text
@@ -72,6 +73,7 @@ def test_words_forgive_accents_case_plurals_and_an_unfinished_end(world: SimpleN
     assert "<mark>Árboles</mark> en" in Client().get("/nl/datos/?q=arbol").text
 
 
+@pytest.mark.slow
 def test_what_is_no_search_asks_for_nothing(world: SimpleNamespace) -> None:
     for asked in ({"q": "\x01 ' \" % <"}, {"theme": "x", "sort": "y", "institution": "z"}, {"page": "9" * 40}):
         assert len(find(**asked)) == 2, asked
@@ -89,6 +91,8 @@ def test_facets_count_with_what_the_others_have_chosen(world: SimpleNamespace) -
     assert find(theme="envi", open="yes") == find(institution=world.institutions.participation.public_id) == []
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_next_search_knows_each_change(world: SimpleNamespace) -> None:
     by = {"reason": "Faltaba.", "actor": world.liaison, "at": AT}
     assert find(q="fresnos") == find(map="yes") == []
@@ -103,6 +107,8 @@ def test_the_next_search_knows_each_change(world: SimpleNamespace) -> None:
     assert (find(), count_facets()["Secretaría de Cultura"]) == (["Preguntas"], 1)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_page_of_many_costs_the_queries_of_a_page_of_few(world: SimpleNamespace) -> None:
     def count_queries(address: str) -> int:
         find(address)
@@ -121,6 +127,7 @@ def test_a_page_of_many_costs_the_queries_of_a_page_of_few(world: SimpleNamespac
     assert find(q="informacion", sort="title", page=2) == [f"Información {one}" for one in range(20, 40)]
 
 
+@pytest.mark.slow
 def test_places_are_apart_and_the_site_has_those_that_keep_a_catalogue(world: SimpleNamespace) -> None:
     other = places.mexico(AT)
     worlds.published(other, AT, title="Presupuesto")
@@ -131,6 +138,8 @@ def test_places_are_apart_and_the_site_has_those_that_keep_a_catalogue(world: Si
     assert find("/datos/catalogo/") == [SCHOOLS, REQUESTS]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_dataset_is_overdue_from_the_day_after_its_last(world: SimpleNamespace, client: Client) -> None:
     last = AT + (world.requests.due_on - AT.date())
     with clock.frozen(last + timedelta(hours=11)):  # 23:00 in Monterrey
@@ -146,6 +155,8 @@ def test_a_dataset_is_overdue_from_the_day_after_its_last(world: SimpleNamespace
         assert REQUESTS not in client.get("/nl/datos/atrasados/").text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_drafts_and_their_series_are_for_whoever_works_on_them(world: SimpleNamespace, client: Client) -> None:
     assert find(world.requests.series.get_absolute_url()) == [REQUESTS]
     for who, is_theirs in ((world.other_liaison, False), (world.liaison, True)):
@@ -154,6 +165,8 @@ def test_drafts_and_their_series_are_for_whoever_works_on_them(world: SimpleName
         assert client.get(world.draft.series.get_absolute_url()).status_code == (200 if is_theirs else 404)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_other_pages_lead_to_datasets(world: SimpleNamespace, client: Client) -> None:
     worker.drain()
     body = client.get(world.institutions.culture.get_absolute_url()).text
@@ -165,6 +178,7 @@ def test_other_pages_lead_to_datasets(world: SimpleNamespace, client: Client) ->
     assert (SCHOOLS in body, "reservada" in body) == (True, False)
 
 
+@pytest.mark.slow
 def test_the_bits_find_what_reading_every_dataset_finds() -> None:
     chance = dice(17)
     known = ["salud", "saludable", "escuela", "escuelas", "gasto", "gas", *(f"clave{one}" for one in range(400))]
@@ -192,6 +206,7 @@ def test_the_bits_find_what_reading_every_dataset_finds() -> None:
             assert search.count_values(["theme"])["theme"].get("a", 0) == len(search.find_hits("")) == len(expected)
 
 
+@pytest.mark.slow
 def test_the_menu_leads_to_the_catalogue_where_a_place_has_one(world: SimpleNamespace) -> None:
     def list_menu(address: str) -> list[str]:
         return [url for _text, url in Client().get(address).context["menu"]]
@@ -202,10 +217,13 @@ def test_the_menu_leads_to_the_catalogue_where_a_place_has_one(world: SimpleName
     assert "/nl/datos/" not in list_menu("/nl/")
 
 
+@pytest.mark.slow
 def test_what_was_sought_in_vain_is_asked_for_without_typing_it_again(world: SimpleNamespace) -> None:
     assert 'pedir/?que=bicis%20%26%20baches"' in Client().get("/nl/datos/", {"q": "bicis & baches"}).text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_gender_and_groups_are_said_in_the_form_and_narrow_page_file_and_interface(world: SimpleNamespace) -> None:
     dataset, client = world.requests, Client()
     client.force_login(world.liaison.user)

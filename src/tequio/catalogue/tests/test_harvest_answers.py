@@ -73,6 +73,8 @@ def gather(query: str) -> list[str]:
     return found + (gather(f"verb=ListRecords&resumptionToken={token}") if token else [])
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_next_page_keeps_the_filters(three: list[Dataset]) -> None:
     first, second, third = (one.urn for one in three)
     since = three[1].created_at
@@ -88,6 +90,8 @@ def test_the_next_page_keeps_the_filters(three: list[Dataset]) -> None:
         assert gather(f"{LISTED}&set={one.text}")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_withdrawal_during_a_harvest_hides_no_other_dataset(world: SimpleNamespace, three: list[Dataset]) -> None:
     following = Client().get("/catalog.jsonld").json()["hydra:view"]["hydra:next"]["@id"]
     token = ask(LISTED).find(".//{*}resumptionToken")
@@ -104,6 +108,7 @@ def test_a_withdrawal_during_a_harvest_hides_no_other_dataset(world: SimpleNames
         assert (gone.status_code, gone.json()["detail"]) == (410, "Se repite.")
 
 
+@pytest.mark.slow
 def test_only_what_is_public_leaves(world: SimpleNamespace) -> None:
     draft = worlds.draft(world, now(), title="Secreto")
     leaky = worlds.published(world, now(), rows("Cine"), title="Funciones")
@@ -127,6 +132,8 @@ def test_only_what_is_public_leaves(world: SimpleNamespace) -> None:
     assert ask("verb=ListSets")[2].get("code") == "noSetHierarchy"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_answers_are_for_machines(world: SimpleNamespace) -> None:
     below = f"/nl/datos/{publish_dirtiest(world, now()).public_id}/"
     graphs = [f"{start}.{ending}" for start in ("/catalog", f"{below}dcat") for ending in ("ttl", "xml", "jsonld")]
@@ -141,6 +148,7 @@ def test_answers_are_for_machines(world: SimpleNamespace) -> None:
     assert "<dc:title>" in posted.text
 
 
+@pytest.mark.slow
 def test_what_cannot_be_read_is_refused_with_a_problem(world: SimpleNamespace) -> None:
     wrong = ("page=0", "page=٣", f"page={'9' * 5000}", "after=x", "after=0000000000", "q=a&q=b", "fq=nada:(")
     times = ("ayer", "0001-01-01T00:00:00%2B05:00", "%ED%A0%80")
@@ -173,6 +181,7 @@ def test_each_error_of_oai_has_its_code_and_repeats_no_illegal_argument(world: S
             assert (error.get("code"), not request.attrib) == (code, code in ("badVerb", "badArgument")), query
 
 
+@pytest.mark.slow
 def test_a_page_tells_search_engines_of_its_dataset_whatever_its_words(world: SimpleNamespace) -> None:
     def read(dataset: Dataset) -> Any:
         page = html.fromstring(Client().get(dataset.get_absolute_url()).text)
@@ -194,6 +203,7 @@ STAMPS = st.datetimes(timezones=st.just(UTC)).map(lambda at: at.isoformat(timesp
 WORDS = st.one_of(st.text(max_size=30), STAMPS, STAMPS.map(lambda one: one[:10]), st.just("oai_dc"))
 
 
+@pytest.mark.slow
 @tries(150)
 @given(st.dictionaries(st.sampled_from(["from", "until", "set", "page", "modified_since"]), WORDS, max_size=2))
 def test_any_words_are_read_or_refused_and_a_token_keeps_its_selection(said: dict[str, str]) -> None:

@@ -24,7 +24,7 @@ from tequio.kit.clock import now
 from tequio.people import actions as people
 from tequio.people.models import Institution
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.postgres, pytest.mark.django_db]
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ from tequio.kit.clock import now
 from tequio.people import actions as people
 from tequio.people.models import Institution, Merge
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def harvest_records(since: datetime) -> dict[str, bytes]:
@@ -34,6 +34,7 @@ def harvest_dcat(since: datetime) -> set[str]:
     return {one["dct:identifier"] for one in page.get("dcat:dataset", ())}
 
 
+@pytest.mark.postgres
 def test_no_change_is_missed(settings: Any, tmp_path: Path) -> None:
     began = at = now()
     world = keep_apart(settings, tmp_path, at)

@@ -12,7 +12,6 @@ from tequio.catalogue.tests.worlds_inventory import want_data
 from tequio.people.tests import worlds as places
 from tests.browser import NARROW, Look, Visit
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

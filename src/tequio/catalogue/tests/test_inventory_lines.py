@@ -24,6 +24,8 @@ from tequio.people import actions as people
 from tequio.people.tests import worlds as places
 from tequio.record import queries as record
 
+pytestmark = pytest.mark.postgres
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> Iterator[SimpleNamespace]:
@@ -38,6 +40,7 @@ def agree_to(client: Client, url: str) -> dict[str, str]:
     return {"seen": found[1]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", SAID, ids=lambda kind: kind.__name__)
 def test_a_line_is_private_then_public_then_corrected_then_withdrawn(world: SimpleNamespace, kind: type[Line]) -> None:
     client, listed, first = open_browser(world.coordination), f"/nl/{LISTS[kind].route}/", kind.TOLD[0]
@@ -128,6 +131,7 @@ def test_a_second_person_reviews_a_version_and_the_government_cannot_touch_it(
         assert open_browser(other).post(f"{url}retirar/", {"reason": "No."}).status_code == 403
 
 
+@pytest.mark.slow
 def test_a_review_stays_with_its_version(world: SimpleNamespace, at: datetime) -> None:
     dataset = worlds.published(world, at)
     review = review_version(world, dataset.versions.get(), at)

@@ -31,6 +31,8 @@ def bring(actor: Any, content: bytes, **more: Any) -> Any:
     return open_browser(actor).post("/nl/datos/inventario/traer/", sent, follow=True)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_workbook_with_a_title_merged_cells_and_columns_of_its_own(world: SimpleNamespace) -> None:
     book, saved = openpyxl.Workbook(), BytesIO()
     for row in (
@@ -58,6 +60,7 @@ def test_a_workbook_with_a_title_merged_cells_and_columns_of_its_own(world: Simp
     assert "Borradores nuevos: 0. Ya estaban, y quedaron igual: 3." in again
 
 
+@pytest.mark.postgres
 def test_one_wrong_row_saves_none_and_each_is_named(world: SimpleNamespace) -> None:
     text = (
         "Conjunto de datos;Institución;Existe;Calidad\nMuseos;;sí;buena\nTeatros;;quizá;\n;;no;\nMUSEOS;;no;\n"
@@ -78,6 +81,7 @@ def test_one_wrong_row_saves_none_and_each_is_named(world: SimpleNamespace) -> N
         assert said in answer.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("content", "said"),
     [
@@ -94,6 +98,7 @@ def test_what_is_no_inventory_is_refused(world: SimpleNamespace, content: bytes,
     assert (answer.status_code, said in answer.text) == (422, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ending", ["csv", "csv?formato=xlsx"])
 def test_its_own_files_are_read_again(world: SimpleNamespace, at: datetime, ending: str) -> None:
     publish_line(world, Holding, at, exists=False)

@@ -25,6 +25,8 @@ from tequio.people import queries as people
 from tequio.people.tests import worlds as places
 from tequio.record import queries as record
 
+pytestmark = pytest.mark.postgres
+
 LIST, ASK = "/nl/datos-que-faltan/", "/nl/datos-que-faltan/pedir/"
 
 
@@ -46,6 +48,7 @@ def owed_by(officer: Any, at: datetime) -> list[tuple[str, Any]]:
     return [(one.kind, one.due) for answer in people.duties.ask(officer, at) for one in answer]
 
 
+@pytest.mark.slow
 def test_a_visitor_sees_what_there_is_and_then_asks(world: SimpleNamespace, at: datetime) -> None:
     worlds.published(world, at, title="Accidentes viales")
     worlds.draft(world, at, title="Accidentes en borrador")
@@ -80,6 +83,7 @@ def test_the_limit_of_contributions_holds_and_nothing_typed_is_lost(world: Simpl
     assert [Client().post(support).status_code for _each in range(2)] == [302, 429]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", ["hidden", "erased"])
 def test_hidden_or_erased_words_vanish_and_were_never_in_the_record(
     world: SimpleNamespace, at: datetime, how: str
@@ -144,6 +148,7 @@ def test_supports_tell_of_nobody(world: SimpleNamespace, at: datetime) -> None:
     assert len({one.actor for one in traces if ":visitor:" in one.actor}) == 2
 
 
+@pytest.mark.slow
 def test_the_institution_promises_and_then_opens(world: SimpleNamespace, at: datetime) -> None:
     want, day = want_data(world, at), at.date() + timedelta(days=30)
     url, client = want.get_absolute_url(), open_browser(world.liaison)
@@ -189,6 +194,7 @@ def test_a_wrong_answer_saves_nothing_and_the_same_is_no_news(world: SimpleNames
     assert (standing_of(by["want"]), len(facts_of(world))) == ("cannot", facts)
 
 
+@pytest.mark.slow
 def test_the_coordination_passes_on_what_names_no_institution(world: SimpleNamespace, at: datetime) -> None:
     want, culture = want_data(world, at, institution=None), world.institutions.culture
     assert owed_by(world.liaison, at) == []
@@ -231,6 +237,7 @@ def test_a_want_follows_its_line_once_and_never_a_draft(world: SimpleNamespace, 
     assert (Want.objects.get().institution, len(facts_of(world))) == (other, facts)
 
 
+@pytest.mark.slow
 def test_the_list_costs_the_same_however_long(world: SimpleNamespace, at: datetime) -> None:
     def count_queries() -> int:
         want_data(world, at, supports=2)

@@ -106,6 +106,8 @@ def test_the_landing_page_leads_to_all_that_the_standard_asks(client, world) -> 
     assert client.get(links["data"]["href"]).json()["collections"] == []
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_collection_is_what_the_list_says_and_the_list_makes_no_copy(client, wells, shapes, settings) -> None:
     def list_collections():
         return {one["id"]: one for one in client.get("/nl/capas/collections").json()["collections"]}
@@ -125,6 +127,7 @@ def test_a_collection_is_what_the_list_says_and_the_list_makes_no_copy(client, w
     assert client.get(locate(shapes)).json() == listed[shapes.public_id] == list_collections()[shapes.public_id]
 
 
+@pytest.mark.postgres
 def test_the_list_has_pages_which_cost_the_same_however_long(client, world, at, wells, monkeypatch) -> None:
     def count_queries() -> int:
         with CaptureQueriesContext(connection) as made:
@@ -145,6 +148,7 @@ def test_the_list_has_pages_which_cost_the_same_however_long(client, world, at, 
     assert found == sorted(one.public_id for one in (wells, *more))
 
 
+@pytest.mark.slow
 def test_features_are_those_of_the_geojson_to_the_digit(client, wells, shapes) -> None:
     for dataset in (wells, shapes):
         whole = b"".join(client.get(reverse("catalogue:geojson", args=dataset.current.address)))
@@ -210,6 +214,7 @@ def test_a_page_of_large_features_ends_early_and_a_slow_selection_is_refused(cli
     assert_problem(client.get(locate(shapes, "/items?bbox=1,1,2,2")), 503)
 
 
+@pytest.mark.slow
 def test_pages_stay_on_their_version_until_it_is_taken_back(client, world, at, wells) -> None:
     first, following = wells.current, find_links(client.get(locate(wells, "/items?limit=3")).json())["next"]["href"]
     worlds.publish(world, wells, at, worlds.PARKS)
@@ -221,6 +226,8 @@ def test_pages_stay_on_their_version_until_it_is_taken_back(client, world, at, w
     assert_problem(client.get(locate(wells, "/items/1?version=1")), 410)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("how", ["erased", "withdrawn", "unused", "draft"])
 def test_only_what_is_public_is_offered(client, world, at, wells, how, django_capture_on_commit_callbacks) -> None:
     version, who = wells.current, {"actor": world.coordination, "at": at}
@@ -263,6 +270,7 @@ def test_what_is_wrong_is_a_problem_in_json(client, world, at, wells) -> None:
     assert refused["Allow"] == "GET, HEAD, OPTIONS"
 
 
+@pytest.mark.slow
 def test_any_page_may_read_it_and_ask_whether_it_changed(client, wells) -> None:
     for address in ("/nl/capas/", "/nl/capas/collections", locate(wells), locate(wells, "/items")):
         answer = client.get(address, headers={"Accept": "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2"})
@@ -286,6 +294,7 @@ def test_a_person_is_led_to_the_maps(client, wells) -> None:
         assert open_address(locate(wells, f"{tail}?f=json")).status_code == 200
 
 
+@pytest.mark.slow
 @tries(300)
 @given(st.sampled_from(PARAMETERS["layer_items"]), st.text() | st.text("0123456789-+.,:/TZe ", max_size=45))
 def test_any_value_is_read_or_refused(name, text) -> None:
@@ -299,6 +308,7 @@ def test_any_value_is_read_or_refused(name, text) -> None:
     assert not refusal or name in refusal
 
 
+@pytest.mark.slow
 @tries(100)
 @given(st.datetimes(), st.integers(-1439, 1439))
 def test_a_moment_in_any_zone_is_read_as_utc(moment, minutes) -> None:

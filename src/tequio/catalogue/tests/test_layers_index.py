@@ -31,6 +31,7 @@ def world(db, at, settings, tmp_path):
     return people.nuevo_leon(at)
 
 
+@pytest.mark.slow
 def test_it_knows_the_box_of_the_rows_that_have_a_place(world, at) -> None:
     rows = [(name, amount, json.dumps(shape)) for name, amount, shape in SHAPES]
     layer, lost = (find_layer(publish_layer(world, at, some)) for some in (rows, rows[-1:] * 2))
@@ -116,6 +117,7 @@ _SHAPES = st.one_of(
 )
 
 
+@pytest.mark.slow
 @tries(300)
 @given(st.lists(_SHAPES, min_size=1, max_size=2), _STEP, _STEP, _STEP, _STEP)
 def test_a_place_meets_a_box_where_geos_says_so(parts, west, south, width, height) -> None:

@@ -102,6 +102,7 @@ def drip() -> Iterator[bytes]:
         yield b"x"
 
 
+@pytest.mark.postgres
 def test_only_a_file_that_changed_becomes_an_upload(world) -> None:
     world.site.pages["/a.csv"] = (200, {"ETag": '"1"'}, FILE)
     outcomes = [fetch(world, f"http://{world.host}/a.csv").outcome, fetch(world).outcome]
@@ -116,6 +117,7 @@ def test_only_a_file_that_changed_becomes_an_upload(world) -> None:
     assert (first.name, first.size) == ("solicitudes-de-informacion.csv", len(FILE))
 
 
+@pytest.mark.postgres
 def test_it_comes_on_its_schedule_and_one_click_pauses_it(world) -> None:
     def ask_after(hours: int) -> int:
         with clock.frozen(clock.now() + timedelta(hours=hours)):
@@ -136,6 +138,7 @@ def test_it_comes_on_its_schedule_and_one_click_pauses_it(world) -> None:
     assert ask_after(200) == 4
 
 
+@pytest.mark.postgres
 def test_a_file_that_is_on_its_way_when_it_is_paused_is_let_go(world) -> None:
     fetch(world, f"http://{world.host}/gone.csv")
     Source.objects.update(url=f"http://{world.host}/a.csv")
@@ -147,6 +150,7 @@ def test_a_file_that_is_on_its_way_when_it_is_paused_is_let_go(world) -> None:
     assert (Source.objects.get().is_paused, Upload.objects.count()) == (True, 0)
 
 
+@pytest.mark.slow
 def test_each_failure_has_its_words_and_makes_no_upload(world, monkeypatch) -> None:
     Rules.objects.create(jurisdiction=world.jurisdiction, most_mb=1)
     cases = [
@@ -204,6 +208,8 @@ def test_https_is_verified_and_never_left(world, monkeypatch, tmp_path: Path) ->
     assert (found, world.site.asked) == (["new", "certificate", "scheme"], [])
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_its_secrets_go_to_its_own_server_and_are_shown_nowhere(world, caplog) -> None:
     elsewhere = f"http://otro.example:{world.site.server_port}/a.csv"
     world.site.pages |= {"/SECRETO.csv": (302, {"Location": "/b"}, b""), "/b": (302, {"Location": elsewhere}, b"")}
@@ -219,6 +225,7 @@ def test_its_secrets_go_to_its_own_server_and_are_shown_nowhere(world, caplog) -
     assert "SECRETO" not in "".join([*pages, rows, caplog.text]).upper()
 
 
+@pytest.mark.slow
 def test_failures_stand_on_the_desk_and_pause_it(world) -> None:
     def owed(officer: Any) -> list[str]:
         return [str(one.what) for one in duties_of(officer, clock.now()) if one.uid.endswith(":fetch")]
@@ -234,6 +241,7 @@ def test_failures_stand_on_the_desk_and_pause_it(world) -> None:
     assert (fetch(world).outcome, owed(world.liaison)) == ("new", [])
 
 
+@pytest.mark.postgres
 def test_it_pauses_when_the_tenure_ends_and_another_takes_it_over(world) -> None:
     fetch(world, f"http://{world.host}/a.csv")
     Tenure.objects.filter(user=world.liaison.user).update(cut_on=clock.now().date() - timedelta(days=1))

@@ -74,6 +74,8 @@ def test_a_token_opens_one_dataset_and_its_own_uploads(world) -> None:
         make_program(world)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("end", ["tenure", "account", "dataset"])
 def test_a_token_dies_with_what_it_stands_on(world, end: str) -> None:
     program = make_program(world)
@@ -88,6 +90,7 @@ def test_a_token_dies_with_what_it_stands_on(world, end: str) -> None:
     assert (put(world, program).status_code, Upload.objects.count()) == (403 if end == "dataset" else 401, 0)
 
 
+@pytest.mark.slow
 def test_clean_files_are_published_by_themselves_in_their_order(world) -> None:
     program = make_program(world, publishes=True)
     first = put(world, program)["Location"]
@@ -99,6 +102,7 @@ def test_clean_files_are_published_by_themselves_in_their_order(world) -> None:
     assert Dataset.objects.get().current.get_absolute_url() == state["version"].removeprefix("http://testserver")
 
 
+@pytest.mark.slow
 def test_what_is_not_clean_waits_and_says_why(world) -> None:
     program = make_program(world, publishes=True)
 
@@ -114,6 +118,8 @@ def test_what_is_not_clean_waits_and_says_why(world) -> None:
     assert Dataset.objects.get().current.number == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("why", ["not asked", "revoked", "obstacle", "withdrawn"])
 def test_a_clean_file_waits_too(world, why: str) -> None:
     program = make_program(world, publishes=why != "not asked")
@@ -131,6 +137,8 @@ def test_a_clean_file_waits_too(world, why: str) -> None:
     assert (Upload.objects.get().stage, Upload.objects.get().is_clean) == ("ready", True)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_of_an_address_only_the_newest_file_waits(world) -> None:
     by: dict[str, Any] = {"actor": world.liaison, "at": now()}
 

@@ -81,6 +81,7 @@ def test_gdal_reads_its_geojson_which_keeps_every_row_and_digit(client, shapes, 
     assert (told["features"], told["total_bounds"]) == (4, (-100.4, 25.6, -100.1, 25.8))
 
 
+@pytest.mark.slow
 def test_many_points_are_all_counted_and_drawn_once_in_few_paths(client, world, at, monkeypatch) -> None:
     rows = [(f"{20 + n % 50 / 10:.1f}", f"{-101 - n // 50 / 10:.1f}", n) for n in range(2_500)]
     version = publish_layer(world, at, rows, ("y", "x", "arboles"), (("y", "latitude"), ("x", "longitude")))
@@ -95,6 +96,7 @@ def test_many_points_are_all_counted_and_drawn_once_in_few_paths(client, world, 
     assert client.get(address).context["drawing"] == drawn
 
 
+@pytest.mark.postgres
 def test_past_its_limit_a_drawing_shows_some_places_and_says_so(client, world, at, monkeypatch) -> None:
     rows = [(f"{20 + n % 50 / 10:.1f}", f"{-101 - n // 50 / 10:.1f}", n) for n in range(2_500)]
     version = publish_layer(world, at, rows, ("y", "x", "arboles"), (("y", "latitude"), ("x", "longitude")))
@@ -109,6 +111,7 @@ def test_past_its_limit_a_drawing_shows_some_places_and_says_so(client, world, a
     assert answer.context["rows"][0][0][1] == "2,499"
 
 
+@pytest.mark.slow
 def test_the_numbers_that_a_gis_gives_its_rows_colour_a_map_only_when_asked(client, world, at) -> None:
     rows = [(n, 10 * n, json.dumps(shape)) for n, (_name, _amount, shape) in enumerate(SHAPES, 1)]
     address = reverse("catalogue:map", args=publish_layer(world, at, rows, ("fid", "monto", "forma")).address)
@@ -141,6 +144,7 @@ COLLECTIONS = st.fixed_dictionaries(
 )
 
 
+@pytest.mark.slow
 @tries(200)
 @given((GEOMETRIES | COLLECTIONS | NESTED).map(json.dumps) | st.text(), NUMBERS, NUMBERS)
 def test_whatever_a_cell_holds_is_a_place_on_the_earth_or_none(cell, longitude, latitude) -> None:

@@ -54,6 +54,7 @@ def test_the_examples_of_the_specification(kind, runs, numbers) -> None:
     assert [(one.id, one.type, one.geometry) for one in layer.features] == [(7, kind, numbers)]
 
 
+@pytest.mark.slow
 @tries(60)
 @given(st.data(), st.lists(st.tuples(st.integers(1, 2**28 - 1), NEAR, NEAR), min_size=1, max_size=6))
 def test_points_come_back_with_their_ids_and_typed_cells(data, points) -> None:
@@ -71,6 +72,7 @@ def test_points_come_back_with_their_ids_and_typed_cells(data, points) -> None:
         assert {name: (type(cell), cell) for name, cell in one["properties"].items()} == finite
 
 
+@pytest.mark.slow
 def test_more_values_than_two_bytes_count_are_written_once_where_they_repeat() -> None:
     numbers = range(9_000)
     cells = {
@@ -106,6 +108,7 @@ def throw_star(chance, x, y, least, most):
     return [*ring, ring[0]][:: chance.choice([1, -1])]
 
 
+@pytest.mark.slow
 def test_areas_with_holes_are_cut_as_shapely_cuts_them_and_stay_valid() -> None:
     chance, split = dice(18), 0
     for _try in range(400):
@@ -124,6 +127,7 @@ def test_areas_with_holes_are_cut_as_shapely_cuts_them_and_stay_valid() -> None:
     assert split > 10
 
 
+@pytest.mark.slow
 @tries(200)
 @given(RUNS)
 def test_a_line_is_cut_as_shapely_cuts_it(run) -> None:
@@ -137,6 +141,7 @@ def test_a_line_is_cut_as_shapely_cuts_it(run) -> None:
     assert all(whole.distance(shapely.Point(spot)) < 2 for one in runs for spot in one)
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.sampled_from([LINE, AREA]), st.lists(st.lists(RUNS, min_size=1, max_size=3), min_size=1, max_size=3))
 def test_whatever_crosses_itself_stays_in_the_tile_and_takes_no_empty_step(kind, parts) -> None:

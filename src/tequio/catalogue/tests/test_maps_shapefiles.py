@@ -58,6 +58,7 @@ def shape(kind: str, coordinates: Any) -> dict[str, Any]:
     return {"type": kind, "coordinates": coordinates}
 
 
+@pytest.mark.slow
 def test_each_kind_of_geometry_has_its_file_and_every_row_is_in_one(world: SimpleNamespace, tmp_path: Path) -> None:
     mixed = {"type": "GeometryCollection", "geometries": [shape("Point", [3, 4]), shape("LineString", LINE)]}
     areas = [shape("Polygon", [SHELL, HOLE]), shape("MultiPolygon", [[SHELL[::-1], HOLE[::-1]], [ISLAND]])]
@@ -79,6 +80,7 @@ def test_each_kind_of_geometry_has_its_file_and_every_row_is_in_one(world: Simpl
     assert "sin geometría: 1." in (folder / "LEEME.txt").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_cells_keep_their_values_or_it_is_said(world: SimpleNamespace, tmp_path: Path) -> None:
     header = ["=Descripción larga", "descripcion_corta", "fila", "monto", "exacto", "día", "hora", "vale", "lat", "lon"]
     first = ["ñ" * 200, "01001", -7, "1234.50", "12345678901234.5678", "1899-12-31", "2023-01-16 10:30:00", "true"]
@@ -122,6 +124,7 @@ def test_past_a_limit_columns_are_named_or_the_file_is_refused(
     assert ((refused := get(version)).status_code, "2 GB" in refused.json()["detail"]) == (422, True)
 
 
+@pytest.mark.slow
 def test_only_a_map_that_stands_offers_one(world: SimpleNamespace, at: datetime) -> None:
     parks, plain = (worlds.published(world, at, one).current for one in (worlds.PARKS, worlds.REQUESTS))
     offered = [
@@ -138,6 +141,7 @@ def test_only_a_map_that_stands_offers_one(world: SimpleNamespace, at: datetime)
     assert get(parks).status_code == 410
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.lists(st.text("aA1_ ñ€", max_size=13) | st.text() | st.sampled_from(["a", "a_2", "c"]), max_size=30))
 def test_any_names_become_different_names_of_dbase(names: list[str]) -> None:

@@ -57,6 +57,7 @@ def read_tile(client, address):
     return mapbox_vector_tile.decode(answer.getvalue())["datos"]["features"] if answer.status_code == 200 else []
 
 
+@pytest.mark.slow
 def test_a_tile_has_the_ids_of_the_geojson_and_typed_cells(client, layer) -> None:
     whole = json.loads(client.get(reverse("catalogue:geojson", args=layer.address)).getvalue())["features"]
 
@@ -81,6 +82,7 @@ def test_inside_an_area_in_its_hole_and_at_the_end_of_the_world(client, layer) -
     assert (hole.status_code, hole.content, hole["Access-Control-Allow-Origin"]) == (204, b"", "*")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("numbers", [(19, 0, 0), (1, 2, 0), (1, 0, -1), (-1, 0, 0), (10**30, 0, 0)])
 def test_a_tile_beyond_the_world_is_a_problem(client, layer, numbers) -> None:
     answer = client.get(reverse("catalogue:tile", args=[*layer.address, *numbers]))
@@ -105,6 +107,7 @@ def test_it_is_packed_where_asked_and_not_made_for_whoever_holds_it(client, laye
     assert [client.get(one, headers={"If-None-Match": tag}).status_code for one, tag in tags.items()] == [304, 304]
 
 
+@pytest.mark.slow
 def test_a_crowded_tile_is_thinned_evenly_and_deeper_ones_have_the_rest(client, world, at, monkeypatch) -> None:
     rows = [(f"{25.65 + n % 60 / 1e5:.5f}", f"{-100.35 + n // 60 / 1e5:.5f}", n) for n in range(3_000)]
     rows += [(f"{20 + n % 50 / 10:.1f}", f"{-106 + n // 50 / 10:.1f}", n + 3_000) for n in range(3_000)]
@@ -122,6 +125,7 @@ def test_a_crowded_tile_is_thinned_evenly_and_deeper_ones_have_the_rest(client, 
     assert 50 <= len(read_tile(client, locate(version, 0))) <= 100
 
 
+@pytest.mark.slow
 def test_detail_goes_with_the_zoom_in_tiles_and_in_a_drawing_past_its_limit(client, world, at, monkeypatch) -> None:
     turns = [(0.0004 + n % 2 * 0.00002, math.tau * n / 400) for n in range(400)]
     rings = [
@@ -140,6 +144,7 @@ def test_detail_goes_with_the_zoom_in_tiles_and_in_a_drawing_past_its_limit(clie
     assert (drawn["placed"], drawn["left_out"], len(drawn["paths"])) == (9, 0, 9)
 
 
+@pytest.mark.postgres
 def test_what_people_wrote_stays_text_in_tilejson_and_in_the_picture(client, layer) -> None:
     Dataset.objects.update(title="Zonas <img src=x> & \x01más")
 
@@ -159,6 +164,7 @@ def test_what_people_wrote_stays_text_in_tilejson_and_in_the_picture(client, lay
     assert {etree.QName(one).localname for one in root.iter()} == {"svg", "title", "rect", "g", "path", "text"}
 
 
+@pytest.mark.slow
 def test_the_page_names_addresses_that_answer_and_the_collection_only_of_the_version_in_force(
     client, world, at
 ) -> None:
@@ -172,6 +178,7 @@ def test_the_page_names_addresses_that_answer_and_the_collection_only_of_the_ver
     assert old == [one.replace("/v2/", "/v1/") for one in new[2:]]
 
 
+@pytest.mark.slow
 def test_a_layer_without_places_has_empty_tiles_and_a_table_has_none(client, world, at) -> None:
     empty = publish_layer(world, at, [("Sin forma", "1", "pendiente")])
     table = worlds.published(world, at, title="Otra").current

@@ -35,6 +35,7 @@ def world() -> SimpleNamespace:
     return places.nuevo_leon(AT)
 
 
+@pytest.mark.postgres
 def test_it_holds_the_rows_the_dictionary_and_the_metadata_under_ascii_names(world: SimpleNamespace) -> None:
     said = {"title": '=Niñez "año"/2024', "frequency": "quarterly", "covers_from": date(2022, 1, 1)}
     version = worlds.publish(world, worlds.draft(world, AT, **said), AT)
@@ -61,6 +62,7 @@ def test_it_holds_the_rows_the_dictionary_and_the_metadata_under_ascii_names(wor
     assert "4 columnas no tienen descripción" in Client().get(reverse("catalogue:package", args=version.address)).text
 
 
+@pytest.mark.slow
 def test_a_map_comes_with_its_shapefile_and_a_sheet_that_excel_opens(world: SimpleNamespace, monkeypatch: Any) -> None:
     version, other = (worlds.published(world, AT, worlds.PARKS, title=one).current for one in ("Árboles", "Otro"))
 
@@ -87,6 +89,8 @@ def test_it_is_gone_with_its_version(world: SimpleNamespace) -> None:
         assert Client().get(reverse(name, args=version.address)).status_code == 410
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_large_file_passes_through_little_memory(world: SimpleNamespace) -> None:
     version = worlds.publish(world, worlds.draft(world, AT), AT)
     rows = b"".join(hashlib.sha256(b"%d" % one).hexdigest().encode() + b"\n" for one in range(2000)) * 150
@@ -106,6 +110,7 @@ def test_a_large_file_passes_through_little_memory(world: SimpleNamespace) -> No
     assert peak < 3_000_000
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("left", [None, b"folio\n"], ids=["missing", "cut"])
 def test_none_is_made_of_a_damaged_file(
     world: SimpleNamespace, settings: Any, tmp_path: Path, left: bytes | None

@@ -30,7 +30,7 @@ from tequio.record import queries as record
 AT = datetime(2024, 6, 24, 18, 0, tzinfo=UTC)
 LAST_YEAR = AT.replace(year=2023)
 PLANS = "/nl/planes-de-publicacion/"
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.postgres, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -64,6 +64,7 @@ def assert_cited(plan: PublicationPlan, facts: int) -> None:
     assert (len(found), found[0]["data"]["text"]) == (facts, hashlib.sha256(text).hexdigest())
 
 
+@pytest.mark.slow
 def test_each_line_is_judged_by_what_was_published_and_on_the_day_of_the_place(world: SimpleNamespace) -> None:
     plan, evening = draft_plan(world, AT), datetime(2024, 4, 1, 3, 0, tzinfo=UTC)  # still 31 March in Monterrey
     march = date(2024, 3, 31)
@@ -172,6 +173,7 @@ def test_the_plan_is_owed_by_the_deadline_of_the_place(world: SimpleNamespace) -
     assert list_plan_duties(world.liaison, AT) == []
 
 
+@pytest.mark.slow
 def test_a_plan_costs_as_many_queries_however_long(world: SimpleNamespace) -> None:
     plan, client = draft_plan(world, AT), browser(world.liaison)
 
@@ -190,6 +192,7 @@ def test_a_plan_costs_as_many_queries_however_long(world: SimpleNamespace) -> No
     assert count_queries(1) == count_queries(8)
 
 
+@pytest.mark.slow
 def test_a_withdrawn_plan_keeps_its_page_and_leaves_its_year_to_another(world: SimpleNamespace) -> None:
     plan, client = draft_plan(world, AT), browser(world.liaison)
     add_line(world, plan, AT)
@@ -210,6 +213,7 @@ def test_a_withdrawn_plan_keeps_its_page_and_leaves_its_year_to_another(world: S
     assert draft_plan(world, AT).year == plan.year
 
 
+@pytest.mark.slow
 def test_the_site_search_finds_a_plan_by_its_datasets_while_it_stands(world: SimpleNamespace) -> None:
     plan = draft_plan(world, AT)
     add_line(world, plan, AT)

@@ -64,6 +64,8 @@ def read(version: Version, name: str) -> bytes:
     return b"".join(answer)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_each_file_has_its_length_its_tag_and_no_life_in_a_cache(version: Version) -> None:
     stored = dict(version.distributions.values_list("shape", "sha256"))
     for ending in ROWS:
@@ -78,6 +80,7 @@ def test_each_file_has_its_length_its_tag_and_no_life_in_a_cache(version: Versio
         assert get(version, f"datos.{ending}", if_none_match=answer["ETag"]).status_code == 304
 
 
+@pytest.mark.slow
 def test_a_spreadsheet_gets_text_as_text_and_a_program_the_very_cells(version: Version) -> None:
     sheet = openpyxl.load_workbook(io.BytesIO(read(version, "datos.csv?formato=xlsx"))).worksheets[0]
     marked = read(version, "datos.excel.csv").decode()
@@ -100,6 +103,7 @@ def test_a_spreadsheet_gets_text_as_text_and_a_program_the_very_cells(version: V
     assert first == dict(zip(NAMES, cells, strict=True))
 
 
+@pytest.mark.slow
 def test_a_corrected_title_reaches_the_workbook_and_every_description(world: SimpleNamespace, version: Version) -> None:
     before = get(version, "datos.xlsx")["ETag"]
     words = {"fecha": {"title": "Día de ingreso", "description": "Cuando llegó", "unit": "días"}}
@@ -112,6 +116,7 @@ def test_a_corrected_title_reaches_the_workbook_and_every_description(world: Sim
         assert all(one in read(version, name).decode() for one in words["fecha"].values()), name
 
 
+@pytest.mark.slow
 def test_what_is_too_large_for_a_workbook_leads_to_the_csv_for_excel(version: Version, monkeypatch: Any) -> None:
     monkeypatch.setattr(vocab, "MOST_WORKBOOK_CELLS", 31)
 
@@ -156,6 +161,7 @@ def test_dcat_leads_to_the_dataset_and_to_files_that_are_there(world: SimpleName
     assert Client().get(f"/nl/datos/{draft.public_id}/dcat.jsonld").status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("take_back", [withdraw_version, erase_version])
 def test_a_version_that_was_taken_back_gives_its_reason_and_hash_even_to_whoever_holds_its_tag(
     world: SimpleNamespace, version: Version, take_back: Any
@@ -200,6 +206,7 @@ def test_one_file_is_made_at_a_time_and_only_once(version: Version, settings: An
     assert read(version, "datos.xlsx").startswith(b"PK")
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_many_threads_find_one_database_made_of_the_stored_files(version: Version, monkeypatch: Any) -> None:
     shutil.rmtree(copies.copies_folder(version))
@@ -221,6 +228,7 @@ def test_many_threads_find_one_database_made_of_the_stored_files(version: Versio
     assert "Peñón" in get(version, "").text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lost", [None, 0, 1], ids=["missing", "of its size", "cut"])
 def test_stored_bytes_that_are_lost_or_damaged_are_named_and_nothing_is_made_of_them(
     version: Version, lost: int | None

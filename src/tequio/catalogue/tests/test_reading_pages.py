@@ -32,7 +32,7 @@ from tests.smtp import Mailbox
 AT = datetime(2024, 6, 25, 3, 0, tzinfo=UTC)  # still the 24th in Monterrey
 MORE = worlds.REQUESTS + "A-007,2023-06-01,Salud,Mujer,3\n"
 WIDE = "\n".join(",".join(f"{start}{n}" for n in range(35)) for start in ("c", "1", "2")) + "\n"
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -123,6 +123,7 @@ def test_it_warns_of_a_late_update_a_closed_licence_and_data_without_sex(world: 
     assert "Sin desagregar por sexo Se pedirá en 2025." in late
 
 
+@pytest.mark.postgres
 def test_each_version_has_its_own_proof_and_says_what_became_of_it(world: SimpleNamespace) -> None:
     dataset = worlds.published(world, AT)
     first, second = dataset.current, worlds.publish(world, dataset, AT, MORE, note="Trae junio.")
@@ -171,6 +172,7 @@ def test_a_draft_tells_its_institution_what_comes_next_and_nobody_else_anything(
         assert open_browser(world.other_liaison).get(url).status_code == 404
 
 
+@pytest.mark.postgres
 def test_names_and_cells_stay_text_and_more_columns_cost_no_more_queries(world: SimpleNamespace) -> None:
     odd, wide = (worlds.published(world, AT, text, title="<i>Título</i>").current for text in (ODD, WIDE))
     costs = []
@@ -188,6 +190,7 @@ def test_names_and_cells_stay_text_and_more_columns_cost_no_more_queries(world: 
     assert re.findall(r"c\d+ Número", read(f"{wide.get_absolute_url()}diccionario/?q=C34")) == ["c34 Número"]
 
 
+@pytest.mark.postgres
 def test_the_columns_of_an_unpublished_version_are_described_a_page_at_a_time(world: SimpleNamespace) -> None:
     version = worlds.keep(world, worlds.draft(world, AT), AT, WIDE)
     client, url = open_browser(world.liaison), f"{locate_form(version)}?next=/nl/"
@@ -260,6 +263,7 @@ def test_recipes_hold_for_many_columns_for_one_and_for_years_as_names(world: Sim
     assert ["texto delimitado" in one for one in (wide, single, years)] == [False, True, True]
 
 
+@pytest.mark.postgres
 def test_each_fault_is_told_once_and_by_the_title_of_its_column(world: SimpleNamespace) -> None:
     dataset = worlds.published(world, AT, "n,mpio\n1,Monterrey\n2,Apodaca\n")
     version = dataset.current

@@ -50,6 +50,7 @@ def get(version: Version, ending: str = "csv", **headers: str) -> Any:
     return Client().get(f"{version.get_absolute_url()}datos.{ending}", headers=headers)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("header", "part"),
     [
@@ -70,6 +71,7 @@ def test_the_examples_of_the_standard_and_what_is_no_range(header: str, part: ra
     assert read_range(header, 10_000) == part
 
 
+@pytest.mark.slow
 @tries(300)
 @given(st.lists(_SPECS, min_size=1, max_size=4), st.integers(1, 30), st.sampled_from([",", ", ", " ,\t,"]))
 def test_a_range_holds_the_very_bytes_that_were_named(specs: list[Any], size: int, comma: str) -> None:
@@ -90,6 +92,7 @@ def test_a_range_holds_the_very_bytes_that_were_named(specs: list[Any], size: in
     assert (None if part is None else list(part)) == (None if is_backwards or has_gap else named)
 
 
+@pytest.mark.slow
 @tries(300)
 @given(st.text("0123456789-, \t=\x00²") | st.text(), st.integers(0, 1000))
 def test_no_header_leads_outside_the_file(text: str, size: int) -> None:
@@ -98,6 +101,7 @@ def test_no_header_leads_outside_the_file(text: str, size: int) -> None:
     assert not part or 0 <= part.start < part.stop <= size
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("short", [sending.SHORT, 0], ids=["at once", "in turns"])
 def test_every_file_is_read_in_ranges(version: Version, monkeypatch: Any, short: int) -> None:
     monkeypatch.setattr(sending, "SHORT", short)
@@ -115,6 +119,7 @@ def test_every_file_is_read_in_ranges(version: Version, monkeypatch: Any, short:
         assert get(version, ending, range="bytes=0-0,-1").getvalue() == whole
 
 
+@pytest.mark.slow
 def test_conditions_come_before_the_range(version: Version) -> None:
     tag, day = get(version)["ETag"], "Sat, 29 Oct 1994 19:43:31 GMT"
     expected = [
@@ -133,6 +138,7 @@ def test_conditions_come_before_the_range(version: Version) -> None:
     assert (probe.status_code, probe["Content-Length"], probe.getvalue()) == (206, head["Content-Length"], b"")
 
 
+@pytest.mark.slow
 def test_another_machine_makes_the_same_bytes_on_another_day(version: Version, monkeypatch: Any) -> None:
     tags = {ending: get(version, ending)["ETag"] for ending in FILES}
     shutil.rmtree(copies.copies_folder(version))
@@ -143,6 +149,7 @@ def test_another_machine_makes_the_same_bytes_on_another_day(version: Version, m
         assert again["ETag"] == tag == f'"{hashlib.sha256(again.getvalue()).hexdigest()}"', ending
 
 
+@pytest.mark.slow
 def test_a_script_of_another_site_may_ask_and_reads_refusals(world: SimpleNamespace, version: Version) -> None:
     asking = {"Origin": "https://app.example", "Access-Control-Request-Method": "HEAD"}
     for name in (*(f"datos.{one}" for one in FILES), "datapackage.json"):
@@ -177,6 +184,7 @@ def test_ranges_take_no_turn_while_the_server_has_room(version: Version, monkeyp
     assert get(version, range="bytes=-16").getvalue() == worlds.PARKS[-16:].encode()
 
 
+@pytest.mark.postgres
 def test_a_read_in_place_is_one_use(version: Version, at: datetime) -> None:
     counters.write_counts()
     for minutes in (0, 2):
@@ -188,6 +196,7 @@ def test_a_read_in_place_is_one_use(version: Version, at: datetime) -> None:
     assert UseDay.objects.get(dataset=version.dataset).downloads == 2
 
 
+@pytest.mark.slow
 def test_an_address_without_a_number_leads_to_the_version_in_force(
     world: SimpleNamespace, version: Version, at: datetime
 ) -> None:
@@ -210,6 +219,7 @@ def test_an_address_without_a_number_leads_to_the_version_in_force(
     ] * 2
 
 
+@pytest.mark.slow
 def test_a_range_takes_only_its_own_bytes_from_a_bucket(
     world: SimpleNamespace, at: datetime, settings: Any, monkeypatch: Any
 ) -> None:

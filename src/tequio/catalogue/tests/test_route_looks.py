@@ -15,7 +15,6 @@ from tequio.catalogue.tests.worlds_route import add_step
 from tequio.people.tests import worlds as places
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

@@ -67,6 +67,7 @@ def publish(world: SimpleNamespace, version: Version) -> Version:
     return publish_version(version=version, actor=world.liaison, at=AT)
 
 
+@pytest.mark.postgres
 def test_each_step_is_seen_and_the_two_that_bind_hold_the_version_back(world: SimpleNamespace) -> None:
     dataset = worlds.draft(world, AT, description="", by_sex="")
     same = Dataset.objects.filter(pk=dataset.pk)
@@ -89,6 +90,7 @@ def test_each_step_is_seen_and_the_two_that_bind_hold_the_version_back(world: Si
     assert (route_of(dataset).position, set(paces(dataset).values())) == ("open", {Pace.DONE})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stage", "position", "pace"),
     [
@@ -111,6 +113,8 @@ def test_the_newest_file_says_where_a_dataset_stands(
     assert (f'href="{upload.get_absolute_url()}"' in page) == (stage != "expired")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_personal_data_stop_a_dataset_until_they_are_taken_out(world: SimpleNamespace) -> None:
     dataset = worlds.draft(world, AT, by_sex="no", sex_plan="Se preguntará.")
     upload = check_here(send_file(world, dataset, AT, write_people()), AT)
@@ -129,6 +133,8 @@ def test_personal_data_stop_a_dataset_until_they_are_taken_out(world: SimpleName
     assert route_of(dataset).position == "open"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_route_starts_again_with_the_next_file_or_when_it_is_overdue(world: SimpleNamespace) -> None:
     once = add_step(world, AT, title="Convenio", is_binding=True)
     each = add_step(world, AT, is_binding=True, is_repeated=True)
@@ -153,6 +159,7 @@ def test_the_route_starts_again_with_the_next_file_or_when_it_is_overdue(world: 
     assert publish(world, second).number == 2
 
 
+@pytest.mark.slow
 def test_a_place_makes_cleaning_bind(world: SimpleNamespace) -> None:
     rows = "".join(f"A-{one},2023-01-{one % 28 + 1:02},{one}\n" for one in range(60))
     version = worlds.keep(world, worlds.draft(world, AT), AT, f"folio,fecha,dias\n{rows}A-99,2023-02-31,4\n")
@@ -185,6 +192,7 @@ def test_a_place_rewords_steps_but_cannot_let_personal_data_pass(world: SimpleNa
         add_step(world, AT)
 
 
+@pytest.mark.postgres
 def test_a_reserved_step_waits_on_the_desk_of_the_coordination(world: SimpleNamespace) -> None:
     step = add_step(world, AT, is_binding=True, is_reserved=True)
     dataset = worlds.draft(world, AT)
@@ -243,6 +251,8 @@ def fill_catalogue(world: SimpleNamespace, count: int) -> None:
     )
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_thousand_datasets_cost_as_many_queries_as_two(world: SimpleNamespace) -> None:
     client = browser(world.coordination)
 
@@ -263,6 +273,8 @@ def test_a_thousand_datasets_cost_as_many_queries_as_two(world: SimpleNamespace)
     assert client.get(f"{BOARD}?page=20").context["page_obj"].end_index() == 1000
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_inclusion_report_counts_what_is_public_and_doubts_a_yes_without_its_column(world: SimpleNamespace) -> None:
     worlds.published(world, AT)
     doubted = worlds.published(world, AT, "sexenio,total\n2018,4\n2024,5\n", title="Apoyos")

@@ -32,6 +32,8 @@ from tequio.people import queries as directory
 from tequio.people.tests import worlds as places
 from tequio.record import queries as record
 
+pytestmark = pytest.mark.postgres
+
 FORM = {
     "title": "Becas  otorgadas",
     "description": "Cada beca.\r\nCon su monto.",
@@ -72,6 +74,7 @@ def test_a_liaison_describes_a_dataset_and_finds_it_as_she_typed_it(world: Simpl
     assert Client().get(address("text", made, made.slug)).status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "field"),
     [
@@ -151,6 +154,7 @@ def test_a_public_dataset_is_corrected_with_a_reason_and_never_unseen(world: Sim
     assert corrected.stated.data["text"] == sha256(text).hexdigest()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("frequency", "published_on", "due_on"),
     [
@@ -173,6 +177,7 @@ def test_every_frequency_that_is_offered_has_its_period() -> None:
     assert set(PERIODICITY) == set(Frequency)
 
 
+@pytest.mark.slow
 def test_a_withdrawn_version_leaves_the_newest_that_stands(world: SimpleNamespace) -> None:
     evening = datetime(2023, 7, 1, 3, tzinfo=UTC)  # still June in Monterrey
     dataset = worlds.published(world, evening, rows("Cine"), frequency="monthly")
@@ -210,6 +215,7 @@ def test_a_withdrawn_dataset_keeps_its_page_and_leaves_every_list(world: SimpleN
     assert world.browser.get(address("change", dataset)).status_code == 403
 
 
+@pytest.mark.slow
 def test_the_same_rows_are_not_published_again(world: SimpleNamespace, at: datetime) -> None:
     dataset = worlds.published(world, at, rows("Cine"))
 
@@ -217,6 +223,7 @@ def test_the_same_rows_are_not_published_again(world: SimpleNamespace, at: datet
         worlds.publish(world, dataset, at, rows("Cine").replace(",", ";"))
 
 
+@pytest.mark.slow
 def test_rows_that_still_hold_are_the_update_after_half_a_period(world: SimpleNamespace, at: datetime) -> None:
     dataset = worlds.published(world, at, rows("Cine"), frequency=Frequency.WEEKLY)
     today = dataset.jurisdiction.day_of(at)
@@ -249,6 +256,7 @@ def test_the_words_of_columns_are_a_trace_and_then_a_fact(world: SimpleNamespace
     assert corrected.stated.data["contents"] == sha256(text).hexdigest()
 
 
+@pytest.mark.slow
 def test_a_deleted_draft_takes_its_files_and_leaves_those_of_others(
     world: SimpleNamespace, at: datetime, tmp_path: Path, django_capture_on_commit_callbacks: Any
 ) -> None:
@@ -270,6 +278,7 @@ def test_a_deleted_draft_takes_its_files_and_leaves_those_of_others(
         actions.discard_version(version=public.current, **world.by)
 
 
+@pytest.mark.slow
 def test_an_institution_is_listed_by_its_first_dataset_and_kept_by_it(world: SimpleNamespace, at: datetime) -> None:
     by = {"actor": world.coordination, "at": at}
     body = people.add_institution(

@@ -27,6 +27,8 @@ from tequio.catalogue.usage.actions import propose_reuse
 from tequio.people.queries import duties_of
 from tequio.people.tests import worlds as places
 
+pytestmark = pytest.mark.slow
+
 SAID = {"asistentes": {"description": "Quienes firmaron la lista.", "unit": "personas"}}
 
 
@@ -40,6 +42,7 @@ def read_words(version: Version | None) -> dict[str, dict[str, str]]:
     return {"asistentes": dict(version.columns.values("description", "unit").get(name="asistentes"))}
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("role", ["civil-society", "citizen", "facilitation"])
 def test_a_seat_that_does_not_speak_for_an_institution_sees_none_of_its_drafts_and_owes_nothing(
     world: SimpleNamespace, at: datetime, role: str
@@ -80,6 +83,7 @@ def test_a_desk_reads_only_the_datasets_that_may_ask_for_something(
     assert (len(list_steps_owed(world.liaison, at)), len(read)) == (1, 1)
 
 
+@pytest.mark.postgres
 def test_the_dictionary_of_a_file_passes_to_the_file_that_corrects_it(world: SimpleNamespace, at: datetime) -> None:
     dataset = worlds.draft(world, at)
     actions.describe_columns(version=worlds.keep(world, dataset, at, rows("Cine")), words=SAID, **world.by)
@@ -120,6 +124,7 @@ def test_a_correction_is_not_undone_by_the_version_that_waited_meanwhile(world: 
     assert read_words(first) == SAID
 
 
+@pytest.mark.postgres
 def test_a_corrected_file_gets_the_map_that_the_faulty_one_could_not(world: SimpleNamespace, at: datetime) -> None:
     dataset = worlds.draft(world, at)
     faulty = worlds.publish(world, dataset, at, worlds.PARKS.replace("25.6", "norte "))

@@ -40,7 +40,7 @@ from tests.waiting import until
 AT = datetime(2024, 6, 24, 18, 0, tzinfo=UTC)
 # A child that says a step and then never ends.
 STUCK = "import os, sys; open('pid', 'w').write(str(os.getpid())); os.write(1, b'writing\\n'); sys.stdin.read()"
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -59,6 +59,7 @@ def list_folders() -> list[Path]:
     return list(files.incoming_folder().glob("check-*"))
 
 
+@pytest.mark.postgres
 def test_the_worker_checks_what_was_handed_in_and_nothing_is_public_yet(world: Any) -> None:
     upload = send_file(world, world.dataset, AT)
 
@@ -92,6 +93,7 @@ def test_what_is_no_table_is_refused_in_a_sentence_and_forgotten(
         assert upload.refusal.startswith("Th")
 
 
+@pytest.mark.postgres
 def test_a_check_shows_its_step_lets_mail_pass_and_stops_when_it_is_cancelled(world: Any, monkeypatch: Any) -> None:
     monkeypatch.setattr(apart, "_COMMAND", (sys.executable, "-c", STUCK))
     upload, give_way, children = send_file(world, world.dataset, AT), tasks.give_way, []
@@ -176,6 +178,7 @@ def test_the_check_of_a_killed_worker_is_made_by_the_next_and_its_sender_gets_a_
     assert upload.get_absolute_url() in letter.body
 
 
+@pytest.mark.postgres
 def test_a_file_whose_checks_never_end_is_refused(world: Any) -> None:
     upload = send_file(world, world.dataset, AT)
     first = actions.begin_check(upload=upload, actor=SYSTEM, at=AT)
@@ -196,6 +199,7 @@ def test_a_child_ends_with_its_parent(tmp_path: Path) -> None:
         assert until(child.poll) == -signal.SIGKILL
 
 
+@pytest.mark.postgres
 def test_a_machine_s_file_that_needs_a_decision_is_told_by_mail_without_a_value(world: Any) -> None:
     check_here(send_file(world, world.dataset, AT, write_people(), origin=Origin.TOKEN), AT)
 
@@ -206,6 +210,7 @@ def test_a_machine_s_file_that_needs_a_decision_is_told_by_mail_without_a_value(
     assert "XAXX" not in letter.body
 
 
+@pytest.mark.postgres
 def test_files_that_nobody_comes_back_to_are_forgotten(world: Any) -> None:
     people = check_here(send_file(world, world.dataset, AT, write_people()), AT)
     clean = check_here(send_file(world, world.dataset, AT), AT)

@@ -82,6 +82,8 @@ def drop() -> None:
     raise ConnectionResetError
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_pieces_become_the_file_and_leave_nothing_behind(world, django_capture_on_commit_callbacks) -> None:
     named = "filename " + base64.b64encode("../año\0.csv".encode()).decode() + ",secret"
     begun = announce(world, **{"Upload-Metadata": named})
@@ -127,6 +129,7 @@ def test_a_piece_twice_out_of_order_or_past_the_end_changes_nothing(world) -> No
     assert kept(Upload.objects.get()) == FILE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("end", [200, len(FILE)])
 def test_of_two_requests_at_one_offset_only_the_first_to_end_counts(world, end: int) -> None:
     url, depth = announce(world)["Location"], len(connection.atomic_blocks)
@@ -145,6 +148,7 @@ def test_of_two_requests_at_one_offset_only_the_first_to_end_counts(world, end: 
     assert kept(Upload.objects.get()) == FILE
 
 
+@pytest.mark.slow
 def test_two_files_for_one_dataset_at_once_stay_apart(world) -> None:
     sent = {announce(world)["Location"]: one for one in (FILE, FILE.upper())}
 
@@ -166,6 +170,7 @@ def test_ten_gigabytes_are_refused_unread(world) -> None:
     assert announce(world, MB).status_code == 201
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("then", [drop, bytes])
 def test_of_a_cut_piece_what_came_is_kept_and_of_a_cut_file_nothing(world, then: Any) -> None:
     url = announce(world)["Location"]
@@ -213,6 +218,7 @@ def test_what_would_fill_the_disk_is_refused_before_it_begins(world, monkeypatch
     assert (refusal(announce(world, 200 * MB)), announce(world, 100 * MB).status_code) == (507, 201)
 
 
+@pytest.mark.postgres
 def test_a_piece_that_the_store_lost_is_never_skipped(world) -> None:
     url = announce(world)["Location"]
     patch(world.program, url, 0, FILE[:100])
@@ -222,6 +228,7 @@ def test_a_piece_that_the_store_lost_is_never_skipped(world) -> None:
     assert (Upload.objects.count(), Transfer.objects.count()) == (0, 0)
 
 
+@pytest.mark.postgres
 def test_an_office_holds_few_unfinished_files_and_they_are_swept(world, django_capture_on_commit_callbacks) -> None:
     urls = [announce(world)["Location"] for _ in range(MOST_UNFINISHED)]
     patch(world.program, urls[0], 0, FILE[:100])
@@ -240,6 +247,7 @@ def test_an_office_holds_few_unfinished_files_and_they_are_swept(world, django_c
     assert (Transfer.objects.count(), list(storage.stored_hashes())) == (0, [])
 
 
+@pytest.mark.slow
 def test_a_program_in_a_loop_is_stopped(world) -> None:
     said = [world.program.put(f"{world.at}archivo/a.csv", b"a\n%d\n" % n) for n in range(MOST_WAITING + 1)]
 
@@ -255,6 +263,8 @@ def test_only_its_sender_goes_on_with_a_file(world) -> None:
     assert offset_of(world, url) == 0
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_memory_stays_flat(world) -> None:
     class Endless:
         def read(self, size: int) -> bytes:
@@ -280,6 +290,7 @@ def test_the_plain_form_says_its_limit_and_keeps_to_it(world, settings) -> None:
     assert (answer["Location"], kept(Upload.objects.get())) == (Upload.objects.get().get_absolute_url(), FILE)
 
 
+@pytest.mark.slow
 @tries(60)
 @given(st.dictionaries(st.from_regex("[a-z_-]{1,9}", fullmatch=True), st.text(max_size=30), max_size=5), st.text())
 def test_metadata_are_read_back_and_nothing_else_breaks_their_reader(said: dict[str, str], noise: str) -> None:

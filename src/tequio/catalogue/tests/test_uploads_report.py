@@ -34,7 +34,7 @@ MAILS = "unidad_id,contacto\n" + "".join(f"{n},persona{n}@example.org\n" for n i
 HOMES = "edad,sexo,colonia,diagnostico\n" + "".join(
     f"{18 + n * 7 % 41},{'Mujer' if n % 3 else 'Hombre'},Zona {'ABC'[n % 7 % 3]},Asma\n" for n in range(60)
 )
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -122,6 +122,7 @@ def test_the_way_from_the_desk_and_the_way_out_of_one_stray_curp_are_shown(world
     assert "orden distinto" in world.client.get(check(world, worlds.REQUESTS).get_absolute_url()).text
 
 
+@pytest.mark.postgres
 def test_leaving_one_column_out_clears_no_other(world: Any) -> None:
     lines = write_people().splitlines()
     text = "".join(f"{line},{'correo' if not n else f'persona{n}@example.org'}\n" for n, line in enumerate(lines))
@@ -132,6 +133,7 @@ def test_leaving_one_column_out_clears_no_other(world: Any) -> None:
     assert [one["column"] for one in upload.report["suspects"] if one["is_open"]] == ["correo"]
 
 
+@pytest.mark.postgres
 def test_decisions_carry_over_until_a_kept_column_holds_something_else(world: Any) -> None:
     keep = [{"column": "contacto", "do": "keep", "because": "Son los buzones de las unidades."}]
     publish(world, decide(world, check(world, MAILS), keep))
@@ -143,6 +145,7 @@ def test_decisions_carry_over_until_a_kept_column_holds_something_else(world: An
     assert "Son los buzones de las unidades." in read_page(world, again)
 
 
+@pytest.mark.postgres
 def test_columns_that_single_people_out_are_made_coarser_or_counted(world: Any) -> None:
     upload = check(world, HOMES)
     assert {one["column"]: one["offers"] for one in upload.report["suspects"]}["edad"] == ["bands"]
@@ -175,6 +178,7 @@ def test_a_person_is_never_published_as_the_name_of_a_column(world: Any) -> None
     assert (upload.stage, upload.report["refusal"]["code"]) == (Stage.REFUSED, "personal-in-header")
 
 
+@pytest.mark.postgres
 def test_a_dirty_file_tells_what_and_where_and_its_losses_must_be_accepted(world: Any) -> None:
     upload = check(world, DIRTY)
 
@@ -242,6 +246,7 @@ def test_the_names_in_a_child_table_of_a_transparency_format_wait_for_a_decision
         publish(world, upload)
 
 
+@pytest.mark.postgres
 def test_places_get_their_roles_and_a_length_is_no_longitude(world: Any) -> None:
     points = [
         {"type": "Feature", "properties": {"cve_ent": "19", "cvegeo": f"1903{n}", "genero": "Rock"}}
@@ -261,6 +266,7 @@ def test_places_get_their_roles_and_a_length_is_no_longitude(world: Any) -> None
     assert not roads.version.columns.exclude(role="").exists()
 
 
+@pytest.mark.postgres
 def test_of_two_uploads_at_once_the_second_is_compared_again_with_the_first(world: Any) -> None:
     worlds.publish(world, world.dataset, AT)
     older = check(world, worlds.REQUESTS.replace("Mujer,9", "Mujer,1"))
@@ -284,6 +290,7 @@ def test_of_two_uploads_at_once_the_second_is_compared_again_with_the_first(worl
     assert list(Version.objects.values_list("number", flat=True)) == [3, 2, 1]
 
 
+@pytest.mark.postgres
 def test_what_holds_a_version_back_is_said_and_a_discarded_one_leaves_nothing(world: Any) -> None:
     worlds.publish(world, world.dataset, AT)
     upload = check(world, worlds.REQUESTS)

@@ -44,6 +44,7 @@ def counted() -> list[tuple[date, int, int, int, int]]:
     return list(UseDay.objects.order_by("day").values_list("day", "views", "downloads", "queries", "calls"))
 
 
+@pytest.mark.slow
 def test_each_kind_of_use_is_counted_and_no_request_writes(world: SimpleNamespace, client: Client) -> None:
     api = f"/api/v1/datasets/{world.dataset.public_id}"
     with CaptureQueriesContext(connection) as asked:
@@ -59,6 +60,7 @@ def test_each_kind_of_use_is_counted_and_no_request_writes(world: SimpleNamespac
     assert counted() == [(date(2024, 6, 30), 2, 1, 1, 3)]
 
 
+@pytest.mark.slow
 def test_crawlers_heads_misses_and_drafts_do_not_count(world: SimpleNamespace, client: Client) -> None:
     client.get(f"{world.here}/v1/", headers={"User-Agent": "Mozilla/5.0 (compatible; Googlebot/2.1)"})
     client.head(f"{world.here}/v1/")
@@ -69,6 +71,7 @@ def test_crawlers_heads_misses_and_drafts_do_not_count(world: SimpleNamespace, c
     assert counted() == []
 
 
+@pytest.mark.postgres
 def test_days_are_those_of_the_place_and_the_file_sums_months(world: SimpleNamespace, client: Client) -> None:
     for hours in (0, 11, 12, 13, 40):  # midnight in Monterrey is twelve hours later
         with clock.frozen(AT + timedelta(hours=hours)):
@@ -109,6 +112,7 @@ def test_what_waits_is_bounded(world: SimpleNamespace) -> None:
     assert counted()[0][1:] == (2, 0, 0, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_counts_are_written_though_no_other_request_comes(world: SimpleNamespace) -> None:
     writers: list[Thread] = []
@@ -124,6 +128,8 @@ def test_counts_are_written_though_no_other_request_comes(world: SimpleNamespace
     assert UseDay.objects.get().views == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_reuse_is_public_from_its_acceptance_until_its_removal(world: SimpleNamespace, client: Client) -> None:
     pages = (f"{world.here}/uso/", "/nl/datos/uso/", world.dataset.get_absolute_url())
     sent = {"title": "<b>Mapa</b> de preguntas", "url": "app.example/mapa", "kind": "application"}
@@ -160,6 +166,7 @@ def test_what_is_no_reuse_is_refused(world: SimpleNamespace) -> None:
         propose(world, world.dataset, AT, url="https://otro.example/")
 
 
+@pytest.mark.postgres
 def test_a_visitor_who_sends_many_waits_and_keeps_what_was_typed(world: SimpleNamespace, client: Client) -> None:
     for number in range(MOST_PER_HOUR + 1):
         sent = {"title": f"Nota {number}", "url": f"https://diario.example/{number}", "kind": "story"}

@@ -43,6 +43,7 @@ def test_its_days_bind_its_questionnaire_in_the_time_of_the_place(world, at):
     assert worlds.answer(world, call, after_last, channel="paper").is_submitted
 
 
+@pytest.mark.postgres
 def test_an_extension_is_a_public_fact_and_opens_it_again(world, at, client):
     call = worlds.asking(world, at)
     last, late = call.closes_on, at + timedelta(days=35)
@@ -104,6 +105,7 @@ def test_a_questionnaire_serves_one_call_and_is_open_to_anybody(world, at):
             worlds.draft(world, at, questionnaire=survey)
 
 
+@pytest.mark.postgres
 def test_an_open_survey_without_a_call_is_listed_and_a_draft_is_not(world, at, that_day, client):
     alone = surveys.questionnaire(world, at, audience="anybody", title="Encuesta suelta")
     surveys.publish(alone, world, at)
@@ -118,6 +120,7 @@ def test_an_open_survey_without_a_call_is_listed_and_a_draft_is_not(world, at, t
     assert "Todavía secreta" not in shown + client.get(alone.get_absolute_url()).text
 
 
+@pytest.mark.slow
 def test_the_rate_moves_by_steps_and_tells_of_no_small_channel(world, at, by, that_day, client):
     call, seen = worlds.asking(world, at, invited=40), []
     for number in range(17):
@@ -138,6 +141,7 @@ def test_the_rate_moves_by_steps_and_tells_of_no_small_channel(world, at, by, th
     assert "43\N{NO-BREAK SPACE}%" in client.get(call.get_absolute_url()).text
 
 
+@pytest.mark.slow
 def test_what_waits_is_public_and_on_the_desk_until_it_is_answered(world, at, client):
     call, late = worlds.published(world, at, takes_proposals=True), at + timedelta(days=31)
     proposals.submit_proposal(
@@ -161,6 +165,7 @@ def test_what_waits_is_public_and_on_the_desk_until_it_is_answered(world, at, cl
     assert call.address("workbench") not in [one.url for one in duties_of(world.coordination, late)]
 
 
+@pytest.mark.slow
 def test_the_lists_cost_the_same_however_many_calls(world, at, client):
     def count_queries():
         with clock.frozen(at + timedelta(days=40)), CaptureQueriesContext(connection) as asked:
@@ -177,6 +182,7 @@ def test_the_lists_cost_the_same_however_many_calls(world, at, client):
     assert count_queries() == few
 
 
+@pytest.mark.slow
 def test_the_front_page_invites_to_a_call_only_on_its_days(world, at, client):
     call = worlds.published(world, at, opens_on=world.jurisdiction.day_of(at) + timedelta(days=1))
     worlds.draft(world, at, title="Todavía privada")

@@ -44,6 +44,8 @@ def test_half_an_answer_the_trap_another_site_and_a_flood_do_not_count(world, at
     assert survey.counts["readers"] == MOST_PER_HOUR
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_one_more_answer_changes_nothing_public_and_three_who_say_no_are_not_told(world, at, client):
     survey = rated_survey(world, at, readers=40)
 

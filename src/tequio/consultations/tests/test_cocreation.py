@@ -22,6 +22,8 @@ from tequio.plans import actions as plans
 from tequio.plans.models import Template
 from tequio.plans.tests import worlds as planned
 
+pytestmark = pytest.mark.postgres
+
 WORDING = "Publicar cada mes el nivel de los pozos."
 
 
@@ -34,6 +36,7 @@ def world(db: None, at: datetime) -> Iterator[Any]:
         yield world
 
 
+@pytest.mark.slow
 def test_a_liaison_turns_the_agreed_wording_into_a_private_draft(world: Any, client: Client) -> None:
     liaison, axis = browser(world.liaison), Template.objects.get(code="thematic-axis")
     said = {"title": "Pozos a la vista", "plan": world.plan.pk, "template": axis.pk}

@@ -28,6 +28,7 @@ def test_pasted_folios_get_one_code_each_and_names_are_refused(world, at, client
     assert "no-store" in codes["Cache-Control"]
 
 
+@pytest.mark.postgres
 def test_the_institution_learns_a_folio_only_if_its_holder_asks(world, at, client, client_of):
     programme, office = confirmed_programme(world, at, answers=()), client_of(world.liaison)
     silent, asking = programme.deliveries.all()[:2]
@@ -42,6 +43,7 @@ def test_the_institution_learns_a_folio_only_if_its_holder_asks(world, at, clien
     assert "Nunca" not in client.get(programme.get_absolute_url()).text
 
 
+@pytest.mark.postgres
 def test_a_second_answer_contests_the_first_and_the_same_one_counts_once(world, at, client):
     programme = confirmed_programme(world, at, answers=["whole"] * 4)
     first = programme.deliveries.first()
@@ -52,6 +54,7 @@ def test_a_second_answer_contests_the_first_and_the_same_one_counts_once(world, 
     assert queries.all_programmes().get().answered == 0  # four people
 
 
+@pytest.mark.slow
 def test_three_who_received_nothing_are_not_told(world, at, client):
     confirmed_programme(world, at, folios=40, answers=["none"] * 3 + ["whole"] * 29)
     programme = queries.all_programmes().get()
@@ -60,6 +63,7 @@ def test_three_who_received_nothing_are_not_told(world, at, client):
     assert (row["deliveries"], row["none"], row["whole"] in (25, 30)) == (40, None, True)
 
 
+@pytest.mark.postgres
 def test_a_wrong_or_late_code_is_told_and_in_time_only_the_sums_stay(world, at, client):
     programme = confirmed_programme(world, at)
     said = {"delivery": programme.deliveries.last().code, "outcome": "none", "comment": "Sigo esperando"}

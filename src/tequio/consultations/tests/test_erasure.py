@@ -6,6 +6,8 @@ import re
 from datetime import datetime, timedelta
 from typing import Any
 
+import pytest
+
 from tequio.consultations import actions, queries
 from tequio.consultations.tests import worlds
 from tequio.consultations.tests.worlds_proposals import document, propose, seat
@@ -16,11 +18,14 @@ from tequio.questionnaires.keeping import actions as keeping
 from tequio.questionnaires.models import Questionnaire
 from tests.dumping import dump_database
 
+pytestmark = pytest.mark.slow
+
 
 def find_words() -> set[str]:
     return set(re.findall("zacarías|zanja|zapote|zarza|lámparas solares", dump_database().lower()))
 
 
+@pytest.mark.postgres
 def test_an_answer_and_a_proposal_leave_no_word_behind(world: Any, at: datetime) -> None:
     call, by = worlds.asking(world, at, takes_proposals=True), {"actor": world.coordination, "at": at}
     Questionnaire.objects.update(naming="named", retention_days=30)

@@ -20,6 +20,8 @@ from tequio.kit.policy import Refused
 from tequio.questionnaires.models import Rules
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_one_more_proposal_does_not_tell_who_its_author_is(world: Any, at: datetime, client: Client) -> None:
     call = open_call(world, at)
     made, _token = propose(call, at)
@@ -34,6 +36,7 @@ def test_one_more_proposal_does_not_tell_who_its_author_is(world: Any, at: datet
     assert "≈10" in client.get(call.get_absolute_url()).text
 
 
+@pytest.mark.slow
 def test_a_merging_does_not_tell_the_few_who_supported_the_other(world: Any, at: datetime, client: Client) -> None:
     readings = []
     for few in (1, 2, 3):
@@ -49,6 +52,7 @@ def test_a_merging_does_not_tell_the_few_who_supported_the_other(world: Any, at:
     assert "5 o más" in client.get(kept.get_absolute_url()).text
 
 
+@pytest.mark.slow
 def test_every_sum_obeys_the_smallest_group_of_its_place(world: Any, at: datetime, client: Client) -> None:
     Rules.objects.create(jurisdiction=world.jurisdiction, least=10)
     rated_survey(world, at, readers=9)

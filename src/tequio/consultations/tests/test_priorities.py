@@ -98,6 +98,8 @@ def test_demand_follows_from_published_mentions_and_tells_no_hidden_one(world, a
         actions.bring_needs(ranking=ranking, needs=needs, **by)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_published_ranking_is_frozen_cited_and_read_by_the_lab(world, at, by, client, that_day):
     call, dataset = worlds.published(world, at, takes_proposals=True), catalogue.published(world, at)
     said = {"consultation": call, "title": "Palabras ajenas", "text": "Más bebederos."}
@@ -144,6 +146,7 @@ def test_a_draft_says_what_it_lacks_instead_of_offering_to_publish(world, at, by
     ]
 
 
+@pytest.mark.postgres
 def test_a_mistake_is_withdrawn_and_begun_again_from_a_copy(world, at, by, client):
     ranking = actions.publish_ranking(ranking=worlds.ranking(world, at, {"Aire": (2, 2, 2), "Luz": (4, 1, 2)}), **by)
     assert [one.topic.title for one in queries.find_winners(world.jurisdiction)] == ["Aire", "Luz"]
@@ -157,6 +160,7 @@ def test_a_mistake_is_withdrawn_and_begun_again_from_a_copy(world, at, by, clien
     assert list_places(copy) == [(1, "Aire", 16), (2, "Luz", 8)]
 
 
+@pytest.mark.slow
 def test_its_page_costs_the_same_however_many_topics(world, at, by, client):
     costs = []
     for count in (2, 2, 20):

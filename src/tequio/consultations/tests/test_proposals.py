@@ -39,6 +39,8 @@ def address(name: str, proposal: Proposal) -> str:
     return reverse(f"consultations:{name}", args=["nl", proposal.public_id])
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_stranger_sees_what_is_alike_proposes_and_gets_a_private_link(
     call: Any, client: Client, at: datetime
 ) -> None:
@@ -57,6 +59,7 @@ def test_a_stranger_sees_what_is_alike_proposes_and_gets_a_private_link(
     assert queries.count_participants(call)["counts"]["sex"] == {"women": 1}
 
 
+@pytest.mark.postgres
 def test_what_is_refused_keeps_its_words(world: Any, call: Any, client: Client, at: datetime) -> None:
     contributions.change_rules(
         jurisdiction=world.jurisdiction, answer_days=10, most_per_hour=2, mail_days=30, actor=world.coordination, at=at
@@ -75,6 +78,7 @@ def test_what_is_refused_keeps_its_words(world: Any, call: Any, client: Client, 
     assert call.proposals.count() == 1
 
 
+@pytest.mark.postgres
 def test_each_origin_is_told_and_the_core_has_its_list(world: Any, call: Any, client_of: Any, at: datetime) -> None:
     typed = {"origin": "paper", "title": "Banquetas", "files": tracking.text_file("Un croquis.")}
     assert client_of(world.coordination).post(call.address("enter_proposal"), typed).status_code == 302
@@ -112,6 +116,7 @@ def test_a_browser_and_an_account_support_once_and_take_it_back(
     assert queries.count_participants(call)["counts"]["sex"] == {"men": 1}
 
 
+@pytest.mark.slow
 def test_one_connection_cannot_flood_a_proposal(call: Any, at: datetime) -> None:
     made, _token = propose(call, at)
 
@@ -120,6 +125,7 @@ def test_one_connection_cannot_flood_a_proposal(call: Any, at: datetime) -> None
     assert (answers.count(429), again(made).supports) == (2, 10)
 
 
+@pytest.mark.slow
 def test_few_supports_show_in_no_number_and_in_no_order(call: Any, client: Client, at: datetime) -> None:
     for title, people in (("Uno", 1), ("Cuatro", 4), ("Cinco", 5)):
         support(propose(call, at, title)[0], range(people), at)
@@ -132,6 +138,8 @@ def test_few_supports_show_in_no_number_and_in_no_order(call: Any, client: Clien
     assert [(one["number"], one["supports"]) for one in rows] == [(1, None), (2, None), (3, None)]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_no_order_of_merging_and_undoing_loses_or_doubles_a_support(world: Any, call: Any, at: datetime) -> None:
     chance, by = dice(20), {"actor": world.coordination, "at": at}
     made = [propose(call, at)[0] for _one in range(5)]
@@ -162,6 +170,7 @@ def test_no_order_of_merging_and_undoing_loses_or_doubles_a_support(world: Any, 
         assert list(call.proposals.values_list("supports", flat=True)) == counted
 
 
+@pytest.mark.postgres
 def test_a_merged_one_leads_to_the_other_and_shares_its_answer(
     world: Any, call: Any, client_of: Any, at: datetime
 ) -> None:
@@ -194,6 +203,7 @@ def test_an_answer_names_the_commitment_that_it_became(db: None, client: Client,
     assert (told["commitment"], told["ruling"], told["standing"]) == (world.lab.urn, "viable", "committed")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", ["hidden", "erased"])
 def test_what_is_hidden_or_erased_is_nowhere(world: Any, call: Any, client: Client, at: datetime, how: str) -> None:
     made, token = propose(call, at, "Secreto a voces", text="Secreto mayor.")
@@ -221,6 +231,7 @@ def test_what_is_hidden_or_erased_is_nowhere(world: Any, call: Any, client: Clie
     assert "Secreto" not in str(said.find_thing(made.urn))
 
 
+@pytest.mark.postgres
 def test_supports_stand_still_after_the_last_day_and_their_marks_go(call: Any, at: datetime) -> None:
     made, _token = propose(call, at)
     support(made, "a", at)
@@ -237,6 +248,7 @@ def test_supports_stand_still_after_the_last_day_and_their_marks_go(call: Any, a
     assert (known, again(made).supports) == ([1, 0], 1)
 
 
+@pytest.mark.slow
 def test_more_proposals_cost_no_more_queries(world: Any, call: Any, client: Client, at: datetime) -> None:
     kept, _token = propose(call, at)
     urls = [
@@ -259,6 +271,7 @@ def test_more_proposals_cost_no_more_queries(world: Any, call: Any, client: Clie
     assert costs[1] <= costs[0]
 
 
+@pytest.mark.postgres
 def test_a_picture_comes_with_the_consent_of_the_people_in_it(call: Any, client: Client) -> None:
     def send(**more: str) -> Any:
         picture = makers.upload("parque.jpg", makers.picture())

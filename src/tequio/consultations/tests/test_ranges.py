@@ -22,6 +22,7 @@ from tests.chance import dice
 pytestmark = pytest.mark.usefixtures("that_day")
 
 
+@pytest.mark.postgres
 def test_eleven_of_fifteen_readers_are_not_all(world, at, client):
     survey = rated_survey(world, at, readers=11)
     for _ in range(4):
@@ -36,6 +37,8 @@ def test_eleven_of_fifteen_readers_are_not_all(world, at, client):
     assert (row["clear"], row["clear_low"], row["clear_high"]) == ("", "73", "100")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_ranges_of_deliveries_hold_after_each_answer_also_a_second_one(world, at, client):
     chance, programme = dice(57), confirmed_programme(world, at, folios=30, answers=("whole",) * 11)
     page = client.get(programme.get_absolute_url()).text
@@ -53,6 +56,7 @@ def test_the_ranges_of_deliveries_hold_after_each_answer_also_a_second_one(world
                 assert bar.length <= Fraction(programme.told[outcome], sum(programme.told.values())) <= bar.longest
 
 
+@pytest.mark.slow
 def test_the_rate_of_an_open_call_allows_for_the_answers_that_wait(world, at, client):
     call = worlds.asking(world, at, invited=40)
     for answers in range(1, 20):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tequio.consultations.clarity import queries as clarity
 from tequio.consultations.deliveries import queries as deliveries
 from tequio.consultations.deliveries.vocab import Outcome
@@ -9,6 +11,8 @@ from tequio.consultations.proposals import queries as proposals
 from tequio.consultations.tests import worlds, worlds_proposals, worlds_sums
 from tequio.people.queries import Visitor
 from tequio.questionnaires.results.queries import results_of
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_new_key_of_the_site_rounds_nobody_anew(world, at, settings):

@@ -21,7 +21,7 @@ from tequio.tracking.tests.worlds import text_file
 from tequio.web.fields import read_criteria
 from tests.chance import dice
 
-pytestmark = pytest.mark.usefixtures("that_day")
+pytestmark = [pytest.mark.postgres, pytest.mark.usefixtures("that_day")]
 
 
 @pytest.fixture

@@ -17,6 +17,8 @@ from tequio.questionnaires.keeping import actions as keeping
 from tequio.questionnaires.models import Answer
 from tequio.questionnaires.results.queries import results_of
 
+pytestmark = pytest.mark.postgres
+
 
 @pytest.fixture
 def call(world, at):
@@ -81,6 +83,7 @@ def test_two_who_sort_the_same_page_undo_nothing_of_each_other(world, call, at, 
     assert count_exactly(world, call) == {"Luz": 1}
 
 
+@pytest.mark.slow
 def test_a_group_of_three_is_in_no_page_file_or_fact(world, call, at, by, client, that_day):
     for number in range(21):
         worlds.answer(world, call, at, *(("cultura", "Un teatro") if number < 3 else ("agua",)))

@@ -18,6 +18,7 @@ pytestmark = pytest.mark.django_db
 LONG = "Faltan datos de agua. También hace falta saber quién los revisa. Y que se pueda leer en el teléfono."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("role", "may"),
     [
@@ -127,6 +128,7 @@ def test_each_point_of_a_long_one_gets_its_own_answer(at: datetime) -> None:
     assert worlds.again(asked).is_answered
 
 
+@pytest.mark.postgres
 def test_a_correction_keeps_the_first_answer_and_its_day(at: datetime) -> None:
     world = worlds.nuevo_leon(at)
     asked, _token = worlds.ask(world, world.lab, at)
@@ -150,6 +152,7 @@ def test_the_desk_says_what_is_owed_and_by_when(at: datetime) -> None:
     assert slots.duties(world.other_liaison, at) == []
 
 
+@pytest.mark.slow
 def test_the_queue_costs_the_same_with_one_and_with_many(at: datetime, django_assert_max_num_queries: Any) -> None:
     world = worlds.nuevo_leon(at)
     worlds.ask(world, world.lab, at)
@@ -166,6 +169,7 @@ def test_the_queue_costs_the_same_with_one_and_with_many(at: datetime, django_as
     assert len(found) == 16
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "words"),
     [

@@ -67,6 +67,7 @@ def test_a_stranger_attaches_a_file_and_everybody_reads_its_public_copy(that_day
     assert status(kept.original_url) == 404
 
 
+@pytest.mark.slow
 def test_a_list_of_people_is_private_and_its_sender_is_told_where_it_stands(
     that_day: datetime, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -112,6 +113,7 @@ def test_what_is_hidden_has_no_files_but_for_who_judges_it(at: datetime) -> None
     assert status(file.get_absolute_url()) == 404
 
 
+@pytest.mark.postgres
 def test_the_record_holds_a_salted_digest_and_never_the_hash(at: datetime) -> None:
     world = worlds.nuevo_leon(at)
 
@@ -123,6 +125,8 @@ def test_the_record_holds_a_salted_digest_and_never_the_hash(at: datetime) -> No
     assert entry.withheld.get(name="file-1").value == sha256
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_files_go_with_the_text_and_so_do_their_digests(at: datetime) -> None:
     world = worlds.nuevo_leon(at)
     made, token = worlds.ask(world, world.lab, at, files=[paper(), paper("otra.pdf", 2)])
@@ -160,6 +164,7 @@ def test_too_many_or_hostile_files_leave_nothing_behind(at: datetime) -> None:
     assert not File.objects.exists()
 
 
+@pytest.mark.postgres
 def test_a_picture_comes_with_the_consent_of_the_people_in_it(that_day: datetime) -> None:
     world = worlds.nuevo_leon(that_day)
     address = reverse("contributions:thread", args=["nl", "commitment", world.lab.public_id])

@@ -15,6 +15,8 @@ from tequio.contributions.tests import worlds
 from tequio.kit.policy import Denied, Refused
 from tests.waiting import HANG
 
+pytestmark = pytest.mark.postgres
+
 
 def opened(world, at: datetime) -> Thread:
     return actions.open_thread(

@@ -75,6 +75,7 @@ def test_only_those_who_answer_write_down_and_only_while_it_is_open(world: Any) 
         enter(world)
 
 
+@pytest.mark.postgres
 def test_what_cannot_be_is_refused_by_its_field_and_nothing_stays(world: Any) -> None:
     wrong = [
         ("channel", "web"),

@@ -61,6 +61,7 @@ def shown(asked: Contribution) -> dict[str, set[str]]:
     return queries.disclosable_values([str(asked.fact)])
 
 
+@pytest.mark.slow
 def test_all_of_it_goes_and_the_answer_stays(world: SimpleNamespace, asked: Contribution, at: datetime) -> None:
     worlds.answer(asked, world.liaison, at)
 
@@ -73,6 +74,8 @@ def test_all_of_it_goes_and_the_answer_stays(world: SimpleNamespace, asked: Cont
     assert left.points.get().answers.count() == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("names", "kept"),
     [
@@ -100,6 +103,7 @@ def test_points_made_of_the_text_go_with_it(world: SimpleNamespace, asked: Contr
     assert [point.text for point in asked.points.all()] == ["", ""]
 
 
+@pytest.mark.postgres
 def test_the_mails_to_whoever_asked_go_too(world: SimpleNamespace, asked: Contribution, at: datetime) -> None:
     page = worlds.again(asked).get_absolute_url()
     send_mail.enqueue(to=MAIL, subject="Responden", text=f"Aquí está: https://nl.example{page}")
@@ -133,6 +137,7 @@ def test_a_private_trace_says_which_values_and_nothing_of_them(
     assert traces[0].data == {"contribution": asked.urn, "values": ["text"]}
 
 
+@pytest.mark.postgres
 def test_no_trace_keeps_the_hash_of_an_erased_file(world: SimpleNamespace, asked: Contribution, at: datetime) -> None:
     first = asked.files.get(number=1).file
     sha256, subject = first.ref.sha256, record.urn("file", first.public_id)
@@ -155,6 +160,7 @@ def test_the_page_says_that_it_was_erased_and_leads_to_who_and_why(
     assert worlds.QUESTION not in page
 
 
+@pytest.mark.slow
 def test_the_log_of_moderation_tells_it(world: SimpleNamespace, asked: Contribution, that_day: datetime) -> None:
     erase(asked, world.coordination, that_day, "text")
 
@@ -172,6 +178,7 @@ def test_a_bundle_may_disclose_what_everybody_reads(world: SimpleNamespace, aske
     assert shown(nameless) == {str(nameless.fact): {"text"}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ending", ["hidden", "withdrawn thing", "erased text"])
 def test_a_bundle_discloses_nothing_that_nobody_reads(
     world: SimpleNamespace, asked: Contribution, at: datetime, ending: str
@@ -198,6 +205,7 @@ def restored(asked: Contribution) -> Contribution:
     return asked
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("names", [["name"], ["file-1", "name", "text"]])
 def test_what_the_record_had_erased_is_erased_again_after_a_restore(
     restored: Contribution, at: datetime, names: list[str]
@@ -213,6 +221,7 @@ def test_what_the_record_had_erased_is_erased_again_after_a_restore(
     assert left.files.count() == 2 - ("file-1" in names)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("keeps_text", [True, False])
 def test_what_its_author_had_erased_is_erased_again_after_a_restore(
     restored: Contribution, at: datetime, keeps_text: bool

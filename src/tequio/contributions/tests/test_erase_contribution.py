@@ -14,7 +14,7 @@ from tequio.kit import clock
 from tequio.kit.policy import Denied
 from tequio.record import queries as record
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.postgres, pytest.mark.django_db]
 
 
 def entry_of(contribution: Contribution) -> Any:

@@ -12,7 +12,6 @@ from django.test import Client
 from tequio.contributions.tests import worlds
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

@@ -51,6 +51,7 @@ def test_an_assignee_answers_its_point_and_no_other(world: SimpleNamespace, at: 
     assert not queries.answerable_by(world.other_liaison)
 
 
+@pytest.mark.postgres
 def test_an_assignment_is_taken_back_and_the_same_again_states_nothing(world: SimpleNamespace, at: datetime) -> None:
     point = matrix.say(world, "Falta agua.", at)
 
@@ -83,6 +84,7 @@ def test_what_cannot_be_assigned_says_why(world: SimpleNamespace, at: datetime) 
     assert not matrix.read_rows(world, at, world.other_liaison, mine=True)
 
 
+@pytest.mark.postgres
 def test_many_points_are_one_mail_and_one_line_of_the_desk(
     world: SimpleNamespace, at: datetime, mailoutbox: list[Any]
 ) -> None:
@@ -125,6 +127,8 @@ def test_what_coordination_said_holds_the_review_open_once_it_is_assigned(world:
     assert policies.can_close(world.coordination, world.thread)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_group_is_answered_and_corrected_at_once_but_for_what_differs(world: SimpleNamespace, at: datetime) -> None:
     first, second, apart, hidden = (matrix.say(world, f"Falta agua {n}.", at) for n in range(4))
     question = matrix.say(world, "¿Y el agua?", at, kind="question")
@@ -141,6 +145,7 @@ def test_a_group_is_answered_and_corrected_at_once_but_for_what_differs(world: S
     assert (Group.objects.count(), count_facts(world, "point-answered")) == (1, 5)
 
 
+@pytest.mark.postgres
 def test_ungrouping_keeps_the_answers_and_leaves_no_empty_group(world: SimpleNamespace, at: datetime) -> None:
     points = matrix.crowd(world, 2, at)
     matrix.group(world, points, at)

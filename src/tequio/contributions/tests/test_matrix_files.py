@@ -82,6 +82,7 @@ def test_the_workbook_says_every_reply_in_words_with_its_day_office_and_links(wo
     assert [one.value for one in book["Diccionario"]["A"][1:]] == [one.value for one in sheet[1]]
 
 
+@pytest.mark.slow
 def test_each_file_honours_the_filters_and_holds_nothing_hidden_or_private(world, monkeypatch) -> None:
     sheets.comment(world, "Con correo.", clock.now(), email="vecina@example.org")
     worlds.hide(world.said[1][0], world.coordination, clock.now())
@@ -118,6 +119,7 @@ def test_the_pdf_is_typeset_whatever_was_written_and_refused_past_its_size(world
         assert "matriz.xlsx?state=waiting" in answer.content.decode()
 
 
+@pytest.mark.slow
 def test_the_pdf_adds_up_numbers_its_points_and_is_signed_once_the_review_is_closed(world: SimpleNamespace) -> None:
     opened = read_printed(sheets.download(world, "pdf"))
     assert "sigue abierta" in opened
@@ -134,6 +136,7 @@ def test_the_pdf_adds_up_numbers_its_points_and_is_signed_once_the_review_is_clo
     assert ["para la firma" in one for one in (opened, closed, part)] == [False, True, False]
 
 
+@pytest.mark.slow
 def test_more_points_ask_no_more_of_the_database(world: SimpleNamespace) -> None:
     def count() -> int:
         with CaptureQueriesContext(connection) as asked:
@@ -147,6 +150,7 @@ def test_more_points_ask_no_more_of_the_database(world: SimpleNamespace) -> None
     assert count() <= few
 
 
+@pytest.mark.slow
 def test_a_large_one_tells_how_far_it_is_and_comes_though_others_go_on(world, writers, monkeypatch) -> None:
     client, seen = sheets.enter(), []
     waiting = client.get(sheets.address(world, "matrix_xlsx"))
@@ -168,6 +172,8 @@ def test_a_large_one_tells_how_far_it_is_and_comes_though_others_go_on(world, wr
     assert len(sheets.take(world)) == 5
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("how", ["hidden", "erased", "erased by law"])
 def test_a_kept_file_never_outlives_what_is_taken_back(world, writers, tmp_path: Path, how: str) -> None:
     client, (one, token), at = sheets.enter(), world.said[1], clock.now()

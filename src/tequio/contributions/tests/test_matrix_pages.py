@@ -51,6 +51,7 @@ def words_of(answer: Any) -> str:
     return " ".join(re.sub(r"<[^>]+>", " ", answer.text).split())
 
 
+@pytest.mark.postgres
 def test_anybody_reads_what_was_said_and_what_became_of_it(world: SimpleNamespace, at: datetime) -> None:
     error, _token = worlds.report(world, at)
     Contribution.objects.filter(pk=error.pk).update(thread=world.thread)
@@ -84,6 +85,8 @@ def test_it_stays_when_its_thing_takes_no_comments_and_goes_with_it(world: Simpl
     assert Client().get(world.url).status_code == 404
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_each_filter_search_and_order_finds_its_points(world: SimpleNamespace, at: datetime) -> None:
     cases = {
         "": "water maps spoken hidden",
@@ -125,6 +128,7 @@ def test_each_filter_search_and_order_finds_its_points(world: SimpleNamespace, a
         assert [row.key for row in found] == [getattr(world, name).key for name in names.split()], query
 
 
+@pytest.mark.slow
 @given(st.dictionaries(st.sampled_from(list(vars(Filters()))), st.text(max_size=20) | st.sampled_from(["1", "due"])))
 def test_filters_are_read_as_they_were_written(asked: dict[str, str]) -> None:
     filters = read_filters(asked)
@@ -140,6 +144,7 @@ def test_the_loom_is_bounded_and_drops_no_kind(counts: list[int]) -> None:
     assert [bool(one) for one in shares] == [bool(one) for one in counts]
 
 
+@pytest.mark.slow
 def test_a_large_matrix_costs_the_queries_of_a_small_one(world: SimpleNamespace, at: datetime) -> None:
     def count_queries() -> int:
         with CaptureQueriesContext(connection) as made:
@@ -156,6 +161,7 @@ def test_a_large_matrix_costs_the_queries_of_a_small_one(world: SimpleNamespace,
     assert (last.count('<tr id="p-'), f"p-{points[-1].key}" in last) == (4, True)
 
 
+@pytest.mark.slow
 def test_an_office_answers_and_goes_on_within_its_filter(
     world: SimpleNamespace, at: datetime, client_of: Entering
 ) -> None:
@@ -172,6 +178,7 @@ def test_an_office_answers_and_goes_on_within_its_filter(
     assert linked == ["Paso 1", "Paso 1", "Paso 0"]
 
 
+@pytest.mark.postgres
 def test_an_answer_does_not_replace_one_that_its_writer_never_saw(
     world: SimpleNamespace, at: datetime, client_of: Entering
 ) -> None:
@@ -189,6 +196,7 @@ def test_an_answer_does_not_replace_one_that_its_writer_never_saw(
     assert client.post(url, said | {"seen": seen_in(stopped)}).status_code == 302
 
 
+@pytest.mark.postgres
 def test_ticked_points_or_all_of_a_search_are_arranged(
     world: SimpleNamespace, at: datetime, client_of: Entering
 ) -> None:
@@ -209,6 +217,7 @@ def test_ticked_points_or_all_of_a_search_are_arranged(
     assert "Marca al menos un punto" in client.get(f"{world.url}asignar/", follow=True).text
 
 
+@pytest.mark.slow
 def test_a_group_too_large_is_refused_whole(world: SimpleNamespace, at: datetime, client_of: Entering) -> None:
     matrix.crowd(world, 501, at)
 
@@ -234,6 +243,7 @@ def test_the_page_splits_by_empty_lines_and_joins_again(world: SimpleNamespace, 
         assert [one.text for one in said.points.all()] == [""]
 
 
+@pytest.mark.postgres
 def test_the_queue_tells_an_assignee_its_day(world: SimpleNamespace, at: datetime, client_of: Entering) -> None:
     text = words_of(client_of(world.other_liaison).get("/nl/preguntas/por-responder/"))
 

@@ -19,6 +19,8 @@ from tequio.kit import text as words
 from tequio.kit.policy import Denied, Refused
 from tests.chance import dice, tries
 
+pytestmark = pytest.mark.postgres
+
 TEXT = "Faltan datos de agua.\n\nSobran trámites, y NO hay mapas. ¿Quién los revisa?"
 PARTS = ["Faltan datos de agua.", "Sobran trámites, y NO hay mapas.", "¿Quién los revisa?"]
 WORDS = st.lists(
@@ -32,6 +34,7 @@ def world(db: None, at: datetime, monkeypatch: pytest.MonkeyPatch) -> SimpleName
     return matrix.in_review(at, monkeypatch)
 
 
+@pytest.mark.slow
 @tries(150)
 @given(WORDS, st.data())
 def test_wherever_it_is_cut_the_parts_hold_every_word_once_and_in_order(said: list[str], data: Any) -> None:
@@ -44,6 +47,7 @@ def test_wherever_it_is_cut_the_parts_hold_every_word_once_and_in_order(said: li
     assert all(part in whole for part in parts)
 
 
+@pytest.mark.slow
 @tries(150)
 @given(WORDS, st.lists(st.text("ab c\n", max_size=4)), st.data())
 def test_whatever_is_typed_is_refused_or_loses_nothing(said: list[str], noise: list[str], data: Any) -> None:
@@ -58,6 +62,7 @@ def test_whatever_is_typed_is_refused_or_loses_nothing(said: list[str], noise: l
             cut_text(whole, typed)
 
 
+@pytest.mark.slow
 def test_any_run_of_splits_and_merges_leaves_every_word_in_the_matrix(world: SimpleNamespace, at: datetime) -> None:
     chance, said = dice(59), TEXT.split()
     by: dict[str, Any] = {"contribution": matrix.say(world, TEXT, at).contribution, "actor": world.liaison, "at": at}

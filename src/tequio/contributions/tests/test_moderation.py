@@ -32,6 +32,8 @@ def test_a_reason_of_the_list_is_needed(at: datetime) -> None:
         worlds.hide(asked, world.coordination, at, reason="no me gusta")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_what_is_hidden_is_kept_waits_for_no_answer_and_can_be_shown_again(at: datetime) -> None:
     world = worlds.nuevo_leon(at)
     asked, _token = worlds.ask(world, world.lab, at, text="Un insulto muy feo")

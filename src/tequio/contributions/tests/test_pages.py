@@ -101,6 +101,7 @@ def test_what_was_withdrawn_leaves_no_trace_on_any_page(that_day: datetime) -> N
         assert worlds.QUESTION not in Client().get(reverse(f"contributions:{name}", args=["nl"])).content.decode()
 
 
+@pytest.mark.slow
 def test_a_thing_of_another_place_is_not_found_here(that_day: datetime) -> None:
     world = worlds.nuevo_leon(that_day)
     worlds.people.mexico(that_day)
@@ -131,6 +132,7 @@ def test_the_list_is_searched_and_taken_away(that_day: datetime) -> None:
     assert len(json.loads(Client().get(f"{url}preguntas.json").content)) == 2
 
 
+@pytest.mark.slow
 def test_the_list_costs_the_same_with_one_and_with_many(that_day: datetime, django_assert_max_num_queries: Any) -> None:
     world = worlds.nuevo_leon(that_day)
     url = reverse("contributions:contributions", args=["nl"])

@@ -22,6 +22,7 @@ def entry_of(contribution: Contribution) -> Any:
     return record.entry(str(worlds.again(contribution).fact))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["question", "comment", "dispute", "proposal"])
 def test_a_stranger_speaks_about_a_milestone_and_the_commitments_history_tells_it(at: datetime, kind: str) -> None:
     world = worlds.nuevo_leon(at)
@@ -36,6 +37,7 @@ def test_a_stranger_speaks_about_a_milestone_and_the_commitments_history_tells_i
     assert [row.pk for row in queries.contributions_about(world.lab.urn)] == [made.pk]
 
 
+@pytest.mark.postgres
 def test_the_record_holds_salted_digests_and_neither_the_words_nor_the_name(at: datetime) -> None:
     world = worlds.nuevo_leon(at)
 
@@ -140,6 +142,7 @@ def test_a_window_takes_nothing_before_it_opens(at: datetime) -> None:
         worlds.ask(world, world.lab, at, purpose="review")
 
 
+@pytest.mark.postgres
 def test_a_report_of_an_error_is_nobody_elses_business(at: datetime) -> None:
     world = worlds.nuevo_leon(at)
     before = record.newest_number()
@@ -152,6 +155,7 @@ def test_a_report_of_an_error_is_nobody_elses_business(at: datetime) -> None:
     assert list(queries.answerable_by(world.liaison)) == []
 
 
+@pytest.mark.postgres
 def test_comments_of_a_document_come_without_a_name_or_a_deadline(at: datetime) -> None:
     world = worlds.nuevo_leon(at)
 

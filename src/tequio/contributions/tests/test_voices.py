@@ -30,7 +30,7 @@ from tequio.kit.policy import Denied
 from tequio.people import queries as people
 from tequio.record.tasks import deliver
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("that_day")]
+pytestmark = [pytest.mark.postgres, pytest.mark.django_db, pytest.mark.usefixtures("that_day")]
 ADDRESS = "vecina@example.org"
 FIRST, SECOND = "Que haya talleres por la tarde.", "Que se publique en lengua náhuatl."
 
@@ -78,6 +78,7 @@ def link_in(text: str) -> str:
     return str(re.findall(r"/aportes/\S+", text)[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("second", "is_joined"),
     [
@@ -105,6 +106,7 @@ def test_the_next_at_a_computer_joins_only_by_saying_so_or_signing_alike(
     assert ADDRESS not in shown
 
 
+@pytest.mark.slow
 def test_an_address_opens_nothing_from_elsewhere_later_or_once_the_browser_forgot(world: Any, at: datetime) -> None:
     signed = {"name": "Vecina", "email": ADDRESS, "same_voice": "1"}
     slow, tidy = Client(), Client()
@@ -145,6 +147,7 @@ def test_the_page_tells_ruling_answer_office_fate_and_outcome(world: Any, monkey
     assert "De otra persona." not in shown
 
 
+@pytest.mark.slow
 def test_the_page_costs_the_same_however_much_was_said(world: Any) -> None:
     made, token = say(world, FIRST, passage=world.leaf.urn)
     worlds.answer(made, world.liaison, world.at)
@@ -162,6 +165,7 @@ def test_the_page_costs_the_same_however_much_was_said(world: Any) -> None:
     assert count() == before
 
 
+@pytest.mark.slow
 def test_all_answers_leave_in_one_mail_told_twice_or_not_and_a_correction_is_told(world: Any) -> None:
     first, _token = say(world, FIRST, email=ADDRESS)
     second, _token = say(world, SECOND, email=ADDRESS, voice=first.voice)
@@ -185,6 +189,7 @@ def test_all_answers_leave_in_one_mail_told_twice_or_not_and_a_correction_is_tol
     assert new_mails() == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", ["hidden", "erased"])
 def test_what_will_never_be_answered_holds_no_mail_back_and_is_not_in_it(world: Any, how: str) -> None:
     first, _token = say(world, FIRST, email=ADDRESS)
@@ -216,6 +221,7 @@ def test_the_address_waits_for_the_last_answer_of_its_voice(world: Any, at: date
     assert queries.with_expired_email(at + timedelta(days=70)) == [first]
 
 
+@pytest.mark.slow
 def test_stopping_mail_also_stops_one_that_waits_in_line(world: Any) -> None:
     first, token = say(world, FIRST, email=ADDRESS)
     second, _token = say(world, SECOND, email=ADDRESS, voice=first.voice)
@@ -233,6 +239,7 @@ def test_stopping_mail_also_stops_one_that_waits_in_line(world: Any) -> None:
     assert not Contribution.objects.exclude(email="").exists()
 
 
+@pytest.mark.slow
 def test_one_or_all_are_erased_from_the_page_and_never_those_of_others(world: Any) -> None:
     first, token = say(world, FIRST, name="Vecina", email=ADDRESS)
     second, _token = say(world, SECOND, name="Vecina", voice=first.voice)
@@ -256,6 +263,7 @@ def test_one_or_all_are_erased_from_the_page_and_never_those_of_others(world: An
     ]
 
 
+@pytest.mark.slow
 def test_an_account_finds_its_page_and_no_other_account_does(world: Any, client_of: Callable[[Any], Client]) -> None:
     send(client_of(world.citizen), world, FIRST)
     send(client_of(world.citizen), world, SECOND)
@@ -283,6 +291,7 @@ def test_a_link_erases_all_that_an_account_said_and_then_opens_only_its_own(worl
     assert SECOND not in shown
 
 
+@pytest.mark.slow
 def test_no_private_link_can_be_guessed_or_is_kept_or_told(world: Any) -> None:
     made, own = say(world, FIRST, email=ADDRESS)
     new_mails()
@@ -302,6 +311,7 @@ def test_no_private_link_can_be_guessed_or_is_kept_or_told(world: Any) -> None:
         assert Client().get(page_of(str(guess))).status_code == 404
 
 
+@pytest.mark.slow
 def test_a_comment_from_before_there_were_voices_keeps_its_link_and_gets_its_answer(world: Any) -> None:
     old, token = say(world, FIRST, email=ADDRESS)
     Contribution.objects.update(voice=None)

@@ -69,6 +69,7 @@ def settle(world: SimpleNamespace, n: int, text: str) -> None:
     worlds.answer(world.said[n][0], world.liaison, clock.now(), ruling="partly", text=text)
 
 
+@pytest.mark.postgres
 def test_the_office_sees_every_change_and_nothing_is_public_until_it_says_so(world: SimpleNamespace) -> None:
     made, _token = sheets.comment(world, "Otra.", clock.now(), email="vecina@example.org")
     world.keys.append(f"{made.public_id}-1")
@@ -99,6 +100,7 @@ def test_the_office_sees_every_change_and_nothing_is_public_until_it_says_so(wor
     assert upload(world, world.coordination, data).rows.count() == 0
 
 
+@pytest.mark.slow
 @tries(8, allow=[HealthCheck.function_scoped_fixture])
 @given(said=TEXTS, answered=TEXTS)
 @example(said="'z'", answered="'z'")
@@ -115,9 +117,9 @@ def test_importing_what_was_exported_changes_nothing(world: SimpleNamespace, sai
 
 
 @pytest.mark.one_database
-@pytest.mark.long
+@pytest.mark.soak
 def test_saved_again_by_calc_only_what_was_typed_counts(world: SimpleNamespace, tmp_path: Path) -> None:
-    need("calc")
+    need("libreoffice-calc-nogui")
     sheets.comment(world, "".join(HOSTILE), clock.now())
     settle(world, 0, "=SUM(1) 😀\n\n  dos\tlíneas _x0041_")
     (tmp_path / "same.xlsx").write_bytes(sheets.download(world))
@@ -157,6 +159,7 @@ WAYS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_however_it_was_handled_it_says_the_same(world: SimpleNamespace) -> None:
     settle(world, 0, "Ya está 😀")
@@ -186,6 +189,8 @@ BAD = [
 ]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_one_bad_cell_is_named_and_the_good_rows_are_kept(world: SimpleNamespace) -> None:
     taken = take(world)
     for cells, place, words in BAD:
@@ -202,6 +207,7 @@ def test_one_bad_cell_is_named_and_the_good_rows_are_kept(world: SimpleNamespace
     assert standing(world, "ruling", "group") == [("Se integró", ""), *[("", "")] * 3]
 
 
+@pytest.mark.slow
 def test_copies_of_one_export_do_not_undo_each_other(world: SimpleNamespace) -> None:
     settle(world, 3, "Antes")
     first, second, third = take(world), take(world), take(world)
@@ -221,6 +227,8 @@ def test_copies_of_one_export_do_not_undo_each_other(world: SimpleNamespace) -> 
     assert Answer.objects.count() == 4
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_real_conflict_is_named_and_not_overwritten(world: SimpleNamespace) -> None:
     settle(world, 3, "Antes")
     rows = fill(fill(take(world), world.keys[0], **YES), world.keys[1], group="Mío")
@@ -250,6 +258,7 @@ def test_a_row_without_its_control_fills_only_what_is_empty_and_no_answer_is_del
     assert "nunca se borra" in found["D3"]
 
 
+@pytest.mark.postgres
 def test_a_point_that_was_divided_or_hidden_meanwhile_takes_nothing(world: SimpleNamespace) -> None:
     rows, at = fill(fill(take(world), world.keys[0], **YES), world.keys[1], **YES), clock.now()
     parts = ["Falta explicar", "qué es un dato abierto."]
@@ -263,6 +272,8 @@ def test_a_point_that_was_divided_or_hidden_meanwhile_takes_nothing(world: Simpl
     assert sheets.SAID[1] not in sheets.enter(world.coordination).get(workbook.get_absolute_url()).content.decode()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_office_answers_only_what_it_may(world: SimpleNamespace) -> None:
     data = as_xlsx(fill(fill(take(world), world.keys[0], **YES), world.keys[1], **YES))
     assert sheets.send(world, world.other_liaison, data).status_code == 403
@@ -277,6 +288,7 @@ def test_an_office_answers_only_what_it_may(world: SimpleNamespace) -> None:
     assert standing(world, "ruling")[:2] == [("Se integró",), ("",)]
 
 
+@pytest.mark.postgres
 def test_merged_cells_repeated_rows_and_what_is_not_read(world: SimpleNamespace) -> None:
     rows = fill(fill(take(world), world.keys[0], **YES), world.keys[2], **YES)
     rows += [list(rows[3]), [*rows[3][:3], "Otra cosa", *rows[3][4:]]]
@@ -330,6 +342,8 @@ def long_one(world: SimpleNamespace, monkeypatch: pytest.MonkeyPatch) -> Workboo
     return workbook
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_long_one_goes_on_in_short_turns_and_tells_how_far(world: SimpleNamespace, long_one: Workbook) -> None:
     watched = sheets.enter(world.liaison).get(long_one.get_absolute_url())
 
@@ -345,6 +359,8 @@ def test_a_long_one_goes_on_in_short_turns_and_tells_how_far(world: SimpleNamesp
     assert not Workbook.objects.exists()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("how", ["stopped", "left"])
 def test_nothing_more_is_saved_once_it_is_stopped_or_its_owner_left(world, long_one: Workbook, how: str) -> None:
     if how == "stopped":

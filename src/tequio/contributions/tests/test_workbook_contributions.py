@@ -37,6 +37,7 @@ def bring(world: SimpleNamespace, data: bytes, source: str = "Mesa 1") -> Workbo
     return sheets.upload(world, world.liaison, data, TO, channel="table", source=source)
 
 
+@pytest.mark.postgres
 def test_the_template_is_filled_in_from_its_lists_and_comes_in(world: SimpleNamespace) -> None:
     template = sheets.enter().get(sheets.address(world, "contributions_template")).content
     book, file = openpyxl.load_workbook(io.BytesIO(template)), io.BytesIO()
@@ -72,6 +73,7 @@ def test_the_template_is_filled_in_from_its_lists_and_comes_in(world: SimpleName
     assert sheets.enter(world.liaison).get(workbook.get_absolute_url()).status_code == 200
 
 
+@pytest.mark.slow
 def test_twice_adds_nothing_but_two_people_may_say_the_same(world: SimpleNamespace) -> None:
     save(world.liaison, bring(world, as_xlsx(NOTES)))
 
@@ -82,6 +84,8 @@ def test_twice_adds_nothing_but_two_people_may_say_the_same(world: SimpleNamespa
     assert bring(world, as_xlsx(NOTES), source="Mesa 2").rows.count() == 3
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_no_copy_is_left_of_what_came_in_and_what_was_erased_does_not_come_back(world: SimpleNamespace) -> None:
     one, other = bring(world, as_xlsx(NOTES)), bring(world, as_xlsx(NOTES))
     save(world.liaison, one)
@@ -95,6 +99,7 @@ def test_no_copy_is_left_of_what_came_in_and_what_was_erased_does_not_come_back(
     assert sorted(Contribution.objects.values_list("text", flat=True)) == ["", "De acuerdo.", "De acuerdo."]
 
 
+@pytest.mark.postgres
 def test_bad_cells_are_named_and_the_good_row_is_kept(world: SimpleNamespace) -> None:
     rows = [
         ["Aporte", "Canal", "Pasaje", "Correo", "Fecha", "Tipo"],

@@ -38,6 +38,7 @@ def test_it_says_who_it_is_and_keeps_to_its_own_rules(web: Any) -> None:
     assert 200 < sum(waited) <= 300
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("pages", "why", "requests"),
     [
@@ -75,6 +76,7 @@ def test_a_cookie_goes_back_to_its_own_site_only(web: Any) -> None:
     assert [web.cookies[one] for one in (URL, own, other)] == [None, "a=1", None]
 
 
+@pytest.mark.slow
 def test_an_answer_that_never_ends_is_cut(web: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(crawl, "PAUSE", 0)
     web.pages[URL] = 200, {}, repeat(b"a")

@@ -88,6 +88,7 @@ LATER = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", HOLDS)
 def test_its_copy_holds_what_a_person_saw(visit: Visit, web: Any, how: str) -> None:
     web.pages[URL], words = HOLDS[how]
@@ -97,6 +98,8 @@ def test_its_copy_holds_what_a_person_saw(visit: Visit, web: Any, how: str) -> N
         assert words in kept.read().decode()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("how", BECOMES)
 def test_it_is_taken_for_what_it_is(visit: Visit, web: Any, how: str) -> None:
     web.pages[URL], outcome = BECOMES[how]
@@ -104,6 +107,8 @@ def test_it_is_taken_for_what_it_is(visit: Visit, web: Any, how: str) -> None:
     assert ((copy := visit(0)).trouble or copy.extension) == outcome
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("how", LATER)
 def test_it_is_lost_when_its_own_words_are_gone(visit: Visit, web: Any, how: str) -> None:
     web.pages[URL] = PAGE + MENU.encode()
@@ -114,6 +119,7 @@ def test_it_is_lost_when_its_own_words_are_gone(visit: Visit, web: Any, how: str
     assert bool(visit(7, 8, 9).lost_on) == is_lost
 
 
+@pytest.mark.postgres
 def test_a_front_page_with_other_news_is_not_lost(visit: Visit, web: Any, at: datetime) -> None:
     TermDay.objects.update(source_url=SITE)
     actions.notice_links(links=tasks.settle_copies(at), actor=SYSTEM, at=at)
@@ -124,6 +130,7 @@ def test_a_front_page_with_other_news_is_not_lost(visit: Visit, web: Any, at: da
     assert visit(7, 8, 9).lost_on is None
 
 
+@pytest.mark.postgres
 def test_a_copy_that_came_without_its_words_still_knows_a_parked_domain(visit: Visit, web: Any) -> None:
     visit(0)
     LinkCopy.objects.update(words=[])

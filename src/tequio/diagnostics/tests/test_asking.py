@@ -39,6 +39,7 @@ def link_of(recipient: Recipient) -> str:
     return reverse("diagnostics:answer_by_link", args=["nl", worlds.token_of(recipient)])
 
 
+@pytest.mark.postgres
 def test_a_list_pasted_twice_adds_nobody_twice_and_finds_the_directory(world: SimpleNamespace, at: datetime) -> None:
     people.name_transparency_liaison(institution=world.institutions.culture, post=world.post, **world.by)
     area = worlds.draft(world, at).areas.get()
@@ -82,6 +83,8 @@ def test_nothing_leaves_until_the_comptroller_activates_and_only_its_own(world: 
     assert late.url == diagnosis.workbench_url
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_reminders_wait_their_days_and_never_leave_twice_on_one(world: SimpleNamespace, at: datetime) -> None:
     area = worlds.asking(world, at)
     assert actions.remind_recipients(area=area, **world.by) == 0
@@ -103,6 +106,8 @@ def test_by_hand_a_reminder_leaves_on_the_next_day_of_the_place(world: SimpleNam
     assert sent == [0, 2, 0]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_second_answer_is_merged_and_counted_once(world: SimpleNamespace, at: datetime) -> None:
     area = worlds.asking(world, at)
     first = worlds.answer(area.recipients.all()[0], at, reasons=["carga"])
@@ -117,6 +122,7 @@ def test_a_second_answer_is_merged_and_counted_once(world: SimpleNamespace, at: 
     assert [(one["label"][:8], one["count"]) for one in reasons["rows"] if one["count"]] == [("Falta de", 1)]
 
 
+@pytest.mark.postgres
 def test_two_lines_of_one_institution_are_joined_with_the_newest_answer(world: SimpleNamespace, at: datetime) -> None:
     area = worlds.asking(world, at)
     kept, twin = (worlds.answer(one, at) for one in area.recipients.all()[:2])
@@ -130,6 +136,7 @@ def test_two_lines_of_one_institution_are_joined_with_the_newest_answer(world: S
     assert Client().get(link_of(twin)).status_code == 404
 
 
+@pytest.mark.slow
 def test_a_link_is_private_ends_when_renewed_and_loses_no_typing(world: SimpleNamespace, at: datetime) -> None:
     one, other = worlds.asking(world, at).recipients.all()[:2]
     client, link = Client(), link_of(one)
@@ -150,6 +157,8 @@ def test_a_link_is_private_ends_when_renewed_and_loses_no_typing(world: SimpleNa
     assert link_of(one) in new_mails()["otra@nl.example"]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_pages_cost_the_same_with_ten_times_the_institutions(world: SimpleNamespace, at: datetime) -> None:
     area, client = worlds.asking(world, at), Client()
     worlds.answer(area.recipients.all()[0], at)

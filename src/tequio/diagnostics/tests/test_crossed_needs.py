@@ -45,6 +45,7 @@ def want(world, at, title, supports):
     return made
 
 
+@pytest.mark.slow
 def test_five_kinds_of_sources_make_one_need_with_its_arithmetic(world, at, desk, monkeypatch):
     worlds_requests.published(world, at, {"Sueldos": 30, "Becas": 60})
     worlds.publish(world, diagnose(world, at, "Sueldos; Obras", "Obras", "Obras"), at)
@@ -63,6 +64,7 @@ def test_five_kinds_of_sources_make_one_need_with_its_arithmetic(world, at, desk
         assert words in " ".join(page.text.split())
 
 
+@pytest.mark.slow
 def test_nothing_private_small_or_erasable_leaves_through_it(world, at, desk):
     diagnose(world, at, "Agua sin publicar")
     worlds_briefs.consult(world, at, {"Agua sin publicar": 50}, is_told=False)
@@ -80,6 +82,7 @@ def test_nothing_private_small_or_erasable_leaves_through_it(world, at, desk):
     assert "Fulanita" not in desk.get(need.change_url).text
 
 
+@pytest.mark.postgres
 def test_a_candidate_keeps_its_figures_until_it_is_weighed_anew(world, at):
     want(world, at, "Baches", 5)
     need = publish_brief(brief=worlds_briefs.candidate(world, at, "baches"), **world.by)
@@ -92,6 +95,7 @@ def test_a_candidate_keeps_its_figures_until_it_is_weighed_anew(world, at):
     assert "50 × 5 ÷ 10 = 25.0" in Client().get("/nl/practicas-candidatas.csv").text
 
 
+@pytest.mark.postgres
 def test_people_join_part_dismiss_and_undo(world, at, desk):
     worlds_briefs.consult(world, at, {"Camiones": 40, "Metro": 20})
     bus, train = (one.keys for one in desk.get(BOARD).context["groups"])
@@ -114,6 +118,8 @@ def test_people_join_part_dismiss_and_undo(world, at, desk):
     assert len(desk.get(BOARD, {"text": "METRO"}).context["groups"]) == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_diagnosis_shows_only_what_is_confirmed_and_public(world, at):
     study = worlds.publish(world, diagnose(world, at, "Contratos; Obra pública; Permisos; Presupuesto; Sueldos"), at)
     worlds_briefs.consult(world, at, {"Agua": 40})
@@ -127,6 +133,7 @@ def test_a_diagnosis_shows_only_what_is_confirmed_and_public(world, at):
     assert len(Client().get("/api/v1/candidates").json()["items"]) == 5
 
 
+@pytest.mark.postgres
 def test_what_cannot_be_is_refused(world, at):
     worlds_briefs.consult(world, at, {"Agua": 40})
 
@@ -138,6 +145,7 @@ def test_what_cannot_be_is_refused(world, at):
         actions.choose_weights(jurisdiction=world.jurisdiction, values=dict.fromkeys(DEFAULT_WEIGHTS, 0), **world.by)
 
 
+@pytest.mark.slow
 def test_the_board_asks_as_often_for_many_as_for_one(world, at, desk):
     counts = []
     for word in ("agua", "luz", "gas"):
@@ -162,6 +170,7 @@ def test_a_common_word_or_a_chain_joins_nothing():
     ]
 
 
+@pytest.mark.slow
 def test_each_of_2000_topics_stands_in_one_need_whatever_their_order():
     chance = dice(158)
     words = ["".join(chance.choices("bcdfglmp", k=5)) for _ in range(300)]

@@ -43,6 +43,7 @@ def read_files(url):
     return row, dict(zip(names, cells, strict=True))
 
 
+@pytest.mark.slow
 def test_13_hundredths_are_never_told_without_their_note(world):
     tell(world, "mexico")
     index = Index.objects.get()
@@ -64,6 +65,7 @@ def test_13_hundredths_are_never_told_without_their_note(world):
         assert (str(row["difference"]), row["note"], row["universe"]) == ("13", pair["note"], ">1200")
 
 
+@pytest.mark.postgres
 def test_more_than_120_stays_so_everywhere(world):
     tell(world, "mexico")
     url = Panorama.objects.get().get_absolute_url()
@@ -79,6 +81,7 @@ def test_more_than_120_stays_so_everywhere(world):
         assert words in read(url)
 
 
+@pytest.mark.postgres
 def test_the_indices_of_nuevo_leon_say_no_more_than_their_sources(world):
     tell(world, "nuevo-leon")
 
@@ -94,6 +97,7 @@ def test_the_indices_of_nuevo_leon_say_no_more_than_their_sources(world):
     assert all("La fuente no lo dice" in read(one.get_absolute_url()) for one in found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "second", "words"),
     [
@@ -164,6 +168,7 @@ def test_what_is_doubtful_is_refused_with_its_line(scale, line):
 NAMES = st.text('añÉ1 ,;:|"=', max_size=8).map(lambda one: " ".join(one.split()))
 
 
+@pytest.mark.slow
 @tries(100)
 @given(st.lists(st.tuples(NAMES, st.decimals(0, 100, places=3)), unique_by=lambda one: fold(one[0]), max_size=5))
 def test_what_the_form_offers_is_read_the_same_again(pairs):
@@ -172,6 +177,7 @@ def test_what_the_form_offers_is_read_the_same_again(pairs):
     assert read_values(write_values(values), "percent") == values
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.text('a019 .,;:|"%-\t\r\n\x00', max_size=12))
 def test_any_text_is_refused_or_fits_the_scale(text):
@@ -203,6 +209,7 @@ def test_a_panorama_that_cannot_be_is_refused(world, at, more):
         worlds.panorama(world, at, **more)
 
 
+@pytest.mark.postgres
 def test_an_index_is_written_published_corrected_and_withdrawn_by_its_pages(world, client):
     client.force_login(world.coordination.user)
     url = client.post("/nl/indices/nuevo/", {"title": "Métrica", "scale": "0-1"})["Location"]

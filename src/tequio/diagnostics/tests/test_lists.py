@@ -15,6 +15,7 @@ CLEAN = [Listed("Secretaría de Movilidad, Agua y Obras", "ut@nl.example"), List
 NAME = CLEAN[0].name
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "pasted",
     [
@@ -53,6 +54,7 @@ def test_what_cannot_be_read_is_refused_by_its_line(line: str, why: str) -> None
         read_list(f'"Archivo\nGeneral"\n{line}')
 
 
+@pytest.mark.slow
 @tries(100)
 @given(
     st.lists(st.tuples(st.from_regex(r"Museo [a-zñ]{1,9}(, [a-zé]{1,9})?", fullmatch=True), st.booleans()), max_size=8),
@@ -64,6 +66,7 @@ def test_what_is_written_down_is_read_back(rows: list[tuple[str, bool]], mark: s
     assert read_list(end.join(f"{one.name}{mark}{one.email}" for one in wanted)) == wanted
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.text(st.sampled_from('ab1@.,;"<>\t\n\r \x00é\u2028'), max_size=40))
 def test_no_text_breaks_the_readers_or_leaves_an_address_in_a_name(text: str) -> None:

@@ -24,6 +24,8 @@ from tequio.kit.policy import Denied, Refused
 from tequio.questionnaires.models import Questionnaire, Response
 from tequio.record import queries as record
 
+pytestmark = pytest.mark.postgres
+
 PERSON = "María Guadalupe Hernández López"
 
 
@@ -106,6 +108,7 @@ def test_topics_are_counted_by_their_names_and_reasons_tie(world: SimpleNamespac
         worlds.answer(Recipient.objects.all()[3], world.by["at"])
 
 
+@pytest.mark.slow
 def test_a_correction_needs_its_reason_and_the_record_cites_the_new_text(
     world: SimpleNamespace, answered: Diagnosis, at: datetime
 ) -> None:

@@ -27,6 +27,8 @@ from tequio.kit.policy import Refused
 from tequio.people.actions import add_institution
 from tests.chance import dice
 
+pytestmark = pytest.mark.postgres
+
 ROWS = [*make_rows(1, 'La "nómina",\ny las LICITACIONES'), *make_rows(1, "Mi pensión", kind="Datos Personales")]
 OF_SEARCH = ["dsFolio", "fechaEnvio", "nombreSujetoObligado", "tipoSolicitud", "descripcionSolicitud"]
 
@@ -54,6 +56,7 @@ def pack(*files: bytes) -> bytes:
     return packed.getvalue()
 
 
+@pytest.mark.slow
 def test_reads_alike_in_every_shape_and_counts_once(world: SimpleNamespace, at: datetime) -> None:
     found = json.dumps({"solicitudes": [dict(zip(OF_SEARCH, row, strict=False)) for row in ROWS]}, ensure_ascii=False)
     timed = [[f"0{folio}", "2023-03-15 10:04:00.0", f"{to.upper()} (SC)", *rest] for folio, _day, to, *rest in ROWS]
@@ -124,6 +127,7 @@ def test_counts_whole_or_not_at_all(world: SimpleNamespace, at: datetime, monkey
     assert not InformationRequest.objects.exists()
 
 
+@pytest.mark.slow
 def test_is_undone_in_any_order_without_what_others_brought(world: SimpleNamespace, at: datetime) -> None:
     chance, rows, standing = dice(157), make_rows(30, "Becas"), {}
     for _step in range(14):

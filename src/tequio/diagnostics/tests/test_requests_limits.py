@@ -28,6 +28,7 @@ def write_workbook(count, row="<row><c><v>{}</v></c></row>", top=""):
     return pack(parts | {"xl/worksheets/sheet1.xml": f"<worksheet><sheetData>{top}{rows}</sheetData></worksheet>"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("make", "failure"),
     [
@@ -52,6 +53,7 @@ def test_a_long_table_of_something_else_does_not_hold_back_the_requests(world, a
     assert (batch.failure, batch.taken, batch.read) == ("", 2, 202)
 
 
+@pytest.mark.postgres
 def test_a_file_whose_first_rows_give_nothing_is_not_read_on(world, at, monkeypatch):
     monkeypatch.setattr(vocab, "MOST_UNTAKEN", 10)
     batch = bring(world, at, [["", "x", "x", "x", "x"]] * 3 * vocab.AT_ONCE)

@@ -28,6 +28,8 @@ from tequio.kit.policy import Refused
 from tequio.tables.mexico.name_words import GIVEN, SURNAMES
 from tequio.web.forms import UNKEPT
 
+pytestmark = pytest.mark.postgres
+
 FORM = "/nl/solicitudes/importar/"
 # All invented.
 PLANTED = (
@@ -92,6 +94,7 @@ def test_a_trace_is_found_in_any_spelling_but_not_in_five_letters_of_a_cipher() 
     assert not TRACES.search("gAAAAk9CHitLw-QuZx8r")
 
 
+@pytest.mark.slow
 def test_planted_identities_reach_nothing(
     world: SimpleNamespace,
     at: datetime,
@@ -127,6 +130,7 @@ def test_planted_identities_reach_nothing(
     assert find_traces(tmp_path, caplog.text, *(one.text for one in pages)) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("end", ["error", "rescued", "silent", "forgotten", "rekeyed"])
 def test_nothing_stays_of_a_reading_that_breaks(
     world: SimpleNamespace, at: datetime, browser: Client, settings: Any, request: Any, end: str
@@ -187,6 +191,7 @@ def test_added_words_do_not_spell_a_name() -> None:
     assert sieve.sift("Puentes y calles") == "|call|puent|"
 
 
+@pytest.mark.slow
 @given(
     st.lists(st.text("aeñÉ|.1 \u0301\n", max_size=12) | st.sampled_from(["agua", "potable", "de", "Becas", *PLANTED]))
 )

@@ -30,8 +30,10 @@ from tequio.plans.tests import worlds as plans
 from tequio.tracking.tests import worlds as tracking
 from tests.chance import IS_SOAK, dice
 
+pytestmark = pytest.mark.postgres
 
-@pytest.mark.soak
+
+@pytest.mark.slow
 def test_ranks_by_institution_and_period_as_a_plain_count_does(
     world: SimpleNamespace, at: datetime, monkeypatch: Any
 ) -> None:
@@ -160,6 +162,7 @@ def test_an_axis_counts_since_its_own_start(db: None, at: datetime, django_asser
     assert list(draft(world, at).tallies.values_list("institution__name", "received")) == [(None, 5), (CULTURE, 5)]
 
 
+@pytest.mark.slow
 def test_the_demo_says_that_its_requests_are_invented(world: SimpleNamespace, at: datetime) -> None:
     told = json.loads((Path(__file__).parents[4] / "demo/requests/nuevo-leon.json").read_text("utf-8"))[0][-1]
     for name in told["staff"]:

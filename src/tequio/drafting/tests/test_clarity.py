@@ -16,7 +16,7 @@ from tequio.people.tests import worlds as places
 AT = datetime(2024, 3, 4, 18, 0, tzinfo=UTC)
 HARD = "La documentación fue presentada a efecto de coadyuvar" + " con las instituciones gubernamentales" * 6 + "."
 EASY = "Ven a la sala. Trae tu hoja. Di lo que ves. " * 3
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def read_table(page: str) -> dict[str, list[str]]:
@@ -43,6 +43,7 @@ def test_a_report_names_its_hash_and_its_figure_beside_those_of_the_first_draft(
     assert private.status_code == 404
 
 
+@pytest.mark.postgres
 def test_the_list_counts_documents_by_their_newest_issued_draft_in_one_query(django_assert_num_queries):
     world = places.nuevo_leon(AT)
     worlds.reissue(world, worlds.issued(world, AT, HARD), AT, EASY)

@@ -29,6 +29,7 @@ def aligned(old: list[Line], *texts: str) -> list[Line]:
     return [replace(line, anchor=line.anchor or str(at)) for at, line in enumerate(found)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "anchors"),
     [
@@ -65,6 +66,7 @@ def sentence(chance: Random, words: int = 3000) -> str:
     return " ".join(f"palabra{chance.randrange(words)}" for _ in range(14)) + "."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("words", [60, 3000])
 def test_a_long_text_edited_and_shuffled_keeps_its_anchors_without_weighing_every_pair(
     words: int, monkeypatch: pytest.MonkeyPatch
@@ -114,6 +116,7 @@ def test_a_very_long_paragraph_is_compared_by_sentences() -> None:
 TEXTS = st.lists(st.sampled_from(["datos", "de", "país", " ", " ", "\t", "\n", ".", "¿", "<b>", "_"])).map("".join)
 
 
+@pytest.mark.slow
 @tries(200)
 @given(TEXTS, TEXTS)
 def test_a_difference_holds_both_texts_whole(old: str, new: str) -> None:
@@ -123,6 +126,7 @@ def test_a_difference_holds_both_texts_whole(old: str, new: str) -> None:
     assert "".join(run.text for run in runs if run.kind != REMOVED) == new
 
 
+@pytest.mark.slow
 @tries(100)
 @given(st.lists(TEXTS, max_size=10), st.lists(TEXTS, max_size=10))
 def test_aligning_changes_no_word_and_gives_no_anchor_twice(old: list[str], new: list[str]) -> None:
@@ -147,6 +151,7 @@ def test_a_quote_is_found_as_the_text_writes_it(quote: str, found: str) -> None:
     assert difference.find_quote(quote, OPEN) == found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("new", "quote", "place"),
     [

@@ -81,6 +81,7 @@ def with_notes(document: Document, *notes: Note, shape: str = "docx") -> bytes:
     return write(Manuscript(document.title, "es-MX", parts, notes=notes))
 
 
+@pytest.mark.slow
 @both
 def test_importing_what_was_exported_changes_nothing(
     world: SimpleNamespace, document: Document, office: Client, at: datetime, shape: str
@@ -97,6 +98,7 @@ def test_importing_what_was_exported_changes_nothing(
         assert (found.lines, found.changes, found.warnings) == (working_lines(document), [], [])
 
 
+@pytest.mark.postgres
 def test_a_file_becomes_the_working_copy_after_a_look_that_tells_what_is_lost(
     document: Document, office: Client
 ) -> None:
@@ -111,6 +113,7 @@ def test_a_file_becomes_the_working_copy_after_a_look_that_tells_what_is_lost(
     assert working_lines(document) == [before[0], replace(before[1], text="Nada de lo anterior queda."), *before[2:]]
 
 
+@pytest.mark.slow
 def test_bringing_a_file_again_puts_its_superscripts_right(document: Document, office: Client) -> None:
     agree(office, upload(office, document, "bring_text", as_docx(["Aplica a 103 habitantes."])))
     (before,) = working_lines(document)
@@ -123,6 +126,7 @@ def test_bringing_a_file_again_puts_its_superscripts_right(document: Document, o
     assert read_copy(download(office, document, "odt", 2)).after[-1].text == "Aplica a 10³ habitantes."
 
 
+@pytest.mark.slow
 def test_a_file_without_bookmarks_or_with_one_that_slipped_keeps_the_anchors(
     document: Document, office: Client
 ) -> None:
@@ -152,6 +156,7 @@ def test_nobody_undoes_a_change_without_being_told(
     assert office.post(document.address("bring_text"), {"found": "x"}).status_code == 400
 
 
+@pytest.mark.slow
 @both
 def test_a_reviewers_comments_come_in_once_after_a_look_and_without_names(
     document: Document, office: Client, shape: str
@@ -182,6 +187,7 @@ def test_a_reviewers_comments_come_in_once_after_a_look_and_without_names(
     assert Contribution.objects.count() == 3
 
 
+@pytest.mark.postgres
 def test_tracked_changes_become_proposals_on_the_draft_that_was_read(
     world: SimpleNamespace, document: Document, office: Client, at: datetime
 ) -> None:
@@ -203,6 +209,8 @@ def test_tracked_changes_become_proposals_on_the_draft_that_was_read(
     ]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @both
 def test_our_own_comments_and_answers_stand_in_the_margin_and_never_come_back(
     world: SimpleNamespace, document: Document, office: Client, at: datetime, shape: str
@@ -223,6 +231,8 @@ def test_our_own_comments_and_answers_stand_in_the_margin_and_never_come_back(
     assert [one.text[-13:] for one in imports.read_review(document, read_copy(more)).said] == [": Yo también."]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_long_comment_is_cut_without_losing_a_word_and_many_come_in_turns(
     document: Document, office: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -236,6 +246,7 @@ def test_a_long_comment_is_cut_without_losing_a_word_and_many_come_in_turns(
     assert " ".join(one.text.split(" ", 1)[1] for one in Contribution.objects.order_by("pk")) == long
 
 
+@pytest.mark.postgres
 def test_a_refusal_keeps_what_was_typed_and_publishes_nothing(
     world: SimpleNamespace, document: Document, office: Client, at: datetime
 ) -> None:
@@ -295,6 +306,7 @@ def test_the_final_pdf_carries_comments_and_answers_and_the_working_copy_is_priv
     assert all(numbered in bare for numbered in ("3Estaguía", "7Hablacon")), "the text has the numbers that are cited"
 
 
+@pytest.mark.slow
 def test_a_file_costs_the_same_queries_however_many_comments(
     world: SimpleNamespace, document: Document, at: datetime
 ) -> None:

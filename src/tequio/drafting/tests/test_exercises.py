@@ -113,6 +113,7 @@ def test_answers_outlive_the_next_draft_even_if_it_comes_while_they_are_typed(wo
     assert all(words in page for words in ("las cinco", FIRST, "Becas", SECOND, "En el portal"))
 
 
+@pytest.mark.postgres
 def test_an_answer_that_is_too_long_saves_none_and_an_empty_one_deletes(world):
     page = fill(world, world.liaison, one="Breve", two="a" * 6001).text
     assert "Breve" in page

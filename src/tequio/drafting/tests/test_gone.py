@@ -67,6 +67,7 @@ def find_marks(document: Document, one: Contribution) -> set[str]:
     return {mark for mark in MARKS if mark.encode() in found}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("way", "left"), [("hide", set()), ("withdraw", set()), ("unsign", {"Xtexto", "Xtitulo"})])
 def test_source_and_group_title_go_with_the_words(
     world: SimpleNamespace, document: Document, at: datetime, way: str, left: set[str]
@@ -88,6 +89,7 @@ def test_source_and_group_title_go_with_the_words(
     assert len(beside.disclosures_in({str(one.fact): WITHHELD})[str(one.fact)]) == len(kept)
 
 
+@pytest.mark.postgres
 def test_a_group_at_the_coordinations_computer_is_owed_its_answer(
     world: SimpleNamespace, document: Document, at: datetime
 ) -> None:
@@ -103,6 +105,7 @@ def test_a_group_at_the_coordinations_computer_is_owed_its_answer(
         drafting.change_phase(document=document, phase="closed", **by)
 
 
+@pytest.mark.slow
 def test_a_matrix_says_what_stayed_without_an_answer_and_it_can_still_get_one(
     world: SimpleNamespace, at: datetime, client: Client
 ) -> None:

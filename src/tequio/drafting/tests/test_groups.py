@@ -62,6 +62,7 @@ def test_an_organiser_records_a_group_and_its_report_is_public(
     assert document.address("groups") in client.get(document.get_absolute_url()).text
 
 
+@pytest.mark.slow
 def test_participants_comment_by_their_link_in_the_name_of_their_group(
     world: SimpleNamespace, document: Document, at: datetime, client: Client
 ) -> None:
@@ -82,6 +83,8 @@ def test_participants_comment_by_their_link_in_the_name_of_their_group(
     assert link not in client.get(found.get_absolute_url()).text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_link_opens_only_its_own_document_in_its_phase_until_it_is_renewed(
     world: SimpleNamespace, document: Document, at: datetime, client: Client
 ) -> None:
@@ -102,6 +105,7 @@ def test_a_link_opens_only_its_own_document_in_its_phase_until_it_is_renewed(
     assert not Contribution.objects.exists()
 
 
+@pytest.mark.postgres
 def test_a_group_keeps_what_was_said_in_its_name_and_stays_for_it(
     world: SimpleNamespace, document: Document, at: datetime
 ) -> None:

@@ -55,6 +55,7 @@ def fates_in(document: Document, number: int) -> list[tuple[str, str, str]]:
     return [(one.anchor, one.fate, one.quote) for one in comments_on(document.drafts.get(number=number))]
 
 
+@pytest.mark.slow
 def test_a_stranger_reads_comments_on_some_words_and_gets_a_private_link(document: Document, client: Client) -> None:
     anchor = anchor_of(document, "elige un tema")
     address = document.address("paragraph", anchor)
@@ -80,6 +81,7 @@ def test_only_the_paragraphs_own_words_come_from_the_address(document: Document,
     assert 'value="otra cosa"' not in client.get(address, {"cita": "otra cosa"}).text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "says"),
     [({"quote": "otras palabras"}, "no están en el párrafo"), ({"website": "x"}, "campo"), ({"email": "x"}, "correo")],
@@ -125,6 +127,7 @@ def test_a_comment_needs_a_paragraph_of_a_public_draft(world: SimpleNamespace, d
         actions.enter_comment(document=document, text=SAID, channel="letter", actor=world.other_liaison, at=at)
 
 
+@pytest.mark.postgres
 def test_a_long_quote_is_cut_at_a_word(world: SimpleNamespace, at: datetime) -> None:
     text = " ".join(f"palabra{n}" for n in range(100))
 
@@ -134,6 +137,7 @@ def test_a_long_quote_is_cut_at_a_word(world: SimpleNamespace, at: datetime) -> 
     assert text.startswith(said.quote + " ")
 
 
+@pytest.mark.slow
 def test_each_comment_survives_the_next_draft(
     world: SimpleNamespace, document: Document, at: datetime, client: Client
 ) -> None:
@@ -199,6 +203,7 @@ def edit_at_random(chance: Random, texts: list[str]) -> list[str]:
     return [*texts, " ".join(f"voz{chance.randrange(9999)}" for _ in range(12))]
 
 
+@pytest.mark.slow
 def test_over_random_edits_no_contribution_is_lost(world: SimpleNamespace, at: datetime, client: Client) -> None:
     chance, by = dice(19), world.coordination
     texts = [" ".join(f"voz{chance.randrange(9999)}" for _ in range(12)) for _ in range(24)]
@@ -226,6 +231,7 @@ def test_over_random_edits_no_contribution_is_lost(world: SimpleNamespace, at: d
     assert [one.text for one in said if one.text not in shown] == []
 
 
+@pytest.mark.slow
 def test_the_difference_tells_words_moves_and_what_the_public_changed(
     world: SimpleNamespace, document: Document, at: datetime, client: Client
 ) -> None:
@@ -297,6 +303,7 @@ def test_the_final_version_carries_comments_and_answers_but_nothing_hidden(
     assert "<form" not in shown[1].partition("<main")[2].partition("</main")[0]
 
 
+@pytest.mark.slow
 def test_pages_cost_the_same_however_much_they_show(
     world: SimpleNamespace, document: Document, at: datetime, client: Client
 ) -> None:

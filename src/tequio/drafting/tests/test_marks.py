@@ -37,6 +37,7 @@ WORDS = st.lists(st.sampled_from(AWKWARD) | st.text(max_size=2), max_size=7).map
 LINES = st.lists(st.builds(Line, st.sampled_from(Style.values), WORDS), max_size=6)
 
 
+@pytest.mark.slow
 @tries(300)
 @given(LINES)
 def test_lines_that_are_written_and_read_again_lose_nothing(lines: list[Line]) -> None:
@@ -94,6 +95,7 @@ def test_the_changes_of_two_are_joined(saved: str, typed: str, merged: str, clas
     assert merge_words("a b c", saved, typed) == (merged, clashes)
 
 
+@pytest.mark.slow
 @tries(200)
 @given(*[st.lists(st.sampled_from("abcdefWXYZ"), max_size=9).map(" ".join)] * 2)
 def test_nothing_that_either_of_two_wrote_is_lost(saved: str, typed: str) -> None:

@@ -25,6 +25,8 @@ from tequio.people.tests import worlds as places
 from tequio.record import queries as record
 from tests.waiting import HANG
 
+pytestmark = pytest.mark.postgres
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> SimpleNamespace:
@@ -49,6 +51,7 @@ def is_done(act: Callable[[], object]) -> bool:
     return True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("phases", "rights"),
     [
@@ -92,6 +95,7 @@ def test_phases_open_and_close_rights(
     assert client.get(document.address("workbench")).status_code == 200
 
 
+@pytest.mark.slow
 def test_every_way_that_the_workbench_offers_an_author_opens(
     world: SimpleNamespace, at: datetime, client: Client
 ) -> None:
@@ -135,6 +139,7 @@ def test_the_time_of_a_review_is_never_cut_short(world: SimpleNamespace, at: dat
     assert move(world, document, "focus-group", worlds.after_review(document)).closes_on is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("address", "phase"), [("close", "closed"), ("issue_final", "final")])
 def test_nothing_ends_while_a_point_lacks_its_answer(
     world: SimpleNamespace, at: datetime, client: Client, address: str, phase: str

@@ -16,6 +16,7 @@ AT = datetime(2024, 3, 4, 18, 0, tzinfo=UTC)
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.slow
 def test_the_front_page_calls_for_comments_on_a_document_until_its_last_day():
     world = places.nuevo_leon(AT)
     document, front = worlds.in_review(world, AT), f"/{world.jurisdiction.slug}/"

@@ -47,6 +47,7 @@ def fields_of(answer: Any) -> dict[str, Any]:
     return {one.name: one.value() for one in answer.context["form"] if one.value() is not None}
 
 
+@pytest.mark.postgres
 def test_a_document_is_begun_written_and_issued_by_its_pages(world: SimpleNamespace, client: Client) -> None:
     client.force_login(world.coordination.user)
     said = {"title": " Guía  de datos ", "kind": "guide", "authors": [world.institutions.culture.pk]}
@@ -77,6 +78,7 @@ def test_an_isbn_is_held_to_its_check_digit(world: SimpleNamespace, at: datetime
         assert refusal.value.field == "isbn"
 
 
+@pytest.mark.postgres
 def test_a_document_without_a_draft_is_private_and_can_be_deleted(world: SimpleNamespace, at: datetime) -> None:
     document = worlds.written(world, at)
     readers = (world.coordination, world.liaison, world.other_liaison, world.citizen, places.mexico(at).coordination)
@@ -93,6 +95,7 @@ def test_a_document_without_a_draft_is_private_and_can_be_deleted(world: SimpleN
         actions.delete_document(document=worlds.issued(world, at), actor=world.coordination, at=at)
 
 
+@pytest.mark.postgres
 def test_the_authors_answer_for_it_also_after_a_merger(world: SimpleNamespace, at: datetime) -> None:
     bodies, by = world.institutions, {"actor": world.coordination, "at": at}
     unit = people.add_institution(jurisdiction=world.jurisdiction, name="Unidad de Guías", sector="government", **by)
@@ -106,6 +109,7 @@ def test_the_authors_answer_for_it_also_after_a_merger(world: SimpleNamespace, a
     assert contributed.answering_institutions([document.urn]) == {document.urn: {bodies.participation.pk}}
 
 
+@pytest.mark.postgres
 def test_paragraphs_keep_their_anchors_also_when_cut_and_pasted_back(world: SimpleNamespace, at: datetime) -> None:
     document = worlds.issued(world, at)
     before = copy_of(document)
@@ -189,6 +193,7 @@ def test_changes_are_discarded_only_once_they_were_seen(world: SimpleNamespace, 
     assert copy_of(document) == before
 
 
+@pytest.mark.postgres
 def test_a_draft_is_frozen_and_cited_by_its_hash(world: SimpleNamespace, at: datetime, client: Client) -> None:
     document = worlds.issued(world, at)
     first = queries.newest_draft(document)

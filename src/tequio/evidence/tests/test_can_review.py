@@ -53,6 +53,7 @@ def hats(world: SimpleNamespace, at: datetime) -> list[Officer]:
     return acting
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_is_told_the_same_by_the_rule_and_by_the_list(world: SimpleNamespace, at: datetime) -> None:
     abroad = worlds.mexico(at)
@@ -78,6 +79,7 @@ def test_is_told_the_same_by_the_rule_and_by_the_list(world: SimpleNamespace, at
     assert reviewed > 50
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("is_first", [True, False])
 def test_belongs_to_no_institution_that_was_merged_with_the_one_that_handed_it_in(
     world: SimpleNamespace, at: datetime, is_first: bool

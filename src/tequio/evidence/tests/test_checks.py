@@ -51,6 +51,7 @@ def test_when_it_is_not_what_every_piece_is(
     assert no.value.field == field
 
 
+@pytest.mark.postgres
 def test_when_the_same_stands_already_as_the_same_kind(world: SimpleNamespace, at: datetime) -> None:
     here, by = world.jurisdiction, world.liaison
     for way, field in (({"url": "https://datos.example/"}, "url"), ({"upload": file()}, "upload")):

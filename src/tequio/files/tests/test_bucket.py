@@ -26,6 +26,8 @@ from tequio.kit.clock import now
 from tests.ports import free_port
 from tests.s3 import BUCKET, serve_bucket
 
+pytestmark = [pytest.mark.slow, pytest.mark.postgres]
+
 
 @pytest.fixture(scope="module")
 def server() -> Iterator[dict[str, str]]:

@@ -50,7 +50,6 @@ ROUNDS = 40 if IS_SOAK else 4
 
 @pytest.mark.one_database
 @pytest.mark.soak
-@pytest.mark.long
 def test_a_kill_in_the_middle_of_an_upload_leaves_nothing_half_done(installation: Installation, tmp_path: Path) -> None:
     moments = dice(13)
     for number in range(ROUNDS):

@@ -170,6 +170,7 @@ def test_it_is_refused_beside_its_field_and_leaves_nothing(case: str, site: str,
     assert [path for path in folder.rglob("*") if path.is_file()] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("written", "shown"),
     [

@@ -88,6 +88,7 @@ def test_a_pdf_is_cleaned_and_searched_whatever_its_server_calls_it() -> None:
     assert clean(people.pdf(people.listed(people.neighbours()))).cause == "personal"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("body", "media_type", "why"),
     [

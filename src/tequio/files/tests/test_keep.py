@@ -128,6 +128,7 @@ def test_a_file_without_a_date_is_fine(site: str, at: datetime) -> None:
     assert keep(at, dated_on=None).dated_on is None
 
 
+@pytest.mark.slow
 def test_a_file_above_the_limit_is_refused_and_leaves_nothing(
     site: str, at: datetime, folder: Path, settings: Any
 ) -> None:
@@ -173,6 +174,7 @@ def test_pictures_of_each_kind_are_kept(site: str, at: datetime, name: str) -> N
     assert file.is_picture
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "content", "media_type"),
     [

@@ -62,6 +62,7 @@ HIDDEN = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", HIDDEN)
 def test_a_name_is_gone_wherever_a_program_writes_it(case: str) -> None:
     name, more = HIDDEN[case]
@@ -127,6 +128,7 @@ def test_what_cannot_be_cleaned_is_refused_by_its_name(drawing: bytes) -> None:
         public("a.docx", makers.docx(**{"word/media/dibujo.emf": drawing}))
 
 
+@pytest.mark.slow
 def test_no_damage_inside_a_document_lets_a_name_through() -> None:
     chance = dice(5)
     photo = {"word/media/foto.jpg": makers.picture()}

@@ -168,6 +168,7 @@ def test_what_the_browser_has_already_is_not_sent_again(client: Client, text: Fi
     assert response["Cache-Control"].startswith("public")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("asks", "status", "sends", "says"),
     [

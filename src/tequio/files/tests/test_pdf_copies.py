@@ -107,6 +107,7 @@ def in_thumbnail(pdf: pikepdf.Pdf, photo: Any) -> None:
     pdf.pages[0].Thumb = photo
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("packing", PACKINGS)
 @pytest.mark.parametrize("place", [in_page, in_drawing, in_pattern, in_remark, in_mask, in_thumbnail])
 def test_a_photo_is_cleaned_wherever_it_stands_and_however_it_is_packed(place: Place, packing: str) -> None:
@@ -251,6 +252,7 @@ def test_a_mended_file_may_name_its_author_where_people_read_it() -> None:
         assert str(copy.pages[0].Annots[0].Contents) == "Contraloría"
 
 
+@pytest.mark.slow
 def test_no_single_missing_byte_lets_a_name_through() -> None:
     content = makers.pdf()
     chance = dice(12)
@@ -258,6 +260,7 @@ def test_no_single_missing_byte_lets_a_name_through() -> None:
     assert [at for at in places if leaks(content[:at] + content[at + 1 :])] == []
 
 
+@pytest.mark.slow
 def test_no_flipped_or_missing_bytes_let_a_name_through() -> None:
     chance = dice(3)
     content = makers.pdf(object_stream_mode=pikepdf.ObjectStreamMode.generate)

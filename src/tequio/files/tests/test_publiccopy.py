@@ -55,6 +55,7 @@ def test_a_picture_for_print_is_shown_in_screen_colours() -> None:
         assert picture.mode == "RGB"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [(12_000, 12_000), (8_000, 8_000)])
 def test_a_picture_that_unpacks_to_gigabytes_is_refused(size: tuple[int, int]) -> None:
     out = io.BytesIO()

@@ -17,6 +17,8 @@ from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Denied, Refused
 from tequio.record import queries as record
 
+pytestmark = pytest.mark.postgres
+
 
 @pytest.fixture(autouse=True)
 def shows_all(site: str, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -30,6 +30,7 @@ def screen(folder: Path, name: str, content: bytes, depth: Depth = AT_ONCE) -> S
     return screening.screen(kind, path, depth)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "content"),
     [
@@ -50,6 +51,7 @@ def test_the_columns_of_a_directory_are_left_out(tmp_path: Path, name: str, cont
     ]
 
 
+@pytest.mark.slow
 def test_every_sheet_is_searched_the_hidden_one_too(tmp_path: Path) -> None:
     works = [["Obra", "Monto"], *([f"Calle {n}", str(n * 1000)] for n in range(20))]
 
@@ -58,6 +60,7 @@ def test_every_sheet_is_searched_the_hidden_one_too(tmp_path: Path) -> None:
     assert found.left_out == {"Hoja 2": ["Nombre", "Teléfono"]}
 
 
+@pytest.mark.slow
 def test_people_whose_names_are_none_go_with_their_telephones(tmp_path: Path) -> None:
     rows = [["Nombre", "Colonia", "Teléfono"], *([f"Persona {n}", "Centro", f"81 0000 00{n:02}"] for n in range(30))]
 
@@ -104,6 +107,7 @@ def private_columns(rows: list[list[str]], headings: str) -> list[str]:
     return [name for name, kind in zip(rows[0], kinds, strict=True) if kind not in ("what", "sign")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("headings", LISTS)
 def test_a_list_of_people_is_known_however_it_is_headed(tmp_path: Path, headings: str) -> None:
     rows = listed(*headings.split("|"))
@@ -118,6 +122,7 @@ def test_a_list_of_people_is_known_however_it_is_headed(tmp_path: Path, headings
 OFFICIALS = ["Nombre=who|Cargo=what|Firma=sign", "Responsable=who|Actividad=what", "Nombre=who|Dependencia=what"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("headings", OFFICIALS)
 def test_a_list_of_officials_is_public(tmp_path: Path, headings: str) -> None:
     rows = listed(*headings.split("|"))
@@ -136,6 +141,7 @@ def test_a_minute_that_directors_sign_is_public(tmp_path: Path) -> None:
         assert screen(tmp_path, name, content).cause == "", name
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "content"),
     [
@@ -180,6 +186,7 @@ WIDE = [["Obra", *(f"Meta {one}" for one in "ABCDEF")], *([f"Calle {n}", *"12345
 SIGNED = [[f"Elaboró: {made_up.a_name(1)}, tel. 81 2020 1210"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "content"),
     [
@@ -204,6 +211,7 @@ def test_the_telephones_of_a_second_table_go_with_its_names(tmp_path: Path) -> N
     assert found.left_out == {"Hoja 1": ["Obra", "Meta"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "content"),
     [
@@ -225,6 +233,7 @@ def test_what_offices_publish_raises_no_alarm(tmp_path: Path, name: str, content
     assert (found.cause, found.left_out) == ("", {})
 
 
+@pytest.mark.slow
 @pytest.mark.skipif("TEQUIO_REFERENCE" not in os.environ, reason="the documents of real plans are not here")
 def test_the_documents_of_real_plans_raise_no_alarm(tmp_path: Path) -> None:
     documents = sorted(Path(os.environ["TEQUIO_REFERENCE"], "spec", "sources").glob("*.txt"))
@@ -235,6 +244,7 @@ def test_the_documents_of_real_plans_raise_no_alarm(tmp_path: Path) -> None:
         assert (found.cause, found.left_out) == ("", {}), document.name
 
 
+@pytest.mark.slow
 def test_what_is_larger_than_a_look_waits_and_is_searched_whole_later(tmp_path: Path) -> None:
     small = Depth(rows=10, bytes=500, pages=1, seconds=5)
     late = [["Folio", "Dato"], *([str(n), "sin dato"] for n in range(40)), ["41", f"CURP {made_up.a_curp(1)}"]]
@@ -256,6 +266,7 @@ def test_a_look_ends_in_time_and_says_why(tmp_path: Path, monkeypatch: pytest.Mo
     assert screen(tmp_path, "a.csv", b"a,b\n1,2\n", WHOLE).cause == Cause.TOO_LARGE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pause", [0, 0.3], ids=["within a statement", "between two"])
 def test_a_table_that_is_asked_for_too_long_is_interrupted(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pause: float
@@ -286,6 +297,7 @@ def test_a_scanned_paper_is_told_to_whoever_reviews_it(tmp_path: Path) -> None:
     assert [(one.kind, one.count) for one in found.found] == [("photograph", 3)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("person", [["José Luis", "Martínez"], ["Yatziri", "Canché"]])
 def test_one_person_in_a_child_sheet_of_a_transparency_format_is_left_out(tmp_path: Path, person: list[str]) -> None:
     main = [["1", "10"], ["50001", "50002"], ["Tabla Campos"], ["Ejercicio", "Tabla_50002"], ["2025", "1"]]

@@ -44,6 +44,7 @@ def shows_all(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(queries.judges, "_fillers", [lambda pks, actor: pks if actor.handle == Office.handle else ()])
 
 
+@pytest.mark.slow
 def test_the_copy_of_a_csv_goes_without_the_columns_and_the_original_stays(site: str, at: datetime) -> None:
     file = keep_table(at)
 
@@ -53,6 +54,7 @@ def test_the_copy_of_a_csv_goes_without_the_columns_and_the_original_stays(site:
     assert file.ref.sha256 == hashlib.sha256(people.delimited(NEIGHBOURS)).hexdigest()
 
 
+@pytest.mark.postgres
 def test_the_copy_of_a_workbook_says_in_a_line_what_was_left_out_and_why(site: str, at: datetime) -> None:
     works = [["Clave", "Monto", "Nota"], ["007", "1500.5", "=1+1"], ["008", "20", "sin nota"], ["009", "5", ""]]
     file = keep(at, "vecinos.xlsx", people.workbook(works, NEIGHBOURS))
@@ -66,6 +68,7 @@ def test_the_copy_of_a_workbook_says_in_a_line_what_was_left_out_and_why(site: s
     assert "Nombre, Teléfono" in told[2][0]
 
 
+@pytest.mark.slow
 def test_equal_tables_have_equal_copies(site: str, at: datetime) -> None:
     content = people.workbook(NEIGHBOURS)
     first, second = keep(at, "a.xlsx", content), keep(at, "b.xlsx", content)
@@ -73,6 +76,7 @@ def test_equal_tables_have_equal_copies(site: str, at: datetime) -> None:
     assert first.public_copy == second.public_copy
 
 
+@pytest.mark.postgres
 def test_nobody_reads_a_list_in_a_text_until_somebody_decides(site: str, at: datetime, shows_all: None) -> None:
     file = keep(at, "vecinos.pdf", LISTED)
 
@@ -89,6 +93,7 @@ def test_nobody_reads_a_list_in_a_text_until_somebody_decides(site: str, at: dat
     assert queries.is_public(actions.decide_sharing(file=file, sharing="whole", reason="Son oficinas.", **by))
 
 
+@pytest.mark.slow
 def test_who_decides_may_show_a_table_whole_without_columns_or_not_at_all(
     site: str, at: datetime, shows_all: None
 ) -> None:
@@ -134,6 +139,8 @@ def forget_screenings() -> None:
     Screening.objects.all().delete()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_what_was_stored_before_is_searched_in_small_steps_and_once(
     site: str, at: datetime, shows_all: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -155,6 +162,8 @@ def test_what_was_stored_before_is_searched_in_small_steps_and_once(
     assert queries.undecided(Office()) == [text]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_decision_outlives_every_later_search(site: str, at: datetime, shows_all: None) -> None:
     file = keep_table(at)
     by: dict[str, Any] = {"actor": Office(), "at": at}
@@ -169,6 +178,7 @@ def test_a_decision_outlives_every_later_search(site: str, at: datetime, shows_a
     assert queries.undecided(Office()) == []
 
 
+@pytest.mark.slow
 def test_a_large_file_waits_in_private_for_its_search(site: str, at: datetime, shows_all: None) -> None:
     works = [["Obra", "Monto"], *([f"Obra {n}", str(n)] for n in range(AT_ONCE.rows + 5))]
     file = keep(at, "obras.xlsx", people.workbook(works))
@@ -198,6 +208,7 @@ def test_a_file_that_the_disk_lost_says_so_and_keeps_its_fingerprint(site: str, 
     assert file.public_copy_id in answer.content.decode()
 
 
+@pytest.mark.slow
 def test_both_fingerprints_are_told_where_the_copy_is_another_file(site: str, at: datetime) -> None:
     same, other = keep(at, "acta.txt", b"Acta.\n"), keep_table(at)
 

@@ -24,18 +24,22 @@ from tequio.people.tests import worlds as people
 from tests.chance import tries
 from tests.waiting import HANG
 
+pytestmark = pytest.mark.postgres
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> SimpleNamespace:
     return people.nuevo_leon(at)
 
 
+@pytest.mark.slow
 @tries(100)
 @given(st.text("{}ab\\1%. ") | st.text(), st.text("{}ab"))
 def test_a_value_is_put_as_it_is_and_never_read_again(first: str, second: str) -> None:
     assert words.fill_placeholders("{a} y {{ B }}", {"a": first, "b": second}) == f"{first} y {second}"
 
 
+@pytest.mark.slow
 def test_each_ready_template_is_filled_previewed_and_issued(world, at) -> None:
     unit, client = worlds.unit(world, at, first_number=80), Client()
     client.force_login(world.coordination.user)
@@ -100,6 +104,7 @@ def test_only_the_draft_that_was_read_is_issued_and_then_signed(world, at) -> No
     assert (sheet.about, sheet.completed_at, sheet.is_public) == (draft.urn, at, False)
 
 
+@pytest.mark.slow
 def test_four_people_at_once_leave_no_gap_and_no_repeat(transactional_db: None, at, tmp_path) -> None:
     world = people.nuevo_leon(at)
     unit, ready, place = worlds.unit(world, at), Barrier(4), {}

@@ -65,6 +65,7 @@ def test_reads_as_spanish_whatever_fills_its_template() -> None:
     assert filled == "Del Comité, al Comité, ante el Comité, para el Comité, de El Salto: abrir datos. {d}."
 
 
+@pytest.mark.postgres
 def test_is_asked_for_with_the_words_around_each_gap(world, at, client) -> None:
     unit, pasted = worlds.unit(world, at), "Hasta el {fecha\u00a0límite}, <b>sin</b> falta.\n{lista}"
     said = {"name": "Aviso", "subject": "Aviso: {lista larga}", "text": pasted}
@@ -86,6 +87,8 @@ def test_begins_as_the_last_one_of_its_office_and_is_not_answered_by_it(world, a
     assert "?responde=" in client.get(worlds.registered(world, at).get_absolute_url()).text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_leads_to_its_signature_sheet_which_says_when_it_was_voided(world, at, client) -> None:
     who, letter = {"actor": world.coordination, "at": at}, worlds.issued(world, at, worlds.unit(world, at))
     sheet = actions.request_signature(letter=letter, office=world.coordination.office, **who).instrument

@@ -26,6 +26,8 @@ from tequio.people.tests import worlds as people
 from tequio.record import queries as record
 from tests.chance import tries
 
+pytestmark = pytest.mark.postgres
+
 SPELLINGS = [
     ("IACIP/PPI - 79/2020", "IACIP/PPI/ - 79/2020"),
     ("SEA-CPC/001/2020", "SEA- CPC-/001/2020"),
@@ -46,6 +48,7 @@ def browse(officer) -> Client:
     return client
 
 
+@pytest.mark.slow
 @tries(100)
 @given(PARTS, st.data())
 def test_separators_case_and_zeros_change_no_key_and_a_figure_does(parts, data) -> None:
@@ -57,6 +60,7 @@ def test_separators_case_and_zeros_change_no_key_and_a_figure_does(parts, data) 
     assert normalise_number(spell([*parts, 1, 12])) != normalise_number(spell([*parts, 11, 2]))
 
 
+@pytest.mark.slow
 def test_every_spelling_of_the_source_finds_its_letter_and_a_duplicate_is_said(world, at) -> None:
     letters = [worlds.published(world, at, number=written) for written, _cited in SPELLINGS]
 
@@ -101,6 +105,7 @@ def test_three_dates_and_a_wrong_stamp_is_corrected_by_another(world, at) -> Non
         assert made.open_metadata()["{http://www.aiim.org/pdfua/ns/id/}part"] == "1"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ending", ["seen", "answered", "corrected"])
 def test_a_turned_letter_stands_on_a_desk_until_it_ends(world, at, ending) -> None:
     who, letter, liaison = {"actor": world.coordination, "at": at}, worlds.registered(world, at), browse(world.liaison)

@@ -12,7 +12,6 @@ from tequio.formalities.correspondence.models import Folio
 from tequio.people.tests import worlds as people
 from tests.browser import Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

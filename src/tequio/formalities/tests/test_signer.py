@@ -81,6 +81,7 @@ def sign_elsewhere(pdf: bytes, change: Callable[[Any], Any] | None = None, box: 
     return run_apart(lambda: signers.sign_pdf(writer, said, who, new_field_spec=spec).getvalue())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "brought",
     [
@@ -125,6 +126,7 @@ def test_what_is_wrong_with_a_key_is_named(brought: Any, said: str) -> None:
     assert said in refusal(lambda: signer.open_credential(*brought(), at=AT))
 
 
+@pytest.mark.slow
 @tries(30)
 @given(st.booleans(), st.integers(0, 700), st.binary(max_size=3))
 def test_a_damaged_file_opens_the_same_key_or_is_refused(is_key: bool, place: int, put: bytes) -> None:
@@ -137,6 +139,7 @@ def test_a_damaged_file_opens_the_same_key_or_is_refused(is_key: bool, place: in
     assert opened.key.public_key() == make_key(ONE).public_key()
 
 
+@pytest.mark.slow
 def test_signatures_one_after_another_all_verify_and_keep_the_pdf_accessible(settings: Any, tmp_path: Path) -> None:
     first = signer.add_signature(make_pdf(), credential(), number=1, title="Presidencia")
     second = signer.add_signature(first, credential(OTHER), number=2, title="Secretaría")
@@ -172,6 +175,7 @@ def test_a_changed_byte_is_detected() -> None:
     assert verify_all(signed.replace(b"(Presidencia)", b"(Presidencio)")) == [False]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("box", [None, (100, 150, 300, 200)])
 def test_a_pdf_signed_elsewhere_is_taken_and_can_be_signed_on(box: Any) -> None:
     theirs = sign_elsewhere(make_pdf(), box=box)
@@ -196,6 +200,7 @@ def open_elsewhere(writer: Any) -> None:
     writer.update_root()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sent", "said"),
     [
@@ -217,6 +222,7 @@ def test_a_pdf_with_anything_but_one_signature_is_refused(sent: Any, said: str) 
     assert said in refusal(lambda: signer.check_signature(make_pdf(), sent(make_pdf()), at=AT))
 
 
+@pytest.mark.slow
 def test_only_whoever_signs_imports_the_library() -> None:
     asked = "import sys, tequio.formalities.signing.signer; print({'pyhanko', 'asn1crypto'} & set(sys.modules))"
 

@@ -41,7 +41,7 @@ from tests.waiting import HANG
 
 AT = datetime(2024, 6, 24, 18, tzinfo=UTC)
 AS_BROWSER = {"Sec-Fetch-Mode": "navigate", "Origin": "http://testserver"}
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.postgres, pytest.mark.django_db]
 
 
 @pytest.fixture
@@ -83,6 +83,7 @@ def compare(instrument: Instrument, data: bytes) -> str:
     return enter().post(instrument.address("instrument_check"), {"upload": SimpleUploadedFile("a.pdf", data)}).text
 
 
+@pytest.mark.slow
 def test_three_ways_of_signing_end_in_a_sheet_that_nobody_changes(world: Any) -> None:
     assert send_code(enter(world.coordination), world.instrument).status_code == 302
     worlds.sign_by_key(world.lines[1], world.liaison, AT)
@@ -136,6 +137,7 @@ def test_a_code_signs_once(world: Any) -> None:
     assert not other.signatories.get(order=1).is_signed
 
 
+@pytest.mark.slow
 def test_wrong_codes_are_counted(world: Any) -> None:
     client = enter(world.coordination)
     for _try in range(5):
@@ -167,6 +169,7 @@ def test_whoever_has_no_second_step_is_told_how_to_get_one(world: Any) -> None:
     assert client.post(url, {"sha256": world.instrument.sha256, "one_time_password": "123456"}).status_code == 422
 
 
+@pytest.mark.slow
 def test_a_key_and_its_password_are_kept_nowhere(world: Any, caplog: Any, settings: Any) -> None:
     caplog.set_level(logging.DEBUG)
     client, url, key, seen = enter(world.liaison), world.instrument.address("sign_key", 2), worlds.lock_key(), []
@@ -210,6 +213,7 @@ def test_nobody_publishes_a_certificate_unawares(world: Any) -> None:
     assert fresh(world).signed is None
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_those_who_sign_at_once_all_stand_in_the_pdf(world: Any) -> None:
     """SQLite in memory has one connection: there they take turns, each with the sheet as it was before any signed."""
@@ -234,6 +238,7 @@ def test_those_who_sign_at_once_all_stand_in_the_pdf(world: Any) -> None:
     assert worlds.verify_all(queries.read_pdf(fresh(world).signed)) == [True, True]
 
 
+@pytest.mark.slow
 def test_a_pdf_signed_elsewhere_must_follow_the_last_signature(world: Any) -> None:
     key = signer.Credential(worlds.make_certificate("OTRA"), worlds.make_key("OTRA"))
 
@@ -302,6 +307,7 @@ def test_a_scan_with_personal_data_is_shown_only_to_whoever_keeps_it(world: Any)
     assert "Say who may read the scan" in enter(world.coordination).get(world.instrument.get_absolute_url()).text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("answer", "status"), [("", 403), ("yes", 403), ("no", 200)])
 def test_a_scan_is_private_until_its_keeper_has_seen_it(world: Any, answer: str, status: int) -> None:
     keeper, upload = enter(world.coordination), SimpleUploadedFile("a.pdf", worlds.make_pdf())
@@ -344,6 +350,7 @@ def test_a_private_document_leaves_no_fact(world: Any) -> None:
     assert read_facts(instrument) == []
 
 
+@pytest.mark.slow
 def test_a_line_that_waits_stands_on_its_desk_and_is_mailed(world: Any) -> None:
     worlds.sign(world.lines[0], world.coordination, AT)
     drain()

@@ -26,7 +26,7 @@ from tequio.paper.writing import Paper, Paragraph
 from tests.archival import find_faults
 from tests.scenarios.facts import read_text
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 AT = datetime(2023, 3, 10, 17, tzinfo=UTC)
 
 

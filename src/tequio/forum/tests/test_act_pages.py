@@ -58,6 +58,8 @@ def read_page(answer: Any) -> str:
     return " ".join(html.fromstring(answer.content.decode()).text_content().split())
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_from_the_draft_to_its_addendum_by_the_pages(board: Any, keeper: Client, client: Client) -> None:
     session = worlds_floor.opened(board, AT, is_retold=True)
     worlds_floor.agreed(board, session, AT)
@@ -120,6 +122,8 @@ def sign_with_annexes(board: Any) -> tuple[Any, list[Any]]:
     return act, papers
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_package_holds_what_is_public_and_proves_it(
     board: Any, client: Client, settings: Any, tmp_path: Path
 ) -> None:
@@ -177,6 +181,7 @@ def test_an_act_that_was_signed_on_paper_is_kept_as_it_is(board: Any, keeper: Cl
     assert made.instrument.signatories.first().office == board.keeper.office
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", ["", "yes", "no"])
 def test_a_scanned_act_waits_for_its_keeper_to_see_it(board: Any, keeper: Client, client: Client, answer: str) -> None:
     session = worlds_floor.held(board, AT)
@@ -189,6 +194,8 @@ def test_a_scanned_act_waits_for_its_keeper_to_see_it(board: Any, keeper: Client
     assert is_served == ("acta-firmada.pdf" in names) == (answer == "no")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_list_does_not_call_an_act_signed_that_somebody_did_not_sign(board: Any, client: Client) -> None:
     sheet = worlds_acts.frozen(board, AT).instrument
     *signers, last = sheet.signatories.all()

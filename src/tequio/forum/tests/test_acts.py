@@ -84,6 +84,7 @@ def hold_eventful(world: Any, board: Any) -> Session:
     return worlds_acts.close(board, session, later(60 * 24 + 4))
 
 
+@pytest.mark.postgres
 def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, board: Any) -> None:
     session = hold_eventful(world, board)
 
@@ -119,6 +120,7 @@ def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, boa
     assert (document["quorum"]["present"], len(document["signatories"])) == (7, 8)
 
 
+@pytest.mark.slow
 def test_it_says_no_more_of_a_vote_than_was_noted(board: Any) -> None:
     session = worlds_floor.opened(board, AT)
     worlds_floor.agreed(board, session, AT)
@@ -130,6 +132,7 @@ def test_it_says_no_more_of_a_vote_than_was_noted(board: Any) -> None:
     assert "De ello derivó el acuerdo Primero.\nQuedó asentado el acuerdo Segundo." in said
 
 
+@pytest.mark.postgres
 def test_only_what_was_approved_is_frozen(board: Any) -> None:
     session = worlds_floor.opened(board, AT)
     by = noting(board, session, AT)
@@ -152,6 +155,7 @@ def test_only_what_was_approved_is_frozen(board: Any) -> None:
     assert "Bienvenida." in read_words(actions.freeze_act(**by).document)
 
 
+@pytest.mark.slow
 def test_whatever_is_added_corrected_or_struck_after_the_vote_needs_another(board: Any) -> None:
     session = worlds_floor.opened(board, AT)
     by, agreement = noting(board, session, AT), worlds_floor.agreed(board, session, AT)
@@ -170,6 +174,7 @@ def test_whatever_is_added_corrected_or_struck_after_the_vote_needs_another(boar
     assert standing(session) == Standing.REJECTED
 
 
+@pytest.mark.slow
 def test_a_vote_that_reaches_the_site_late_does_not_approve_what_was_written_meanwhile(board: Any) -> None:
     session = worlds_floor.opened(board, AT)
     actions.write_act(words={"closing": "Sin que nadie lo oyera."}, **noting(board, session, later(10)))
@@ -178,6 +183,8 @@ def test_a_vote_that_reaches_the_site_late_does_not_approve_what_was_written_mea
     assert standing(session) == Standing.CHANGED
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_later_session_approves_it(board: Any) -> None:
     first, next_month = worlds_floor.held(board, AT), later(60 * 24 * 30)
     (waiting,) = queries.find_unapproved(board.body, next_month)
@@ -195,6 +202,7 @@ def test_a_later_session_approves_it(board: Any) -> None:
         floor.strike_step(step=second.log.get(kind="result"), text="Error.", **noting(board, second, next_month))
 
 
+@pytest.mark.slow
 def test_an_agenda_that_changes_after_the_vote_needs_another(board: Any) -> None:
     session = worlds_floor.opened(board, AT)
     worlds_acts.approve(board, session, AT)
@@ -207,6 +215,8 @@ def test_an_agenda_that_changes_after_the_vote_needs_another(board: Any) -> None
     assert standing(session) == Standing.APPROVED
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_secretary_keeps_the_sheet_whoever_published_the_act(world: Any, board: Any) -> None:
     Body.objects.update(secretary=world.liaison.office)
     instrument = worlds_acts.frozen(board, AT).instrument
@@ -215,6 +225,8 @@ def test_the_secretary_keeps_the_sheet_whoever_published_the_act(world: Any, boa
     assert not can_keep_sheet(world.other_liaison, instrument)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_its_pdf_outlasts_a_file_with_the_same_bytes_that_is_taken_back(board: Any) -> None:
     frozen = worlds_acts.frozen(board, AT).instrument.pdf
     data, by = read_pdf(frozen), {"actor": board.keeper, "at": AT}
@@ -228,6 +240,7 @@ def test_its_pdf_outlasts_a_file_with_the_same_bytes_that_is_taken_back(board: A
     assert read_pdf(frozen) == data
 
 
+@pytest.mark.postgres
 def test_a_frozen_act_changes_no_more_and_is_corrected_beside(world: Any, board: Any) -> None:
     act = worlds_acts.frozen(board, AT)
     text, by = act.text, noting(board, act.session, AT)
@@ -261,6 +274,8 @@ def test_a_frozen_act_changes_no_more_and_is_corrected_beside(world: Any, board:
     assert lines[0][0] == ("Representante 1", board.keeper.office.pk)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_keeper_adjusts_the_sheet_and_not_the_quorum(board: Any) -> None:
     session = worlds_floor.opened(board, AT)
     by = noting(board, session, AT)
@@ -276,6 +291,8 @@ def test_the_keeper_adjusts_the_sheet_and_not_the_quorum(board: Any) -> None:
     assert act.document["quorum"]["present"] == 7
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(("came", "signer"), [(2, "Representante 1"), (0, "Secretaría de la sesión")])
 def test_a_session_that_was_not_held_gets_its_record_without_a_vote(board: Any, came: int, signer: str) -> None:
     by = noting(board, worlds.called(board, AT), later(30))
@@ -293,6 +310,8 @@ def test_a_session_that_was_not_held_gets_its_record_without_a_vote(board: Any, 
     assert queries.list_duties(board.keeper, AT) == []
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_assembling_costs_the_same_queries_however_much_happened(board: Any) -> None:
     session, counts = worlds_floor.opened(board, AT), []
     for more in (1, 5):

@@ -46,6 +46,7 @@ def letters(session: Session) -> list[str]:
     return [f"{one.mark} {one.text}" for point in queries.read_agenda(session)[0] for one in point.subitems]
 
 
+@pytest.mark.slow
 @tries(150)
 @given(st.integers(1, 99), st.integers(1, 99), st.sampled_from(SHAPES))
 def test_a_citation_is_read_however_it_is_spelled(point: int, letter: int, shape: str) -> None:
@@ -54,6 +55,7 @@ def test_a_citation_is_read_however_it_is_spelled(point: int, letter: int, shape
     assert queries.read_cite(f"fracción {write_roman(point)}") == (point, None)
 
 
+@pytest.mark.slow
 @tries(150)
 @given(st.text("IVXLcinsofraó).,0149٣ \n", max_size=30) | st.text(max_size=200))
 def test_other_words_cite_nothing_or_a_point_that_could_be(text: str) -> None:
@@ -66,6 +68,7 @@ def test_what_is_no_citation_is_not_guessed(text: str) -> None:
     assert queries.read_cite(text) is None
 
 
+@pytest.mark.postgres
 def test_a_draft_is_ordered_freely_between_roll_call_and_act(world: SimpleNamespace) -> None:
     session, client = world.session, browser(world.coordination)
     one, _two, three = (lettered(world.board, session, AT, text) for text in ("Uno", "Dos", "Tres"))
@@ -84,6 +87,7 @@ def test_a_draft_is_ordered_freely_between_roll_call_and_act(world: SimpleNamesp
         actions.remove_item(item=session.items.get(kind="roll"), **world.who)
 
 
+@pytest.mark.postgres
 def test_after_the_call_no_numeral_shifts(world: SimpleNamespace) -> None:
     one, two = (lettered(world.board, world.session, AT, text) for text in ("Uno", "Dos"))
     session = actions.call_session(session=world.session, **world.who)
@@ -101,6 +105,8 @@ def test_after_the_call_no_numeral_shifts(world: SimpleNamespace) -> None:
     assert Client().get(session.get_absolute_url(), {"cita": "IV b"})["Location"].endswith("#fraccion-iv-b")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_once_approved_it_takes_general_matters_and_once_closed_nothing(world: SimpleNamespace) -> None:
     board = world.board
     session = worlds_floor.opened(board, AT, number=7)
@@ -121,6 +127,8 @@ def test_once_approved_it_takes_general_matters_and_once_closed_nothing(world: S
         actions.add_paper(session=session, title="Después", url="/nl/", **world.who)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_papers_are_private_until_the_call_and_screened_for_ever(world: SimpleNamespace) -> None:
     sent = {"informe.pdf": makers.pdf(), "padron.pdf": people.pdf(people.listed(people.neighbours()))}
     report, roll = (
@@ -141,6 +149,7 @@ def test_papers_are_private_until_the_call_and_screened_for_ever(world: SimpleNa
     assert (Client().get(report.link).status_code, File.objects.count()) == (404, 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("url", ["", "https://otro.example/nl/", "//otro.example/", "javascript:alert(1)", "/\\x.mx"])
 def test_a_page_among_the_papers_is_one_of_this_site(world: SimpleNamespace, url: str) -> None:
     with pytest.raises(Refused):

@@ -26,6 +26,8 @@ from tequio.plans import actions as plans
 from tequio.plans.tests import worlds as plan_worlds
 from tequio.tracking.formats import actions as formats
 
+pytestmark = pytest.mark.slow
+
 AT = datetime(2024, 1, 20, 18, tzinfo=UTC)  # a Saturday, as in S04
 DAY = timedelta(days=1)
 
@@ -60,6 +62,7 @@ def propose_format(world: SimpleNamespace) -> Any:
     return made
 
 
+@pytest.mark.postgres
 def test_a_format_enters_the_first_agenda_after_its_observations(world: SimpleNamespace) -> None:
     made = propose_format(world)
     assert list_matters(worlds_calling.drafted(world.board, AT, starts_at=AT + 13 * DAY)) == []
@@ -114,6 +117,7 @@ def test_the_secretary_says_whether_her_own_question_approves_the_matter(
     assert (made.urn in list_matters(worlds_calling.drafted(world.board, AT, starts_at=AT + 40 * DAY))) != approves
 
 
+@pytest.mark.postgres
 def test_the_document_of_a_workshop_approves_the_mechanisms_that_came_from_it(world: SimpleNamespace) -> None:
     draft = plan_worlds.axis(world, world.plan, AT)
     axis = plans.publish_commitment(commitment=draft, approval="Sesión anterior", **world.who)

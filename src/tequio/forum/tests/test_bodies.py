@@ -57,6 +57,7 @@ def facts_of(body: Body) -> list[dict[str, Any]]:
     return [fact for one in record.feed() if (fact := json.loads(bytes(one.entry)))["subject"] == body.urn]
 
 
+@pytest.mark.postgres
 def test_a_body_is_written_in_forms_and_is_private_until_it_is_published(world: SimpleNamespace) -> None:
     keeper = browse(world.coordination)
     keeper.post("/nl/organos/nuevo/", {"kind": "secretariat", "name": "Secretariado <b>"})
@@ -110,6 +111,7 @@ def test_the_procedure_says_five_of_nine_and_what_the_default_would_be(world: Si
         actions.change_procedure(body=body, values={"tie": "casting"}, reason="Otra.", revision=0, **world.who)
 
 
+@pytest.mark.postgres
 def test_a_form_that_is_saved_as_it_came_states_nothing(world: SimpleNamespace) -> None:
     board, keeper = worlds.coalition(world, AT, term_months=12), browse(world.coordination)
     pages = [board.body.address("change_body"), board.body.address("change_procedure")]
@@ -137,6 +139,8 @@ def test_a_seat_that_cannot_be_is_refused_by_its_field(world: SimpleNamespace, v
     assert refused.value.field == field
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_term_stands_on_the_desk_before_it_ends_and_is_renewed_as_often_as_allowed(world: SimpleNamespace) -> None:
     board = worlds.coalition(world, AT, term_months=12, most_renewals=1)
     titular, late = board.titulars[0], AT + 300 * DAY
@@ -159,6 +163,7 @@ def test_a_term_stands_on_the_desk_before_it_ends_and_is_renewed_as_often_as_all
     assert calendar.index("Term expired") < calendar.index("24/05/2026")
 
 
+@pytest.mark.postgres
 def test_a_name_is_erased_from_every_page_and_an_address_changes_in_private(world: SimpleNamespace) -> None:
     board = worlds.coalition(world, AT)
     holder = actions.seat_holder(seat=board.seats[1], values={"title": "Nueva", "name": "Persona Dos"}, **world.who)
@@ -174,6 +179,8 @@ def test_a_name_is_erased_from_every_page_and_an_address_changes_in_private(worl
     assert Holder.objects.get(pk=board.titulars[1].pk).ended_at == AT
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_misspelt_name_is_mended_in_a_draft_act_and_in_no_frozen_one(world: SimpleNamespace) -> None:
     board = secretariat(world, AT)
     who = {"holder": board.titulars[1], "why": "Errata.", **world.who}
@@ -188,6 +195,8 @@ def test_a_misspelt_name_is_mended_in_a_draft_act_and_in_no_frozen_one(world: Si
     assert act.session.attendees.get(holder=board.titulars[1]).name == "Presona Dos"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_presidency_adds_a_commission_and_a_place_can_do_without_them(world: SimpleNamespace) -> None:
     body, presiding = worlds.coalition(world, AT, quorum="all").body, browse(world.liaison)
     assert browse(world.other_liaison).get(body.address("found_commission")).status_code == 403
@@ -207,6 +216,7 @@ def test_the_presidency_adds_a_commission_and_a_place_can_do_without_them(world:
     assert browse().get(commission.get_absolute_url()).status_code == 404
 
 
+@pytest.mark.slow
 def test_a_national_space_joins_bodies_of_other_places_and_the_core_leads_to_its_projects(
     world: SimpleNamespace,
 ) -> None:
@@ -222,6 +232,7 @@ def test_a_national_space_joins_bodies_of_other_places_and_the_core_leads_to_its
     assert all(one in read(core.get_absolute_url()) for one in (space.name, "/nl/proyectos-del-nucleo/"))
 
 
+@pytest.mark.postgres
 def test_a_dissolved_body_shows_how_it_ended_and_changes_no_more(world: SimpleNamespace) -> None:
     board = worlds.coalition(world, AT)
     actions.dissolve_body(body=board.body, reason="Terminó el plan.", **world.who)
@@ -234,6 +245,7 @@ def test_a_dissolved_body_shows_how_it_ended_and_changes_no_more(world: SimpleNa
         actions.seat_holder(seat=board.seats[0], values={"title": "Otra"}, **world.who)
 
 
+@pytest.mark.slow
 def test_ten_times_the_seats_cost_the_same_queries(world: SimpleNamespace) -> None:
     board = worlds.coalition(world, AT)
     pages = (board.body.get_absolute_url(), board.body.address("terms"), "/nl/integrantes/", "/nl/organos/")
@@ -264,6 +276,7 @@ def test_a_call_of_a_private_body_leads_to_publishing_it_which_asks_first(world:
     assert not Body.objects.get().is_public
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("said", "words"), [({}, "Choose its institution"), ({"label": "Vecinas"}, "needs a sector")])
 def test_a_seat_of_no_institution_is_told_what_it_lacks(world: SimpleNamespace, said: Any, words: str) -> None:
     body = secretariat(world, AT, seats=1).body
@@ -279,6 +292,7 @@ def test_a_seat_names_its_body_and_its_institution_once(world: SimpleNamespace) 
     assert [page.count(one.name) for one in (board.body, board.seats[0].institution)] == [1, 1]
 
 
+@pytest.mark.postgres
 def test_a_national_space_seats_institutions_of_the_places_that_it_joins(world: SimpleNamespace) -> None:
     core, country = worlds.coalition(world, AT).body, places.mexico(AT)
     who, whose = {"actor": country.coordination, "at": AT}, {"institution": world.institutions.culture}

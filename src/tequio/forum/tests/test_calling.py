@@ -119,6 +119,7 @@ def test_the_presidency_calls_the_eighteenth_for_a_saturday(world: SimpleNamespa
     assert (event["attendee"], VIDEO in event["description"]) == ("mailto:suplente@nl.example", True)
 
 
+@pytest.mark.slow
 def test_numbers_are_offered_by_body_and_kind_and_used_once_a_year(world: SimpleNamespace) -> None:
     worlds_calling.drafted(world.board, AT, number=18)
     assert worlds_calling.drafted(world.board, AT).number == 19
@@ -131,6 +132,7 @@ def test_numbers_are_offered_by_body_and_kind_and_used_once_a_year(world: Simple
         actions.draft_session(body=world.board.body, values={"starts_at": AT}, actor=world.liaison, at=AT)
 
 
+@pytest.mark.slow
 @tries(60)
 @given(st.integers(0, 12), st.integers(0, 25), st.sets(st.integers(1, 7), min_size=1), st.booleans())
 def test_a_call_is_short_exactly_after_its_last_day(owed: int, ahead: int, week: set[int], is_working: bool) -> None:
@@ -143,6 +145,7 @@ def test_a_call_is_short_exactly_after_its_last_day(owed: int, ahead: int, week:
     assert notice.is_short == (today > notice.last_day)
 
 
+@pytest.mark.slow
 def test_short_notice_needs_a_reason_that_is_published(world: SimpleNamespace) -> None:
     session = worlds_calling.drafted(world.board, AT, starts_at=SATURDAY)
     late = world.who | {"at": AT + 4 * DAY}  # Monday: four working days are left
@@ -154,6 +157,7 @@ def test_short_notice_needs_a_reason_that_is_published(world: SimpleNamespace) -
     assert "Vence el plazo &lt;b&gt;federal" in Client().get(session.get_absolute_url()).text
 
 
+@pytest.mark.postgres
 def test_a_move_raises_the_sequence_and_cancelled_stays_cancelled(world: SimpleNamespace) -> None:
     session = worlds_calling.convened(world.board, AT, objective="Revisión; año, ñandú\n" * 20)
     deliver(AT)
@@ -179,6 +183,8 @@ def test_a_move_raises_the_sequence_and_cancelled_stays_cancelled(world: SimpleN
             assert event["description"].startswith(session.objective)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_changes_of_an_agenda_reach_the_seats_in_one_mail(world: SimpleNamespace) -> None:
     session = worlds_calling.convened(world.board, AT)
     deliver(AT)
@@ -192,6 +198,7 @@ def test_changes_of_an_agenda_reach_the_seats_in_one_mail(world: SimpleNamespace
     assert list(deliver(AT)) == ["nueva@nl.example"]
 
 
+@pytest.mark.postgres
 def test_a_second_call_keeps_ordinal_agenda_and_papers(world: SimpleNamespace) -> None:
     first = worlds_calling.drafted(world.board, AT, starts_at=SATURDAY, number=18)
     item = worlds_calling.lettered(world.board, first, AT, "Informe anual")
@@ -223,6 +230,7 @@ def test_a_session_told_afterwards_mails_nobody_and_claims_no_notice(world: Simp
         actions.retell_session(session=worlds_calling.drafted(world.board, AT), **world.who)
 
 
+@pytest.mark.slow
 def test_the_desk_and_its_calendar_hold_the_sessions_of_a_seat(world: SimpleNamespace) -> None:
     session = worlds_calling.drafted(world.board, AT, starts_at=SATURDAY, mode="remote", remote_url=VIDEO)
 
@@ -241,6 +249,8 @@ def test_the_desk_and_its_calendar_hold_the_sessions_of_a_seat(world: SimpleName
     assert owed(world.liaison) == []
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("gap", [" ", "\n"])
 def test_every_calendar_keeps_long_accented_words_and_the_hour_of_sonora(world: SimpleNamespace, gap: str) -> None:
     Jurisdiction.objects.update(time_zone="America/Hermosillo")
@@ -270,6 +280,7 @@ def test_a_calendar_is_valid_before_the_first_call(world: SimpleNamespace) -> No
     assert read_calendar(Client().get(world.board.body.address("body_calendar")).content).events == []
 
 
+@pytest.mark.postgres
 def test_the_review_of_a_call_shows_all_that_becomes_public(world: SimpleNamespace) -> None:
     session = worlds_calling.drafted(world.board, AT, objective="Cerrar el año")
     worlds_calling.lettered(world.board, session, AT, "Informe anual")
@@ -281,6 +292,7 @@ def test_the_review_of_a_call_shows_all_that_becomes_public(world: SimpleNamespa
     assert [words for words in ("Cerrar el año", "Informe anual", "Anexo suelto") if words not in page] == []
 
 
+@pytest.mark.slow
 def test_the_page_of_a_session_leads_once_to_its_console(world: SimpleNamespace) -> None:
     session = worlds_calling.convened(world.board, AT)
 
@@ -296,6 +308,7 @@ def test_a_letter_without_a_date_is_offered_as_a_paper(world: SimpleNamespace) -
     assert letter.number in browser(world.coordination).get(session.address("add_paper")).text
 
 
+@pytest.mark.slow
 def test_a_move_says_the_day_that_was_and_a_cancelled_paper_calls_nobody(world: SimpleNamespace) -> None:
     session = worlds_calling.convened(world.board, AT)
     deliver(AT)
@@ -310,6 +323,8 @@ def test_a_move_says_the_day_that_was_and_a_cancelled_paper_calls_nobody(world: 
     assert [words in printed() for words in ("se canceló", "convoca a sus", "Quién convoca")] == [True, False, False]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_accessibility_of_the_venue_reaches_page_mail_and_paper(world: SimpleNamespace) -> None:
     ramps = "Rampa y lengua de señas"
     session = worlds_calling.convened(world.board, AT, accessibility=ramps)

@@ -70,6 +70,7 @@ def vote_on(world: Any, charter: Charter, ballot: str, purpose: str = "matter") 
     return by
 
 
+@pytest.mark.slow
 def test_a_draft_is_private_and_what_was_proposed_never_changes(world: Any, client: Client) -> None:
     charter = draft_rules(world.board, AT, clauses=f"{CLAUSES}\n<script>Artículo 9.")
     assert [client.get(charter.get_absolute_url()).status_code, file_of(charter, "pdf").status_code] == [404, 404]
@@ -104,6 +105,7 @@ def test_rules_are_in_force_once_all_the_parties_have_signed_the_very_clauses(wo
     assert is_cited(charter)
 
 
+@pytest.mark.slow
 def test_signatures_put_no_rules_in_force_while_a_party_has_declined(world: Any) -> None:
     charter = actions.ask_signatures(charter=propose_rules(world.board, AT), **world.by)
     *signers, last = charter.sheet.signatories.all()
@@ -114,6 +116,8 @@ def test_signatures_put_no_rules_in_force_while_a_party_has_declined(world: Any)
         actions.enact_charter(charter=charter, in_force_on=AT.date(), **world.by)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_rules_return_to_each_agenda_until_a_session_approves_them(world: Any, client: Client) -> None:
     charter = propose_rules(world.board, AT)
 
@@ -150,6 +154,7 @@ def test_the_agreement_by_which_rules_are_in_force_is_not_struck_out(world: Any)
         floor.strike_step(step=agreement.steps.get(), text="Error.", **noted)
 
 
+@pytest.mark.slow
 def test_a_vote_that_postpones_rules_does_not_approve_them(world: Any) -> None:
     charter = propose_rules(world.board, AT)
     floor.close_session(**vote_on(world, charter, "yes", purpose="other"))
@@ -183,6 +188,7 @@ def test_an_earlier_version_stays_and_the_new_one_says_what_changed(world: Any, 
         actions.enact_charter(charter=second, in_force_on=date(2024, 3, 1), basis="En sesión.", **world.by)
 
 
+@pytest.mark.postgres
 def test_a_withdrawn_version_says_why_is_signed_no_more_and_makes_way(world: Any, client: Client) -> None:
     charter = actions.ask_signatures(charter=propose_rules(world.board, AT), **world.by)
 
@@ -195,6 +201,7 @@ def test_a_withdrawn_version_says_why_is_signed_no_more_and_makes_way(world: Any
     assert draft_rules(world.board, AT).number == 2
 
 
+@pytest.mark.postgres
 def test_a_brought_pdf_is_private_until_it_is_proposed_and_is_what_the_parties_sign(world: Any, client: Client) -> None:
     written = draft_rules(world.board, AT, clauses="Primera. Lo que dice el archivo.")
     pdf = exports.write_rules(written)
@@ -234,6 +241,7 @@ def test_a_reform_has_its_meeting_topics_proposals_and_state_as_a_page_and_a_pap
     assert is_cited(reform)
 
 
+@pytest.mark.postgres
 def test_a_topic_leaves_a_draft_but_not_a_public_reform_and_none_is_added_twice(world: Any) -> None:
     reform = begin_reform(world.board, AT)
     gone = {"text": "", "proposal": "", "state": "open"}

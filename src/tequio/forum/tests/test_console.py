@@ -56,6 +56,7 @@ def words_of(client: Client, address: str) -> str:
     return " ".join(re.sub(r"<[^>]+>", "", client.get(address).text).split())
 
 
+@pytest.mark.slow
 def test_a_whole_session_is_run_without_a_script(board: SimpleNamespace, client: Client) -> None:
     session = worlds.called(board, AT)
     substitute = Holder.objects.create(seat=board.seats[8], capacity="substitute", title="Suplente del noveno")
@@ -97,6 +98,8 @@ def test_a_whole_session_is_run_without_a_script(board: SimpleNamespace, client:
     assert "Sobra" not in public
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_point_that_names_a_substitute_asks_for_her_accreditation(board: SimpleNamespace, client: Client) -> None:
     session = worlds_floor.opened(board, AT)
     substitute = Holder.objects.create(seat=board.seats[8], capacity="substitute", title="Suplente del noveno")
@@ -120,6 +123,7 @@ def test_a_point_that_names_a_substitute_asks_for_her_accreditation(board: Simpl
     assert read_shown() == {"unanimous"}
 
 
+@pytest.mark.postgres
 def test_what_is_refused_stays_in_its_form_and_leaves_nothing(board: SimpleNamespace, client: Client) -> None:
     session = worlds_floor.opened(board, AT)
     said = {"do": "agree", "key": "k", "text": "Palabras que costaron", "due_on": "2023-07-01"}
@@ -133,6 +137,8 @@ def test_what_is_refused_stays_in_its_form_and_leaves_nothing(board: SimpleNames
     assert (session.votes.count(), session.agreements.count(), session.log.count()) == (0, 0, 8)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_note_sent_again_is_one_and_keeps_its_hour(board: SimpleNamespace, client: Client) -> None:
     session, then = worlds_floor.opened(board, AT - timedelta(hours=1)), AT - timedelta(minutes=20)
     said = {"key": "once", "question": "¿Sí?", "when": then.isoformat()}
@@ -142,6 +148,7 @@ def test_a_note_sent_again_is_one_and_keeps_its_hour(board: SimpleNamespace, cli
     assert [one.closed_at for one in session.votes.all()] == [then]
 
 
+@pytest.mark.slow
 def test_too_few_are_recorded_and_an_agreement_is_corrected(board: SimpleNamespace, client: Client) -> None:
     empty = worlds.called(board, AT)
     note(client, empty, "fail")
@@ -156,6 +163,7 @@ def test_too_few_are_recorded_and_an_agreement_is_corrected(board: SimpleNamespa
     assert "Se aprueba, con cambios." in Client().get(session.address("pulse")).json()["html"]
 
 
+@pytest.mark.slow
 def test_a_page_costs_the_same_however_much_happened(board: SimpleNamespace, client: Client) -> None:
     session, costs = worlds_floor.opened(board, AT), []
     for _ in range(3):
@@ -168,6 +176,7 @@ def test_a_page_costs_the_same_however_much_happened(board: SimpleNamespace, cli
     assert costs[1] == costs[2]
 
 
+@pytest.mark.postgres
 def test_followers_share_one_answer_and_one_query(board: SimpleNamespace, monkeypatch: pytest.MonkeyPatch) -> None:
     session, follower, seconds = worlds_floor.opened(board, AT), Client(), [0.0]
     monkeypatch.setattr(pulse, "caches", {"pages": LocMemCache(session.public_id, {})})
@@ -188,6 +197,7 @@ def test_followers_share_one_answer_and_one_query(board: SimpleNamespace, monkey
     assert "unanimidad" in follower.get(session.address("pulse")).json()["news"][-1][1]
 
 
+@pytest.mark.postgres
 def test_nobody_follows_a_draft(board: SimpleNamespace) -> None:
     session = worlds.called(board, AT)
     Session.objects.filter(pk=session.pk).update(state="draft")
@@ -195,6 +205,7 @@ def test_nobody_follows_a_draft(board: SimpleNamespace) -> None:
     assert [Client().get(session.address(one)).status_code for one in ("live", "pulse")] == [404, 404]
 
 
+@pytest.mark.slow
 def test_a_session_that_ended_tells_its_quorum_in_the_past_and_its_true_hour(
     board: SimpleNamespace, client: Client
 ) -> None:
@@ -212,6 +223,8 @@ def test_a_session_that_ended_tells_its_quorum_in_the_past_and_its_true_hour(
             assert (said in page, 'id="quorum"' in page) == (True, False)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_too_few_lead_to_the_record_and_to_a_second_call_that_waits_for_its_hour(
     board: SimpleNamespace, client: Client
 ) -> None:

@@ -20,6 +20,8 @@ from tequio.kit import ordinal
 from tequio.kit.policy import Denied, Refused
 from tests.waiting import HANG
 
+pytestmark = pytest.mark.postgres
+
 
 def floor_of(session):
     return read_floor(Session.objects.get(pk=session.pk))
@@ -40,6 +42,7 @@ def test_ordinals_are_written_as_acts_write_them():
     assert [ordinal.write_alphabetic(n) for n in (3, 26, 27)] == ["c", "z", "aa"]
 
 
+@pytest.mark.slow
 def test_four_of_nine_are_no_quorum_whoever_else_came_and_a_second_call_needs_three(db, at):
     board = worlds.secretariat(worlds.nuevo_leon(at), at)
     session = worlds.called(board, at)
@@ -73,6 +76,7 @@ def test_the_same_key_and_the_same_arrival_count_once(room):
         actions.close_session(key="a", **room.by)
 
 
+@pytest.mark.slow
 def test_a_vote_keeps_its_quorum_whatever_happens_afterwards(room, at):
     vote = voted(room.board, room.session, at)
     for attendee in floor_of(room.session).attendees[:3]:
@@ -98,6 +102,7 @@ def test_a_vote_closed_twice_or_over_other_voters_is_not_counted_again(room):
     assert list(Vote.objects.values_list("yes", "no", "result", "ballots")) == [(5, 3, "approved", {})]
 
 
+@pytest.mark.slow
 def test_a_recusal_holds_for_its_point_and_the_letters_below_it(room, at):
     point, other = room.session.items.filter(parent=None)[3:5]
     below = Item.objects.create(session=room.session, parent=point, order=1, text="Un contrato")
@@ -117,6 +122,7 @@ def test_a_tie_asks_for_the_casting_vote_where_the_body_has_one(db, at):
     assert (refusal.value.field, vote.yes, vote.no, vote.result) == ("casting", 3, 3, "approved")
 
 
+@pytest.mark.slow
 def test_a_substitute_counts_from_the_accreditation_on_and_not_beside_her_titular(room, at):
     absent, there = (worlds_bodies.nominate(room.world, room.board.seats[n], at) for n in (8, 0))
     counts = []
@@ -130,6 +136,7 @@ def test_a_substitute_counts_from_the_accreditation_on_and_not_beside_her_titula
     assert there.is_waiting
 
 
+@pytest.mark.slow
 def test_agreements_are_numbered_as_taken_cite_a_later_one_and_rest_on_their_vote(room, at):
     first = agreed(room.board, room.session, at)
     second = actions.take_agreement(values={"text": "Se da cuenta."}, **room.by).agreement
@@ -167,6 +174,7 @@ def test_a_suspended_session_takes_no_vote_and_goes_on_only_with_quorum(room, at
     assert actions.resume_session(**room.by).frozen["present"] == 5
 
 
+@pytest.mark.slow
 def test_suspended_until_another_day_the_roll_is_called_again(room, at):
     actions.strike_step(step=actions.suspend_session(resumes_at=at + timedelta(days=2), **room.by), **room.by)
     assert floor_of(room.session).quorum.present == 7
@@ -179,6 +187,7 @@ def test_suspended_until_another_day_the_roll_is_called_again(room, at):
     assert actions.resume_session(**by).frozen["present"] == len(floor_of(room.session).arrivals) == 5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("named", [None, timedelta(minutes=10)])
 def test_resumed_on_another_day_of_the_place_the_roll_is_called_again_whatever_was_foreseen(room, at, named):
     midnight = at.astimezone(ZoneInfo(room.session.jurisdiction.time_zone)).replace(hour=0, minute=0) + timedelta(1)
@@ -208,6 +217,7 @@ def test_a_session_is_closed_at_its_true_hour_but_never_before_what_happened_in_
     assert step.noted_at == later["at"]
 
 
+@pytest.mark.slow
 def test_once_its_act_is_frozen_nothing_of_a_session_changes(db, at):
     board = worlds.secretariat(worlds.nuevo_leon(at), at)
     session = held(board, at)

@@ -31,6 +31,8 @@ def desk(officer, at):
     return [(one.uid.rpartition(":")[2], one.due) for one in slots.list_agreements_owed(officer, at)]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_it_stands_on_the_desk_by_its_next_milestone_and_returns_on_each_agenda_until_closed(owed, at):
     world, by, day = owed.world, owed.by, at.date()
     milestone = actions.set_milestone(text="Un borrador", on=day + 9 * DAY, actor=world.liaison, **by)
@@ -46,6 +48,7 @@ def test_it_stands_on_the_desk_by_its_next_milestone_and_returns_on_each_agenda_
     assert desk(world.liaison, at) == [("fulfil", day + 30 * DAY)]
 
 
+@pytest.mark.slow
 def test_who_owes_it_is_reminded_and_the_coordination_hears_of_the_delay(owed, at):
     def heard(days):
         found = gather_duties(owed.world.jurisdiction, at + days * DAY, soon=5, long=7)
@@ -57,6 +60,7 @@ def test_who_owes_it_is_reminded_and_the_coordination_hears_of_the_delay(owed, a
     assert (heard(40)[liaison], heard(40)[coordination]) == ((False, True, False), (False, False, True))
 
 
+@pytest.mark.slow
 def test_nobody_closes_their_own_and_only_the_body_leaves_one_without_effect(owed, at):
     world, board = owed.world, owed.board
     with pytest.raises(Denied):
@@ -72,6 +76,8 @@ def test_nobody_closes_their_own_and_only_the_body_leaves_one_without_effect(owe
     assert queries.state_of(decision) == "on-record"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(("kind", "is_closed_anew"), [("dropped", False), ("fulfilled", False), ("fulfilled", True)])
 def test_striking_the_decision_that_closed_it_opens_it_again(owed, at, client, kind, is_closed_anew):
     later = at + 2 * DAY
@@ -88,6 +94,8 @@ def test_striking_the_decision_that_closed_it_opens_it_again(owed, at, client, k
     assert ("Se tachó la decisión" in client.get(owed.agreement.get_absolute_url()).text) != is_closed_anew
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_its_page_leads_to_the_addenda_of_its_act(db, at, client):
     board = worlds.secretariat(worlds.nuevo_leon(at), at)
     act = worlds_acts.frozen(board, at)
@@ -116,12 +124,14 @@ def test_an_observation_after_the_period_is_kept_and_marked_and_the_matter_enter
     assert slots.list_open_matters(board.body, at + 60 * DAY)[0].text.startswith("Observaciones al acuerdo Primero")
 
 
+@pytest.mark.slow
 def test_an_agenda_quotes_whole_words_of_a_long_agreement(db, at):
     board = worlds.secretariat(worlds.nuevo_leon(at), at)
     held(board, at, text="Se revisará el presupuesto.\n" * 20, observations_until=at.date())
     assert slots.list_open_matters(board.body, at + DAY)[0].text.endswith(" presupuesto. Se…»")
 
 
+@pytest.mark.postgres
 def test_what_is_reported_in_the_browser_stands_on_its_page_as_text(owed, client):
     client.force_login(owed.world.liaison.user)
     page = client.post(
@@ -132,6 +142,7 @@ def test_what_is_reported_in_the_browser_stands_on_its_page_as_text(owed, client
     assert "Acuerdo Primero" not in client.get("/nl/acuerdos/?state=fulfilled").text
 
 
+@pytest.mark.slow
 def test_an_intervention_about_an_axis_is_a_suggestion_on_its_page_once_the_session_ends(db, at, client):
     world = plans.nuevo_leon(at)
     board = worlds.secretariat(world, at)

@@ -75,6 +75,7 @@ def import_act(world: Any, data: bytes = ACT.encode(), /, **changes: str) -> Any
 OWED: dict[str, Any] = {"agreements-2-due_on": ""}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["windows", "pdf"])
 def test_an_act_becomes_its_session_with_attendance_votes_agreements_and_letters(world: Any, kind: str) -> None:
     data = KINDS[kind](ACT)
@@ -111,6 +112,8 @@ def test_an_act_becomes_its_session_with_attendance_votes_agreements_and_letters
     assert (bytes(BroughtAct.objects.get().data), mail.outbox) == (b"", [])
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(("choice", "late"), [("on-record", 0), ("followed", 1)])
 def test_terms_that_ended_long_ago_remind_nobody_unless_she_says_so(world: Any, choice: str, late: int) -> None:
     owing = world.liaison.office.institution.public_id
@@ -124,6 +127,8 @@ def test_terms_that_ended_long_ago_remind_nobody_unless_she_says_so(world: Any, 
     assert [one.number for one in open_agreements()] == ([1, 3, 4] if late else [4])
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(("year", "stays"), [("2021", False), ("2024", True)])
 def test_only_a_recent_act_leaves_its_substitute_in_the_seat(world: Any, year: str, stays: bool) -> None:
     session = import_act(world, ACT.replace("2021", year).encode(), lapsed="on-record")
@@ -133,11 +138,13 @@ def test_only_a_recent_act_leaves_its_substitute_in_the_seat(world: Any, year: s
     assert holder.sits_at(AT, world.jurisdiction) == stays
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("point", "claims"), [("Calendario de talleres", False), ("Avances del plan de acción", True)])
 def test_a_session_is_said_to_deal_with_the_plan_only_if_its_act_does(world: Any, point: str, claims: bool) -> None:
     assert import_act(world, ACT.replace("Calendario de talleres", point).encode(), **OWED).on_implementation == claims
 
 
+@pytest.mark.slow
 def test_a_review_proposes_those_who_sign_and_hides_no_doubt(world: Any) -> None:
     page = html.fromstring(bring(world, ACTS["transparencia"].encode()).content.decode())
     (form,) = page.find_class("act-review")
@@ -147,6 +154,7 @@ def test_a_review_proposes_those_who_sign_and_hides_no_doubt(world: Any) -> None
     assert "no está en ningún acuerdo" in form.text_content()
 
 
+@pytest.mark.slow
 def test_a_name_is_no_post_and_observations_of_others_open_no_period(world: Any) -> None:
     text = ACT.replace(", Representante 2;", ";").replace("que se entregará", "que atenderá las observaciones")
     (form,) = html.fromstring(bring(world, text.encode()).content.decode()).find_class("act-review")
@@ -155,6 +163,7 @@ def test_a_name_is_no_post_and_observations_of_others_open_no_period(world: Any)
     assert form.fields["agreements-2-due_on"] == "2021-06-30"
 
 
+@pytest.mark.slow
 def test_the_review_is_private_shows_each_doubt_beside_its_line_and_writes_nothing(world: Any) -> None:
     review = world.client.post(world.body.address("import_acts"), {"pasted": ACT + "<script>"}, follow=True)
     page, address = html.fromstring(review.content.decode()), BroughtAct.objects.get().get_absolute_url()
@@ -166,6 +175,8 @@ def test_the_review_is_private_shows_each_doubt_beside_its_line_and_writes_nothi
     assert (Client().get(address).status_code, browser(world.liaison).get(address).status_code) == (302, 403)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_refusal_stands_in_its_row_keeps_what_was_typed_and_leaves_nothing(world: Any) -> None:
     holders = Holder.objects.count()
     answer = send(world, bring(world), venue="Otra sala", **OWED, **{"agreements-2-yes": "9"})
@@ -177,6 +188,8 @@ def test_a_refusal_stands_in_its_row_keeps_what_was_typed_and_leaves_nothing(wor
     assert (Session.objects.count(), Letter.objects.count(), Holder.objects.count()) == (0, 0, holders)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_quorum_rule_that_contradicts_the_act_is_said_before_confirming(world: Any) -> None:
     review = bring(world)
     fewer = send(world, review, "save", **{"people-0-title": "", "people-1-who": "guest"})
@@ -187,12 +200,15 @@ def test_a_quorum_rule_that_contradicts_the_act_is_said_before_confirming(world:
     assert not Session.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_review_that_is_saved_with_gaps_does_not_say_that_nothing_was_saved(world: Any) -> None:
     saved = send(world, bring(world), "save", number="").content.decode()
 
     assert ("Se guardaron" in saved, "Antes de importar" in saved, "no se guardó" in saved) == (True, True, False)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_holder_who_is_missing_is_added_for_that_day_alone(world: Any) -> None:
     seat = world.board.seats[0]
     review = send(world, bring(world), "more", more="people")
@@ -205,6 +221,8 @@ def test_a_holder_who_is_missing_is_added_for_that_day_alone(world: Any) -> None
     assert read_floor(session).of_kind("opening")[0].frozen["present"] == 5
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_nobody_is_noted_in_the_place_of_another_person(world: Any) -> None:
     Holder.objects.filter(pk=world.board.titulars[0].pk).update(name="Otra Persona Distinta")
 
@@ -212,6 +230,8 @@ def test_nobody_is_noted_in_the_place_of_another_person(world: Any) -> None:
     assert "Otra Persona Distinta" in error
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_letter_of_the_register_is_linked_as_it_is(world: Any) -> None:
     said = {"number": "uv-15-2021", "subject": "Suplencia", "sender": "Rectoría"}
     known = register_letter(jurisdiction=world.jurisdiction, values=said, actor=world.coordination, at=AT)
@@ -219,6 +239,7 @@ def test_a_letter_of_the_register_is_linked_as_it_is(world: Any) -> None:
     assert import_act(world, **OWED).papers.get().letter == known == Letter.objects.get()
 
 
+@pytest.mark.postgres
 def test_a_private_letter_that_she_may_not_read_is_not_linked_by_its_number(world: Any) -> None:
     private = worlds_letters.registered(world, AT, number="UV/015/2021", dated_on=None)
     who = {"actor": world.coordination, "at": AT}
@@ -231,6 +252,7 @@ def test_a_private_letter_that_she_may_not_read_is_not_linked_by_its_number(worl
     assert not session.papers.filter(letter=private).exists()
 
 
+@pytest.mark.slow
 def test_the_same_act_is_noticed_as_the_same_file_and_as_another(world: Any) -> None:
     session = import_act(world, **OWED)
 
@@ -247,6 +269,8 @@ def test_a_session_without_quorum_is_recorded_as_not_held(world: Any) -> None:
     assert import_act(world, ACTS["sin_quorum"].encode(), **places).state == "not-held"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_vote_that_failed_is_kept_and_decides_nothing(world: Any) -> None:
     places = {f"people-{n}-who": f"{world.board.seats[n].public_id}:titular" for n in range(6)}
     changes = places | {"agreements-1-due_on": "", "remarks-0-who": places["people-3-who"]}
@@ -257,6 +281,7 @@ def test_a_vote_that_failed_is_kept_and_decides_nothing(world: Any) -> None:
     assert Letter.objects.get().stamps.get().on == date(2023, 3, 3)
 
 
+@pytest.mark.postgres
 def test_a_scan_is_refused_and_a_draft_can_be_discarded(world: Any) -> None:
     assert "imagen del acta" in list_errors(bring(world, make_scan(2), "acta.pdf"))[0]
     bring(world)
@@ -265,6 +290,7 @@ def test_a_scan_is_refused_and_a_draft_can_be_discarded(world: Any) -> None:
     assert not BroughtAct.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_review_costs_the_same_however_long_the_act_is(world: Any) -> None:
     more = "".join(f"{n}. Se informa del asunto.\n" for n in range(5, 45))
     costs = []
@@ -277,6 +303,8 @@ def test_a_review_costs_the_same_however_long_the_act_is(world: Any) -> None:
     assert costs[0] == costs[1]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("kind", ["text", "pdf"])
 def test_the_eighteenth_session_of_guanajuato_needs_no_correction(world: Any, kind: str) -> None:
     if not (folder := os.environ.get("TEQUIO_REFERENCE")):
@@ -308,6 +336,8 @@ def test_the_eighteenth_session_of_guanajuato_needs_no_correction(world: Any, ki
     assert (len(floor.of_kind("accreditation")), Letter.objects.count(), floor.session.items.count()) == (2, 3, 13)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_agreement_annexes_public_pages_and_the_act_keeps_its_legal_basis(world: Any) -> None:
     by = {"actor": world.coordination, "at": AT}
     reform = open_reform(body=world.body, values={"title": "Reforma", "topics": "Suplencias."}, **by)

@@ -37,6 +37,8 @@ def world(db: None, at: datetime) -> Iterator[SimpleNamespace]:
         yield world
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_group_asks_the_body_takes_notice_and_a_letter_answers(world, at, mailoutbox) -> None:
     street, body = Client(), world.board.body
     assert [street.post(world.form, SENT).status_code for _ in range(2)] == [302, 302]
@@ -83,6 +85,7 @@ def test_one_that_came_by_a_letter_keeps_its_basis_and_is_answered_by_its_reply(
     assert letter.number not in Client().get(interest.get_absolute_url()).text
 
 
+@pytest.mark.postgres
 def test_the_form_takes_nothing_from_a_program_or_after_its_last_day(world, at) -> None:
     assert Client().post(world.form, SENT | {"website": "x"}).status_code == 422
     with clock.frozen(at + timedelta(days=1)):
@@ -93,6 +96,7 @@ def test_the_form_takes_nothing_from_a_program_or_after_its_last_day(world, at) 
     assert not Interest.objects.exists()
 
 
+@pytest.mark.postgres
 def test_what_is_private_is_erased_in_time(world, at) -> None:
     sent = {"appeal": world.appeal, "actor": people.STRANGER, "at": at}
     actions.list_interest(interest=actions.express_interest(values=SENT, **sent), values=SENT, **world.who)
@@ -105,6 +109,7 @@ def test_what_is_private_is_erased_in_time(world, at) -> None:
     assert Interest.objects.get().message == ""
 
 
+@pytest.mark.slow
 def test_the_front_page_invites_to_the_calls_that_are_open_and_leads_to_the_bodies(world, at) -> None:
     said = {"title": "Siempre abierta", "text": "Sin fecha."}
     lasting = actions.draft_appeal(body=world.board.body, values=said, **world.who)

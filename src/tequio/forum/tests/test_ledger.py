@@ -65,6 +65,8 @@ def notices() -> list[Any]:
     return [one for one in mail.outbox if "Se pide otra designación." in one.body]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_each_session_says_who_filled_the_seat(world: SimpleNamespace) -> None:
     whole = worlds_floor.held(world.board, AT, present=3)
     missed = worlds_floor.held(world.board, AT + DAY, present=2)
@@ -93,6 +95,7 @@ def test_each_session_says_who_filled_the_seat(world: SimpleNamespace) -> None:
     assert b"Asamblea" not in Client().get("/nl/asistencia/").content
 
 
+@pytest.mark.slow
 def test_a_seat_is_told_once_for_each_run_of_absences_and_not_of_justified_ones(world: SimpleNamespace) -> None:
     told = []
     for n in range(6):
@@ -107,6 +110,7 @@ def test_a_seat_is_told_once_for_each_run_of_absences_and_not_of_justified_ones(
     assert "28/06/2024." in Client().get(world.board.body.address("attendance")).content.decode()
 
 
+@pytest.mark.postgres
 def test_a_session_without_quorum_counts_and_a_vacant_seat_misses_nothing(world: SimpleNamespace) -> None:
     bodies.vacate_seat(holder=world.board.titulars[2], reason="Renunció.", **world.who)
     for n in (1, 2):
@@ -156,6 +160,7 @@ def test_popolo_tells_who_voted_how_only_where_it_was_said_aloud(world: SimpleNa
     assert cited <= {one["id"] for one in things}
 
 
+@pytest.mark.slow
 def test_popolo_is_valid_by_the_schemas_of_the_standard(popolo: Any) -> None:
     schemas = {one.stem: json.loads(one.read_bytes()) for one in find_reference("schemas", "popolo").glob("*.json")}
     registry = Registry().with_resources((one["id"], DRAFT3.create_resource(one)) for one in schemas.values())

@@ -39,6 +39,7 @@ def moves_of(history):
         yield Move(kind, seat * 10 + person, str(seat), capacity, afar, sits, item)
 
 
+@pytest.mark.slow
 @tries(300)
 @given(
     seats=st.lists(st.tuples(st.booleans(), st.booleans()), min_size=4, max_size=4),
@@ -86,6 +87,8 @@ def test_of_every_way_to_vote_never_both_sides_win_and_one_more_in_favour_never_
         assert not wins or yes == voters or verdict.approves(rules, voters, yes + 1, max(no - 1, 0))
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_random_session_through_the_actions_freezes_what_a_clerk_would_count(db, at):
     chance, world = dice(21), worlds.nuevo_leon(at)
     board = worlds.secretariat(world, at, seats=4, quorum="half")

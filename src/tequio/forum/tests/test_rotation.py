@@ -49,6 +49,8 @@ def read_calendar(rotation: Rotation) -> list[tuple[str, int, date]]:
     return [(str(one["uid"]), int(one["sequence"]), one["dtstart"].dt) for one in events]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_two_of_the_seats_alternate_by_half_years_beginning_with_the_one_that_is_chosen(world: Any) -> None:
     seats = world.board.seats
     sent = {"seats": [seats[1].pk, seats[2].pk], "first": seats[2].pk, "months": "6", "revision": 0}
@@ -65,6 +67,7 @@ def test_two_of_the_seats_alternate_by_half_years_beginning_with_the_one_that_is
         assert words in page.content.decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("months", [1, 5, 48])
 @pytest.mark.parametrize("starts_on", [date(2023, 1, 31), date(2024, 2, 29), date(2023, 12, 1)])
 def test_turns_leave_no_day_out_and_give_none_twice(world: Any, starts_on: date, months: int) -> None:
@@ -85,6 +88,7 @@ def test_whoever_is_in_turn_keeps_the_body_until_midnight_of_the_place(world: An
             assert [bool(can_keep_body(one, world.board.body)) for one in (world.liaison, world.other_liaison)] == keeps
 
 
+@pytest.mark.slow
 def test_the_desk_of_whoever_is_in_turn_asks_for_the_call_and_for_the_act(world: Any) -> None:
     rotate(world.board, AT)
     failed, draft = worlds.called(world.board, AT), worlds_calling.drafted(world.board, AT + timedelta(days=200))
@@ -97,6 +101,7 @@ def test_the_desk_of_whoever_is_in_turn_asks_for_the_call_and_for_the_act(world:
         assert [len(owed(one, at)) for one in (world.liaison, world.other_liaison)] == counts
 
 
+@pytest.mark.slow
 def test_whoever_is_in_turn_is_asked_to_close_what_was_reported(world: Any) -> None:
     rotate(world.board, AT)
     session = worlds_floor.opened(world.board, AT)
@@ -165,6 +170,7 @@ def test_the_form_goes_on_after_the_last_turn_with_whoever_follows(world: Any) -
     assert (form.initial["first"], form.initial["starts_on"]) == (world.board.seats[2].pk, date(2024, 7, 1))
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("wrong", [{"months": 0}, {"ends_on": date(2022, 1, 1)}, {"ends_on": date.max}, {"seats": []}])
 def test_a_plan_that_cannot_be_is_refused_beside_its_field(world: Any, wrong: dict[str, Any]) -> None:
     with pytest.raises(Refused) as refusal:
@@ -188,6 +194,8 @@ def test_both_desks_hear_of_the_handover_a_month_before_and_the_last_is_asked_fo
     assert owed(world.liaison, 2024, 6, 5) == [("Planea", date(2024, 6, 30))]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_contact_point_is_for_the_members_until_it_is_published_and_only_while_it_serves(world: Any) -> None:
     seat, body = world.board.seats[1], world.board.body
     point = name_contact(seat, world.liaison, AT)

@@ -14,7 +14,7 @@ from tequio.forum import actions
 from tequio.forum.tests import worlds, worlds_bodies
 from tests.waiting import HANG
 
-pytest_plugins = ("tests.flush",)
+pytestmark = pytest.mark.slow
 
 
 def do_together(*acts: Callable[[], object]) -> None:

@@ -52,6 +52,7 @@ def read(world: Any, today: date = TODAY) -> dict[str, Standing]:
     return {one.requirement.key: one for one in queries.read_standings(world.jurisdiction, today)}
 
 
+@pytest.mark.slow
 def test_a_space_is_met_for_six_months_to_the_day_of_its_own_clock(world: Any) -> None:
     assert {read(world)[key].light for key in ("space", "rules", "implementation", "forum")} == {Light.UNMET}
     session = hold(world.board, datetime(2024, 2, 1, 2, tzinfo=UTC))  # still 31 January in Monterrey
@@ -62,6 +63,8 @@ def test_a_space_is_met_for_six_months_to_the_day_of_its_own_clock(world: Any) -
     assert [read(world, day)["space"].light for day in days] == ["met", "soon", "soon", "unmet"]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_only_a_held_session_with_both_sides_counts(world: Any) -> None:
     hold(world.board, AT, present=3)
     worlds.called(world.board, AT)
@@ -80,6 +83,7 @@ def test_only_a_held_session_with_both_sides_counts(world: Any) -> None:
     assert queries.read_meetings(world.jurisdiction, TODAY) == []
 
 
+@pytest.mark.slow
 def test_the_rules_are_those_in_force_of_the_space_that_meets(world: Any) -> None:
     other = worlds.secretariat(world, AT, seats=5)
     rules = enact_rules(other, AT)
@@ -92,6 +96,7 @@ def test_the_rules_are_those_in_force_of_the_space_that_meets(world: Any) -> Non
     assert (read(world)["rules"].light, read(world)["space"].due) == ("met", date(2024, 7, 10))
 
 
+@pytest.mark.slow
 def test_two_days_a_year_with_civil_society_prove_that_progress_is_discussed(world: Any) -> None:
     hold(world.board, AT)
     hold(world.board, AT + timedelta(days=1), on_implementation=False)
@@ -106,6 +111,7 @@ def test_two_days_a_year_with_civil_society_prove_that_progress_is_discussed(wor
     assert found.evidence[-1].url == gathering.get_absolute_url()
 
 
+@pytest.mark.slow
 def test_the_page_and_its_json_say_the_same_and_own_up_to_a_lapse(world: Any, client: Client) -> None:
     hold(world.board, AT - timedelta(days=300))
     session = hold(world.board, AT)
@@ -145,6 +151,8 @@ def test_another_room_adds_a_requirement_by_the_slot(world: Any, client: Client,
     assert "¿Hay un sitio?" in client.get(PAGE).text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_forum_has_rules_both_sides_and_a_session_within_a_year(world: Any) -> None:
     hold(world.board, AT)
     assert (read(world)["forum"].light, read(world)["stakeholders"].light) == ("unmet", "met")
@@ -157,6 +165,8 @@ def test_a_forum_has_rules_both_sides_and_a_session_within_a_year(world: Any) ->
     assert read(world)["stakeholders"].light == "unmet"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_information_is_shared_if_each_session_was_called_here_before_its_day(world: Any) -> None:
     assert read(world)["informed"].light == "waiting"
     session = hold(world.board, AT)
@@ -170,6 +180,7 @@ def test_information_is_shared_if_each_session_was_called_here_before_its_day(wo
     assert read(world)["informed"].light == "unmet"
 
 
+@pytest.mark.slow
 def test_what_was_written_down_after_its_day_says_so(world: Any, client: Client) -> None:
     hold(world.board, AT)
     meet(world, date(2023, 11, 20))
@@ -181,6 +192,8 @@ def test_what_was_written_down_after_its_day_says_so(world: Any, client: Client)
     assert "en el registro apenas desde el 10/01/2024" in shown
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_place_without_a_forum_has_its_board_which_does_not_guess(world: Any, client: Client) -> None:
     session = hold(world.board, AT)
     gathering = meet(world, date(2023, 11, 20))
@@ -200,6 +213,7 @@ def test_months_end_where_the_calendar_does() -> None:
     assert add_months(date(2024, 2, 29), 12) == date(2025, 2, 28)
 
 
+@pytest.mark.slow
 @tries(100)
 @given(st.lists(st.dates(date(2022, 1, 1), date(2024, 6, 1)), max_size=8), st.sampled_from([(1, 6), (2, 12)]))
 def test_a_light_is_on_until_its_due_day_and_no_longer(days: list[date], rule: tuple[int, int]) -> None:

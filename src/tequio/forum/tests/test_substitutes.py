@@ -37,6 +37,7 @@ def sitting(seat: Seat, at: datetime) -> list[str]:
     return [one.title for one in found if one.sits_at(at, seat.body.jurisdiction)]
 
 
+@pytest.mark.slow
 def test_a_letter_takes_effect_when_the_body_takes_note(world: SimpleNamespace) -> None:
     named = worlds.nominate(world, world.seat, AT, title="Nueva", reason="Licencia laboral")
     assert (named.named_by, named.letter_number) == ("Titular 2", "SC/12/2023")
@@ -54,6 +55,7 @@ def test_a_letter_takes_effect_when_the_body_takes_note(world: SimpleNamespace) 
     assert sorted(told, key=page.index) == list(told)
 
 
+@pytest.mark.postgres
 def test_an_accreditation_by_mistake_is_taken_back(world: SimpleNamespace) -> None:
     actions.change_procedure(body=world.board.body, values={"term_months": 12}, reason="Reforma.", **world.who)
     named = actions.confirm_holder(holder=worlds.nominate(world, world.seat, AT), **world.who)
@@ -77,6 +79,7 @@ def test_a_later_letter_replaces_one_that_waited_and_an_older_one_does_not(world
         assert refused.value.field == "letter"
 
 
+@pytest.mark.slow
 def test_a_titular_names_and_withdraws_only_its_own_and_accredits_nobody(world: SimpleNamespace) -> None:
     own, said = (
         {"actor": world.other_liaison, "at": AT},
@@ -95,12 +98,16 @@ def test_a_titular_names_and_withdraws_only_its_own_and_accredits_nobody(world: 
         actions.withdraw_nomination(holder=world.earlier, reason="Tarde.", **own)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_database_itself_takes_no_second_substitute(world: SimpleNamespace) -> None:
     named = worlds.nominate(world, world.seat, AT)
     with pytest.raises(IntegrityError), transaction.atomic():
         Holder.objects.filter(pk=named.pk).update(since=AT)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_whatever_happens_in_whatever_order_a_seat_has_one_substitute_at_most(world: SimpleNamespace) -> None:
     chance, instants, done = dice(86), [AT - n * DAY for n in range(25)], 0
     for n in range(40):

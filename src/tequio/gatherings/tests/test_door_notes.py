@@ -45,6 +45,8 @@ def send(world: Any, *notes: dict[str, Any]) -> int:
     return queries.count_list(world.seating)["arrived"]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_attendance_is_counted_by_institution_sector_and_sex(world: Any, at: datetime) -> None:
     culture, staff = world.institutions.culture, browser(world.coordination)
     staff.post(world.forum.address("walk_in"), {"name": "Ana", "institution": culture.public_id, "sex": "men"})
@@ -73,6 +75,7 @@ def test_a_resend_never_undoes_an_undo(world: Any, at: datetime) -> None:
     assert send(world, note("a", ana.code, True), note("b", ana.code, True)) == 1
 
 
+@pytest.mark.slow
 def test_a_mistake_taken_back_at_one_door_keeps_what_the_other_saw_in_any_order(world: Any, at: datetime) -> None:
     for number, order in enumerate(permutations([("a", False), ("a", True), ("b", False)]), start=1):
         seen, mistaken = (register(world.seating, at, number * 2 + n)[0].code for n in range(2))
@@ -87,6 +90,7 @@ def test_a_telephone_undoes_an_arrival_that_was_noted_on_the_site(world: Any, at
     assert send(world, *(note(key, person["code"], True) for key in person["marks"])) == 0
 
 
+@pytest.mark.postgres
 def test_a_walk_in_is_listed_once_and_stays_off_once_taken_off(world: Any) -> None:
     came = note("a", "abc123", name="De paso")
     assert (send(world, came), send(world, came)) == (1, 1)
@@ -109,6 +113,7 @@ def test_a_telephone_is_told_what_was_not_taken_and_gets_no_more_than_it_needs(w
     assert "Vecina 1" not in staff.get(world.forum.address("door_telephone")).text
 
 
+@pytest.mark.postgres
 def test_what_is_sent_after_the_report_is_kept_and_moves_no_public_count(world: Any, at: datetime) -> None:
     staff, url = browser(world.coordination), world.forum.address("door_notes")
     late, mistaken, seen = (register(world.seating, at, n)[0].code for n in range(3))
@@ -128,6 +133,8 @@ def test_what_is_sent_after_the_report_is_kept_and_moves_no_public_count(world: 
     assert list(staff.post(url, sent).json()) == ["refusal"]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_whoever_has_a_place_is_reminded_once(world: Any, at: datetime) -> None:
     met, quiet = forum(world, at, days=3), forum(world, at, days=3)
     seating = offer(world, met, at)
@@ -147,6 +154,7 @@ def test_whoever_has_a_place_is_reminded_once(world: Any, at: datetime) -> None:
         offer(world, met, at, remind_days=31)
 
 
+@pytest.mark.slow
 def test_the_calendar_in_mail_and_ticket_follows_the_gathering(world: Any, client: Client, at: datetime) -> None:
     def read_last() -> Any:
         drain()

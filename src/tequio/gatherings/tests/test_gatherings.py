@@ -32,6 +32,7 @@ def world() -> Any:
     return worlds.nuevo_leon(AT)
 
 
+@pytest.mark.slow
 def test_a_draft_is_nobody_elses_business_and_an_announcement_is_everybodys(world: Any, client: Client) -> None:
     session = worlds.session(world, AT)
     url = session.get_absolute_url()
@@ -57,6 +58,7 @@ def test_nothing_is_announced_without_a_place_or_an_address(world: Any) -> None:
         actions.announce_gathering(gathering=session, actor=world.coordination, at=AT)
 
 
+@pytest.mark.postgres
 def test_a_report_counts_people_by_sector_and_sex_and_keeps_four_of_each_lesson(world: Any, client: Client) -> None:
     session = worlds.report(worlds.session(world, AT), world, AT)
 
@@ -85,6 +87,7 @@ def test_a_report_without_people_changes_nothing(world: Any) -> None:
     assert Gathering.objects.get(pk=session.pk).state == "draft"
 
 
+@pytest.mark.slow
 def test_a_public_report_is_corrected_only_with_a_reason(world: Any) -> None:
     session = worlds.report(worlds.session(world, AT), world, AT)
 
@@ -142,6 +145,7 @@ def test_the_text_that_the_record_cites_is_served_as_it_was_hashed(world: Any, c
     assert served(other) == cited(other)
 
 
+@pytest.mark.postgres
 def test_a_recommendation_becomes_a_task_of_an_institution_until_it_is_seen_to(world: Any) -> None:
     session = worlds.report(worlds.session(world, AT), world, AT)
     lesson = session.lessons.filter(kind="recommendation").first()
@@ -159,6 +163,7 @@ def test_a_recommendation_becomes_a_task_of_an_institution_until_it_is_seen_to(w
     assert list(duties(world.liaison, AT)) == []
 
 
+@pytest.mark.postgres
 def test_a_task_cannot_be_removed_by_correcting_the_report(world: Any) -> None:
     session = worlds.report(worlds.session(world, AT), world, AT)
     lesson = session.lessons.filter(kind="recommendation").first()
@@ -177,6 +182,8 @@ def test_others_are_told_why_they_do_not_write(world: Any, who: str) -> None:
         actions.draft_gathering(jurisdiction=world.jurisdiction, values={}, actor=getattr(world, who), at=AT)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_register_searches_filters_and_exports(world: Any, client: Client) -> None:
     session = worlds.report(worlds.session(world, AT), world, AT)
     actions.add_lesson(
@@ -200,6 +207,7 @@ def test_the_register_searches_filters_and_exports(world: Any, client: Client) -
     assert (told["people"], told["women"], told["gathering"]) == (10, 7, session.urn)
 
 
+@pytest.mark.slow
 def test_the_list_costs_the_same_with_one_and_with_many(world: Any, client: Client) -> None:
     url = reverse("gatherings:gatherings", args=[world.jurisdiction.slug])
     worlds.report(worlds.session(world, AT), world, AT)
@@ -228,6 +236,8 @@ def filled(page: Any) -> dict[str, str]:
     return data
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_coordination_writes_a_report_in_the_browser_form(world: Any, client: Client) -> None:
     session = worlds.session(world, AT)
     client.force_login(world.coordination.user)
@@ -245,6 +255,7 @@ def test_coordination_writes_a_report_in_the_browser_form(world: Any, client: Cl
     assert [one.title for one in told.moments.all()] != []
 
 
+@pytest.mark.slow
 def test_what_is_wrong_in_a_table_of_the_report_is_told_at_the_top_and_beside_it(world: Any, client: Client) -> None:
     session = worlds.session(world, AT)
     client.force_login(world.coordination.user)
@@ -270,6 +281,7 @@ def test_a_report_waits_for_the_day_of_the_gathering(world: Any, client: Client)
             assert client.get(url).status_code == status
 
 
+@pytest.mark.postgres
 def test_every_form_says_that_it_was_saved(world: Any, client: Client) -> None:
     client.force_login(world.coordination.user)
     place = world.jurisdiction.slug
@@ -290,6 +302,7 @@ def test_every_form_says_that_it_was_saved(world: Any, client: Client) -> None:
         assert [one.level_tag for one in answer.context["messages"]] == ["success"], name
 
 
+@pytest.mark.slow
 def test_more_lines_are_given_before_anything_is_published(world: Any, client: Client) -> None:
     session = worlds.session(world, AT)
     client.force_login(world.coordination.user)

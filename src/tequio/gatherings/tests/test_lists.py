@@ -57,6 +57,7 @@ def test_rows_stand_in_the_order_of_the_list(world: SimpleNamespace) -> None:
     assert [row["text"] for row in rows("/nl/aprendizajes.csv?q=taller")] == ["'=1+1", "Ámbitos", "Más pláticas"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("search", ["tipo=nada", f"q={'a' * 201}"])
 def test_a_search_that_nobody_offers_says_so_and_hands_over_nothing(world: SimpleNamespace, search: str) -> None:
     for address in ("/nl/aprendizajes/", "/nl/aprendizajes.csv", "/nl/aprendizajes.xlsx"):
@@ -67,6 +68,7 @@ def test_a_search_that_nobody_offers_says_so_and_hands_over_nothing(world: Simpl
         assert "aria-invalid" in answer.content.decode()
 
 
+@pytest.mark.postgres
 def test_paper_says_what_was_searched_for(world: SimpleNamespace) -> None:
     assert '<p class="print-only">Buscar: taller; Tipo: Aprendizaje</p>' in page_of(
         "/nl/aprendizajes/?q=taller&tipo=learning"
@@ -149,6 +151,7 @@ def test_who_keeps_a_list_is_offered_what_is_public_apart(world: SimpleNamespace
         assert "no los publiques" not in page_of(address, user)
 
 
+@pytest.mark.slow
 def test_a_file_with_internal_columns_is_for_nobody_else(world: SimpleNamespace) -> None:
     keeper = Client()
     keeper.force_login(world.coordination.user)
@@ -160,6 +163,7 @@ def test_a_file_with_internal_columns_is_for_nobody_else(world: SimpleNamespace)
         assert "Access-Control-Allow-Origin" not in answer
 
 
+@pytest.mark.slow
 def test_a_file_without_internal_columns_is_one_for_all(world: SimpleNamespace) -> None:
     seen = {row["gathering"] for row in rows("/nl/encuentros.csv", world.coordination.user)}
 
@@ -169,6 +173,7 @@ def test_a_file_without_internal_columns_is_one_for_all(world: SimpleNamespace) 
     assert world.gathering_draft.public_id not in page_of("/nl/encuentros/")
 
 
+@pytest.mark.postgres
 def test_a_filter_asks_for_a_value_or_whether_there_is_any(world: SimpleNamespace) -> None:
     organisations = "/nl/organizaciones.csv"
 
@@ -177,6 +182,7 @@ def test_a_filter_asks_for_a_value_or_whether_there_is_any(world: SimpleNamespac
     assert not rows(f"{organisations}?group=domestic-workers")
 
 
+@pytest.mark.postgres
 def test_names_are_ordered_without_accents(world: SimpleNamespace) -> None:
     by: dict[str, Any] = {"actor": world.coordination, "at": AT}
     for unit in ("Zonas", "Áreas", "archivo"):

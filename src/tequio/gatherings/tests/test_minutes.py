@@ -43,6 +43,8 @@ def read_pdf(met: Gathering) -> str:
     return " ".join(" ".join(read_pages(BytesIO(Client().get(met.address("report_pdf")).content))).split())
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_minute_says_who_met_where_what_was_decided_and_who_does_what(world: Any, client: Client) -> None:
     met = worlds.session(world, AT, kind="meeting", region="Noreste")
     culture = world.institutions.culture
@@ -99,6 +101,7 @@ def test_a_text_says_nothing_of_what_its_gathering_does_not_use(world: Any) -> N
     assert new & set(queries.gathering_document(marked)) == {"presence", "region", "on_implementation"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("said", "words"),
     [
@@ -123,6 +126,7 @@ def test_nothing_is_announced_as_remote_without_its_address(world: Any) -> None:
     assert refusal.value.field == "url"
 
 
+@pytest.mark.postgres
 def test_whoever_cannot_come_comments_before_and_after_and_whoever_calls_answers(world: Any, client: Client) -> None:
     draft = worlds.session(world, AT, convener=world.institutions.culture)
     met = actions.announce_gathering(gathering=draft, actor=world.coordination, at=AT)

@@ -27,6 +27,8 @@ from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tests.dumping import dump_database
 
+pytestmark = pytest.mark.postgres
+
 ANA = {"name": "  Ána  Núñez <b>", "email": "ANA@correo.example", "needs": "=Rampa", "sex": "women"}
 
 
@@ -49,6 +51,7 @@ def standings(world: Any) -> list[str]:
     return list(world.seating.registrations.values_list("standing", flat=True))
 
 
+@pytest.mark.slow
 def test_a_visitor_registers_gets_a_mail_and_cancels_with_its_link(world: Any, client: Client, at: datetime) -> None:
     water = table(world, world.forum, at, "Agua")
 
@@ -79,6 +82,7 @@ def test_a_visitor_registers_gets_a_mail_and_cancels_with_its_link(world: Any, c
     assert not re.search("Núñez|correo.example|Rampa", dump_database(), re.IGNORECASE)
 
 
+@pytest.mark.slow
 def test_the_first_who_waits_moves_up_and_is_told(world: Any, at: datetime) -> None:
     people = [register(world.seating, at, n)[0] for n in range(8)]
     assert standings(world) == ["placed"] * 5 + ["waiting"] * 3
@@ -96,6 +100,7 @@ def test_the_first_who_waits_moves_up_and_is_told(world: Any, at: datetime) -> N
     assert standings(world) == ["placed"] * 6
 
 
+@pytest.mark.slow
 def test_people_who_register_and_cancel_at_once_never_overbook(transactional_db: None, at: datetime) -> None:
     world = worlds.nuevo_leon(at)
     world.seating = offer(world, forum(world, at), at)
@@ -164,6 +169,7 @@ def test_terms_break_no_promise(world: Any, at: datetime) -> None:
         assert refusal.value.field == field
 
 
+@pytest.mark.slow
 def test_the_public_reads_neither_names_nor_how_many(world: Any, client: Client, at: datetime) -> None:
     def read() -> str:
         return client.get(world.forum.get_absolute_url()).text.partition("<main")[2].partition("</main>")[0]
@@ -178,6 +184,7 @@ def test_the_public_reads_neither_names_nor_how_many(world: Any, client: Client,
         assert browser(world.liaison).get(world.forum.address(name)).status_code == 403
 
 
+@pytest.mark.slow
 def test_the_door_finds_by_name_code_or_qr_and_undoes(world: Any, at: datetime) -> None:
     water, staff, door = table(world, world.forum, at, "Agua"), browser(world.coordination), world.forum.address("door")
     register(world.seating, at, 1)
@@ -207,6 +214,7 @@ def test_the_door_finds_by_name_code_or_qr_and_undoes(world: Any, at: datetime) 
     assert "women" not in file
 
 
+@pytest.mark.slow
 def test_who_came_and_erases_their_name_is_still_counted_but_a_mistake_is_not(world: Any, at: datetime) -> None:
     came, mistaken = (register(world.seating, at, n)[0] for n in range(2))
     for one in (came, mistaken):
@@ -228,6 +236,7 @@ def test_the_door_is_open_from_the_day_until_the_report(world: Any, at: datetime
         actions.check_in(registration=person, table=None, **world.by)
 
 
+@pytest.mark.slow
 def test_the_door_costs_the_same_however_many_it_lists(world: Any, at: datetime) -> None:
     staff, water = browser(world.coordination), table(world, world.forum, at, "Agua")
 
@@ -246,6 +255,7 @@ def test_the_door_costs_the_same_however_many_it_lists(world: Any, at: datetime)
     assert count_queries() == few
 
 
+@pytest.mark.slow
 def test_names_are_erased_after_their_days_and_the_counts_stay(world: Any, at: datetime) -> None:
     ana = register(world.seating, at, 1, **ANA)[0]
     register(world.seating, at, 2, groups=["older-persons"])
@@ -265,6 +275,7 @@ def test_names_are_erased_after_their_days_and_the_counts_stay(world: Any, at: d
     assert (queries.count_arrivals(world.forum), queries.count_list(world.seating)["placed"]) == (counts, 2)
 
 
+@pytest.mark.slow
 def test_everybody_is_told_of_a_change_and_of_a_cancellation(world: Any, at: datetime) -> None:
     register(world.seating, at, 1)
     read_mail()
@@ -279,6 +290,7 @@ def test_everybody_is_told_of_a_change_and_of_a_cancellation(world: Any, at: dat
     assert "Tienes lugar" not in letter.subject + letter.body
 
 
+@pytest.mark.slow
 def test_the_front_page_invites_to_register_until_the_last_day(world: Any, at: datetime) -> None:
     left = world.seating.last_day - world.jurisdiction.day_of(at)
     for later, is_open in ((timedelta(), True), (left, True), (left + timedelta(days=1), False)):
@@ -286,6 +298,7 @@ def test_the_front_page_invites_to_register_until_the_last_day(world: Any, at: d
             assert ("Inscripción abierta" in Client().get("/nl/").text) is is_open
 
 
+@pytest.mark.slow
 def test_whoever_waits_is_handed_no_code_for_the_door(world: Any, at: datetime) -> None:
     for number in range(world.seating.places):
         register(world.seating, at, number)

@@ -68,6 +68,7 @@ def test_blanks_are_filled_freely_and_what_was_public_changes_with_a_reason(worl
     assert (water.wording, water.reason) == ("Otra.", "Errata.")
 
 
+@pytest.mark.postgres
 def test_whoever_asked_for_a_table_that_is_removed_stays_registered(world: Any, at: datetime) -> None:
     water = table(world, world.forum, at, "Agua")
     person = register(offer(world, world.forum, at), at, 1, table=water)[0]
@@ -78,6 +79,7 @@ def test_whoever_asked_for_a_table_that_is_removed_stays_registered(world: Any, 
     assert (person.table, person.standing) == (None, "placed")
 
 
+@pytest.mark.slow
 def test_a_table_of_three_is_not_betrayed_by_the_totals_of_the_forum(world: Any, client: Client, at: datetime) -> None:
     seating = offer(world, world.forum, at)
     large, middle, small = (table(world, world.forum, at, theme) for theme in ("Agua", "Obra", "Cuidados"))
@@ -119,6 +121,7 @@ def test_a_few_people_at_no_table_do_not_follow_by_subtracting(world: Any, at: d
         assert read_counts(queries.hear_table(one), "groups")["older-persons"] is None
 
 
+@pytest.mark.postgres
 def test_a_place_that_raised_the_least_count_is_told_less(world: Any, at: datetime, monkeypatch: Any) -> None:
     seating = offer(world, world.forum, at)
     for theme in ("Agua", "Obra"):
@@ -131,6 +134,7 @@ def test_a_place_that_raised_the_least_count_is_told_less(world: Any, at: dateti
     assert queries.hear_table(first) == queries.Hearing("table", None)
 
 
+@pytest.mark.postgres
 def test_without_a_door_the_report_says_who_was_heard_and_stays_as_typed(world: Any, at: datetime) -> None:
     table(world, world.forum, at, "Agua")
     met = worlds.report(world.forum, world, at, attendance=[{"sector": "media", "women": 9, "men": 6}])

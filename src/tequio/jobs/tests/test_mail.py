@@ -49,6 +49,7 @@ def test_a_letter_leaves_only_if_the_change_is_kept_and_is_found_to_be_forgotten
     assert not queries.Row.objects.exists(), "nothing is kept of a mail that left: neither its address nor its link"
 
 
+@pytest.mark.postgres
 @pytest.mark.django_db
 def test_a_mail_waits_for_a_server_that_is_down(smtp: Mailbox) -> None:
     smtp.stop()
@@ -77,6 +78,7 @@ def test_an_address_that_the_server_refuses_is_not_written_down(smtp: Mailbox) -
     assert "ana@example.org" not in traceback
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 def test_new_mail_goes_before_what_is_tried_again_and_a_link_before_all(smtp: Mailbox) -> None:
     smtp.answers["RCPT"] = "451 4.7.1 Greylisted"
@@ -97,6 +99,7 @@ def test_new_mail_goes_before_what_is_tried_again_and_a_link_before_all(smtp: Ma
     assert queries.count_failing_mails() == 0
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize(
     ("step", "answer"),
@@ -140,6 +143,7 @@ def test_what_is_wrong_for_a_while_or_on_this_side_is_tried_for_four_days(
     assert len(smtp.mails) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize(
     ("step", "answer"),

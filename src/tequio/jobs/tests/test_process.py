@@ -13,6 +13,8 @@ from tequio.jobs.actions import job
 from tests.installation import Installation
 from tests.waiting import HANG, until
 
+pytestmark = pytest.mark.slow
+
 WORK = "from tequio.jobs import worker; print('ready', flush=True); worker.run()"
 LATER = """
 from datetime import timedelta
@@ -97,7 +99,7 @@ def test_workers_side_by_side_do_each_task_once(installation: Installation, tmp_
 
 
 @pytest.mark.one_database
-@pytest.mark.long
+@pytest.mark.soak
 def test_a_worker_leaves_when_its_parent_is_gone(installation: Installation, tmp_path: Path) -> None:
     diary = tmp_path / "diary"
     enqueue(installation, f"for turn in range(2): take_turn.enqueue(diary={str(diary)!r}, turn=turn)")

@@ -16,7 +16,7 @@ from tequio.jobs.queries import Appointment, Row
 from tequio.jobs.vocab import HEAVY, KEEP_DONE, KILLS, SILENCE, Patience, daily, every
 from tequio.kit import clock, renames
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.postgres, pytest.mark.django_db]
 NOON = datetime(2023, 6, 12, 18, 0, tzinfo=UTC)
 done: list[str] = []
 failing: list[str] = []

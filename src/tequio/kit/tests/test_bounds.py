@@ -33,6 +33,7 @@ def test_a_per_cent_is_given_only_where_it_is_sure(
     assert (share.percent, share.percent_low, share.percent_high) == expected
 
 
+@pytest.mark.slow
 def test_whatever_the_rounding_drew() -> None:
     chance = dice(55)
     for _case in range(3000):

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from tequio.kit import number
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("typed", "meant"),
     [
@@ -24,6 +25,7 @@ def test_a_number_is_read_as_mexico_writes_it(typed: str, meant: str) -> None:
     assert number.read(typed) == Decimal(meant)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "typed", ["", "tres", "3 5", "1,23,456", "1,234,5", "1.2.3", "12.345.6", "1e3", "NaN", "45%", "٣", ".", "9" * 41]
 )

@@ -13,7 +13,7 @@ from django.db.models import Count
 
 from tequio.kit.prepared import LONGEST, prepared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.postgres, pytest.mark.django_db]
 
 READS = {
     "rows": lambda keys, app: Permission.objects.filter(pk__in=keys).exclude(content_type__app_label=app),
@@ -29,6 +29,7 @@ READS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", READS)
 def test_gives_what_the_queryset_does(name: str) -> None:
     read, keys = prepared(READS[name]), list(Permission.objects.values_list("pk", flat=True))

@@ -86,6 +86,7 @@ def test_nothing_private_is_ever_asked(site: str) -> None:
     assert len(ASKED) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "address",
     [

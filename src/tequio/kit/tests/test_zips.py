@@ -58,6 +58,7 @@ def test_a_bomb_is_refused(make, code):
     assert caught.value.code == code
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2])
 def test_a_member_that_lies_about_its_size_is_not_unpacked(method):
     data = pack(bytes(30_000_000), method=method)

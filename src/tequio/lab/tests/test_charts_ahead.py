@@ -28,6 +28,7 @@ def world(at):
     return made
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", settings.LANGUAGE_CODE])
 def test_two_are_drawn_at_once_as_each_would_be_alone(world, at, monkeypatch, language):
     text = "\n\n".join(settings.BASE_URL + one.address("lab:make_chart") for one in world.asked)

@@ -69,6 +69,7 @@ def publish(world: Any, at: datetime) -> Chart:
     return worlds.publish(world, at, Chart, title="Dónde", version=world.version, wish=SUMS, shape="barras")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "title"),
     [
@@ -96,6 +97,7 @@ def test_its_form_keeps_every_filter_of_the_address(world: Any) -> None:
     assert again.xpath("//main//a[@aria-current]/text()") == ["Puntos"]
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_each_choice_that_it_offers_is_answered_and_stays_chosen(world: Any, at: datetime) -> None:
     rows = ["2023-01-05 10:30:00,sí,items,-1.5,", '2024-02-01 08:00:00,no,"<a&b>",0,', ",,,,"] * 2
@@ -119,6 +121,7 @@ def test_it_says_what_could_mislead(world: Any, at: datetime) -> None:
     assert browse().get(f"{world.maker}?{SUMS}&nada.es=1").status_code == 400
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("query", ["tema.es=Fugas&tema.es=calumnia", "tema.contiene=calumnia", "buscar=calumnia"])
 def test_words_of_an_address_reach_no_title_nor_picture(world: Any, query: str) -> None:
     page = read(f"{world.maker}?{SUMS}&{query}")
@@ -127,6 +130,7 @@ def test_words_of_an_address_reach_no_title_nor_picture(world: Any, query: str) 
     assert "calumnia" not in browse().get(f"{world.maker}grafica.svg?{SUMS}&{query}").text
 
 
+@pytest.mark.slow
 def test_sql_is_drawn_as_text_and_says_that_nobody_reviewed_it(world: Any) -> None:
     query = urlencode({"sql": """SELECT '<b>' || tema AS "=1", sum(reportes) n FROM data GROUP BY 1 ORDER BY 2"""})
     page = read(f"{world.maker}?{query}")
@@ -157,6 +161,7 @@ def test_it_leaves_as_picture_table_and_frame_with_its_source(world: Any) -> Non
     assert not client.cookies
 
 
+@pytest.mark.postgres
 def test_a_team_saves_it_with_a_reflection_changes_it_and_finds_it_in_the_gallery(world: Any, at: datetime) -> None:
     client, said = browse(world.citizen), {"title": "Fugas", "reflection": "Falta el sur.", "credit": "Mesa 3"}
     saving = link(read(f"{world.maker}?{SUMS}"), "Guardar esta gráfica")
@@ -178,6 +183,7 @@ def test_a_team_saves_it_with_a_reflection_changes_it_and_finds_it_in_the_galler
         assert "397" in page.xpath("//figure//*[@role='img']/@aria-label")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("take_back", [catalogue.withdraw_version, erase_version])
 def test_its_figures_go_with_their_version(world: Any, at: datetime, take_back: Any) -> None:
     own = publish(world, at).get_absolute_url()
@@ -221,6 +227,8 @@ def test_it_is_drawn_anew_when_a_column_is_called_otherwise(world: Any) -> None:
     assert read(f"{world.maker}?{SUMS}").findtext(".//h1") == "Suma de quejas por municipio"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_gallery_costs_the_same_however_full(world: Any, at: datetime) -> None:
     costs = []
     for more in (1, 11):
@@ -235,6 +243,7 @@ def test_the_gallery_costs_the_same_however_full(world: Any, at: datetime) -> No
     assert (len(page.xpath("//figure")), len(read(f"{GALLERY}?page=2").xpath("//figure"))) == (10, 2)
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_the_demo_has_ten_charts_of_all_six_kinds(world: Any, at: datetime) -> None:
     demo, who = Path(__file__).parents[4] / "demo", {"actor": world.coordination, "at": at}

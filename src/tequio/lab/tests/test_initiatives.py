@@ -18,7 +18,7 @@ from tequio.lab.tests import worlds
 from tequio.lab.tests.worlds import INITIATIVE, browse
 from tequio.lab.vocab import MOST_CITING
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.postgres, pytest.mark.django_db]
 
 
 def test_it_stands_with_its_credit_beside_each_dataset_that_it_uses(at: datetime) -> None:
@@ -56,6 +56,7 @@ def test_it_names_public_data_and_a_web_address(at: datetime) -> None:
         assert refusal.value.field == name
 
 
+@pytest.mark.slow
 def test_a_dataset_names_the_newest_in_one_query_and_leads_to_all(at: datetime, django_assert_num_queries: Any) -> None:
     world = worlds.build(at)
     version = worlds.publish_data(world, at)
@@ -69,6 +70,7 @@ def test_a_dataset_names_the_newest_in_one_query_and_leads_to_all(at: datetime, 
     assert browse().get(more.url).text.count(INITIATIVE["title"]) == MOST_CITING + 2
 
 
+@pytest.mark.slow
 def test_those_of_the_demo_say_that_they_are_invented(at: datetime) -> None:
     world: Any = worlds.build(at)
     lines = json.loads((Path(__file__).parents[4] / "demo/initiatives/nuevo-leon.json").read_bytes())

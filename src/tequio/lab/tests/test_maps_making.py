@@ -52,6 +52,8 @@ def publish_both(world, at, features=WELLS, **style):
     return actions.publish_work(work=work, **by)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_layers_are_tried_ordered_renewed_and_removed_before_anything_is_saved(world, at) -> None:
     shown = worlds.browse(world.citizen).get(NEW, {"datos": world.version.dataset.public_id})
     shown = send(shown, added=world.version.public_id, summary="A medias", then="try")
@@ -88,6 +90,7 @@ def test_each_style_has_its_legend_and_its_words(world, django_assert_num_querie
         queries.draw_maps(maps * 10)
 
 
+@pytest.mark.slow
 def test_areas_as_the_census_writes_them_are_named_and_toned_by_their_amounts(world, at) -> None:
     areas = [
         {"geometry": worlds_maps.make_square(n), "properties": {"CVEGEO": f"1900{n}", "NOMGEO": f"Z{n}", "POB": one}}
@@ -121,6 +124,7 @@ def test_the_sheet_has_the_colours_of_the_files() -> None:
     assert f"g.layer-{vocab.MOST_LAYERS} " in sheet
 
 
+@pytest.mark.slow
 def test_tables_are_searched_and_paged_and_what_a_server_wrote_stays_text(world, at, client) -> None:
     many = [WELLS[0] | {"properties": {"pozo": f"=<b>Peñón {n}", "litros": n}} for n in range(20)]
     work = publish_both(world, at, many, style="size", column="litros")
@@ -140,6 +144,7 @@ def test_tables_are_searched_and_paged_and_what_a_server_wrote_stays_text(world,
     assert client.get(table, {"formato": "xlsx"}).content.startswith(b"PK")
 
 
+@pytest.mark.postgres
 def test_a_neighbour_brings_a_layer_publishes_it_and_reads_it_again(world, at, client) -> None:
     author = worlds.browse(world.citizen)
     shown = send(author.get(NEW), title="Pozos", then="server")

@@ -102,6 +102,7 @@ def write_well(well):
     return f'<member><p>{cells}<en><g:Point srsName="{URN}"><g:pos>{y} {x}</g:pos></g:Point></en></p></member>'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("shape", "total"), [("text/xml", "unknown"), ("text/xml", 2), ("application/json", 5)])
 def test_a_wfs_is_found_and_paged_in_gml_or_in_geojson(server, shape, total) -> None:
     def answer(asked):
@@ -206,6 +207,7 @@ WORDS = st.text(st.characters(), max_size=4)
 CELL = st.recursive(st.none() | st.booleans() | st.integers() | st.floats() | WORDS, st.lists, max_leaves=3)
 
 
+@pytest.mark.slow
 @tries(40)
 @given(st.lists(st.dictionaries(WORDS, CELL, max_size=3), max_size=3), CELL)
 def test_whatever_features_hold_their_copy_is_json_with_one_type_a_column(rows, corners) -> None:

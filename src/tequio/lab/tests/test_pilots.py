@@ -58,6 +58,8 @@ def reply(world, answer="accepted", reason="Enviaremos los avisos.", **more):
     return actions.answer_handover(handover=world.handover, answer=answer, reason=reason, **by(world.liaison) | more)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_winner_opens_a_pilot_and_another_topic_needs_a_public_reason():
     world = pilots.with_pilot(AT)
     ranking = consultations.ranking(world, AT, {"Agua": (5, 5, 5), "Aire": (2, 2, 2)})
@@ -74,6 +76,7 @@ def test_the_winner_opens_a_pilot_and_another_topic_needs_a_public_reason():
     assert "Avisos de cortes" in read(ranking)
 
 
+@pytest.mark.postgres
 def test_it_is_late_by_its_days_and_stops_with_a_reason():
     world = pilots.with_pilot(AT)
     pilot, staff = world.pilot, worlds.browse(world.coordination)
@@ -94,6 +97,7 @@ def test_it_is_late_by_its_days_and_stops_with_a_reason():
     assert "Ya tiene resultados" in read(pilot)
 
 
+@pytest.mark.postgres
 def test_only_its_team_writes_a_prototype_and_each_version_is_reviewed():
     world = pilots.with_pilot(AT)
     with pytest.raises(Denied):
@@ -119,6 +123,7 @@ def test_only_its_team_writes_a_prototype_and_each_version_is_reviewed():
     assert works.publish_work(work=made, **by(world.coordination)).editions == []
 
 
+@pytest.mark.postgres
 def test_only_the_coordination_withdraws_its_team():
     world = pilots.with_pilot(AT)
 
@@ -129,6 +134,8 @@ def test_only_the_coordination_withdraws_its_team():
     assert gone.state == "withdrawn"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_tester_speaks_without_an_account_and_what_was_evaluated_stays():
     world, tester = pilots.with_offer(AT), worlds.browse()
     made = worlds.publish(world, AT, Prototype, world.citizen, pilot=world.pilot, **pilots.PROTOTYPE)
@@ -144,6 +151,7 @@ def test_a_tester_speaks_without_an_account_and_what_was_evaluated_stays():
     assert tester.get(talk).status_code == 404
 
 
+@pytest.mark.slow
 def test_the_commitment_leads_to_its_programme_while_that_is_published():
     world = pilots.with_pilot(AT)
     programme = world.lab_team.challenge.programme
@@ -152,6 +160,7 @@ def test_the_commitment_leads_to_its_programme_while_that_is_published():
     assert "Su programa" not in read(world.lab)
 
 
+@pytest.mark.postgres
 def test_its_one_report_is_a_pdf_and_proves_a_milestone():
     world = pilots.with_pilot(AT)
     report = worlds.publish(world, AT, PilotReport, pilot=world.pilot, **pilots.RESULTS | {"results": "#panic() $5"})
@@ -170,6 +179,7 @@ def test_its_one_report_is_a_pdf_and_proves_a_milestone():
     assert worlds.browse().get(url).status_code == 404
 
 
+@pytest.mark.slow
 def test_nothing_is_handed_over_before_three_sectors_evaluated_it():
     world = pilots.with_pilot(AT)
     EvaluationRules.objects.create(jurisdiction=world.jurisdiction, least_sectors=2)
@@ -187,6 +197,7 @@ def test_nothing_is_handed_over_before_three_sectors_evaluated_it():
     assert pilots.offer(world, AT).stands
 
 
+@pytest.mark.slow
 def test_only_the_institution_answers_and_its_no_stays_public():
     world = pilots.with_offer(AT)
     assert (owed(world.liaison), owed(world.other_liaison)) == (["answer"], [])
@@ -213,6 +224,7 @@ def test_only_the_institution_answers_and_its_no_stays_public():
         reply(world)
 
 
+@pytest.mark.slow
 def test_it_becomes_a_milestone_by_the_rules_of_plans_and_shows_how_that_stands():
     world = pilots.with_offer(AT)
     staff, draft = by(world.coordination), planned.axis(world, world.plan, AT)
@@ -236,6 +248,8 @@ def test_it_becomes_a_milestone_by_the_rules_of_plans_and_shows_how_that_stands(
     assert leaf.title not in read(world.pilot) + read(offer)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_it_becomes_a_commitment_on_every_form_and_a_deleted_draft_is_begun_again():
     world = pilots.with_offer(AT)
     offer, own = reply(world), worlds.browse(world.liaison)
@@ -277,6 +291,7 @@ def test_it_joins_only_a_milestone_of_its_institution_and_no_page_stays_stale():
         actions.stop_pilot(pilot=world.pilot, reason="No.", **by(world.coordination))
 
 
+@pytest.mark.slow
 def test_its_page_costs_the_same_however_many_prototypes():
     world, costs = pilots.with_offer(AT), []
     for more in (1, 0, 9):

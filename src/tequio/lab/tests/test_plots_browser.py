@@ -11,7 +11,6 @@ from tequio.lab.plots.queries import draw
 from tequio.lab.tests.sheets import COUNT, list_examples, make_sheet
 from tests.browser import axe, overflow
 
-pytest_plugins = ("tests.browser",)
 pytestmark = [pytest.mark.browser, pytest.mark.one_database]
 
 # The texts that are too small or too large, leave their drawing, or run into another.

@@ -92,7 +92,7 @@ def draw_wide(columns: Any, rows: Any, kind: Kind) -> Any:
     return etree.fromstring(plot.html).find(".//svg[@class='plot-wide']")
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 def test_any_answer_is_drawn_inside_its_frame_and_its_words_stay_text() -> None:
     chance, met = dice(24), set()
     for _ in range(3000 if IS_SOAK else 150):
@@ -112,7 +112,6 @@ def test_any_answer_is_drawn_inside_its_frame_and_its_words_stay_text() -> None:
     assert met == {*Kind, None}
 
 
-@pytest.mark.soak
 def test_bars_lines_and_dots_are_in_proportion() -> None:
     chance = dice(25)
     for _ in range(20):
@@ -185,6 +184,7 @@ def test_a_page_has_the_dyes_of_a_file_and_the_tones_of_other_maps() -> None:
     assert re.findall(r"--t(\d: #\w+)", ours) == re.findall(r"--tone-(\d: #\w+)", maps)
 
 
+@pytest.mark.slow
 def test_typst_draws_every_file_with_its_title_source_and_date(tmp_path: Path) -> None:
     credit = Credit("Lo que se pide", "Fuente: Ejemplo", "Al 01/02/2025")
     files = [draw_file(*one, credit) for one in list_examples().values()]

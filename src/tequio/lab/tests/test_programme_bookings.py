@@ -27,6 +27,8 @@ from tequio.lab.tests.worlds_programme import LINK, make_space
 from tests.chance import dice
 from tests.waiting import HANG
 
+pytestmark = pytest.mark.postgres
+
 AT = datetime(2023, 6, 12, 16, 10, tzinfo=UTC)  # a Monday, 10:10 in Monterrey
 DAY = date(2023, 6, 13)
 AGENDA, BOOKINGS = "/nl/laboratorio/agenda/", "/nl/laboratorio/reservaciones/"
@@ -53,6 +55,7 @@ def read_mail() -> tuple[str, str]:
     return letter.body, letter.alternatives[-1].content
 
 
+@pytest.mark.slow
 def test_is_booked_by_its_clock_and_tells_link_and_needs_to_nobody_else(world: SimpleNamespace) -> None:
     typed = {"on": DAY, "starts": "18:00", "ends": "19:30", "people": "3", "needs": "Rampa ancha"}
     own = browse(world.citizen).post(world.space.address("book_space"), typed, follow=True).text
@@ -94,6 +97,7 @@ def test_refuses_what_does_not_fit_and_says_why(world: SimpleNamespace) -> None:
     assert {browse().get(AGENDA, {"desde": one}).status_code for one in ("9999-12-31", "0001-01-01", "x")} == {200}
 
 
+@pytest.mark.slow
 def test_offers_in_its_agenda_exactly_what_can_be_booked(world: SimpleNamespace) -> None:
     draw, taken = dice(130), set[int]()
     opens = {*range(9 * 4, 14 * 4), *range(16 * 4, 20 * 4)}
@@ -146,6 +150,7 @@ def test_is_free_again_once_cancelled_and_forgets_who_came(world: SimpleNamespac
         assert Booking.objects.count() == left
 
 
+@pytest.mark.slow
 def test_tells_whoever_booked_when_it_changes_or_is_withdrawn(world: SimpleNamespace) -> None:
     by = {"actor": world.coordination, "at": AT}
     book(world)
@@ -161,6 +166,7 @@ def test_tells_whoever_booked_when_it_changes_or_is_withdrawn(world: SimpleNames
         book(world)
 
 
+@pytest.mark.slow
 def test_costs_its_pages_no_more_queries_among_ten(world: SimpleNamespace) -> None:
     def count_queries() -> int:
         with CaptureQueriesContext(connection) as asked:

@@ -44,6 +44,7 @@ def remove(world: SimpleNamespace, whom: Any, by: Any) -> None:
     actions.remove_member(team=world.team, account=whom.user.pk, actor=by, at=AT)
 
 
+@pytest.mark.postgres
 def test_answers_only_a_call_that_is_open_by_the_day_of_its_place(world: SimpleNamespace) -> None:
     call = make_call(world, AT, title="Reto de junio", closes_on=date(2023, 6, 30))
     last = datetime(2023, 7, 1, 5, 59, tzinfo=UTC)
@@ -67,6 +68,7 @@ def test_is_not_called_for_during_an_electoral_period(world: SimpleNamespace) ->
         make_call(world, AT)
 
 
+@pytest.mark.slow
 def test_shows_its_people_only_to_those_whom_it_admitted(world: SimpleNamespace) -> None:
     team, asker = world.team, browse(world.liaison)
     join(team, world.citizen, AT, name="Fundadora")
@@ -82,6 +84,7 @@ def test_shows_its_people_only_to_those_whom_it_admitted(world: SimpleNamespace)
         assert [one.to for one in mail.outbox if words in one.subject] == [[who.user.email]]
 
 
+@pytest.mark.slow
 def test_names_only_what_the_coordination_read(world: SimpleNamespace) -> None:
     team, roster, staff = world.team, world.team.address("roster"), browse(world.coordination)
     admit(world, world.liaison, is_credited=True)
@@ -98,6 +101,7 @@ def test_names_only_what_the_coordination_read(world: SimpleNamespace) -> None:
     assert [one.to for one in mail.outbox if "créditos" in one.subject] == [[world.liaison.user.email]]
 
 
+@pytest.mark.slow
 def test_is_withdrawn_by_its_founder_and_not_by_each_member(world: SimpleNamespace) -> None:
     admit(world, world.liaison)
     url = world.team.address("withdraw_work")
@@ -106,6 +110,7 @@ def test_is_withdrawn_by_its_founder_and_not_by_each_member(world: SimpleNamespa
         assert (url in theirs.get(world.team.get_absolute_url()).text, theirs.post(url).status_code) == answer
 
 
+@pytest.mark.postgres
 def test_stops_naming_somebody_at_once_however_they_take_it_back(world: SimpleNamespace) -> None:
     who, url = world.liaison, world.team.get_absolute_url()
     ways: list[Any] = [
@@ -123,6 +128,7 @@ def test_stops_naming_somebody_at_once_however_they_take_it_back(world: SimpleNa
         assert (after.status_code, "Cartógrafa" in after.text) == (200, False)
 
 
+@pytest.mark.postgres
 def test_invites_by_a_link_that_ends(world: SimpleNamespace) -> None:
     world.team = team = make_team(world, AT, seeks="")
     secret = queries.sign_invitation(actions.renew_invitation(team=team, actor=world.citizen, at=AT), AT)
@@ -137,6 +143,7 @@ def test_invites_by_a_link_that_ends(world: SimpleNamespace) -> None:
         join(team, world.liaison, AT, invitation=secret)
 
 
+@pytest.mark.postgres
 def test_goes_on_without_its_founder(world: SimpleNamespace) -> None:
     with pytest.raises(Refused):
         remove(world, world.citizen, world.citizen)
@@ -146,6 +153,7 @@ def test_goes_on_without_its_founder(world: SimpleNamespace) -> None:
     assert [browse(one).get(url).status_code for one in (world.citizen, world.liaison)] == [403, 200]
 
 
+@pytest.mark.postgres
 def test_gets_a_mentor_who_reads_it_and_does_not_write_for_it(world: SimpleNamespace) -> None:
     team, roster, theirs = world.team, world.team.address("roster"), browse(world.monitoring)
     mentor = worlds.publish(world, AT, Mentor, world.monitoring, title="Mapas", programme=team.challenge.programme)
@@ -158,6 +166,7 @@ def test_gets_a_mentor_who_reads_it_and_does_not_write_for_it(world: SimpleNames
     assert "Cartógrafa" not in theirs.post(roster, {"step": f"release:{mentor.public_id}"}, follow=True).text
 
 
+@pytest.mark.slow
 def test_keeps_personal_data_as_long_as_the_notice_says(world: SimpleNamespace) -> None:
     admit(world, world.liaison, name="Con crédito", is_credited=True)
     admit(world, world.other_liaison, name="Sin crédito")

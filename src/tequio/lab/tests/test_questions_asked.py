@@ -67,6 +67,8 @@ def find_link(page: Any, words: str) -> str:
     return unescape(re.findall(rf'href="([^"]*)"[^>]*>\s*{words}\s*<', page.text)[0])
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_says_what_each_column_is_whether_clicked_or_written(world: SimpleNamespace) -> None:
     world.version.columns.filter(name="costo").update(unit="pesos")
     clicked = Asking(world.version, "agrupar=fecha.mes&agrupar=municipio&medir=costo.suma")
@@ -84,6 +86,7 @@ def test_says_what_each_column_is_whether_clicked_or_written(world: SimpleNamesp
         answer_asking(Asking(world.version, "colonia.es=Centro"))
 
 
+@pytest.mark.slow
 def test_gives_the_same_rows_when_it_goes_on_in_sql(world: SimpleNamespace, at: datetime) -> None:
     odd = worlds.REPORTS.replace("municipio,tema,reportes", "¿Qué lugar?,order,filas").replace("Linares", "L'Ébano?")
     version = worlds.publish_data(world, at, odd, title="Nombres raros")
@@ -102,6 +105,7 @@ def test_gives_the_same_rows_when_it_goes_on_in_sql(world: SimpleNamespace, at: 
     assert [worlds.browse().get(one.url).status_code for one in examples] == [200] * 6
 
 
+@pytest.mark.slow
 def test_teaches_what_to_write_and_shows_where(world: SimpleNamespace) -> None:
     for sql, (says, word) in MISTAKES.items():
         page = worlds.browse().get(Asking(world.version, sql=sql).get_absolute_url())
@@ -139,6 +143,7 @@ def test_is_cited_and_downloaded_whole_or_not_at_all(world: SimpleNamespace) -> 
     assert "después de la fila 10,000" in browser.get(long.address("lab:take_answer", "csv")).json()["detail"]
 
 
+@pytest.mark.postgres
 def test_is_saved_from_the_explorer_published_and_forked(world: SimpleNamespace, at: datetime) -> None:
     author, other, wish = worlds.browse(world.citizen), worlds.browse(world.liaison), "agrupar=tema&medir=reportes.suma"
     explorer = author.get(Asking(world.version, wish).get_absolute_url())
@@ -163,6 +168,7 @@ def test_is_saved_from_the_explorer_published_and_forked(world: SimpleNamespace,
     assert ">350<" in other.get(change(SUMS).url).text
 
 
+@pytest.mark.slow
 def test_is_answered_once_published_while_strangers_hold_every_seat(world, at, monkeypatch) -> None:
     told = {"title": "Por municipio", "version": world.version}
     public = worlds.publish(world, at, SavedQuestion, sql=f"{SUMS} LIMIT 2", **told)
@@ -175,6 +181,7 @@ def test_is_answered_once_published_while_strangers_hold_every_seat(world, at, m
     assert (busy.status_code, busy["Retry-After"], busy.context["sql"]) == (503, "3", draft.sql)
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("take_back", [withdraw_version, erase_version])
 def test_loses_its_answer_with_its_version(world: SimpleNamespace, at: datetime, take_back: Any) -> None:
     saved = worlds.publish(world, at, SavedQuestion, title="Por municipio", version=world.version, sql=SUMS)

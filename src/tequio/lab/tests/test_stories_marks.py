@@ -42,6 +42,7 @@ HOSTILE = ["<script>", "<img onerror=a>", "](javascript:a)", "](//a.test)", '](/
 TEXTS = st.lists(st.sampled_from(WORDS + MARKS + HOSTILE), min_size=5, max_size=40).map("".join)
 
 
+@pytest.mark.slow
 @tries(200)
 @given(TEXTS)
 @example("[a [cifra 1]](/b) [a](javascript:b) <data:a> [a](/\\b)")
@@ -62,6 +63,7 @@ def test_stays_text_and_each_figure_is_one_claim_with_one_anchor(text: str) -> N
     assert all(1 <= one.line <= len(split_lines(text)) for one in script.mistakes)
 
 
+@pytest.mark.slow
 @tries(100)
 @given(
     st.lists(st.sampled_from(WORDS), max_size=20).map("".join),

@@ -123,6 +123,7 @@ def test_is_written_by_choosing_and_pasting_and_ignores_what_becomes_of_its_char
     assert find(read(story), f"{NUMBERS}/@href") == [Asking(world.version, BY_PLACE).get_absolute_url()]
 
 
+@pytest.mark.postgres
 def test_names_the_lines_to_mend_and_takes_no_draft_of_another(world: Any) -> None:
     client, text = browse(world.citizen), write_text(world.version)
     hidden = worlds.draft(world, world.at, Chart, title="Secreta", version=world.version, wish=BY_PLACE)
@@ -139,6 +140,8 @@ def test_names_the_lines_to_mend_and_takes_no_draft_of_another(world: Any) -> No
     assert not Story.objects.exists()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_is_run_again_by_anybody_and_corrected_by_its_author(world: Any) -> None:
     story, author = publish(world), browse(world.citizen)
     assert "recalcular/" not in read(story).text
@@ -165,6 +168,8 @@ def test_is_run_again_by_anybody_and_corrected_by_its_author(world: Any) -> None
     assert sorted(one.number for one in story.versions.all()) == [1, 2]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_keeps_its_map_as_it_was_until_its_author_takes_newer_data(world: Any) -> None:
     version = worlds_maps.publish_neighbourhoods(world, world.at)
     made = worlds_maps.publish_map(world, world.at, version)
@@ -183,6 +188,7 @@ def test_keeps_its_map_as_it_was_until_its_author_takes_newer_data(world: Any) -
     assert (find(read(story), "//figure"), story.versions.get()) == ([new], newer)
 
 
+@pytest.mark.slow
 def test_is_found_from_its_dataset_down_to_the_sentence(world: Any) -> None:
     story = publish(world)
 
@@ -214,6 +220,8 @@ def test_leaves_as_one_file_and_as_an_accessible_pdf(world: Any) -> None:
     assert "Monterrey" in list_alts(pdf)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_says_its_licence_its_origin_and_what_was_counted_wherever_it_goes(world: Any, monkeypatch: Any) -> None:
     first = publish(world)
     story = actions.draft_work(kind=Story, jurisdiction=world.jurisdiction, values={}, origin=first, **world.by)
@@ -227,6 +235,8 @@ def test_says_its_licence_its_origin_and_what_was_counted_wherever_it_goes(world
         assert len(re.findall('(muted">|"asked": ")Suma de reportes por municipio', said)) == 2
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_each_round_of_its_review_is_a_new_sending(world: Any) -> None:
     story, staff = publish(world, "Uno."), browse(world.coordination)
     staff.defaults["HTTP_SEC_FETCH_MODE"] = "navigate"
@@ -238,6 +248,7 @@ def test_each_round_of_its_review_is_a_new_sending(world: Any) -> None:
         assert Story.objects.get().text == text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("take_back", [withdraw_version, erase_version])
 def test_loses_its_figures_everywhere_with_their_version(world: Any, take_back: Any) -> None:
     story = publish(world)
@@ -253,6 +264,8 @@ def test_loses_its_figures_everywhere_with_their_version(world: Any, take_back: 
     assert find_figures() == {False}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_of_ten_charts_costs_the_queries_of_one_and_asks_the_engine_once(world: Any, monkeypatch: Any) -> None:
     charts = [Asking(world.version, f"{BY_PLACE}&reportes.desde={n}").address("lab:make_chart") for n in range(10)]
     one, ten, unread = publish(world, charts[0]), publish(world, "\n".join(charts)), publish(world)
@@ -271,6 +284,8 @@ def test_of_ten_charts_costs_the_queries_of_one_and_asks_the_engine_once(world: 
     assert read(unread, "historia.pdf").status_code == 503
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_of_the_demo_says_what_the_censuses_say(world: Any) -> None:
     demo = Path(__file__).parents[4] / "demo"
     data, stories = (json.loads((demo / one / "nuevo-leon.json").read_bytes()) for one in ("charts", "stories"))

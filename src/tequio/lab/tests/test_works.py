@@ -62,6 +62,8 @@ def read_mail(who: Any) -> list[str]:
     return [f"{one.subject} {one.body}" for one in mail.outbox if one.to == [who.user.email]]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_draft_is_sent_returned_and_published(world: Any, at: datetime) -> None:
     draft = worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE)
     reviewer = browse(world.coordination)
@@ -97,6 +99,8 @@ def test_only_what_was_read_is_published(world: Any, at: datetime) -> None:
     assert not Work.objects.get().is_public
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_correction_waits_whole_for_its_review(world: Any, work: Any, at: datetime) -> None:
     version = worlds.publish_data(world, at)
     typed = {"title": "Zarzamora uno", "credit": "Zarzamora dos", "reason": "Zarzamora tres", "sources": [version.urn]}
@@ -130,6 +134,7 @@ def test_a_correction_can_be_dropped(world: Any, work: Any) -> None:
     assert not queries.waiting_works(world.jurisdiction)
 
 
+@pytest.mark.slow
 def test_the_credit_is_only_on_pages_and_goes_at_once(world: Any, work: Any, at: datetime) -> None:
     assert f"{NAME}. ({at.year}). Alerta de fugas [Iniciativa]." in read_public(work)
     assert NAME not in read_files(work) + "".join(bytes(one.entry).decode() for one in record.feed())
@@ -142,6 +147,7 @@ def test_the_credit_is_only_on_pages_and_goes_at_once(world: Any, work: Any, at:
     assert Initiative.objects.get().write_text() == work.write_text()
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("fact", ["lab.credit-erased", "lab.work-withdrawn"])
 def test_an_erasure_is_repeated_after_a_restore(work: Any, at: datetime, fact: str) -> None:
     slots.erase_credit_again(fact, {"subject": work.urn, "at": at.isoformat()})
@@ -150,6 +156,7 @@ def test_an_erasure_is_repeated_after_a_restore(work: Any, at: datetime, fact: s
     assert record.feed().filter(subject=work.urn).count() == 1
 
 
+@pytest.mark.postgres
 def test_a_deleted_account_leaves_only_what_is_public_and_no_name(world: Any, work: Any, at: datetime) -> None:
     worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE)
     actions.change_work(work=work, values={"title": "Zarzamora"}, reason="Errata.", **world.author)
@@ -174,6 +181,8 @@ def test_its_author_withdraws_it_and_adds_no_words(world: Any, work: Any) -> Non
         actions.publish_work(work=work, **world.reviewer)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_fork_is_private_and_says_where_it_comes_from(world: Any, work: Any, monkeypatch: Any) -> None:
     monkeypatch.setattr(Initiative, "FORKS", True)
     other = browse(world.liaison)
@@ -188,6 +197,7 @@ def test_a_fork_is_private_and_says_where_it_comes_from(world: Any, work: Any, m
     assert Work.objects.count() == 1
 
 
+@pytest.mark.postgres
 def test_nobody_writes_for_another_team(world: Any, at: datetime, monkeypatch: Any) -> None:
     monkeypatch.setattr(Initiative, "WRITER", Writer.TEAM)
     monkeypatch.setattr(Initiative, "shared_with", lambda account: Q(licence=account.email))
@@ -199,6 +209,7 @@ def test_nobody_writes_for_another_team(world: Any, at: datetime, monkeypatch: A
         actions.change_work(work=ours, values={"licence": world.liaison.user.email}, reason="Suyo.", **world.author)
 
 
+@pytest.mark.slow
 def test_drafts_have_an_end_and_a_queue_is_one_mail(world: Any, at: datetime, monkeypatch: Any) -> None:
     monkeypatch.setattr(actions, "MOST_DRAFTS", 2)
     for minutes in range(2):

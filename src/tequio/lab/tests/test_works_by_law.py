@@ -70,6 +70,8 @@ def quote_leak(world: Any, at: datetime) -> list[Any]:
     return [chart, question, drawn, story, linked]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_erased_version_leaves_no_word_in_any_work(world: Any, at: datetime, tmp_path: Path) -> None:
     works = chart, question, _map, story, _linked = quote_leak(world, at)
     withdraw_version(version=world.leak, reason="Por revisar.", **world.by)
@@ -103,6 +105,8 @@ def test_an_erased_version_leaves_no_word_in_any_work(world: Any, at: datetime, 
     assert [one.pin.name for one, _why in rerun_story(story, "")["broken"]] == ["cifra 1"]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_restore_erases_the_same_words_and_states_nothing(world: Any, at: datetime, tmp_path: Path) -> None:
     def read_works() -> list[Any]:
         return [(one.state, one.reason, queries.read_whole(one).write_text()) for one in Work.objects.order_by("pk")]
@@ -126,6 +130,7 @@ def test_no_map_keeps_a_copy_of_this_sites_own_rows(world: Any, at: datetime, se
         ask_reading(work=worlds.draft(world, at, Map, title="Agua"), url=f"{settings.BASE_URL}/nl/capas/", **world.by)
 
 
+@pytest.mark.slow
 def test_an_electoral_period_holds_a_call_and_nothing_that_inhabitants_made(world: Any, at: datetime) -> None:
     programme = worlds_programme.find_programme(world, at)
     electoral.period(world, at, at.date(), at.date())

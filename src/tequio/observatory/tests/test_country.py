@@ -68,6 +68,8 @@ def read_rows(client, query):
     return list(csv.DictReader(io.StringIO(client.get(f"{HERE}compromisos.csv{query}").text)))
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_origins_are_counted_apart_and_each_figure_is_its_list(client, country):
     answers = {"": "2 de 4", "?estado=14": "2 de 3", "?estado=00": "0 de 1"}
     for query, answer in (answers | {"?origen=historia": "1 de 1", "?origen=extranjero": "0 de 1"}).items():
@@ -95,6 +97,7 @@ def test_an_empty_observatory_says_how_to_begin_and_history_alone_comes_first(cl
     assert "<strong>1 de 1</strong>" in client.get(HERE).text
 
 
+@pytest.mark.postgres
 def test_a_silent_site_is_named_and_its_copy_is_read(client, country):
     assert re.search(r"Dejó de responder</dt>\s*<dd><a [^>]*>Sitio de Villa Muda", client.get(HERE).text)
     html = client.get(country.late.get_absolute_url()).text
@@ -104,6 +107,8 @@ def test_a_silent_site_is_named_and_its_copy_is_read(client, country):
     assert (row["standing"], row["copied_on"]) == ("silent", str(country.jurisdiction.day_of(country.at)))
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_large_tally_waits_for_its_job_and_names_nothing_that_was_retired(client, country, monkeypatch):
     monkeypatch.setattr(tally, "FEW", 1)
     promise(country.silent, "Agua medida", "failed", plan="Anterior")
@@ -179,6 +184,7 @@ def test_only_what_was_left_undone_in_two_plans_is_called_repeated(world):
         assert bool(group_repeats(world.jurisdiction.pk)) == is_found, others
 
 
+@pytest.mark.postgres
 def test_a_tie_finds_its_commitment_by_urn_address_or_a_name_that_only_one_has(client, world):
     nation, town = add_place(world, "Federación", level="country"), add_place(world, "Villa")
     meant = promise(

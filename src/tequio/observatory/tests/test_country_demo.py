@@ -3,6 +3,8 @@
 import json
 from types import SimpleNamespace
 
+import pytest
+
 from tequio.kit.actor import SYSTEM
 from tequio.observatory.country.queries.repeated import group_repeats
 from tequio.observatory.country.queries.ties import resolve_ties
@@ -13,6 +15,7 @@ from tequio.people.tests import worlds
 from tequio.plans.actions import load_reference
 
 
+@pytest.mark.postgres
 def test_the_demo_has_each_standing_and_speaks_of_no_real_government(site, at, pytestconfig):
     world = worlds.nuevo_leon(at)
     load_reference(actor=SYSTEM, at=at)

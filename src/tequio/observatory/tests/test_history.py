@@ -21,7 +21,7 @@ from tequio.observatory.queries import counted_commitments
 from tequio.people.tests import worlds
 from tequio.plans.actions import load_reference
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.postgres, pytest.mark.django_db]
 
 SOURCES = "/nl/observatorio/fuentes/"
 PARTNERSHIP = b"""\
@@ -97,6 +97,7 @@ def test_the_partnerships_sheet_asks_nothing_and_is_private_until_published(keep
     assert [one.title for one in Client().get(address, {"q": "MEXICO mines"}).context["rows"]] == ["Open mines"]
 
 
+@pytest.mark.slow
 def test_no_contact_outlives_the_import(keeper, django_capture_on_commit_callbacks):
     preview = bring(keeper, PARTNERSHIP)
     held = HistoryUpload.objects.get().held
@@ -117,6 +118,7 @@ def test_columns_that_cannot_be_read_say_why(keeper):
     assert "no pueden contener lo mismo" in send(page, Promesa="title", Estado="title").text
 
 
+@pytest.mark.slow
 def test_a_newer_file_asks_what_is_new_and_keeps_addresses(keeper, source):
     before, places = dict(told("title", "public_id")), list(ObservedPlace.objects.values())
     newer = b"Corte\n\nESTADO;Nota;promesa;NO\nLISTO;a;Medir;7\nRoto;b;Abrir todo;1\nlisto;c;Oir;8\n"
@@ -134,6 +136,7 @@ def test_a_newer_file_asks_what_is_new_and_keeps_addresses(keeper, source):
     assert "más antiguo" in bring(keeper, MATRIX, source, dated_on="2021-01-01").text
 
 
+@pytest.mark.slow
 def test_another_source_of_the_same_template_only_asks_its_place(keeper, source):
     assert bring(keeper, MATRIX, name="FUENTE").status_code == 422
     page = bring(keeper, MATRIX, name="Otra")
@@ -174,6 +177,7 @@ def test_a_source_is_renamed_withdrawn_published_again_and_deleted(keeper, sourc
     assert not any(table.objects.exists() for table in (HistorySource, ObservedPlace, ObservedCommitment))
 
 
+@pytest.mark.slow
 def test_only_what_was_looked_at_is_published_and_never_nothing(keeper, source):
     rows, stale = told(), bring(keeper, MATRIX, source)
     bring(keeper, MATRIX.replace(b"Abrir", b"Cerrar"), source)
@@ -183,6 +187,7 @@ def test_only_what_was_looked_at_is_published_and_never_nothing(keeper, source):
     assert (told(), HistoryUpload.objects.count()) == (rows, 0)
 
 
+@pytest.mark.slow
 def test_a_file_that_was_swept_is_asked_for_again_and_its_answers_stay(keeper):
     words = send(bring(keeper, MATRIX), Promesa="title", place="Uruguay")
     HistoryUpload.objects.update(held="0" * 64)

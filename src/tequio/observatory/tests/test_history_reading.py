@@ -27,6 +27,7 @@ def column(read, name):
     return [one.values[name] for one in read.found]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "within", "key"),
     [
@@ -114,6 +115,7 @@ def test_an_area_is_the_term_of_its_year(db):
     assert column(read, "areas") == [["old"], ["new", "Moons"], ["Sun, moon and stars"]]
 
 
+@pytest.mark.slow
 def test_however_a_table_is_saved_it_says_the_same(db):
     chance, expected = Random(26), harvest(TABLE).found
     head, *body = csv.reader(StringIO(TABLE.decode()))
@@ -127,6 +129,7 @@ def test_however_a_table_is_saved_it_says_the_same(db):
         assert found == [(place, one | {"source_row": one["source_row"] + len(top) + 1}) for place, one in expected]
 
 
+@pytest.mark.slow
 def test_of_any_cells_each_row_is_accounted_for_and_fits_its_table(db):
     chance = Random(26)
     bits = ["", "", "1", "0", "²", "٣", ",", "(", "/", "31", "2020", "9999", "mayo ", "Mexico", "http://", "ß" * 450]

@@ -70,6 +70,7 @@ def seen(world, far):
     return site
 
 
+@pytest.mark.postgres
 def test_a_long_history_leads_to_its_next_page(world, client):
     site = choosing.add_site(place=world.jurisdiction, address="https://lejos.example", actor=SYSTEM, at=now())
     for _ in range(26):
@@ -77,6 +78,7 @@ def test_a_long_history_leads_to_its_next_page(world, client):
     assert 'href="?page=2#historia"' in client.get(site.get_absolute_url()).text
 
 
+@pytest.mark.postgres
 def test_a_made_up_site_is_not_overdue_and_stays_listed_when_erased(world, client, settings):
     before = {"actor": SYSTEM, "at": now() - timedelta(2)}
     site = choosing.add_site(place=world.jurisdiction, address="https://lejos.example", **before)
@@ -103,6 +105,8 @@ def test_the_copy_follows_from_the_log(seen, far):
     assert one.url.startswith(far.url)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_hour_without_news_asks_little_and_politely_and_changes_nothing(seen, far):
     far.asked.clear()
     revision = Observatory.objects.get().revision
@@ -113,6 +117,7 @@ def test_an_hour_without_news_asks_little_and_politely_and_changes_nothing(seen,
     assert seen.next_at - seen.looked_at == timedelta(hours=1)
 
 
+@pytest.mark.postgres
 def test_a_date_moved_in_the_open_is_a_change_and_no_accusation(seen, far, client):
     before = counted_commitments().get().public_id
     far.promise(*far.here, "Contratos a la vista", "2099-01-31", urn=far.urn)
@@ -123,6 +128,8 @@ def test_a_date_moved_in_the_open_is_a_change_and_no_accusation(seen, far, clien
     assert "31/01/2023 → 31/01/2099" in client.get("/nl/observatorio/cambios/?text=paso").text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_rewritten_date_is_named_not_believed_and_still_told_once_mended(seen, far, client):
     far.step["ends_on"] = "2099-01-31"
     assert look(seen) == look(seen) == "otherwise"
@@ -133,6 +140,8 @@ def test_a_rewritten_date_is_named_not_believed_and_still_told_once_mended(seen,
     assert "2099" in client.get(seen.get_absolute_url()).text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_hidden_commitment_still_counts_and_a_withdrawn_one_does_not(seen, far):
     del far.lists["commitments"], far.lists["milestones"]
     assert look(seen) == "otherwise"
@@ -144,6 +153,7 @@ def test_a_hidden_commitment_still_counts_and_a_withdrawn_one_does_not(seen, far
     assert seen.changes.get(kind="gone").title == "Contratos a la vista"
 
 
+@pytest.mark.slow
 def test_a_garbled_text_does_not_replace_what_was_verified(seen, far, tmp_path):
     shutil.rmtree(tmp_path / "observatory")
     far.texts[far.urn]["title"] = far.lists["commitments"][far.urn]["title"] = "Otra cosa"
@@ -160,6 +170,8 @@ def test_another_history_is_proven_even_where_only_the_database_was_restored(see
     assert seen.checkpoint in proof.text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(("log", "standing"), [("", "otherwise"), ("/2", "unverified")])
 def test_another_key_is_only_believed_by_a_public_decision(world, seen, far, client, tmp_path, log, standing):
     far.log.key = SigningKey(far.log.key.name + log, ED25519, b"\7" * 32)
@@ -172,6 +184,7 @@ def test_another_key_is_only_believed_by_a_public_decision(world, seen, far, cli
     assert [one.name for one in (tmp_path / "observatory").iterdir()] == [f"{seen.public_id}-2"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("status", [502, 404, 403, 200])
 def test_silence_is_named_at_the_second_miss_and_the_copy_stays(seen, far, client, status):
     far.refusal, copied = (status, {}), seen.copied_at
@@ -182,6 +195,7 @@ def test_silence_is_named_at_the_second_miss_and_the_copy_stays(seen, far, clien
     assert look(seen) == "sound"
 
 
+@pytest.mark.slow
 def test_a_partner_named_later_accuses_only_with_what_the_site_signed(seen, far):
     files, key, honest = far.log.store.files, WITNESSES[0].verifier, list(far.log.entries)
     files["policy.txt"] = f"witness vecino {key} {far.url}/bitacora/testigos/1\n".encode() + files["policy.txt"]
@@ -201,6 +215,7 @@ def test_the_old_signature_of_a_partner_makes_no_log_stale(world, far):
     assert look(observe(world, far)) == "sound"
 
 
+@pytest.mark.slow
 def test_hiding_does_not_clear_a_site(seen, far):
     far.step["ends_on"] = "2099-01-31"
     look(seen)
@@ -208,6 +223,7 @@ def test_hiding_does_not_clear_a_site(seen, far):
     assert look(seen) == "otherwise"
 
 
+@pytest.mark.slow
 def test_what_a_whole_look_found_waits_for_the_next_and_quotes_no_citizen(seen, far):
     assert look(seen, is_whole=True) == "sound", seen.findings
     far.lists["contributions"][1] = {"urn": "urn:tequio:jal:contribution:1", "title": "Vivo en Pino 4"}
@@ -217,6 +233,8 @@ def test_what_a_whole_look_found_waits_for_the_next_and_quotes_no_citizen(seen, 
     assert [look(seen), look(seen, is_whole=True)] == ["otherwise", "sound"]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_site_that_only_fails_whole_looks_is_not_called_sound(seen, far):
     for standing in ("sound", "unverified"):
         far.refusal = (503, {"Retry-After": "1"})
@@ -239,6 +257,7 @@ def test_a_site_that_asks_for_rest_gets_it(seen, far):
     assert (len(far.asked), seen.next_at - seen.looked_at) == (1, timedelta(hours=2))
 
 
+@pytest.mark.slow
 def test_a_site_stands_still_by_the_rule_of_the_observatory(world):
     with simulate("col") as far:
         far.at -= timedelta(days=121)
@@ -251,6 +270,7 @@ def test_a_site_stands_still_by_the_rule_of_the_observatory(world):
         assert look(site) == "sound"
 
 
+@pytest.mark.postgres
 def test_only_the_server_opens_a_private_network(world, far):
     who = {"place": world.jurisdiction, "actor": world.coordination, "at": now()}
     with pytest.raises(Refused):
@@ -276,6 +296,7 @@ def test_a_mirror_counts_once_and_takes_over_when_the_first_is_retired(world, se
     assert counted_commitments().get().place.site == seen
 
 
+@pytest.mark.postgres
 def test_an_erased_site_stays_named_but_a_mistyped_one_does_not(world, seen):
     typo = choosing.add_site(place=world.jurisdiction, address="jalsico.example/x/", actor=world.coordination, at=now())
     for site in (seen, typo):
@@ -284,6 +305,8 @@ def test_an_erased_site_stays_named_but_a_mistyped_one_does_not(world, seen):
     assert not ObservedSite.objects.get(standing="retired").places.exists()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_hostile_words_stay_text(seen, far, client):
     goals = [{"goal": goal, "target": ""} for goal in (99, "x", [1], 5)]
     urn = far.promise(*far.here, "<script>x</script>\0" + "a" * 900, "2023-01-31", sdgs=goals)
@@ -301,6 +324,8 @@ def test_a_name_of_several_municipalities_is_not_guessed(state, keys):
     assert (one["state_key"], one["area_key"]) == keys
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_look_that_crashes_is_named_and_stops_no_other(world, far, monkeypatch):
     monkeypatch.setattr(keeper, "PACE", QUICK)
     with simulate("mal") as broken:
@@ -311,6 +336,7 @@ def test_a_look_that_crashes_is_named_and_stops_no_other(world, far, monkeypatch
     assert found == {broken.url: "unverified", far.url: "sound"}
 
 
+@pytest.mark.postgres
 def test_few_looks_go_on_at_once_and_a_lost_one_is_begun_again(world, monkeypatch):
     monkeypatch.setattr(keeper, "_run_look", lambda *_: None)
     for host in ("a0.example:8443", *(f"a{n}.example" for n in range(12))):
@@ -322,6 +348,8 @@ def test_few_looks_go_on_at_once_and_a_lost_one_is_begun_again(world, monkeypatc
     assert keeper.tend_looks(later) == ObservedSite.objects.filter(began_at=later, standing="waiting").count() == 10
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_site_that_hangs_keeps_no_other_waiting(world, far, monkeypatch):
     monkeypatch.setattr(keeper, "PACE", QUICK)
     let_go = threading.Event()

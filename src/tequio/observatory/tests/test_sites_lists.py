@@ -23,6 +23,7 @@ SITES = [Named("https://juarez.example", "Juárez Abierto", "19"), Named("https:
 URL = "http://sitio.example/sitios.csv"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp1252", "utf-16"])
 @pytest.mark.parametrize("separator", ",;\t")
 @pytest.mark.parametrize("above", ["", "Sitios de la red\n\n", "red.example\n"])
@@ -38,6 +39,7 @@ def test_plain_lines_do_and_those_without_a_public_site_are_named():
     assert (sites, skipped) == ([Named("https://a.example")], [4, 5])
 
 
+@pytest.mark.slow
 @tries(60, 3000)
 @given(st.lists(st.sampled_from(["url", "estado", "a.example", "https://", ",", "\n", '"', "#"]) | st.text(max_size=4)))
 def test_whatever_is_read_is_a_public_site(parts):
@@ -46,6 +48,7 @@ def test_whatever_is_read_is_a_public_site(parts):
         assert all(find_public_site(one.address) == one.address for one in sites)
 
 
+@pytest.mark.postgres
 def test_a_list_adds_sites_and_neither_removes_nor_revives_any(db, at, web, client, monkeypatch):
     def read(body, kind="text/csv"):
         web.pages[URL] = (200, {"Content-Type": kind}, body.encode())

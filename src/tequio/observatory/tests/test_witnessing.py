@@ -116,6 +116,8 @@ def stated():
     return sorted(one.removeprefix("record.partner-") for one in types if "partner" in one)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_handshake_may_be_cut_and_repeated(other, client):
     other.stage = "invited"
     for _again in range(2):
@@ -133,6 +135,7 @@ def test_a_handshake_may_be_cut_and_repeated(other, client):
     assert reverse("observatory:partners") in client.get(reverse("record:log")).content.decode()
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(("stage", "partner"), [("active", HERE), ("ended", HERE), ("invited", "https://otro.example")])
 def test_an_invitation_is_for_one_site_once(other, stage, partner):
     other.stage, other.partner = stage, partner
@@ -152,6 +155,7 @@ def test_an_invitation_expires(invited):
     assert (look(invited, LASTS).stage, stated()) == ("ended", [])
 
 
+@pytest.mark.postgres
 def test_an_invitation_is_taken_back(invited, other, client):
     cli.drop_site(other.url)
     assert (look(invited).stage, stated()) == ("ended", [])
@@ -172,6 +176,7 @@ def test_a_card_names_only_a_key_of_its_own(other):
             Card.parse(data, other.url)
 
 
+@pytest.mark.slow
 def test_only_the_first_coordination_invites_and_only_so_many(world, at):
     def invite(actor, number=0, is_private=False):
         address, keys = f"https://s{number}.example", [str(Log().vkey)]
@@ -190,6 +195,7 @@ def test_only_the_first_coordination_invites_and_only_so_many(world, at):
         invite(world.coordination, MOST_PARTNERS)
 
 
+@pytest.mark.postgres
 def test_the_browser_invites_and_ends(world, client, monkeypatch):
     monkeypatch.setattr(imports._Files, "read", lambda *_: f"log {Log().vkey}\nquorum none\n".encode())
     client.force_login(world.coordination.user)
@@ -200,6 +206,8 @@ def test_the_browser_invites_and_ends(world, client, monkeypatch):
     assert row.link not in read_page(client)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_no_private_address_is_reached_without_leave(world, other, row, client):
     before, address = other.server.connections, other.url.replace("http", "https")
     client.force_login(world.coordination.user)
@@ -225,6 +233,8 @@ def test_it_answers_as_the_protocol_says_and_a_stranger_accuses_nobody(row, othe
     assert submit(client, row, asks(log, 9, 9)).status_code == 429
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("more", [2, 6])
 def test_a_rewrite_is_refused_and_proven_for_good(row, other, client, more):
     true = other.log
@@ -253,6 +263,7 @@ def test_a_rollback_is_told_until_it_is_mended(row, other, client):
     assert (look(row).conduct, row.proof) == ("sound", "")
 
 
+@pytest.mark.slow
 def test_new_keys_of_a_log_are_followed_and_wash_nothing(row, other):
     other.show(Log(other.log.entries).grow(1))
     assert (look(row).log_keys, row.memory.size) == ([str(other.log.vkey)], 6)
@@ -262,6 +273,8 @@ def test_new_keys_of_a_log_are_followed_and_wash_nothing(row, other):
     assert (look(row).conduct, row.memory.size) == ("rewrote", 6)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_new_keys_of_a_witness_are_named_and_flood_nothing(row, other):
     for _again in range(3):
         other.rekey()
@@ -271,6 +284,7 @@ def test_new_keys_of_a_witness_are_named_and_flood_nothing(row, other):
     assert record.partners().get().key == str(other.key.verifier)
 
 
+@pytest.mark.slow
 def test_an_older_database_cosigns_no_fork(row, other, client):
     assert submit(client, row, asks(other.log.grow(2), 5, 7)).status_code == 200
     row.save()
@@ -283,6 +297,8 @@ def test_a_machine_with_an_empty_disk_cosigns_no_fork(row, other, client, settin
     assert submit(client, row, asks(other.log.split(2, 7), 0, 9)).content == b"5\n"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_partner_cosigns_and_stands_in_for_nobody(row, other):
     keeping = keeper.Keeper()
     until(lambda: not keeping.round() and record.partners().get().size)
@@ -299,6 +315,7 @@ def test_a_partner_cosigns_and_stands_in_for_nobody(row, other):
         keeper.settle()
 
 
+@pytest.mark.slow
 def test_the_log_goes_on_while_a_partner_hangs_and_after_it_refuses(row, other):
     other.awake.clear()
     other.reply, keeping = saying("422 No", b"\x00\x1b"), keeper.Keeper()

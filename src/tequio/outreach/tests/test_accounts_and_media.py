@@ -24,6 +24,8 @@ from tequio.plans.tests import worlds
 from tequio.tracking.queries.counts import counters
 from tests.chance import dice
 
+pytestmark = pytest.mark.postgres
+
 
 @pytest.mark.parametrize(
     ("written", "chosen", "read"),

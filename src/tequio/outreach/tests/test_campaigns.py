@@ -51,6 +51,7 @@ def run_job(at: datetime) -> set[str]:
     return set(Bulletin.objects.exclude(released_on=None).values_list("title", flat=True))
 
 
+@pytest.mark.postgres
 def test_a_post_is_private_until_its_day_begins_in_its_place(world: Any) -> None:
     post, midnight = schedule(world), datetime(2024, 3, 5, 6, tzinfo=UTC)
     actions.schedule_bulletin(bulletin=schedule(world, title="Ya no"), is_scheduled=False, **world.by)
@@ -67,6 +68,8 @@ def test_a_post_is_private_until_its_day_begins_in_its_place(world: Any) -> None
     assert all(post.title in browse().get(one).text for one in pages)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_period_holds_what_is_public_and_the_calendar_says_so_beforehand(world: Any) -> None:
     electoral.period(world, AT, FIRST, LAST)
     held, signed, reworded = (schedule(world, title=one) for one in ("Retenida", "Firmada", "Cambiada"))
@@ -105,12 +108,14 @@ def test_nothing_leaves_of_a_strategy_that_was_withdrawn(world: Any) -> None:
     assert run_job(MARCH) == set()
 
 
+@pytest.mark.postgres
 def test_the_coordination_posts_what_nobody_else_does(world: Any) -> None:
     posts = schedule(world), schedule(world, institution=world.institutions.culture)
 
     assert [queries.find_posters(one, FIRST) for one in posts] == [{"coordinacion@nl.example"}, {"enlace@nl.example"}]
 
 
+@pytest.mark.postgres
 def test_a_mail_that_waited_carries_no_words_that_were_corrected_withdrawn_or_are_stale(world: Any) -> None:
     post = actions.release_bulletin(bulletin=draft(world, Bulletin, AT), **world.by)
     change_item(item=post, values={"text": "Palabras nuevas."}, reason="Errata.", **world.by)
@@ -139,6 +144,7 @@ def test_a_correction_needs_its_reason_and_the_newest_revision(world: Any) -> No
             change_item(item=world.campaign, values={"title": "Otra"}, **more, **world.by)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("third", "is_same"), [("2024-02-28", True), ("29/02/2024", False), ("", False)])
 def test_a_presentation_says_whether_all_portals_had_it_on_one_day(world: Any, third: str, is_same: bool) -> None:
     portals = imports.read_portals(f"A; a.example; 28/02/2024\r\nB\tb.example\t28-02-2024\nC; c.example; {third}")
@@ -161,6 +167,7 @@ def test_a_press_release_is_held_and_the_bare_facts_are_not(world: Any) -> None:
         published(world, Launch, MARCH, gathering=met)
 
 
+@pytest.mark.slow
 def test_a_refusal_promises_no_legal_office_that_is_not_there(world: Any) -> None:
     met = gatherings.report(gatherings.session(world, AT), world, AT)
     electoral.period(world, AT, FIRST, LAST)
@@ -172,6 +179,7 @@ def test_a_refusal_promises_no_legal_office_that_is_not_there(world: Any) -> Non
         electoral.legal(world, AT)
 
 
+@pytest.mark.postgres
 def test_148_copies_at_the_event_and_300_afterwards_are_448(world: Any) -> None:
     met = gatherings.report(gatherings.session(world, AT), world, AT)
     later = "\n".join(f"Institución\t{n}" for n in (60, 9, 116, 25, 35, 10, 5, 40))
@@ -209,6 +217,7 @@ _NAMES = st.text('añ 4;,|":', max_size=12).map(lambda one: " ".join(one.split()
 _ROWS = st.fixed_dictionaries({"recipient": _NAMES.filter(bool), "copies": st.integers(1, 10**6), "area": _NAMES})
 
 
+@pytest.mark.slow
 @given(st.lists(_ROWS, max_size=4))
 def test_rows_come_back_from_a_correction_as_they_were(rows: list[dict[str, Any]]) -> None:
     assert imports.read_copies(imports.write_pasted(rows)) == rows

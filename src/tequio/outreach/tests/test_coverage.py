@@ -36,6 +36,7 @@ def test_knows_every_municipality_of_every_state_by_name_and_key() -> None:
         assert all(land.find_area(one.name.upper()) == land.find_area(one.key) == one for one in land.areas)
 
 
+@pytest.mark.postgres
 def test_shows_where_nobody_went(db: None) -> None:
     world = people.nuevo_leon(AT)
     world.campaign = published(world, Campaign, AT)
@@ -86,12 +87,14 @@ def test_offers_the_whole_name_for_a_part_of_it() -> None:
     assert "San Pedro Garza García" in str(refused.value.reason)
 
 
+@pytest.mark.slow
 def test_is_of_states_in_the_country(db: None) -> None:
     published(people.mexico(AT), Outing, AT, area="Edomex")
 
     assert "a 1 de las 32 entidades" in browse().get("/mexico/difusion/").text
 
 
+@pytest.mark.slow
 def test_is_a_table_of_neighbourhoods_in_a_municipality(db: None) -> None:
     world = people.place(AT, slug="puebla", name="Puebla", level="municipality", time_zone="America/Mexico_City")
     for area in ("La Paz", "la paz"):
@@ -100,6 +103,7 @@ def test_is_a_table_of_neighbourhoods_in_a_municipality(db: None) -> None:
     assert [len(one.events) for one in count_coverage(world.jurisdiction, AT.date()).rows] == [2]
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("kind", [Outing, Handout])
 def test_publishes_no_visit_and_no_copies_before_their_day(db: None, kind: type[Outing | Handout]) -> None:
     world = people.nuevo_leon(AT)

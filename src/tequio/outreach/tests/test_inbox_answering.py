@@ -51,6 +51,8 @@ def count(names: str, days: int = 0) -> list[Any]:
     return [total[name] for name in names.split()]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_liaison_clears_the_queue_with_one_form_a_message(world: SimpleNamespace) -> None:
     bring(world)
     first, second = (one.get_absolute_url() for one in Message.objects.order_by("received_at"))
@@ -66,6 +68,8 @@ def test_a_liaison_clears_the_queue_with_one_form_a_message(world: SimpleNamespa
     assert count("received answered in_time median_minutes backdated") == [2, 2, 2, 150, 0]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_what_an_office_leaves_behind_is_everybodys_and_keeps_its_term(world: SimpleNamespace) -> None:
     bring(world)
     world.client.post(f"{INBOX}repartir/", {"chosen": list(Message.objects.all()), "office": world.liaison.office.pk})
@@ -76,6 +80,8 @@ def test_what_an_office_leaves_behind_is_everybodys_and_keeps_its_term(world: Si
     assert [count("overdue answer_days", days) for days in (5, 6)] == [[0, 3], [2, 3]]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_twice_adds_nothing_but_the_replies_that_are_new(world: SimpleNamespace) -> None:
     bring(world)
     for shape in ("", "?formato=xlsx"):
@@ -93,6 +99,8 @@ def test_a_bad_row_is_named_and_nothing_is_saved(world: SimpleNamespace, row: st
     assert not Message.objects.exists()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_undoing_takes_nothing_out_of_a_public_figure(world: SimpleNamespace) -> None:
     bring(world)
     world.client.post(f"{INBOX}{MessageBatch.objects.get()}/deshacer/")
@@ -107,6 +115,7 @@ def test_undoing_takes_nothing_out_of_a_public_figure(world: SimpleNamespace) ->
     assert count("received overdue set_aside", 6) == [2, 1, 0]
 
 
+@pytest.mark.postgres
 def test_discarding_and_backdating_are_told(world: SimpleNamespace) -> None:
     bring(world)
     first, second = (one.get_absolute_url() for one in Message.objects.all())
@@ -125,6 +134,8 @@ def test_discarding_and_backdating_are_told(world: SimpleNamespace) -> None:
     assert actions.publish_response_times(**world.by) == 0
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_words_end_and_figures_stay(world: SimpleNamespace) -> None:
     def find_tables() -> list[Any]:
         ours = [one for one in apps.get_models() if ".tests." not in one.__module__]
@@ -155,6 +166,8 @@ def test_a_mail_enters_once_by_its_id(world: SimpleNamespace) -> None:
     assert [(one.network, one.text) for one in Message.objects.all()] == [("mail", "Hola")]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_nobody_outside_the_team_states_a_figure(world: SimpleNamespace) -> None:
     bring(world)
     actions.publish_response_times(**world.by)
@@ -162,6 +175,7 @@ def test_nobody_outside_the_team_states_a_figure(world: SimpleNamespace) -> None
         actions.publish_tally(tally=queries.tallies()[0], figures={"waiting": 0}, actor=world.other_liaison, at=FRIDAY)
 
 
+@pytest.mark.slow
 def test_an_electoral_period_stops_no_reply_and_no_figure(world: SimpleNamespace) -> None:
     worlds_electoral.period(world, FRIDAY, FRIDAY.date(), date(2024, 7, 1))
     bring(world)

@@ -30,6 +30,7 @@ def write_mail(text: str = "¿Y la guía?", subject: str = "Duda", **how: Any) -
     return mail
 
 
+@pytest.mark.slow
 def test_words_survive_every_encoding() -> None:
     chance = dice(172)
     for _turn in range(100):
@@ -86,6 +87,7 @@ def test_a_forwarded_mail_is_of_whoever_wrote_it() -> None:
     assert inline.author == "Otra <otra@example.org>"
 
 
+@pytest.mark.slow
 def test_a_damaged_mail_is_read_or_refused() -> None:
     chance, outer, read = dice(11), write_mail("<p>Ve</p>", "RV: ñ", subtype="html"), []
     outer.add_attachment(write_mail(cte="base64"), filename="ñ.eml")

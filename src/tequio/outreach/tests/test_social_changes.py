@@ -41,6 +41,7 @@ def test_one_that_was_stored_is_not_shown():
     assert next(list_figures(report))["change"] is None
 
 
+@pytest.mark.postgres
 def test_and_it_goes_when_its_source_is_added_again_and_the_old_one_removed(db, at):
     world = nuevo_leon(at)
     by, new = {"actor": world.coordination, "at": at}, read_source("", TABLE.format("2000", "1k").encode(), "facebook")

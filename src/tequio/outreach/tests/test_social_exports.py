@@ -39,6 +39,7 @@ def daily(title: str, *values: object) -> bytes:
     return suite(title, dict(zip(DAYS, values, strict=False)))
 
 
+@pytest.mark.slow
 @tries(25)
 @given(st.lists(st.integers(0, 10**6), min_size=2, max_size=40), st.data())
 def test_files_that_overlap_count_each_day_once_and_never_sum_reach(values: list[int], data: st.DataObject) -> None:
@@ -143,6 +144,7 @@ def test_a_sheet_saved_again_keeps_its_sum_and_doubts_its_dates() -> None:
     assert list_doubts(worked) == {("order", "01/03/2024", "01/03/2024")}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("data", "field"),
     [

@@ -84,6 +84,7 @@ def test_a_public_correction_has_its_reason_and_can_be_undone(world: Any, at: da
     assert list_cited(report) == [first, newest, first]
 
 
+@pytest.mark.slow
 def test_a_rounded_figure_that_is_saved_as_offered_stays_as_it_was(world: Any, at: datetime) -> None:
     report = worlds.draft(world, at)
     rows = [one for one in queries.list_read(queries.work_report(report)) if one["figure"].margin]
@@ -110,6 +111,7 @@ def test_a_corrected_post_keeps_its_written_date_and_stays_text(world: Any, at: 
     assert ",'=1" in keeper.get(url + "cifras-de-redes.csv").text
 
 
+@pytest.mark.postgres
 def test_files_are_added_once_and_taken_out_again(world: Any) -> None:
     keeper = browse(world.coordination)
     keeper.post(NEW, {"title": "Enero", "uploads": [upload("2023-01-01", 40)]})
@@ -125,6 +127,7 @@ def test_files_are_added_once_and_taken_out_again(world: Any) -> None:
     assert not SocialSource.objects.exists()
 
 
+@pytest.mark.postgres
 def test_what_is_refused_saves_nothing(world: Any) -> None:
     keeper, days = browse(world.coordination), {"starts_on": "2020-01-01", "ends_on": "2020-12-31"}
     cases: dict[str, dict[str, Any]] = {
@@ -140,6 +143,8 @@ def test_what_is_refused_saves_nothing(world: Any) -> None:
     assert not SocialReport.objects.exists()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_in_an_electoral_period_figures_go_out_and_posts_wait_for_a_sign_off(world: Any, at: datetime) -> None:
     worlds_electoral.period(world, at, at.date() - timedelta(1), at.date() + timedelta(30))
     bare, report = worlds.draft(world, at), worlds.draft(world, at)

@@ -55,6 +55,7 @@ def pairs(text: str) -> dict[str, str]:
     return dict(one.split("=") for one in text.split())
 
 
+@pytest.mark.slow
 def test_every_total_of_the_annual_report_is_read(annual: dict[str, Any]) -> None:
     assert annual["readings"][0].period == ["2019-01-01", "2019-12-31"]
     assert pick(annual, "facebook") == pairs(
@@ -80,6 +81,7 @@ def test_a_figure_keeps_the_name_that_its_source_gives_it(annual: dict[str, Any]
     assert ("Facebook" in called["impressions"], "325,531.58" in written["impressions"]) == (False, True)
 
 
+@pytest.mark.slow
 def test_every_sum_of_the_annual_report_is_checked(annual: dict[str, Any]) -> None:
     assert {one["found"] for one in annual["sums"]} == {
         "177 + 65 + 4 + 267 = 513",
@@ -94,6 +96,7 @@ def test_every_sum_of_the_annual_report_is_checked(annual: dict[str, Any]) -> No
     }
 
 
+@pytest.mark.slow
 def test_every_doubt_of_the_annual_report_is_raised(annual: dict[str, Any]) -> None:
     assert list_doubts(annual) == {
         ("twice", "52k", "61,961"),
@@ -107,6 +110,7 @@ def test_every_doubt_of_the_annual_report_is_raised(annual: dict[str, Any]) -> N
     assert set(re.findall("@.", json.dumps(annual["posts"], ensure_ascii=False))) == {"@…"}
 
 
+@pytest.mark.slow
 def test_a_change_from_zero_is_none_and_a_huge_one_tells_its_base(annual: dict[str, Any]) -> None:
     changes = pick(annual, "facebook", field="change")
     assert {name: one for name, one in changes.items() if one != "no-base"} == pairs(
@@ -163,6 +167,7 @@ def test_a_small_age_cannot_be_worked_out_from_the_others() -> None:
     assert pick(worked, "facebook", "age") == {"25-34": "70"}
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.integers(0, 10**11), st.sampled_from([",.", ".,", " ,", "\u00a0."]))
 def test_a_number_is_the_same_whatever_its_separators(whole: int, marks: str) -> None:
@@ -171,6 +176,7 @@ def test_a_number_is_the_same_whatever_its_separators(whole: int, marks: str) ->
     assert Decimal(read_amount(f"{average:,.2f}".translate(swap), "daily_reach")[0]) == average
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.dates(date(2010, 1, 1), date(2035, 1, 1)))
 def test_the_best_guess_falls_on_the_weekday(day: date) -> None:
@@ -183,6 +189,7 @@ def test_the_best_guess_falls_on_the_weekday(day: date) -> None:
 PIECES = st.sampled_from([*re.split("[\t\n]", ANNUAL), "Edad", "18-24", "Mujeres", "Anterior", "Fecha", "-100%", ""])
 
 
+@pytest.mark.slow
 @tries(60)
 @given(st.lists(st.lists(PIECES | st.text(max_size=6), min_size=1, max_size=3).map("\t".join), max_size=20))
 def test_any_jumble_is_read_or_refused(lines: list[str]) -> None:
@@ -199,6 +206,7 @@ def test_a_title_gives_the_period_and_a_number_may_stand_before_its_name() -> No
     assert pick(worked, "instagram") == {"followers": "3400", "likes": "35"}
 
 
+@pytest.mark.slow
 def test_the_chart_of_cities_says_that_the_smallest_are_left_out(annual: dict[str, Any]) -> None:
     facebook = next(describe_networks(SocialReport(figures=annual["figures"])))
     assert "menos de 5 personas" in facebook["charts"][0]["note"]

@@ -11,6 +11,8 @@ import pytest
 
 from tequio.paper.diploma import Diploma, write_diploma
 
+pytestmark = pytest.mark.slow
+
 USUAL = Diploma(
     authority="Secretaría de Participación Ciudadana",
     title="Constancia",

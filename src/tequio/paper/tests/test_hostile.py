@@ -14,9 +14,8 @@ from hypothesis import strategies as st
 from tequio.paper import package, reading, spreadsheet, workbook
 from tequio.paper.package import Unreadable
 from tequio.paper.tests import papers
-from tests.chance import IS_SOAK, tries
+from tests.chance import tries
 
-pytestmark = [pytest.mark.soak] if IS_SOAK else []
 OFTEN = tries(25, soak=3000, allow=HealthCheck)
 
 
@@ -121,6 +120,7 @@ def only_unreadable(data: bytes) -> None:
     assert time.process_time() - started < 10
 
 
+@pytest.mark.slow
 @OFTEN
 @given(st.sampled_from(WHOLE), st.lists(st.tuples(st.integers(0, 2**20), st.integers(0, 255)), min_size=1, max_size=20))
 def test_any_spoiled_package_is_read_or_refused(whole: bytes, spoils: list[tuple[int, int]]) -> None:
@@ -130,6 +130,7 @@ def test_any_spoiled_package_is_read_or_refused(whole: bytes, spoils: list[tuple
     only_unreadable(bytes(data))
 
 
+@pytest.mark.slow
 @OFTEN
 @given(st.sampled_from(WHOLE), st.data())
 def test_any_spoiled_part_is_read_or_refused(whole: bytes, data: st.DataObject) -> None:

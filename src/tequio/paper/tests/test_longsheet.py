@@ -56,6 +56,7 @@ def test_it_says_its_notice_on_paper_and_in_its_notes(monkeypatch: pytest.Monkey
     assert book.worksheets[0].oddHeader.center.text == book["Ayuda"]["A2"].value == "Es una prueba <y nada más>"
 
 
+@pytest.mark.slow
 @tries(40)
 @given(st.lists(st.sampled_from([*"=<>&'\" \n\tñ😀", "_x0041_", "_x005F_", "]]>"]), min_size=1).map("".join))
 def test_a_text_comes_back_as_it_went(text: str) -> None:
@@ -68,6 +69,7 @@ def test_what_no_cell_holds_is_refused_or_blanked() -> None:
         write([["a" * 40_000]], COLUMNS[:1])
 
 
+@pytest.mark.slow
 def test_ten_times_the_rows_take_no_more_memory(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(longsheet, "_HELD", 1000)
 

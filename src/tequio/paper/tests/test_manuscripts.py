@@ -42,6 +42,7 @@ styles = st.sampled_from(["heading", "subheading", "text", "item", "step", "exer
 lines = st.lists(st.tuples(styles, words.filter(bool)) | st.tuples(st.just("row"), rows), min_size=1, max_size=12)
 
 
+@pytest.mark.slow
 @both
 @tries(60)
 @given(lines=lines, cuts=st.lists(st.tuples(st.integers(0, 11), st.integers(0, 6), st.integers(1, 9)), max_size=4))
@@ -176,6 +177,7 @@ def test_what_is_no_such_text_is_refused(data: bytes, code: str) -> None:
     assert refusal.value.code == code
 
 
+@pytest.mark.slow
 def test_a_file_with_attributes_mixed_up_is_read_or_refused() -> None:
     chance, read = dice(19), 0
     for data in (track_changes(write_word_copy(GUIDE)), write_open_copy(GUIDE)) * 60:

@@ -40,6 +40,7 @@ OTHERS = st.one_of(
 )
 
 
+@pytest.mark.slow
 @tries(30)
 @example([Items(("", "a"), is_numbered=True)], "x", False)
 @given(

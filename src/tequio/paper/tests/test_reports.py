@@ -74,6 +74,7 @@ def test_an_address_ends_before_the_stops_of_its_sentence(text: str, links: list
     assert "".join(words for words, _ in pieces) == text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("paper", [REPORT, LONG, replace(REPORT, blocks=()), replace(REPORT, has_contents=False)])
 def test_an_independent_checker_finds_its_pdf_accessible_and_lasting(paper: Paper) -> None:
     made = typeset.pdf(paper)
@@ -118,6 +119,7 @@ def test_what_is_transparent_is_printed_white() -> None:
     assert Image.open(BytesIO(scale_photo(Photo(held.getvalue(), "a", "", "")))).getpixel((4, 4)) == (255, 255, 255)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("write", [write_docx, write_odt])
 def test_a_file_to_edit_has_the_same_bytes_on_another_day(
     write: Callable[[Paper], bytes], monkeypatch: pytest.MonkeyPatch
@@ -175,6 +177,7 @@ def test_the_open_text_is_a_whole_package_with_language_page_numbers_and_alterna
     assert all(told in styles for told in ('fo:language="es" fo:country="MX"', "<text:page-number", REPORT.header))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("write", [write_docx, write_odt])
 def test_the_contents_are_called_in_the_language_of_the_paper(write: Callable[[Paper], bytes]) -> None:
     assert "Contents" in [line.text for line in reading.read(write(LONG)).lines]

@@ -60,6 +60,7 @@ def count_pages(paper: Paper) -> int:
         return len(document.pages)
 
 
+@pytest.mark.slow
 def test_a_paper_of_one_page_leaves_out_whole_sections_from_its_end() -> None:
     long = tuple(one for n in range(1, 30) for one in (Heading(f"Parte {n}"), Paragraph("palabras " * 60)))
     whole = Paper(title="Resumen", language="es", dated="2026-01-01", blocks=long)

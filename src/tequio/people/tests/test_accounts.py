@@ -32,6 +32,7 @@ def test_only_the_platform_opens_accounts_for_others(world: SimpleNamespace, at:
     assert refusal.value.field == "email"
 
 
+@pytest.mark.postgres
 def test_whoever_holds_two_offices_chooses_which_one_acts(world: SimpleNamespace, at: datetime) -> None:
     second = worlds.officer(
         world.institutions.participation, "liaison", "", at, world.coordination, user=world.liaison.user
@@ -66,6 +67,7 @@ def test_a_room_above_adds_what_it_keeps(world: SimpleNamespace, at: datetime) -
     assert data["follows"] == [world.liaison.user.pk]
 
 
+@pytest.mark.postgres
 def test_a_deleted_account_leaves_the_office_and_its_facts_but_nothing_private(
     world: SimpleNamespace, at: datetime
 ) -> None:

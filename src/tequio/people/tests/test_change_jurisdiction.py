@@ -41,6 +41,7 @@ def test_the_day_is_that_of_the_place(world: SimpleNamespace) -> None:
     assert world.jurisdiction.day_of(late) == date(2023, 6, 30)
 
 
+@pytest.mark.slow
 def test_a_stranger_of_the_place_changes_nothing(other: SimpleNamespace, world: SimpleNamespace, at: datetime) -> None:
     for actor in (world.liaison, other.coordination):
         with pytest.raises(Denied):
@@ -69,6 +70,7 @@ def test_a_rule_that_cannot_be_kept_is_refused(world: SimpleNamespace, at: datet
     assert refusal.value.field == field
 
 
+@pytest.mark.postgres
 def test_as_many_holidays_as_allowed_fit_in_an_entry(world: SimpleNamespace, at: datetime) -> None:
     days = [date.fromordinal(730000 + n) for n in range(MOST_HOLIDAYS)]
     actions.change_jurisdiction(

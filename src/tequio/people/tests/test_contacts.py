@@ -12,6 +12,8 @@ from tequio.people import actions, queries
 from tequio.people.models import Contact, Post
 from tequio.record import queries as record
 
+pytestmark = pytest.mark.postgres
+
 
 def _post(world: SimpleNamespace, at: datetime, *, unit: str = "", title: str = "") -> Post:
     return actions.add_post(
@@ -90,6 +92,7 @@ def test_what_is_not_one_post_is_refused(world: SimpleNamespace, at: datetime) -
             actions.merge_posts(kept=kept, merged=merged, actor=world.coordination, at=at)
 
 
+@pytest.mark.slow
 def test_only_coordination_touches_posts_and_contacts(
     world: SimpleNamespace, other: SimpleNamespace, at: datetime
 ) -> None:

@@ -35,6 +35,7 @@ def ally(world: SimpleNamespace, at: datetime, **more: Any) -> Any:
     )
 
 
+@pytest.mark.slow
 def test_the_directory_has_a_public_face_and_an_internal_one(
     world: SimpleNamespace, client_of: Callable[[Any], Client], at: datetime
 ) -> None:
@@ -54,6 +55,7 @@ def test_the_directory_has_a_public_face_and_an_internal_one(
     assert "datos@nl.example" not in inside.get("/nl/directorio.csv").content.decode(), "the open file is one for all"
 
 
+@pytest.mark.postgres
 def test_a_post_outlives_whoever_held_it(world: SimpleNamespace, at: datetime) -> None:
     today, name = world.jurisdiction.day_of(at), world.post.contacts.get(kind="name")
     actions.end_contact(contact=name, ends_on=today, actor=world.coordination, at=at)
@@ -82,6 +84,7 @@ def test_a_post_outlives_whoever_held_it(world: SimpleNamespace, at: datetime) -
         )
 
 
+@pytest.mark.postgres
 def test_the_register_names_the_post_that_answers(
     world: SimpleNamespace, client_of: Callable[[Any], Client], at: datetime
 ) -> None:
@@ -161,6 +164,7 @@ def test_what_the_directory_says_of_a_public_ally_never_changes_without_an_entry
     assert said["data"]["shares_sha256"] == hashlib.sha256("Otro padrón".encode()).hexdigest()
 
 
+@pytest.mark.postgres
 def test_outreach_names_only_those_that_joined(
     world: SimpleNamespace, client_of: Callable[[Any], Client], at: datetime
 ) -> None:
@@ -200,6 +204,8 @@ def test_outreach_names_only_those_that_joined(
     assert Approach.objects.count() == 2
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_directory_costs_the_same_however_long(
     world: SimpleNamespace, client_of: Callable[[Any], Client], at: datetime
 ) -> None:

@@ -16,7 +16,6 @@ from tequio.people.tests.test_leaders import note
 from tequio.people.tests.test_organisations import published
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

@@ -27,6 +27,7 @@ def test_holds_from_midnight_to_midnight_of_the_place(world: SimpleNamespace, at
     assert [bool(can_go_out(item(world), one)) for one in edges] == [True, False, False, True]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("channel", "audience", "goes", "cost"),
     [
@@ -81,6 +82,7 @@ def test_lets_only_a_legal_office_of_the_place_sign_what_the_site_found(
     assert not can_decide_item(world.legal, held, at + timedelta(30))
 
 
+@pytest.mark.postgres
 def test_publishes_sign_offs_but_no_draft_and_no_refusal(world: SimpleNamespace, at: datetime, client_of: Any) -> None:
     period(world, at, *JUNE)
     (held,) = actions.hold_item(item=item(world, "Frase reservada"), actor=world.coordination, at=at)
@@ -98,6 +100,7 @@ def test_publishes_sign_offs_but_no_draft_and_no_refusal(world: SimpleNamespace,
     assert not can_go_out(item(world, "Frase reservada"), at)
 
 
+@pytest.mark.postgres
 def test_tells_everybody_each_change_of_a_period(world: SimpleNamespace, at: datetime, client_of: Any) -> None:
     by: dict[str, Any] = {"period": period(world, at, *JUNE), "actor": legal(world, at), "at": at}
     for last, reason, revision in (
@@ -116,6 +119,7 @@ def test_tells_everybody_each_change_of_a_period(world: SimpleNamespace, at: dat
     assert all(one in shown for one in ("Se votó antes.", "Era de otro estado.", day(JUNE[1]), "se canceló"))
 
 
+@pytest.mark.postgres
 def test_forgets_private_words_a_year_after(world: SimpleNamespace, at: datetime) -> None:
     period(world, at, *JUNE)
     (held,) = actions.hold_item(item=item(world), actor=world.coordination, at=at)

@@ -39,6 +39,8 @@ def _with_password(user: User) -> dict[str, str]:
     return {"login": user.email, "password": PASSWORD}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_coordination_without_second_step_enters_and_sets_one_before_working(
     world: SimpleNamespace, that_day: datetime, client: Client
 ) -> None:
@@ -89,12 +91,15 @@ def test_signing_up_with_a_known_address_tells_nothing(
     assert {(answer.status_code, answer["Location"]) for answer in answers} == {(302, "/cuenta/confirm-email/")}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_whoever_tries_too_often_waits(world: SimpleNamespace, that_day: datetime, client: Client) -> None:
     given = {"email": "", "password1": "x", "password2": "y"}
     seen = {client.post("/cuenta/signup/", given).status_code for _ in range(21)}
     assert 429 in seen
 
 
+@pytest.mark.slow
 def test_whoever_guessed_too_often_reads_how_long_to_wait(
     world: SimpleNamespace, that_day: datetime, client: Client, settings: Any
 ) -> None:

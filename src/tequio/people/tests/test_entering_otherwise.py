@@ -15,7 +15,6 @@ from django.core.cache import cache
 from tequio.people.tests import worlds
 from tests.browser import Visit, axe
 
-pytest_plugins = ("tests.browser", "tests.flush")
 PASSWORD = "una-clave-larga-1"
 
 

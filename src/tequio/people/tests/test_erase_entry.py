@@ -22,8 +22,6 @@ from tequio.record.queries import beside
 from tequio.record.tests.bells import ring
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
-
 PERSONAL = {"name": "Ana Pérez", "text": "Vivo en el 14 de la calle Aldama.", "file-1": "4c1e" * 16}
 
 
@@ -61,6 +59,7 @@ def nobody_reads_them(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(beside.disclosable, "_fillers", [])
 
 
+@pytest.mark.postgres
 def test_what_is_chosen_goes_with_its_salt_and_its_copies_and_the_bytes_stay(
     world: SimpleNamespace, at: datetime, copies: dict[str, str]
 ) -> None:
@@ -98,6 +97,7 @@ def test_the_installation_may_too(world: SimpleNamespace, at: datetime) -> None:
     assert left(row) == {}
 
 
+@pytest.mark.slow
 def test_nobody_else_may_and_each_hears_why(
     world: SimpleNamespace, other: SimpleNamespace, at: datetime, copies: dict[str, str]
 ) -> None:
@@ -227,6 +227,7 @@ def test_a_page_shows_no_value_that_is_not_public(
     assert PERSONAL["text"] not in public
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "sent", [{}, {"basis": "asked"}, {"name": "name"}, {"name": "email", "basis": "asked"}, {"basis": "x", "name": "x"}]
 )
@@ -259,6 +260,7 @@ def test_when_nothing_is_left_the_page_says_so(
     assert again.status_code == 422
 
 
+@pytest.mark.postgres
 def test_the_page_of_the_entry_tells_when_and_why_and_offers_it_only_to_whoever_may(
     world: SimpleNamespace, at: datetime, client_of: Callable[[Any], Client]
 ) -> None:

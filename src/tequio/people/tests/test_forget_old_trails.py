@@ -10,6 +10,7 @@ from tequio.people.tests import worlds
 from tequio.record import queries as record
 
 
+@pytest.mark.postgres
 @pytest.mark.django_db
 def test_traces_past_their_retention_are_forgotten_and_facts_are_not(at: datetime) -> None:
     world = worlds.nuevo_leon(at)

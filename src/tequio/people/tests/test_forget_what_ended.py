@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from types import SimpleNamespace
 
+import pytest
 from allauth.account.models import EmailAddress
 from django.contrib.sessions.models import Session
 from django.test import Client
@@ -13,6 +14,8 @@ from tequio.kit import clock
 from tequio.people import actions, tasks
 from tequio.people.models import Invitation, User
 from tequio.people.vocab import INVITATION_DAYS, UNTAKEN_DAYS
+
+pytestmark = pytest.mark.postgres
 
 
 def test_sessions_end(world: SimpleNamespace) -> None:

@@ -13,6 +13,8 @@ from tequio.people.tests import worlds
 from tequio.people.vocab import Trait
 from tests.chance import dice
 
+pytestmark = pytest.mark.postgres
+
 CENSUS = {
     "sex": {"women": 500, "men": 500},
     "municipality": {"Monterrey": 600, "Apodaca": 390, "Rayones": 10},

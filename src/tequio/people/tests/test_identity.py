@@ -28,9 +28,11 @@ from tequio.people.tests.provider import (
 )
 from tests.browser import Visit, axe
 
-pytest_plugins = ("tests.browser", "tests.flush", "tequio.people.tests.provider")
+pytest_plugins = ("tequio.people.tests.provider",)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_whoever_has_an_account_enters_with_their_institution(world: SimpleNamespace, provider: Provider) -> None:
     offices = Tenure.objects.count()
     assert "Mi institución" in Client().get("/cuenta/login/").content.decode()
@@ -40,11 +42,14 @@ def test_whoever_has_an_account_enters_with_their_institution(world: SimpleNames
     assert Tenure.objects.count() == offices, "an identity gives no office"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_second_step_is_still_asked(world: SimpleNamespace, provider: Provider) -> None:
     provider.claims = {"email": world.coordination.user.email}
     assert not is_in(enter(provider))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "claims",
     [
@@ -74,6 +79,7 @@ def test_what_the_provider_does_not_prove_opens_nothing(
     assert User.objects.count() == people, "no account is made from outside"
 
 
+@pytest.mark.slow
 def test_a_token_that_somebody_else_signed_opens_nothing(world: SimpleNamespace, provider: Provider) -> None:
     provider.signer = new_key()
     assert not is_in(enter(provider))
@@ -87,6 +93,8 @@ def test_an_answer_to_another_question_opens_nothing(world: SimpleNamespace, pro
     assert not is_in(client), "the nonce of the first question does not serve the second"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_address_that_nobody_proved_here_opens_nothing(
     world: SimpleNamespace, provider: Provider, at: datetime
 ) -> None:
@@ -108,6 +116,7 @@ def test_without_a_provider_the_page_offers_none(world: SimpleNamespace) -> None
 # Who is whom
 
 
+@pytest.mark.slow
 def test_the_same_subject_of_another_provider_is_another_person(
     world: SimpleNamespace, providers: Callable[[], Provider]
 ) -> None:
@@ -120,6 +129,8 @@ def test_the_same_subject_of_another_provider_is_another_person(
     assert client.session["_auth_user_id"] == str(world.other_liaison.user.pk)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_known_subject_enters_whatever_became_of_its_address(world: SimpleNamespace, provider: Provider) -> None:
     enter(provider)
     for claims in ({"email": "apellido.nuevo@nl.example"}, {"email": None, "email_verified": None}):
@@ -127,12 +138,15 @@ def test_a_known_subject_enters_whatever_became_of_its_address(world: SimpleName
         assert enter(provider).session["_auth_user_id"] == str(world.liaison.user.pk)
 
 
+@pytest.mark.slow
 def test_whoever_inherits_an_address_does_not_inherit_the_account(world: SimpleNamespace, provider: Provider) -> None:
     enter(provider)
     provider.claims = {"sub": "43"}
     assert not is_in(enter(provider)), "the account belongs to subject 42 of the same provider (OIDC Core 5.7)"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_whoever_got_a_new_subject_releases_the_old_one(
     world: SimpleNamespace, provider: Provider, settings: Any
 ) -> None:
@@ -150,6 +164,7 @@ def test_whoever_got_a_new_subject_releases_the_old_one(
     assert not is_in(enter(provider))
 
 
+@pytest.mark.slow
 def test_a_site_registered_anew_knows_people_by_their_address_again(
     world: SimpleNamespace, provider: Provider, settings: Any
 ) -> None:
@@ -161,6 +176,7 @@ def test_a_site_registered_anew_knows_people_by_their_address_again(
     assert is_in(enter(provider))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("email", ["enlace@nl.example", "Enlace.Antes@nl.example"])
 def test_a_link_from_before_links_named_their_provider_goes_on(
     world: SimpleNamespace, provider: Provider, email: str
@@ -172,6 +188,8 @@ def test_a_link_from_before_links_named_their_provider_goes_on(
     assert is_in(enter(provider)), "from then on the subject is known, and its provider"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_link_from_before_serves_nobody_else_of_a_new_provider(world: SimpleNamespace, provider: Provider) -> None:
     _link_as_before(world.liaison.user, "enlace@nl.example")
     provider.claims = {"email": "nadie@nl.example"}
@@ -188,6 +206,7 @@ def _link_as_before(user: User, email: str) -> None:
 # What providers say
 
 
+@pytest.mark.slow
 def test_the_address_may_come_from_userinfo(world: SimpleNamespace, provider: Provider) -> None:
     """As Login.gov does: its token says only who, and its state and nonce are long."""
     provider.claims = {"email": None, "email_verified": None, "sub": "8b2ae317-9c7a-4e07-9e2d-3b9be0a7e1d1"}
@@ -197,6 +216,7 @@ def test_the_address_may_come_from_userinfo(world: SimpleNamespace, provider: Pr
     assert is_in(enter(provider))
 
 
+@pytest.mark.slow
 def test_entra_proves_the_domain_of_an_address(world: SimpleNamespace, provider: Provider) -> None:
     """Its keys name no algorithm, and it has no email_verified: xms_edov says that the domain is the tenant's."""
     provider.keys = [published(new_key(), kid="0", use="sig"), published(provider.signer, kid="1", use="sig")]
@@ -206,6 +226,7 @@ def test_entra_proves_the_domain_of_an_address(world: SimpleNamespace, provider:
     assert is_in(enter(provider))
 
 
+@pytest.mark.slow
 def test_google_leaves_the_scheme_out_of_its_name(world: SimpleNamespace, provider: Provider) -> None:
     provider.discovered = {"issuer": "https://accounts.example"}
     provider.claims = {"iss": "accounts.example", "azp": "tequio", "hd": "nl.example"}
@@ -214,12 +235,14 @@ def test_google_leaves_the_scheme_out_of_its_name(world: SimpleNamespace, provid
     assert is_in(enter(provider)), "both names are of one provider"
 
 
+@pytest.mark.slow
 def test_keycloak_publishes_a_key_that_only_encrypts(world: SimpleNamespace, provider: Provider) -> None:
     other = published(new_key(), kid="0", use="enc", alg="RSA-OAEP")
     provider.keys = [other, *provider.keys]
     assert is_in(enter(provider))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("names", [("a", "b"), (None, None)], ids=["named keys", "keys without a name"])
 def test_a_token_may_leave_out_which_key_signed_it(
     world: SimpleNamespace, provider: Provider, names: tuple[str | None, str | None]
@@ -234,6 +257,7 @@ def test_a_token_may_leave_out_which_key_signed_it(
     assert not is_in(enter(provider))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seconds", [-100, 100])
 def test_clocks_may_differ_by_two_minutes(world: SimpleNamespace, provider: Provider, seconds: int) -> None:
     theirs = int(time.time()) + seconds
@@ -244,6 +268,7 @@ def test_clocks_may_differ_by_two_minutes(world: SimpleNamespace, provider: Prov
 # What goes wrong
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "wrong",
     [
@@ -282,6 +307,7 @@ def test_a_provider_that_does_not_answer_is_told_before_leaving(world: SimpleNam
     assert "contraseña" in answer.content.decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("back", [{}, {"code": "1", "state": "de ayer"}, {"error": "server_error"}], ids=str)
 def test_whoever_comes_back_without_an_answer_may_try_again(
     world: SimpleNamespace, provider: Provider, back: dict[str, str]

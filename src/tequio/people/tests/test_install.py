@@ -69,6 +69,7 @@ def test_a_stranger_founds_nothing(db: None, at: datetime) -> None:
         actions.install(**GIVEN, actor=worlds.STRANGER, at=at)
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("wrong", "field"),
     [
@@ -131,6 +132,7 @@ def test_the_code_is_thrown_away_and_is_never_the_same(
     assert queries.setup_code() != before
 
 
+@pytest.mark.slow
 def test_the_first_run_page_keeps_the_same_of_the_installation_as_the_command_does(
     db: None, client: Client, settings: Any, tmp_path: Path
 ) -> None:

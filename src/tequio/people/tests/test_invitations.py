@@ -26,6 +26,7 @@ def invite(world: SimpleNamespace, at: datetime, actor: Actor | None = None, **g
     return actions.invite(**sent, actor=actor or world.coordination, at=at)
 
 
+@pytest.mark.postgres
 def test_whoever_accepts_gets_an_account_with_a_proven_address_and_the_office(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -65,6 +66,7 @@ def test_somebody_signed_in_does_not_accept_for_another_address(world: SimpleNam
         actions.accept_invitation(invitation=invite(world, at), password=PASSWORD, actor=world.citizen, at=at)
 
 
+@pytest.mark.postgres
 def test_an_account_that_never_proved_the_address_is_taken_from_whoever_opened_it(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -76,6 +78,7 @@ def test_an_account_that_never_proved_the_address_is_taken_from_whoever_opened_i
     assert queries.claimed_account(MAIL) == squatter
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("password", [None, "", "corta", "nueva.persona@correo"])
 def test_a_weak_password_is_refused_and_the_invitation_stays(
     world: SimpleNamespace, at: datetime, password: str | None
@@ -95,6 +98,7 @@ def test_an_invitation_is_accepted_once(world: SimpleNamespace, at: datetime) ->
         actions.accept_invitation(invitation=invitation, password=PASSWORD, actor=worlds.STRANGER, at=at)
 
 
+@pytest.mark.postgres
 def test_a_link_lives_fourteen_days_and_resending_gives_it_more(world: SimpleNamespace, at: datetime) -> None:
     invitation = invite(world, at)
     earlier = actions.write_invitation(invitation=invitation, actor=SYSTEM, at=at)
@@ -161,6 +165,7 @@ def test_what_cannot_be_offered_is_refused(
     assert refusal.value.field == field
 
 
+@pytest.mark.slow
 def test_only_its_coordination_invites(world: SimpleNamespace, other: SimpleNamespace, at: datetime) -> None:
     invitation = invite(world, at)
     for actor in (world.liaison, world.monitoring, other.coordination, world.citizen, worlds.STRANGER):

@@ -40,6 +40,7 @@ def test_an_invitation_page_leads_everybody_where_they_must_go(
     assert client_of(None).get(path).status_code == 200, "an accepted invitation says so"
 
 
+@pytest.mark.slow
 def test_a_weak_password_is_shown_beside_its_field_and_a_good_one_opens_the_desk(
     world: SimpleNamespace, that_day: datetime, client_of: Enter
 ) -> None:

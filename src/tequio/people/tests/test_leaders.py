@@ -48,6 +48,7 @@ def facilitation(world: SimpleNamespace, at: datetime) -> Any:
     return worlds.officer(world.institutions.culture, "facilitation", "facilita@nl.example", at, world.coordination)
 
 
+@pytest.mark.slow
 def test_nobody_else_learns_that_the_directory_exists(
     world: SimpleNamespace, other: SimpleNamespace, facilitation: Any, client_of: Callable[[Any], Client], at: datetime
 ) -> None:
@@ -102,6 +103,7 @@ def test_nothing_of_them_stands_in_the_record_nor_in_the_trail(world: SimpleName
         assert private not in said
 
 
+@pytest.mark.postgres
 def test_what_is_kept_goes_when_the_consent_does(world: SimpleNamespace, at: datetime) -> None:
     leader = note(world, at)
     actions.erase_leader(leader=leader, actor=world.coordination, at=at)

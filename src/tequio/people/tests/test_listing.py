@@ -29,6 +29,7 @@ def unlisted(world: SimpleNamespace, at: datetime) -> Institution:
     return made
 
 
+@pytest.mark.slow
 def test_only_who_works_there_sees_what_is_not_listed(
     world: SimpleNamespace, other: SimpleNamespace, unlisted: Institution, client_of: Callable[[Any], Client]
 ) -> None:
@@ -98,6 +99,8 @@ def test_merging_what_is_not_public_states_nothing(world: SimpleNamespace, unlis
     assert queries.resolve_urns([unlisted.urn]) == {}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("is_listed", "facts", "told"), [(True, 1, "el registro público dirá"), (False, 0, "nadie de fuera")]
 )
@@ -165,6 +168,7 @@ def test_the_list_and_the_question_say_plainly_what_is_public(
     assert "verán el puesto, no quién lo ocupa" in question
 
 
+@pytest.mark.postgres
 def test_a_post_in_use_is_merged_from_the_page_that_keeps_it(
     world: SimpleNamespace, client_of: Callable[[Any], Client], at: datetime
 ) -> None:

@@ -14,6 +14,8 @@ from tequio.kit.policy import Denied, Refused
 from tequio.people import actions, names, queries
 from tequio.people.models import Institution, Merge
 
+pytestmark = pytest.mark.postgres
+
 
 def body(world: SimpleNamespace, at: datetime, name: str, **more: Any) -> Institution:
     return actions.add_institution(

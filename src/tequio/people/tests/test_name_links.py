@@ -36,6 +36,8 @@ def test_stays_words_where_there_is_no_public_page(at: datetime) -> None:
     assert [name_link(one) for one in (culture, "<Vecinas>", None)] == ["Secretaría de Cultura", "&lt;Vecinas&gt;", ""]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_costs_no_query_in_its_own_place_and_names_its_own_place_in_another(
     at: datetime, django_assert_num_queries: Any
 ) -> None:

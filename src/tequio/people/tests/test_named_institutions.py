@@ -23,6 +23,7 @@ def add(client: Client, **values: str) -> Any:
     return client.post(reverse("people:add-institution", args=["nl"]), {"sector": "government", **values})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("field", ["name", "short_name", "aliases"])
 def test_a_person_is_asked_about_before_the_directory_has_her(
     field: str, world: SimpleNamespace, client_of: Enter
@@ -37,6 +38,7 @@ def test_a_person_is_asked_about_before_the_directory_has_her(
     assert queries.institution_called(world.jurisdiction, PERSON) is not None
 
 
+@pytest.mark.postgres
 def test_a_name_that_was_kept_is_not_asked_about_again(world: SimpleNamespace, client_of: Enter) -> None:
     client = client_of(world.coordination)
     add(client, name=PERSON, is_no_person="on")
@@ -84,6 +86,7 @@ def test_a_name_that_another_has_leads_to_it(world: SimpleNamespace, client_of: 
     assert f'<a href="{culture.get_absolute_url()}">{culture.name}</a>' in page.content.decode()
 
 
+@pytest.mark.slow
 def test_whoever_may_invites_somebody_from_the_page_of_an_institution(world: SimpleNamespace, client_of: Enter) -> None:
     culture = world.institutions.culture
     way = f"{reverse('people:invite', args=['nl'])}?institution={culture.public_id}"

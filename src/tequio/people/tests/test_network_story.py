@@ -15,6 +15,7 @@ from tequio.people.models import Approach
 from tequio.people.tests import worlds
 
 
+@pytest.mark.postgres
 @pytest.mark.django_db
 def test_an_organisation_is_counted_and_named_once_it_joins(
     at: datetime, client: Client, pytestconfig: pytest.Config

@@ -23,6 +23,8 @@ from tequio.people.tests import worlds
 from tequio.record import queries as record
 from tequio.record.actions import listeners
 
+pytestmark = pytest.mark.postgres
+
 FORM = {
     "name": "Red de Vecinas",
     "scope": "local",
@@ -76,6 +78,7 @@ def published(world: SimpleNamespace, at: datetime, **more: Any) -> Organisation
     return actions.publish_organisation(organisation=organisation, actor=world.coordination, at=at)
 
 
+@pytest.mark.slow
 def test_a_stranger_registers_confirms_and_is_published(
     world: SimpleNamespace, client_of: Callable[[Any], Client], at: datetime
 ) -> None:
@@ -189,6 +192,7 @@ def test_a_robot_and_an_impatient_one_reach_nobody(world: SimpleNamespace, clien
     assert FORM["name"] in late.content.decode(), "what was typed is not lost"
 
 
+@pytest.mark.slow
 def test_nobody_buries_an_address_in_letters_from_many_networks(
     world: SimpleNamespace, client_of: Callable[[Any], Client]
 ) -> None:
@@ -199,6 +203,7 @@ def test_nobody_buries_an_address_in_letters_from_many_networks(
     assert answers == [302] * 10 + [429]
 
 
+@pytest.mark.slow
 def test_a_lost_link_goes_to_the_address_that_is_known(
     world: SimpleNamespace, client_of: Callable[[Any], Client], at: datetime
 ) -> None:

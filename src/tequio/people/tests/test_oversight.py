@@ -22,6 +22,7 @@ def read(answer: Any) -> str:
     return " ".join(html.fromstring(answer.content.decode()).text_content().split())
 
 
+@pytest.mark.postgres
 def test_is_stated_withdrawn_and_restored_in_public(world: Any, client_of: Any) -> None:
     chief, visitor, bodies = client_of(world.coordination), client_of(None), world.institutions
     page = bodies.monitoring.get_absolute_url()
@@ -71,6 +72,7 @@ def test_to_the_head_of_the_watched_is_said(
     assert bool(can_judge(world.monitoring, by=None, bodies=[bodies.culture.pk], since=at.date())) == may_judge
 
 
+@pytest.mark.postgres
 def test_is_not_missing_of_an_autonomous_body(world: Any, client_of: Any, at: datetime) -> None:
     by: dict[str, Any] = {"jurisdiction": world.jurisdiction, "actor": world.coordination, "at": at}
     people.add_institution(name="Instituto", sector="oversight", branch="autonomous", **by)

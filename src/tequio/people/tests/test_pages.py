@@ -45,6 +45,7 @@ def _fill(address: str, world: SimpleNamespace) -> str:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", PRIVATE)
 def test_a_private_page_opens_for_its_coordination_and_says_no_to_the_rest(
     address: str, world: SimpleNamespace, other: SimpleNamespace, client_of: Enter
@@ -62,6 +63,7 @@ def test_only_who_has_not_signed_in_is_asked_to(world: SimpleNamespace, client_o
         assert ("?next=/nl/ajustes/" in answer.content.decode()) is is_asked
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", PUBLIC)
 def test_a_public_page_opens_for_everybody(
     address: str, world: SimpleNamespace, other: SimpleNamespace, client_of: Enter
@@ -78,6 +80,7 @@ def test_ones_account_asks_who_one_is(address: str, world: SimpleNamespace, clie
     assert world.liaison.office.title in client_of(world.liaison).get(address).content.decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", [address for address in PRIVATE if "{" in address])
 def test_the_same_address_in_another_place_shows_nothing(
     address: str, world: SimpleNamespace, other: SimpleNamespace, client_of: Enter
@@ -123,6 +126,7 @@ def test_the_directory_is_searched_by_alias_without_accents_and_filtered_by_sect
     assert "Secretaría de Cultura" not in found
 
 
+@pytest.mark.slow
 def test_the_directory_of_a_place_holds_nothing_of_another(
     world: SimpleNamespace, other: SimpleNamespace, that_day: datetime, client_of: Enter
 ) -> None:
@@ -145,6 +149,7 @@ def test_the_exports_hold_the_same_rows_and_explain_their_fields(world: SimpleNa
     assert few.count("\n") == 2
 
 
+@pytest.mark.slow
 def test_the_directory_costs_the_same_however_long_it_is(
     world: SimpleNamespace, that_day: datetime, django_assert_max_num_queries: Callable[[int], Any], client: Client
 ) -> None:
@@ -202,6 +207,7 @@ def test_the_list_of_people_is_searched_by_mail_and_role(world: SimpleNamespace,
     assert "otro.enlace@nl.example" not in found
 
 
+@pytest.mark.slow
 def test_the_list_of_people_costs_the_same_however_many_they_are(
     world: SimpleNamespace,
     client_of: Enter,
@@ -280,6 +286,7 @@ def test_posts_and_contacts_are_kept_in_the_browser(world: SimpleNamespace, clie
     assert "segunda@nl.example" not in client.get(posts).content.decode()
 
 
+@pytest.mark.slow
 def test_a_contact_of_one_place_is_not_touched_from_another(
     world: SimpleNamespace, other: SimpleNamespace, client_of: Enter
 ) -> None:
@@ -314,6 +321,7 @@ def test_one_downloads_ones_data(world: SimpleNamespace, client_of: Enter) -> No
     assert json.loads(answer.content)["email"] == world.liaison.user.email
 
 
+@pytest.mark.slow
 def test_one_deletes_ones_account_and_is_out(world: SimpleNamespace, client_of: Enter) -> None:
     client = client_of(world.liaison)
     assert client.post("/mi-cuenta/borrar/", {}).status_code in (200, 422)

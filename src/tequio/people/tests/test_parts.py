@@ -27,6 +27,7 @@ def use(world: SimpleNamespace, at: datetime, codes: Iterable[str]) -> Jurisdict
     return actions.choose_parts(jurisdiction=world.jurisdiction, used=codes, actor=world.coordination, at=at)
 
 
+@pytest.mark.postgres
 def test_the_coordination_chooses_in_public_and_only_what_changes_is_a_fact(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -39,6 +40,7 @@ def test_the_coordination_chooses_in_public_and_only_what_changes_is_a_fact(
     assert json.loads(bytes(entry.entry))["data"] == {"unused_parts": ["allies", "leaders"]}
 
 
+@pytest.mark.slow
 def test_nobody_else_chooses(other: SimpleNamespace, world: SimpleNamespace, at: datetime) -> None:
     for actor in (world.liaison, other.coordination):
         with pytest.raises(Denied):
@@ -60,6 +62,7 @@ def test_a_municipality_starts_small(level: str, unused: list[str], world: Simpl
     assert founded.unused_parts == unused
 
 
+@pytest.mark.slow
 def test_the_page_switches_off_and_on_again_and_nothing_is_lost(
     world: SimpleNamespace, client_of: Callable[[Any], Client]
 ) -> None:
@@ -110,6 +113,7 @@ def test_an_organisation_still_opens_its_own_link_to_withdraw(
     assert stranger.get(f"/nl/organizaciones/enlace/{token}/").status_code == 200
 
 
+@pytest.mark.postgres
 def test_the_page_says_which_part_needs_which_and_the_record_which_are_not_used(
     world: SimpleNamespace, client_of: Callable[[Any], Client], at: datetime
 ) -> None:

@@ -30,6 +30,7 @@ def who(world: SimpleNamespace, other: SimpleNamespace) -> dict[str, Any]:
     return {name: actors.get(name) or getattr(world, name) for name in WHO}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("question", TABLE)
 def test_a_place_belongs_to_its_coordination(question: str, who: dict[str, Any], world: SimpleNamespace) -> None:
     for name, actor in who.items():
@@ -38,12 +39,14 @@ def test_a_place_belongs_to_its_coordination(question: str, who: dict[str, Any],
         assert bool(answer.reason) is not bool(answer), "a no has its reason, a yes needs none"
 
 
+@pytest.mark.postgres
 def test_an_office_ends_by_its_coordination_or_its_holder(who: dict[str, Any], world: SimpleNamespace) -> None:
     tenure = Tenure.objects.select_related("office__institution__jurisdiction", "user").get(user=world.liaison.user)
     for name, actor in who.items():
         assert bool(policies.can_end_office(actor, tenure)) is (name in {"system", "coordination", "liaison"}), name
 
 
+@pytest.mark.slow
 def test_an_account_is_its_owners(who: dict[str, Any], world: SimpleNamespace, at: datetime) -> None:
     tenure = Tenure.objects.select_related("office__institution__jurisdiction", "user").get(user=world.liaison.user)
     for name, actor in who.items():
@@ -53,6 +56,7 @@ def test_an_account_is_its_owners(who: dict[str, Any], world: SimpleNamespace, a
         assert not policies.can_install(actor), "this site already exists"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", ["open", "expired", "accepted", "withdrawn"])
 def test_an_invitation_is_taken_while_it_stands(
     state: str, who: dict[str, Any], world: SimpleNamespace, at: datetime
@@ -81,6 +85,7 @@ def test_an_institution_is_held_only_by_whoever_acts_for_it(world: SimpleNamespa
     assert not policies.holds(world.citizen, "liaison")
 
 
+@pytest.mark.postgres
 def test_the_list_of_an_unfinished_place_closes_when_its_coordination_arrives(
     world: SimpleNamespace, at: datetime
 ) -> None:

@@ -9,6 +9,7 @@ from email.message import EmailMessage
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
 from django.test import Client
 
 from tequio.jobs import worker
@@ -21,6 +22,8 @@ from tequio.people.tests import worlds
 from tequio.record import queries as record
 from tequio.web.letters import frame_letter
 from tests.smtp import Mailbox
+
+pytestmark = pytest.mark.slow
 
 
 def letters_in(smtp: Mailbox) -> list[EmailMessage]:
@@ -69,6 +72,7 @@ def test_the_mail_brings_a_link_that_opens_the_office(
     assert path.split("/")[2] not in str([(t.data, t.after) for t in record.trail_of(invitation.office.urn)])
 
 
+@pytest.mark.postgres
 def test_a_mail_told_twice_leaves_one_link_that_works(
     world: SimpleNamespace, that_day: datetime, smtp: Mailbox
 ) -> None:
@@ -108,6 +112,7 @@ def test_nobody_is_told_when_the_account_is_gone(world: SimpleNamespace, that_da
     assert letters_in(smtp) == []
 
 
+@pytest.mark.postgres
 def test_a_citizen_opens_an_account_by_proving_the_address(
     world: SimpleNamespace, that_day: datetime, smtp: Mailbox, client: Client
 ) -> None:
@@ -125,6 +130,7 @@ def test_a_citizen_opens_an_account_by_proving_the_address(
     assert queries.claimed_account("vecina@correo.example")
 
 
+@pytest.mark.postgres
 def test_a_forgotten_password_is_replaced_by_mail(
     world: SimpleNamespace, that_day: datetime, smtp: Mailbox, client: Client
 ) -> None:

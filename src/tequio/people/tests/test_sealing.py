@@ -18,6 +18,8 @@ from tequio.people.tests import worlds
 from tequio.people.tests.codes import make_code
 from tequio.people.vocab import Seal
 
+pytestmark = pytest.mark.postgres
+
 
 def test_second_steps_go_on_after_a_new_secret_key(world: SimpleNamespace, settings: Any) -> None:
     user, old = world.coordination.user, settings.SECRET_KEY

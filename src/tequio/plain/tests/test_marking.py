@@ -117,6 +117,7 @@ def test_markdown_and_html_give_only_their_prose() -> None:
     assert list_words(blank_html(page)) == ["un titulo largo que no lleva punto", "lee la guia y"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "piece", [*"abi.\n_(<&`[\u0301", "\u0301\u0323", "a.", "a@", "fue ", "<a ", "<!--", "<code ", "](", "\n```"]
 )

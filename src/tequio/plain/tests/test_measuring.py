@@ -97,6 +97,7 @@ def test_too_short_a_text_gets_no_figure(text: str) -> None:
     assert plain.measure(text + "casa " * 30).inflesz
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.text("aeiouáéíóúüyhqgctlrsxñ", min_size=1, max_size=14))
 def test_syllables_keep_every_letter_and_none_is_empty(word: str) -> None:
@@ -107,6 +108,7 @@ def test_syllables_keep_every_letter_and_none_is_empty(word: str) -> None:
     assert [one.upper() for one in found] == split_syllables(unicodedata.normalize("NFD", word.upper()))
 
 
+@pytest.mark.slow
 @tries(100)
 @given(st.text(max_size=60), st.text(max_size=60))
 def test_paragraphs_add_up(one: str, other: str) -> None:
@@ -125,5 +127,6 @@ def test_the_site_s_own_spanish_stays_fairly_easy() -> None:
     assert whole.inflesz.value >= 65
 
 
+@pytest.mark.slow
 def test_the_site_says_no_sentence_of_more_than_45_words() -> None:
     assert [one for one in list_messages() if any(mark.kind == "long" for mark in plain.mark(one, longest=45))] == []

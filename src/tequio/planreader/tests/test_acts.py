@@ -146,6 +146,7 @@ def test_page_heads_and_a_list_inside_an_agreement_do_not_cut_it() -> None:
     assert {("article-roman", 5), ("ordinal-differs", 45)} < set(list_doubts(reading))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", list(KINDS)[1:])
 @pytest.mark.parametrize("name", ACTS)
 def test_every_kind_of_file_says_the_same(name: str, kind: str) -> None:
@@ -154,6 +155,7 @@ def test_every_kind_of_file_says_the_same(name: str, kind: str) -> None:
     assert list(list_values(other.act)) == list(list_values(plain.act))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["text", "word", "odt", "pdf"])
 def test_the_eighteenth_session_of_guanajuato(kind: str) -> None:
     if not (folder := os.environ.get("TEQUIO_REFERENCE")):

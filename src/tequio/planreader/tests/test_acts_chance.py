@@ -6,6 +6,7 @@ from contextlib import suppress
 from datetime import date, time
 from typing import Any
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -14,6 +15,8 @@ from tequio.planreader.acts.reading import read_act
 from tequio.planreader.acts.source import NoAct
 from tequio.planreader.tests.documents import ACTS
 from tests.chance import tries
+
+pytestmark = pytest.mark.slow
 
 MONTHS = "enero febrero marzo abril mayo junio julio agosto septiembre octubre noviembre diciembre"
 LABELS = (

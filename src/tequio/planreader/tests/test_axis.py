@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tequio.planreader.draft import Contact
 from tequio.planreader.findings import Finding
 from tequio.planreader.recognise import Reading
@@ -100,6 +102,7 @@ def test_what_a_format_says_otherwise_is_kept_apart() -> None:
     assert [finding.params for finding in found(reading, "format-incomplete")] == [{"categories": 1, "indicators": 1}]
 
 
+@pytest.mark.slow
 def test_the_source_document_gives_its_five_axes() -> None:
     reading = reference("001")
 
@@ -124,12 +127,14 @@ def test_x07_the_source_document_has_one_question_of_another_institution() -> No
     assert doubt.params["said"] == reading.drafts[4].parties[0].institution.text  # type: ignore[union-attr]
 
 
+@pytest.mark.slow
 def test_x09_the_source_document_has_one_address_with_a_letter_missing() -> None:
     [doubt] = found(reference("001"), "url-doubtful")
 
     assert doubt.place.first == reference("001").drafts[1].channels[0].link.place.first  # type: ignore[union-attr]
 
 
+@pytest.mark.slow
 def test_people_of_the_source_document_are_private() -> None:
     contacts = [one for draft in reference("001").drafts for person in draft.people for one in person.contacts]
 

@@ -33,6 +33,7 @@ def codes(notes: Notes) -> list[str]:
     return [finding.code for finding in notes.findings]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "start", "end"),
     [
@@ -158,6 +159,7 @@ def write_day(day: date, way: int) -> str:
     )[way]
 
 
+@pytest.mark.slow
 @tries(200)
 @given(DAYS, st.integers(0, 7), st.integers(0, 400), st.integers(0, 7))
 def test_any_two_days_written_in_any_ways_are_read_back(start: date, way: int, length: int, other: int) -> None:
@@ -168,6 +170,7 @@ def test_any_two_days_written_in_any_ways_are_read_back(start: date, way: int, l
     assert codes(notes) == []
 
 
+@pytest.mark.slow
 @tries(200)
 @given(DAYS, st.integers(0, 30), st.sampled_from((" a ", " – ", "-", " al ", "\n", " hasta ")), st.booleans())
 def test_any_two_months_are_read_back_also_where_the_year_is_said_once(
@@ -183,6 +186,7 @@ def test_any_two_months_are_read_back_also_where_the_year_is_said_once(
     assert span(*read_time(cell(told), Notes())) == (str(start.replace(day=1)), str(last_day(year, month)))
 
 
+@pytest.mark.slow
 @tries(300)
 @given(st.lists(st.sampled_from([*PIECES, "\n"]), max_size=12))
 def test_any_words_are_read_or_doubted_and_never_lost(pieces: list[str]) -> None:

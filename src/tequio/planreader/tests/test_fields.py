@@ -79,6 +79,7 @@ def check_the_archive(draft: DraftCommitment) -> None:
     assert draft.resources_assured.code == "partly"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("start", "agency"),
     [("A_", "Archivo General del Estado"), ("B_", "Archivo General del Estado"), ("C_", "Archivo General")],
@@ -102,6 +103,7 @@ def test_the_milestones_have_their_dates_and_who_answers(start: str, agency: str
     ]
 
 
+@pytest.mark.slow
 def test_hidden_words_stay_out_of_the_title() -> None:
     reading = brought("oculto")
 

@@ -6,6 +6,8 @@ from collections import Counter
 from datetime import date
 from decimal import Decimal
 
+import pytest
+
 from tequio.kit.month import Precision, months_between
 from tequio.planreader.draft import Contact, DraftCommitment, DraftMilestone
 from tequio.planreader.findings import Finding
@@ -290,6 +292,7 @@ def test_what_no_field_takes_is_shown() -> None:
     assert found(reading, "text-left-over")[0].params["lines"] == 4
 
 
+@pytest.mark.slow
 def test_two_forms_in_one_file_are_two_drafts() -> None:
     text = own("ficha-agua.txt").document
     body = "\n".join(line.text for line in text.lines)
@@ -302,6 +305,7 @@ def test_two_forms_in_one_file_are_two_drafts() -> None:
     assert reading.leftovers == unaccounted(reading) == ()
 
 
+@pytest.mark.slow
 def test_the_reference_form_gives_its_tree() -> None:
     reading = reference("000")
     draft = only(reading)
@@ -323,6 +327,7 @@ def test_the_reference_form_gives_its_tree() -> None:
     assert months_between(draft.start.on, draft.end.on) == 18
 
 
+@pytest.mark.slow
 def test_the_reference_form_gives_its_parties() -> None:
     draft = only(reference("000"))
 
@@ -337,6 +342,7 @@ def test_the_reference_form_gives_its_parties() -> None:
     assert all(each.is_placeholder for person in draft.people for each in person.contacts)
 
 
+@pytest.mark.slow
 def test_the_reference_form_gives_its_figures_and_targets() -> None:
     draft = only(reference("000"))
 
@@ -365,6 +371,7 @@ def test_the_reference_form_gives_its_figures_and_targets() -> None:
     assert len(draft.comments) == 2
 
 
+@pytest.mark.slow
 def test_the_reference_form_raises_its_doubts() -> None:
     reading = reference("000")
 

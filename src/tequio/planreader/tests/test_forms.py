@@ -43,6 +43,7 @@ def left(reading: Reading) -> list[str]:
     return [line.strip() for piece in reading.leftovers for line in piece.text.split("\n") if line.strip()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("dress", forms.DRESSES)
 def test_whatever_the_order_and_the_dress_each_value_is_in_its_field_or_left_over(dress: str) -> None:
     chance = dice(14)

@@ -19,7 +19,8 @@ from tequio.planreader.tests.documents import HERE, NAMES
 from tequio.planreader.tree import leaves
 from tests.chance import IS_SOAK, tries
 
-pytestmark = pytest.mark.soak
+pytestmark = pytest.mark.slow
+
 _UNWRITABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")  # what no XML can hold
 OFTEN = tries(25, soak=2500, allow=HealthCheck)
 

@@ -196,6 +196,7 @@ def test_a_long_fraction_is_no_telephone_and_a_theme_is_no_office() -> None:
     assert (draft.parties, [one.text.text for one in draft.sections]) == ((), ["climate", "11.8421052631%"])
 
 
+@pytest.mark.slow
 def test_one_that_is_too_long_is_refused_whole() -> None:
     reading = read_rows("Compromiso|Hito", *(f"Agua|Medir el pozo {n}" for n in range(3001)))
 

@@ -80,6 +80,7 @@ def lay_out(plan: dict[str, list[dict[str, Any]]], way: str, luck: Random) -> tu
     return rows + luck.choice(([], [["TOTAL", 7]], [["Elaboró", "Autorizó"], ["Ana Ruiz", "Luis Paz"]])), merged
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["repeated", "once", "merged", "own row", "band"])
 def test_whatever_its_columns_titles_dates_and_kind_of_file(way: str) -> None:
     luck = dice(len(way))
@@ -108,6 +109,7 @@ def test_whatever_its_columns_titles_dates_and_kind_of_file(way: str) -> None:
         assert [draft.sections for draft in drafts] == [()] * len(plan), str((kind, rows))
 
 
+@pytest.mark.slow
 def test_and_any_cells_under_any_meanings_read_again_as_they_were_stored() -> None:
     luck = dice(7)
     odd = (

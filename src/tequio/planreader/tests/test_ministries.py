@@ -125,6 +125,7 @@ def test_goals_are_told_by_their_numbers_alone(said: str) -> None:
     assert ([goal.number for goal in draft.goals], [target.code for target in draft.targets]) == ([3, 16], ["16.10"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lines", [["Presupuesto propio"], ["Presupuesto: $500", "Personal: dos personas"]])
 def test_a_resource_that_begins_like_the_title_of_a_column_is_kept(lines: list[str]) -> None:
     draft = only(read(papers.as_docx([[*ROWS, ["Recursos", "\n".join(lines)]]]), "ficha"))
@@ -217,6 +218,7 @@ def test_prose_keeps_its_own_points(said: str) -> None:
     assert told(only(read_text(f"{LINES}Situación actual:\n{said}"))) == TOLD | {"situation": said}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "titles",
     [

@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
+import pytest
+
 from tequio.planreader.draft import DraftCommitment
 from tequio.planreader.findings import Finding
 from tequio.planreader.recognise import Reading, read
@@ -168,6 +170,7 @@ def test_another_number_opens_another_commitment() -> None:
     assert unaccounted(reading) == ()
 
 
+@pytest.mark.slow
 def test_the_reference_sheet_gives_its_key_actions() -> None:
     reading = reference("004")
     draft = only(reading)
@@ -223,6 +226,7 @@ def test_the_reference_sheet_gives_its_lists() -> None:
     assert [line.code for line in draft.plan_citations] == ["", "1.6"]
 
 
+@pytest.mark.slow
 def test_the_reference_sheet_raises_its_doubts() -> None:
     reading = reference("004")
 

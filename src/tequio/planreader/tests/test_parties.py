@@ -48,6 +48,7 @@ def public_words(draft: DraftCommitment) -> str:
     return " ".join(f"{leaf.text} {leaf.raw}" for leaf in leaves(draft) if not isinstance(leaf, Contact))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "titles",
     [
@@ -81,6 +82,7 @@ PARTY = {
 }
 
 
+@pytest.mark.slow
 @tries(40)
 @given(st.permutations(sorted(PARTY)), st.data())
 def test_columns_in_any_order_and_with_some_missing_put_nothing_in_a_wrong_place(

@@ -78,6 +78,7 @@ def describe(draft: DraftCommitment) -> tuple[object, ...]:
     return draft.title.text, draft.text.text, [one.institution.text for one in draft.parties], steps, sections
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["docx", "utf-8", "cp1252"])
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_gives_the_same_commitments_in_any_layout(layout: str, kind: str) -> None:
@@ -175,6 +176,7 @@ def test_is_not_found_in_other_texts(text: str) -> None:
     assert read(text.encode(), "texto").drafts == ()
 
 
+@pytest.mark.slow
 def test_loses_no_word_however_its_lines_are_mixed() -> None:
     chance = dice(54)
     lines = [line for layout in LAYOUTS for line in write_plan(layout).replace("!", "").split("\n")]

@@ -113,6 +113,7 @@ def test_x11_a_number_of_phases_that_is_not_that_of_the_list_is_doubted(said: st
     assert doubt.params["listed"] == "5"
 
 
+@pytest.mark.slow
 def test_the_source_report_gives_its_phases_and_its_eight_pairs() -> None:
     reading = reference("002")
     route = roadmap(reading)

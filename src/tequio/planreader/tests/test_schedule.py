@@ -115,6 +115,7 @@ COLUMNS = {
 }
 
 
+@pytest.mark.slow
 @tries(60)
 @given(st.permutations(sorted(COLUMNS)), st.data())
 def test_columns_are_known_by_their_headings_in_any_order_and_with_some_missing(
@@ -259,6 +260,7 @@ def test_a_table_says_the_same_in_word_and_in_opendocument() -> None:
         assert tell_all(reading.read(make([rows]))) == [BUY]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("said", "target"),
     [

@@ -44,12 +44,14 @@ def check_same(words: str, make: Make) -> None:
     assert unaccounted(written) == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("make", MAKERS)
 @pytest.mark.parametrize("name", NAMES)
 def test_our_documents_say_the_same_as_word_and_as_opendocument(name: str, make: Make) -> None:
     check_same((HERE / name).read_text(encoding="utf-8"), make)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("make", MAKERS)
 @pytest.mark.parametrize("number", ["000", "004"])
 def test_the_source_documents_say_the_same_as_word_and_as_opendocument(number: str, make: Make) -> None:
@@ -60,6 +62,7 @@ def test_the_source_documents_say_the_same_as_word_and_as_opendocument(number: s
     check_same(path.read_text(encoding="utf-8"), make)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_beside", [True, False])
 def test_a_form_that_is_one_great_table_is_read_like_any_other(is_beside: bool) -> None:
     words = (HERE / "ficha-agua.txt").read_text(encoding="utf-8")
@@ -85,6 +88,7 @@ def test_a_form_that_is_one_great_table_is_read_like_any_other(is_beside: bool) 
     assert unaccounted(reading) == ()
 
 
+@pytest.mark.slow
 def test_the_name_of_a_file_says_nothing_about_it() -> None:
     words = (HERE / "ficha-agua.txt").read_text(encoding="utf-8")
 

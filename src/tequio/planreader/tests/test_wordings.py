@@ -36,6 +36,7 @@ def list_steps(reading: Reading) -> list[str]:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("label", "field"),
     [
@@ -68,6 +69,7 @@ def test_a_field_that_was_guessed_is_doubted(more: str, field: str, value: str) 
     assert [one.params["field"] for one in reading.findings if one.code == "section-guessed"] == [field]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("above", ["", "Responsable: Red del Río\n", "Hitos:\n- Medir (mayo 2031)\n"])
 @pytest.mark.parametrize("label", ["Clave presupuestaria:", "¿Requiere reforma legal?", "Costo para el usuario:"])
 def test_an_unknown_label_is_never_swallowed(above: str, label: str) -> None:

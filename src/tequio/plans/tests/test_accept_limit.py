@@ -63,6 +63,7 @@ def test_a_text_that_grows_after_it_was_accepted_asks_again(
     assert blocking(long) == ["problem"]
 
 
+@pytest.mark.postgres
 def test_a_text_that_shrinks_leaves_no_mark(drafts: SimpleNamespace, long: Commitment, at: datetime) -> None:
     actions.accept_limit(commitment=long, key="problem", reason="Así se acordó.", actor=drafts.coordination, at=at)
     worlds.section(long, "problem", drafts.liaison, at, problem="Breve.")
@@ -74,6 +75,7 @@ def test_a_text_within_its_limit_needs_no_acceptance(drafts: SimpleNamespace, at
         actions.accept_limit(commitment=drafts.lab, key="gender", reason="Sí.", actor=drafts.coordination, at=at)
 
 
+@pytest.mark.slow
 def test_the_reason_of_a_correction_accepts_its_length(world: SimpleNamespace, at: datetime) -> None:
     actions.edit_section(
         commitment=world.lab,

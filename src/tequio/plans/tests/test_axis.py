@@ -26,6 +26,7 @@ def axis(drafts: SimpleNamespace, at: datetime) -> Commitment:
     return worlds.axis(drafts, drafts.plan, at)
 
 
+@pytest.mark.slow
 def test_the_document_holds_every_list_of_the_sheet(axis: Commitment) -> None:
     body = document.commitment_document(axis)
 
@@ -80,6 +81,7 @@ def test_the_sheet_shows_each_section_and_the_periods_of_the_schedule(
         assert words in text
 
 
+@pytest.mark.postgres
 def test_every_section_is_told_in_a_comparison(drafts: SimpleNamespace, axis: Commitment, at: datetime) -> None:
     before = document.commitment_document(axis)
     rows = [{"label": "1", "text": "Usar lenguaje sencillo", "answer": "Ya se hizo.", "state": "done"}]
@@ -91,6 +93,7 @@ def test_every_section_is_told_in_a_comparison(drafts: SimpleNamespace, axis: Co
     assert "Ya se hizo." in "".join(piece.text for piece in change.pieces if piece.kind != "removed")
 
 
+@pytest.mark.postgres
 def test_x07_an_axis_is_bound_to_its_own_institution(drafts: SimpleNamespace, axis: Commitment, at: datetime) -> None:
     assert queries.institution_of(axis) == drafts.institutions.culture.name
 
@@ -133,6 +136,7 @@ def test_a_row_says_what_is_wrong_beside_its_field(form: type, values: dict[str,
     assert list(form(values).errors) == ([wrong] if wrong else [])
 
 
+@pytest.mark.slow
 def test_r032_an_institution_with_two_axes_is_doubted_and_not_refused(
     drafts: SimpleNamespace, axis: Commitment, at: datetime
 ) -> None:

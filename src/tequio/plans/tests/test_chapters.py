@@ -60,6 +60,7 @@ def test_what_is_right_is_saved_and_what_is_wrong_comes_back_with_its_reason(dra
     assert Commitment.objects.get(pk=drafts.lab.pk).months == 6
 
 
+@pytest.mark.slow
 def test_a_section_where_nobody_wrote_is_not_saved_again(drafts: SimpleNamespace) -> None:
     client = as_officer(drafts.coordination)
     for commitment in (drafts.lab, drafts.sheet):
@@ -70,6 +71,7 @@ def test_a_section_where_nobody_wrote_is_not_saved_again(drafts: SimpleNamespace
         assert count_traces(commitment) == before
 
 
+@pytest.mark.slow
 def test_somebody_elses_section_on_the_same_page_stays_theirs(drafts: SimpleNamespace, at: datetime) -> None:
     client, address = as_officer(drafts.liaison), page_of(drafts.lab, "edit_section", "problem")
     mine = read_page(client, address) | {"problem": "Lo mío."}
@@ -81,6 +83,7 @@ def test_somebody_elses_section_on_the_same_page_stays_theirs(drafts: SimpleName
     assert (lab.problem, lab.gender) == ("Lo mío.", "Lo suyo.")
 
 
+@pytest.mark.slow
 def test_two_people_in_one_section_are_told_and_the_rest_of_the_page_is_saved(
     drafts: SimpleNamespace, at: datetime
 ) -> None:
@@ -98,6 +101,7 @@ def test_two_people_in_one_section_are_told_and_the_rest_of_the_page_is_saved(
     assert Commitment.objects.get(pk=drafts.lab.pk).gender == "También mío."
 
 
+@pytest.mark.postgres
 def test_more_rows_in_one_list_lose_nothing_on_the_page(drafts: SimpleNamespace) -> None:
     client, address = as_officer(drafts.liaison), page_of(drafts.lab, "edit_section", "government")
     typed = {"coresponsible-rows-2-name": "Vecinas del Norte", "more": "rows"}
@@ -109,6 +113,8 @@ def test_more_rows_in_one_list_lose_nothing_on_the_page(drafts: SimpleNamespace)
     assert len(answer.context["rows"].forms) == len(drafts.lab.parties.filter(section="government")) + 4
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_one_reason_corrects_each_public_section_of_a_page(world: SimpleNamespace) -> None:
     client, address = as_officer(world.coordination), page_of(world.lab, "edit_section", "problem")
     typed = read_page(client, address) | {"problem": "Otro problema.", "gender-gender": "Otro texto."}

@@ -21,6 +21,7 @@ def of(commitment: Commitment, *, blocking: bool) -> list[str]:
     return [check.sentence for check in found if check.is_blocking == blocking]
 
 
+@pytest.mark.slow
 def test_a_whole_commitment_has_nothing_in_its_way(drafts: SimpleNamespace) -> None:
     assert of(drafts.lab, blocking=True) == []
     assert of(drafts.lab, blocking=False) == []
@@ -49,6 +50,7 @@ def test_every_required_section_is_asked_for_and_an_optional_one_is_not(drafts: 
     ]
 
 
+@pytest.mark.postgres
 def test_one_area_is_not_two(drafts: SimpleNamespace, at: datetime) -> None:
     areas = [{"term": row.term} for row in drafts.lab.classifications.filter(term__scheme="policy-area")]
     worlds.section(drafts.lab, "policy_areas", drafts.liaison, at, rows=[areas[:1]])
@@ -57,12 +59,15 @@ def test_one_area_is_not_two(drafts: SimpleNamespace, at: datetime) -> None:
     assert "1" in sentence
 
 
+@pytest.mark.postgres
 def test_a_value_without_its_why_is_not_justified(drafts: SimpleNamespace, at: datetime) -> None:
     link = drafts.lab.values.get()
     worlds.section(drafts.lab, "values", drafts.liaison, at, rows=[[{"term": link.term, "why": " "}]])
     assert len(of(drafts.lab, blocking=True)) == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_weights_that_do_not_make_one_hundred_refuse_publication(drafts: SimpleNamespace, at: datetime) -> None:
     by = {"revision": None, "actor": drafts.coordination, "at": at}
     first, second, third = drafts.sheet.key_actions.all()
@@ -94,6 +99,7 @@ def test_a_round_sum_is_written_in_full(drafts: SimpleNamespace, at: datetime) -
     assert " 90" in sentence
 
 
+@pytest.mark.postgres
 def test_a_key_action_needs_an_activity(drafts: SimpleNamespace, at: datetime) -> None:
     by = {"revision": None, "actor": drafts.coordination, "at": at}
     for leaf in drafts.sheet.milestones.filter(key_action__label="1"):
@@ -107,6 +113,7 @@ def test_overlapping_key_actions_are_shown_and_not_refused(drafts: SimpleNamespa
     assert "3" in sentence
 
 
+@pytest.mark.slow
 def test_a_bare_milestone_raises_doubts_and_blocks_nothing(drafts: SimpleNamespace, at: datetime) -> None:
     by = {"revision": None, "actor": drafts.liaison, "at": at}
     actions.save_milestone(commitment=drafts.lab, values={"title": "Algo"}, **by)

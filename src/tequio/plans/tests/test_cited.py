@@ -17,6 +17,8 @@ from tequio.plans.tests.test_chapters import read_chapter, read_page
 from tequio.plans.tests.test_writing import as_officer, page_of
 from tequio.plans.vocab import State
 
+pytestmark = pytest.mark.slow
+
 PLAN = {"kind": "plan", "instrument": "Plan de Educación", "period": "2022-2027"}
 LINE = PLAN | {"axis": "Gestión", "code": "3.1", "text": "Abrir <b>datos</b>. " * 9 + "Y usarlos."}
 LAW = {"kind": "law", "instrument": "Ley de Archivos", "article": "7", "published_on": date(2019, 11, 4)}
@@ -96,6 +98,7 @@ def test_lines_without_a_code_are_told_apart_by_their_text(world: SimpleNamespac
     assert [one["text"] for one in version.lines.values()] == ["", "Otro", "Uno"]
 
 
+@pytest.mark.postgres
 def test_only_what_is_public_is_offered(world: SimpleNamespace, draft: Commitment, at: datetime) -> None:
     cite(world, draft, at, PLAN | {"instrument": "Plan reservado"})
     assert name_versions(world.jurisdiction) == ["Plan de Educación", "Ley de Archivos"]
@@ -104,6 +107,7 @@ def test_only_what_is_public_is_offered(world: SimpleNamespace, draft: Commitmen
     assert name_versions(world.jurisdiction) == []
 
 
+@pytest.mark.postgres
 def test_a_place_has_what_those_above_it_cite_in_one_query(
     world: SimpleNamespace, draft: Commitment, django_assert_num_queries: Any
 ) -> None:
@@ -129,6 +133,7 @@ def test_a_picked_line_fills_its_row_and_what_is_typed_wins(world: SimpleNamespa
     assert (LAW | {"article": "8", "text": "Lo mío."}).items() <= second.items()
 
 
+@pytest.mark.postgres
 def test_a_version_is_picked_without_a_line_and_shown_before_it_is_saved(
     world: SimpleNamespace, draft: Commitment
 ) -> None:

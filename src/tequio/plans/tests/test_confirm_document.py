@@ -21,6 +21,8 @@ from tequio.plans.models import Commitment, ImportedDocument, Party
 from tequio.plans.tests import worlds
 from tequio.record import queries as record
 
+pytestmark = pytest.mark.slow
+
 REFERENCE = os.environ.get("TEQUIO_REFERENCE")
 needs_reference = pytest.mark.skipif(
     not REFERENCE, reason="TEQUIO_REFERENCE is not set: the source documents are not here"
@@ -55,6 +57,7 @@ def test_our_own_form_gives_its_commitment(world: SimpleNamespace, at: datetime)
     assert commitment.state == "draft"
 
 
+@pytest.mark.postgres
 def test_nothing_private_of_the_document_stands_in_public_columns(world: SimpleNamespace, at: datetime) -> None:
     commitment = imported(world, HERE / "ficha-revuelta.txt", at)
 
@@ -102,6 +105,7 @@ def test_a_document_is_imported_once(world: SimpleNamespace, at: datetime) -> No
         actions.confirm_document(document=document, plan=world.plan, actor=world.coordination, at=at)
 
 
+@pytest.mark.postgres
 def test_a_text_that_is_no_form_is_kept_and_refused(world: SimpleNamespace, at: datetime) -> None:
     document = keep(world, b"Una carta cualquiera.\n", at)
 
@@ -121,6 +125,7 @@ def test_a_liaison_of_another_place_may_not_import(world: SimpleNamespace, at: d
         actions.keep_document(jurisdiction=world.jurisdiction, body=b"texto", name="a.txt", actor=world.citizen, at=at)
 
 
+@pytest.mark.postgres
 def test_another_office_may_neither_open_nor_confirm_an_upload(world: SimpleNamespace, at: datetime) -> None:
     document = keep(world, (HERE / "ficha-agua.txt").read_bytes(), at)
 
@@ -131,6 +136,7 @@ def test_another_office_may_neither_open_nor_confirm_an_upload(world: SimpleName
     assert document in queries.documents_waiting(world.jurisdiction, world.coordination)
 
 
+@pytest.mark.postgres
 @needs_reference
 def test_the_form_000_gives_24_milestones_and_every_figure(world: SimpleNamespace, at: datetime) -> None:
     commitment = imported(world, source("000"), at)
@@ -178,6 +184,7 @@ def test_the_form_000_keeps_what_is_irregular(world: SimpleNamespace, at: dateti
     }
 
 
+@pytest.mark.postgres
 @needs_reference
 def test_the_sheet_004_gives_three_weighted_actions(world: SimpleNamespace, at: datetime) -> None:
     commitment = imported(world, source("004"), at)
@@ -223,6 +230,7 @@ def test_x08_another_spelling_of_the_title_is_kept_as_another_name(drafts: Simpl
     assert [party.name for party in grants.parties.all()] == ["Universidad del Río"]
 
 
+@pytest.mark.postgres
 def test_whom_a_draft_names_is_public_when_it_is(world: SimpleNamespace, at: datetime) -> None:
     made = imported(world, HERE / "ficha-agua.txt", at)
     named = Institution.objects.filter(pk__in=made.parties.values("institution"))
@@ -239,6 +247,7 @@ def test_whom_a_draft_names_is_public_when_it_is(world: SimpleNamespace, at: dat
     assert record.feed(type="people.institution-added").count() == added + named.count() - len(known)
 
 
+@pytest.mark.postgres
 @needs_reference
 def test_the_reference_table_puts_no_person_into_the_directory(world: SimpleNamespace, at: datetime) -> None:
     known = set(Institution.objects.values_list("name", flat=True))

@@ -17,6 +17,8 @@ from tequio.plans import actions, queries
 from tequio.plans.models import ActionPlan, Commitment, ImportedDocument, Milestone, Party
 from tequio.plans.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 TABLES = (ActionPlan, Commitment, Milestone, Party, Institution, Post)
 
 
@@ -39,6 +41,7 @@ def import_form(world: SimpleNamespace, plan: ActionPlan) -> ImportedDocument:
     return kept
 
 
+@pytest.mark.postgres
 def test_a_plan_goes_with_all_that_its_page_names_and_its_document_waits_again(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -76,6 +79,7 @@ def test_a_plan_stays_while_one_of_its_commitments_was_ever_public(world: Simple
     assert plan.commitments.count() == 2
 
 
+@pytest.mark.postgres
 def test_a_plan_stays_whole_while_another_follows_it(world: SimpleNamespace, at: datetime) -> None:
     first = worlds.plan(world, at, name="El primero")
     worlds.lab(world, first, at)

@@ -6,6 +6,7 @@ import json
 from datetime import datetime
 from types import SimpleNamespace
 
+import pytest
 import rfc8785
 
 from tequio.kit.canonical import encode_document
@@ -50,6 +51,7 @@ def test_the_weights_of_the_national_sheet_are_exact_text(drafts: SimpleNamespac
     }
 
 
+@pytest.mark.postgres
 def test_no_contact_ever_enters_it(drafts: SimpleNamespace, at: datetime) -> None:
     contacts = list(drafts.post.contacts.all())
     assert len(contacts) == 3
@@ -65,6 +67,7 @@ def test_an_empty_field_survives_as_empty(drafts: SimpleNamespace) -> None:
     assert document.commitment_document(drafts.lab)["vision"] == ""
 
 
+@pytest.mark.postgres
 def test_headings_are_cited_by_position_even_after_reordering(drafts: SimpleNamespace, at: datetime) -> None:
     drafts.lab.groups.filter(title="Mesa de trabajo").update(order=9)
     body = document.commitment_document(drafts.lab)

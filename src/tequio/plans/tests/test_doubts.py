@@ -57,6 +57,7 @@ def test_x11_the_workshop_tells_and_nothing_stops_the_publication(drafts: Simple
     assert [(check.key, check.is_blocking) for check in found] == [("title", False), ("action", False)]
 
 
+@pytest.mark.postgres
 def test_x11_a_target_said_twice_counts_once_and_whoever_wrote_it_is_told(
     drafts: SimpleNamespace, at: datetime
 ) -> None:
@@ -74,6 +75,8 @@ def test_x11_a_target_said_twice_counts_once_and_whoever_wrote_it_is_told(
     assert "Se repite y cuenta una vez: 16.5" in text or "Repeated, so it counts once: 16.5" in text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_x08_a_commitment_is_found_by_any_of_its_titles(world: SimpleNamespace, at: datetime, client: Client) -> None:
     aliases = "Laboratorio de Datos Vecinal\nLab vecinal"
     values = {"title": world.lab.title, "lede": world.lab.lede, "number": world.lab.number, "aliases": aliases}
@@ -99,6 +102,7 @@ def test_x08_a_commitment_is_found_by_any_of_its_titles(world: SimpleNamespace, 
     assert queries.commitments_called(["LAB  vecinal"], among=among) == {"LAB  vecinal": world.lab}
 
 
+@pytest.mark.postgres
 def test_r015_what_will_exist_stands_before_what_will_change(drafts: SimpleNamespace, at: datetime) -> None:
     rows = [{"kind": "outcome", "text": "Más confianza"}, {"kind": "output", "text": "Un repositorio"}]
     made = worlds.section(drafts.lab, "contribution", drafts.liaison, at, contribution="Mucho.", rows=[rows])
@@ -106,12 +110,14 @@ def test_r015_what_will_exist_stands_before_what_will_change(drafts: SimpleNames
     assert [(one["kind"], one["text"]) for one in told] == [("output", "Un repositorio"), ("outcome", "Más confianza")]
 
 
+@pytest.mark.postgres
 def test_r029_an_assumption_stands_at_both_levels(drafts: SimpleNamespace, at: datetime) -> None:
     rows = [{"label": "a", "text": "Cambia la gente.", "level": "both"}]
     made = worlds.section(drafts.sheet, "risks", drafts.coordination, at, rows=[rows])
     assert document.commitment_document(made)["risks"][0]["level"] == "both"
 
 
+@pytest.mark.slow
 def test_x08_an_import_tells_what_is_here_already_under_another_title(drafts: SimpleNamespace, at: datetime) -> None:
     title = next(draft.title.text for draft in own("ficha-agua.txt").drafts if draft.title)
     values = {"title": drafts.lab.title, "aliases": title.upper()}

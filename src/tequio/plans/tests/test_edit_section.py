@@ -48,6 +48,7 @@ def test_whoever_saves_second_is_told_and_nothing_is_overwritten(drafts: SimpleN
     assert Commitment.objects.get(pk=drafts.lab.pk).problem == "El primero."
 
 
+@pytest.mark.postgres
 def test_a_third_area_is_refused_and_two_are_kept(drafts: SimpleNamespace, at: datetime) -> None:
     areas = [{"term": term} for term in Term.objects.in_scheme("policy-area")[:3]]
     with pytest.raises(Refused):
@@ -121,6 +122,7 @@ def test_a_stranger_and_another_liaison_are_told_why_not(drafts: SimpleNamespace
             worlds.section(drafts.lab, "problem", actor, at, problem="Otro.")
 
 
+@pytest.mark.slow
 def test_a_public_text_is_corrected_with_its_reason_by_coordination(world: SimpleNamespace, at: datetime) -> None:
     with pytest.raises(Denied):
         worlds.section(world.lab, "problem", world.liaison, at, problem="Otro problema.")
@@ -144,6 +146,7 @@ def test_a_public_text_is_corrected_with_its_reason_by_coordination(world: Simpl
     assert '"problem":"Otro problema."' not in second.document
 
 
+@pytest.mark.slow
 def test_a_correction_cannot_leave_the_public_form_with_a_hole(world: SimpleNamespace, at: datetime) -> None:
     correct = {"commitment": world.lab, "revision": world.lab.revision, "actor": world.coordination, "at": at}
     with pytest.raises(Refused):

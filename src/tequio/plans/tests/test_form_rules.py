@@ -14,6 +14,8 @@ from tequio.plans.models import Commitment, Template
 from tequio.plans.tests import worlds
 from tequio.plans.tests.test_writing import as_officer, page_of
 
+pytestmark = pytest.mark.slow
+
 FORMS = ["plain", "form-21", "national-sheet", "thematic-axis"]
 
 
@@ -52,6 +54,7 @@ def test_blocks_in_a_place_that_chose_to_be_strict(new_place: SimpleNamespace, b
     assert Template.objects.get(pk=offered).code == "national-sheet"
 
 
+@pytest.mark.postgres
 def test_is_not_a_wrong_sum_which_blocks_everywhere(new_place: SimpleNamespace, by: Any) -> None:
     made = draft(new_place, "national-sheet", by)
     actions.save_key_action(commitment=made, values={"title": "Censo", "weight": 40}, revision=None, **by)

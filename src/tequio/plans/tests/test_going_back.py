@@ -8,7 +8,6 @@ from tequio.plans.tests import worlds
 from tequio.plans.tests.test_writing import as_officer
 from tequio.plans.views.workshop import section_url
 
-pytest_plugins = ("tests.browser",)
 pytestmark = pytest.mark.browser
 
 

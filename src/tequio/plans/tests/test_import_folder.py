@@ -51,6 +51,7 @@ def test_what_is_kept_says_what_it_was_understood_as(drafts: SimpleNamespace, at
     assert account["warning"] > 0
 
 
+@pytest.mark.slow
 def test_the_same_bytes_are_kept_once_and_never_imported_twice(drafts: SimpleNamespace, at: datetime) -> None:
     first = keep(drafts, FORM, at)
     again = keep(drafts, FORM, at)
@@ -63,6 +64,7 @@ def test_the_same_bytes_are_kept_once_and_never_imported_twice(drafts: SimpleNam
     assert ImportedDocument.objects.count() == 1
 
 
+@pytest.mark.slow
 def test_an_office_is_not_handed_what_another_uploaded(drafts: SimpleNamespace, at: datetime) -> None:
     keep(drafts, FORM, at)
 
@@ -82,6 +84,8 @@ def upload(client: Client, world: SimpleNamespace, body: bytes, name: str) -> st
     return client.post(url, {"documents": [held]}, follow=True).content.decode()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_zip_is_uploaded_and_written_in_one_go_with_one_report(
     client: Client, drafts: SimpleNamespace, at: datetime
 ) -> None:
@@ -104,6 +108,8 @@ def test_a_zip_is_uploaded_and_written_in_one_go_with_one_report(
     assert ImportedDocument.objects.filter(confirmed_at__isnull=True).count() == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_one_document_that_fails_takes_no_other_back(
     client: Client, drafts: SimpleNamespace, at: datetime, monkeypatch: pytest.MonkeyPatch
 ) -> None:

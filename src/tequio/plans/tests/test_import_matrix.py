@@ -48,6 +48,8 @@ def written() -> dict[str, list[str]]:
     return {one.title: [step.title for step in one.milestones.all()] for one in made}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_one_press_writes_it_into_a_plan_that_the_file_names(client: Client, drafts: SimpleNamespace) -> None:
     send(client, upload(client, drafts, as_csv(ROWS)))
 
@@ -62,12 +64,14 @@ def test_one_press_writes_it_into_a_plan_that_the_file_names(client: Client, dra
     assert {(one.name, one.unit) for one in water.parties.all()} == {("Tesorería Municipal", "")}
 
 
+@pytest.mark.slow
 def test_a_chosen_plan_wins_over_the_suggested_name(client: Client, drafts: SimpleNamespace) -> None:
     send(client, upload(client, drafts, as_csv(ROWS)), plan=drafts.plan.pk)
 
     assert ImportedDocument.objects.get().plan == drafts.plan
 
 
+@pytest.mark.slow
 def test_a_change_is_shown_before_it_is_written_and_what_was_typed_stays(
     client: Client, drafts: SimpleNamespace
 ) -> None:
@@ -80,6 +84,8 @@ def test_a_change_is_shown_before_it_is_written_and_what_was_typed_stays(
     assert water.milestones.get(title="Medir").end == date(2031, 3, 4)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_unknown_headings_are_no_plan_until_somebody_explains_them(client: Client, drafts: SimpleNamespace) -> None:
     sheets = {"Cifras": [[1, 2, 3]] * 5, "Otra": [["x", "y"], ["Apuesta", "Faena"], ["Agua", "Medir"], ["", "Contar"]]}
     page, plans = upload(client, drafts, as_xlsx(sheets)), ActionPlan.objects.count()
@@ -95,6 +101,7 @@ def test_unknown_headings_are_no_plan_until_somebody_explains_them(client: Clien
     assert written() == {"Agua": ["Medir", "Contar"]}
 
 
+@pytest.mark.postgres
 def test_a_page_that_shows_another_reading_confirms_nothing(
     client: Client, drafts: SimpleNamespace, at: datetime
 ) -> None:
@@ -122,6 +129,7 @@ def test_the_template_reads_back_without_a_doubt(drafts: SimpleNamespace, langua
     assert meanings == "title text activity institution start end means status"
 
 
+@pytest.mark.postgres
 def test_our_own_workbook_is_no_matrix_and_lists_its_drafts(client: Client, drafts: SimpleNamespace) -> None:
     send(client, upload(client, drafts, as_csv(ROWS)))
     body = write_workbook(

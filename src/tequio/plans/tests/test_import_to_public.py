@@ -22,6 +22,8 @@ def bring(world, at, text, actor=None):
     return actions.confirm_document(document=document, plan=world.plan, **by)[0]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_answer_that_its_field_cannot_hold_waits_beside_the_draft(drafts, at):
     made = bring(drafts, at, (HERE / "ficha-revuelta.txt").read_text())
 
@@ -31,6 +33,7 @@ def test_an_answer_that_its_field_cannot_hold_waits_beside_the_draft(drafts, at)
     assert waiting["cuando se pueda"].text == "Inicio (Recepción en la plaza): cuando se pueda"
 
 
+@pytest.mark.postgres
 def test_the_reason_beside_a_choice_is_put_into_the_form_with_one_click(drafts, at):
     said = "Recursos asegurados: Parcialmente: falta el ejercicio 2026"
     made = bring(drafts, at, MAIL + said)
@@ -59,6 +62,8 @@ def test_a_pasted_mail_goes_into_the_plan_from_which_somebody_came(drafts):
     assert page_of(ImportedDocument.objects.get(), "preview") in workshop.text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_list_of_documents_counts_as_their_previews_do(drafts):
     client = as_officer(drafts.coordination)
     preview = client.post(
@@ -70,6 +75,8 @@ def test_the_list_of_documents_counts_as_their_previews_do(drafts):
     assert line.doubts == preview.context["questions"] > 0
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_guess_is_told_until_somebody_saves_its_section(drafts, at):
     made = bring(drafts, at, (HERE / "ficha-agua.txt").read_text())
     assert "situation" in [one.key for one in checks.find_warnings(made)]
@@ -80,6 +87,8 @@ def test_a_guess_is_told_until_somebody_saves_its_section(drafts, at):
     assert "situation" not in [one.key for one in checks.find_warnings(made)]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_every_way_to_the_public_warns_first(drafts, at):
     Commitment.objects.filter(pk=drafts.lab.pk).update(end="2031-01-01")
     Baseline.objects.create(commitment=drafts.lab, name="Fugas", value_text="40 %", direction="up", is_guessed=True)
@@ -92,6 +101,7 @@ def test_every_way_to_the_public_warns_first(drafts, at):
     assert [("(01/2031)" in one.text, "Revísalas: 40 %" in one.text) for one in pages] == [(True, True)] * 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_final", [True, False])
 def test_a_public_plan_is_a_draft_only_if_somebody_says_so(drafts, is_final):
     drafts.plan.version = "draft"
@@ -115,6 +125,8 @@ def test_the_list_of_a_plan_says_which_draft_everybody_reads(drafts, at):
     )
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("name", ["ficha-agua", "ficha-revuelta", "hoja-archivos", "eje-parque"])
 def test_a_draft_under_review_reads_as_its_form_did_on_that_day(drafts, at, name):
     made = bring(drafts, at, (HERE / f"{name}.txt").read_text())

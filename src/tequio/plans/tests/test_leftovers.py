@@ -41,6 +41,7 @@ def fresh(commitment: Commitment) -> Commitment:
     return Commitment.objects.get(pk=commitment.pk)
 
 
+@pytest.mark.slow
 def test_what_no_field_took_is_kept_with_its_line_and_its_likeliest_section(world: SimpleNamespace) -> None:
     [made] = bring(world)
 
@@ -51,6 +52,7 @@ def test_what_no_field_took_is_kept_with_its_line_and_its_likeliest_section(worl
     assert {(one.document, one.state) for one in pieces} == {("ficha-revuelta.txt", "waiting")}
 
 
+@pytest.mark.slow
 def test_each_piece_stays_with_the_commitment_in_whose_part_it_stood(world: SimpleNamespace) -> None:
     first, second = bring(world, "eje-parque.txt")
 
@@ -58,6 +60,7 @@ def test_each_piece_stays_with_the_commitment_in_whose_part_it_stood(world: Simp
     assert [one.line for one in second.leftovers.all()] == [84, 91]
 
 
+@pytest.mark.slow
 def test_what_cannot_be_seen_is_not_kept(world: SimpleNamespace) -> None:
     body = (HERE / "ficha-revuelta.txt").read_text().replace("Al calce", "Al\x00 cal\u202ece").encode()
     document = actions.keep_document(jurisdiction=world.jurisdiction, body=body, name="a.txt", **world.by)
@@ -67,6 +70,7 @@ def test_what_cannot_be_seen_is_not_kept(world: SimpleNamespace) -> None:
     assert LOOSE in [one.text for one in made.leftovers.all()]
 
 
+@pytest.mark.postgres
 def test_words_are_added_below_what_stands_there_and_taken_back(world: SimpleNamespace) -> None:
     before = world.lab.problem
     piece = add(world.lab, "7. Problema público\nAdemás, hay humedad. Escribe a ana@archivo.example o al 55 1234 5678.")
@@ -90,6 +94,8 @@ def test_words_that_somebody_changed_since_stay_where_they_are(world: SimpleName
     assert fresh(world.lab).problem == "El agua no llega."
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("section", ["government", "resources", "milestones"])
 def test_each_line_becomes_a_row_of_a_list_and_the_others_stay(world: SimpleNamespace, section: str) -> None:
     def rows() -> list[Any]:
@@ -129,6 +135,7 @@ def test_who_may_not_edit_moves_no_piece(world: SimpleNamespace, at: datetime) -
         actions.place_leftover(leftover=piece, section="problem", actor=world.other_liaison, at=at)
 
 
+@pytest.mark.slow
 def test_pieces_outlive_publication_and_are_no_part_of_the_public_text(world: SimpleNamespace, at: datetime) -> None:
     piece = add(world.lab, "Xochiquetzal")
     worlds.publish(world, at)
@@ -142,6 +149,7 @@ def test_pieces_outlive_publication_and_are_no_part_of_the_public_text(world: Si
     assert "Xochiquetzal" in str(document.commitment_document(fresh(world.lab)))
 
 
+@pytest.mark.slow
 def test_one_click_places_a_piece_from_the_page_where_it_is_shown(world: SimpleNamespace, at: datetime) -> None:
     with clock.frozen(at):
         piece, other = add(world.lab, "Una frase suelta.", "problem"), add(world.lab, "Una firma.")
@@ -168,6 +176,7 @@ def test_one_click_places_a_piece_from_the_page_where_it_is_shown(world: SimpleN
         assert "Una frase suelta." not in fresh(world.lab).problem
 
 
+@pytest.mark.slow
 def test_a_draft_that_no_document_made_says_nothing(world: SimpleNamespace, at: datetime) -> None:
     client = Client()
     client.force_login(world.coordination.user)
@@ -178,6 +187,7 @@ def test_a_draft_that_no_document_made_says_nothing(world: SimpleNamespace, at: 
     assert 'id="beside"' not in page.content.decode()
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("section", ["resources", "government", "milestones"])
 def test_a_row_that_holds_more_than_the_words_is_not_taken_back(
     world: SimpleNamespace, at: datetime, section: str
@@ -213,6 +223,7 @@ def test_only_the_row_that_was_added_is_taken_back(world: SimpleNamespace, secti
     assert "Falta dinero" not in [str(one) for one in getattr(world.lab, section).all()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("section", ["problem", "resources", "milestones"])
 def test_the_name_of_a_person_is_left_out_unless_somebody_keeps_it(world: SimpleNamespace, section: str) -> None:
     text = "Lo coordina la Lic. Juana Pérez López desde 2020.\nRegidora de Cultura Juana Pérez"

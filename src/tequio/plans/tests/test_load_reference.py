@@ -16,6 +16,8 @@ from tequio.planreader import lexicon, sdg
 from tequio.plans import actions, sections, vocab
 from tequio.plans.models import Template, Term
 
+pytestmark = pytest.mark.postgres
+
 
 def test_loading_twice_adds_nothing_the_second_time(site: str, at: datetime) -> None:
     assert actions.load_reference(actor=SYSTEM, at=at) > 60

@@ -16,7 +16,6 @@ from tequio.plans import actions
 from tequio.plans.tests import worlds
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser",)
 pytestmark = pytest.mark.browser
 
 # Where to keep a picture of each page, to look at them (a soak adds those of a telephone); nowhere unless asked.
@@ -88,7 +87,7 @@ def test_the_public_pages_are_clean_and_narrow(visit: Visit, both_widths: Look, 
             assert overflow(page) <= 0, path
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_the_private_pages_are_clean_and_narrow(visit: Visit, client: Client, both_widths: Look, at: datetime) -> None:
     with clock.frozen(at):
         world = told(at)

@@ -28,6 +28,7 @@ def move(leaf: Milestone, by: Any, at: datetime, end: date = SEPTEMBER, **more: 
     return actions.move_milestone(milestone=leaf, actor=by, at=at, **said | more)
 
 
+@pytest.mark.slow
 def test_the_original_date_and_each_move_stay(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     move(leaf, world.coordination, at, reference="Sesión 4, acuerdo 2")
@@ -57,6 +58,7 @@ def test_a_move_is_one_fact_and_a_new_version_of_the_text(world: SimpleNamespace
     assert made.reason == "La convocatoria se amplió."
 
 
+@pytest.mark.postgres
 def test_an_activity_leaves_its_key_actions_dates(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.sheet, "Actividad 1.1")
     actions.move_milestone(
@@ -69,6 +71,7 @@ def test_an_activity_leaves_its_key_actions_dates(world: SimpleNamespace, at: da
     assert leaf.first_ends_on == date(2020, 4, 30)
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("wrong", "field"),
     [

@@ -25,6 +25,7 @@ def stopped(at: datetime) -> Any:
         yield
 
 
+@pytest.mark.slow
 def test_a_new_post_is_added_in_the_row_that_names_it(drafts: SimpleNamespace) -> None:
     client, culture = as_officer(drafts.coordination), drafts.institutions.culture
     named = {"post_names": "Jefatura de Datos"}
@@ -50,6 +51,7 @@ def test_a_person_is_no_post_and_a_liaison_adds_none(drafts: SimpleNamespace) ->
     assert Post.objects.with_unlisted().count() == before
 
 
+@pytest.mark.slow
 def test_what_a_liaison_types_reaches_the_coordination_which_adds_it_with_one_click(
     drafts: SimpleNamespace, at: datetime
 ) -> None:
@@ -68,6 +70,8 @@ def test_what_a_liaison_types_reaches_the_coordination_which_adds_it_with_one_cl
     assert not client.get(publishing).context["newcomers"].names
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_whoever_will_report_is_invited_beside_the_milestones(drafts: SimpleNamespace) -> None:
     client, publishing = as_officer(drafts.coordination), page_of(drafts.lab, "publish_commitment")
     type_party(client, drafts.lab, NEW)
@@ -84,6 +88,7 @@ def test_whoever_will_report_is_invited_beside_the_milestones(drafts: SimpleName
     assert Invitation.objects.get(email="luz@nl.example").office.institution == body
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("elsewhere", ["//evil.example/", "https://evil.example/", "javascript:alert(1)", "nl/"])
 def test_nobody_is_sent_to_another_site(drafts: SimpleNamespace, elsewhere: str) -> None:
     client = as_officer(drafts.coordination)
@@ -92,6 +97,7 @@ def test_nobody_is_sent_to_another_site(drafts: SimpleNamespace, elsewhere: str)
     assert answer.url == reverse("people:people", args=["nl"])
 
 
+@pytest.mark.postgres
 def test_a_form_is_handed_over_to_another_institution(drafts: SimpleNamespace) -> None:
     address, other = page_of(drafts.sheet, "change_author"), drafts.institutions.culture
 

@@ -18,7 +18,7 @@ from tequio.kit import clock
 from tequio.plans import actions, document, queries
 from tequio.plans.models import Commitment, Publication
 
-pytestmark = pytest.mark.one_database  # tests/contracts/test_pages.py opens each page on both
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]  # tests/contracts/test_pages.py opens each page on both
 
 
 @pytest.fixture(autouse=True)

@@ -14,7 +14,10 @@ from tequio.paper import word
 from tequio.paper.writing import Paper, Table
 from tequio.plans import actions
 
+pytestmark = pytest.mark.slow
 
+
+@pytest.mark.postgres
 def test_it_says_how_much_is_promised_and_nothing_made_for_reading_it_back(world):
     world.lab.milestones.update(target=777, unit="cajas")
     answer = Client().get(reverse("plans:signing_docx", args=["nl", world.lab.public_id, world.lab.slug]))

@@ -74,6 +74,7 @@ def language(request: pytest.FixtureRequest) -> Iterator[str]:
         yield request.param
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["lab", "sheet"])
 def test_a_form_comes_back_from_word_to_the_same_values(world: Any, language: str, name: str) -> None:
     commitment = whole(getattr(world, name))
@@ -89,6 +90,7 @@ def test_a_form_comes_back_from_word_to_the_same_values(world: Any, language: st
     assert said_again(whole(made)) == said_again(commitment)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["lab", "sheet"])
 @pytest.mark.parametrize("kind", [printed.build_form, printed.build_summary])
 def test_form_and_summary_are_accessible_pdfs(world: Any, name: str, kind: Any) -> None:
@@ -110,6 +112,7 @@ def test_the_summary_is_one_page_that_begins_with_the_promise(world: Any) -> Non
     assert page.validate_pdf_bytes(typeset.pdf(paper), profile=page.ValidationProfile.PDF_UA_1).document.page_count == 1
 
 
+@pytest.mark.slow
 def test_what_is_signed_says_who_issues_it_where_it_stands_and_who_signs(world: Any) -> None:
     with translation.override("es-mx"):
         paper = printed.build_form(whole(world.lab), dated="2023-06-12")
@@ -138,6 +141,7 @@ def test_a_text_is_shortened_at_the_end_of_a_sentence(text: str, short: str) -> 
     assert printed.shorten_text(text, 28) == short
 
 
+@pytest.mark.slow
 def test_a_whole_plan_is_an_accessible_pdf_of_what_may_be_seen(world: Any, client: Client) -> None:
     worlds.lab(world, world.plan, AT, title="Un borrador que nadie ve")
     plan = world.plan
@@ -152,6 +156,7 @@ def test_a_whole_plan_is_an_accessible_pdf_of_what_may_be_seen(world: Any, clien
     ] == f"1. {world.lab.title}"
 
 
+@pytest.mark.slow
 def test_a_workbook_costs_the_same_with_two_and_with_four_commitments(world: Any) -> None:
     def asked() -> int:
         with CaptureQueriesContext(connection) as queries:
@@ -197,6 +202,7 @@ def carried_out(world: Any, commitment: Commitment) -> Commitment:
     return whole(commitment)
 
 
+@pytest.mark.slow
 def test_x10_phases_and_deliverables_come_back_from_word_and_excel(world: Any, language: str) -> None:
     commitment = carried_out(world, world.lab)
     held = documents.read(word.write_docx(editable.build_form(commitment, dated="2023-06-12")))
@@ -226,6 +232,7 @@ def mend(data: bytes, sheet: str, changes: dict[str, Any]) -> bytes:
     return held.getvalue()
 
 
+@pytest.mark.slow
 def test_a_plan_comes_back_from_excel_to_the_same_values(world: Any, language: str) -> None:
     book = office.read(book_of(world))
 
@@ -239,6 +246,7 @@ def test_a_plan_comes_back_from_excel_to_the_same_values(world: Any, language: s
         assert said_again(whole(made)) == said_again(whole(commitment))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sheet", "place", "value", "told"),
     [
@@ -259,6 +267,7 @@ def test_a_bad_cell_is_named(world: Any, sheet: str, place: str, value: Any, tol
         assert told in " | ".join(map(str, read.faults))
 
 
+@pytest.mark.slow
 def test_a_sheet_that_nobody_would_read_is_a_fault(world: Any) -> None:
     book = openpyxl.load_workbook(BytesIO(book_of(world)))
     book.create_sheet("Mis notas")["A1"] = "importante"
@@ -272,6 +281,7 @@ def kept(world: Any, body: bytes, name: str) -> Any:
     return actions.keep_document(jurisdiction=world.jurisdiction, body=body, name=name, actor=world.coordination, at=AT)
 
 
+@pytest.mark.slow
 def test_a_form_that_comes_back_is_a_draft_with_its_values(world: Any) -> None:
     body = word.write_docx(editable.build_form(whole(world.lab), dated="2023-06-12"))
 
@@ -282,6 +292,7 @@ def test_a_form_that_comes_back_is_a_draft_with_its_values(world: Any) -> None:
     assert [said_again(whole(one)) for one in made] == [said_again(whole(world.lab))]
 
 
+@pytest.mark.slow
 def test_a_workbook_with_one_bad_cell_changes_nothing(world: Any) -> None:
     before = Commitment.objects.count()
     with translation.override("es-mx"):
@@ -314,6 +325,7 @@ def test_comments_at_the_end_of_a_form_come_back_with_it(world: Any) -> None:
     assert [one.text for one in contributed.annex_of(made.urn)] == [said]
 
 
+@pytest.mark.slow
 def test_anybody_takes_the_papers_of_what_is_public_and_nobody_those_of_a_draft(world: Any, client: Client) -> None:
     lab, plan = world.lab, world.plan
     draft = worlds.lab(world, plan, AT, title="Un borrador")
@@ -336,6 +348,7 @@ def test_anybody_takes_the_papers_of_what_is_public_and_nobody_those_of_a_draft(
     ]
 
 
+@pytest.mark.slow
 def test_the_preview_of_a_workbook_names_every_bad_cell(world: Any, client: Client) -> None:
     with translation.override("es-mx"):
         document = kept(world, mend(book_of(world), "Hitos", {"I2": "ayer", "J3": "nunca"}), "plan.xlsx")

@@ -24,7 +24,7 @@ from tests.chance import tries
 AT = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)
 # Which sheet, row and column.
 PLACE = ((0, 40), (1, 6), (1, 12))
-pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.one_database]
 _KEPT: dict[str, bytes] = {}
 often = tries(8, soak=400, allow=[HealthCheck.function_scoped_fixture])
 words = some.one_of(
@@ -100,7 +100,6 @@ def test_broken_bytes_are_nobodys_form(papers: dict[str, bytes], cut: int, noise
         assert found is None or found.kind in ("form", "workbook")
 
 
-@pytest.mark.soak
 def test_the_words_of_a_cell_come_back_whatever_they_are(papers: dict[str, bytes]) -> None:
     del papers
     parts = (Field("name", "nombre"), Field("unit", "unidad"), Field("posts", "puestos"))

@@ -54,6 +54,7 @@ def publish(place: SimpleNamespace, commitment: Commitment, at: datetime) -> Com
     return actions.publish_commitment(commitment=commitment, actor=place.coordination, at=at)
 
 
+@pytest.mark.postgres
 def test_saves_a_whole_commitment_and_offers_the_next(new_place: SimpleNamespace) -> None:
     answer = send(open_page(new_place), TYPED | {"another": "1"})
 
@@ -64,6 +65,7 @@ def test_saves_a_whole_commitment_and_offers_the_next(new_place: SimpleNamespace
     assert list(made.milestones.values_list("title", "end")) == [("Medir", date(2023, 9, 30)), ("Publicar", None)]
 
 
+@pytest.mark.slow
 def test_explains_the_official_forms_and_leads_to_each(new_place: SimpleNamespace) -> None:
     shown, others = open_page(new_place), list(queries.templates())[1:]
 
@@ -74,6 +76,7 @@ def test_explains_the_official_forms_and_leads_to_each(new_place: SimpleNamespac
         assert (chosen.context["form"].initial["template"], bool(one.purpose)) == (one.pk, True)
 
 
+@pytest.mark.slow
 def test_gives_more_rows_and_keeps_what_was_typed(new_place: SimpleNamespace) -> None:
     longer = send(open_page(new_place), TYPED | {"title": "", "more": "hito"})
 
@@ -82,6 +85,7 @@ def test_gives_more_rows_and_keeps_what_was_typed(new_place: SimpleNamespace) ->
     assert [one.title for one in Commitment.objects.get().milestones.all()] == ["Medir", "Publicar", "Informar"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "field"),
     [
@@ -101,6 +105,8 @@ def test_saves_nothing_and_points_at_what_is_wrong(new_place: SimpleNamespace, w
     assert TYPED["text"] in answer.text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_changes_only_what_somebody_changed(new_place: SimpleNamespace, at: datetime) -> None:
     made = worlds.plain(new_place, at)
     more = {
@@ -121,6 +127,8 @@ def test_changes_only_what_somebody_changed(new_place: SimpleNamespace, at: date
     assert [(one.name, one.unit) for one in made.parties.all()] == [("Sindicatura", ""), ("Contraloría", "")]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_tells_whoever_saves_second(new_place: SimpleNamespace, at: datetime) -> None:
     made = worlds.plain(new_place, at)
     mine = open_page(new_place, made)
@@ -159,6 +167,7 @@ def test_shows_its_sections_to_everybody(new_place: SimpleNamespace, at: datetim
     assert "A quienes caminan de madrugada." in [line.text for line in paper.lines]
 
 
+@pytest.mark.slow
 def test_is_public_with_a_title_alone_and_names_who_answers_later(new_place: SimpleNamespace, at: datetime) -> None:
     made = publish(new_place, worlds.plain(new_place, at, is_bare=True), at)
 
@@ -169,6 +178,8 @@ def test_is_public_with_a_title_alone_and_names_who_answers_later(new_place: Sim
     assert any(queries.answering.ask(new_place.liaison, made.milestones.get()))
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("is_bare", [False, True])
 @pytest.mark.parametrize("name", ["ficha.docx", "plan.xlsx"])
 def test_comes_back_from_its_own_files(new_place: SimpleNamespace, at: datetime, name: str, is_bare: bool) -> None:

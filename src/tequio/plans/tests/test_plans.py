@@ -22,6 +22,7 @@ from tequio.record import queries as record
 VALUES = {"name": "Segundo plan", "start": date(2025, 1, 1), "end": date(2026, 12, 31)}
 
 
+@pytest.mark.postgres
 def test_coordination_opens_a_plan_and_nobody_outside_hears_of_it(drafts: SimpleNamespace, at: datetime) -> None:
     by = {"actor": drafts.coordination, "at": at}
     plan = actions.open_plan(jurisdiction=drafts.jurisdiction, values=VALUES, **by)
@@ -74,6 +75,7 @@ def test_whoever_saves_second_is_told(drafts: SimpleNamespace, at: datetime) -> 
     assert ActionPlan.objects.get(pk=drafts.plan.pk).forum == "Mesa"
 
 
+@pytest.mark.postgres
 def test_publishing_keeps_the_exact_text_and_cites_it(drafts: SimpleNamespace, at: datetime) -> None:
     plan = actions.publish_plan(plan=drafts.plan, actor=drafts.coordination, at=at)
 
@@ -86,6 +88,8 @@ def test_publishing_keeps_the_exact_text_and_cites_it(drafts: SimpleNamespace, a
         actions.publish_plan(plan=plan, actor=drafts.coordination, at=at)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_public_plan_is_corrected_with_a_reason(world: SimpleNamespace, at: datetime) -> None:
     values = {"forum": "Secretariado Técnico Local"}
     by = {"revision": world.plan.revision, "actor": world.coordination, "at": at}
@@ -115,6 +119,8 @@ def test_withdrawing_needs_a_reason_and_so_does_coming_back(world: SimpleNamespa
     assert actions.publish_plan(plan=plan, reason="Ya está revisado.", **by).is_published
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_plan_takes_its_ready_commitments_with_it_and_says_what_the_others_lack(
     drafts: SimpleNamespace, client: Client, at: datetime
 ) -> None:

@@ -73,6 +73,7 @@ def about(policy: str, commitment: Commitment) -> tuple[object, ...]:
     return (commitment.plan if policy in ("can_view_plan", "can_draft_commitment") else commitment,)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("policy", "state", "answers"), TABLE, ids=[f"{row[0]}-{row[1]}" for row in TABLE])
 def test_each_actor_may_do_what_the_table_says(
     drafts: SimpleNamespace, at: datetime, policy: str, state: str, answers: str
@@ -86,6 +87,8 @@ def test_each_actor_may_do_what_the_table_says(
     assert all(decision or str(decision.reason) for decision in decided.values())
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("state", ["draft", "published", "withdrawn"])
 def test_lists_show_exactly_what_may_be_seen(drafts: SimpleNamespace, at: datetime, state: str) -> None:
     actors = everybody(drafts, at)

@@ -23,6 +23,7 @@ def find(draft: ReadDraft, key: str) -> ReadField:
     return next(one for one in draft.fields if one.anchor.endswith(f"-{key}"))
 
 
+@pytest.mark.slow
 def test_every_field_of_the_form_is_shown_in_its_order_with_its_whole_text() -> None:
     [draft] = read("ficha-agua.txt")
 
@@ -32,6 +33,7 @@ def test_every_field_of_the_form_is_shown_in_its_order_with_its_whole_text() -> 
     assert find(draft, "vision").is_empty
 
 
+@pytest.mark.slow
 def test_parties_are_a_table_of_posts_and_never_of_people() -> None:
     [draft] = read("ficha-agua.txt")
     [(_heading, table)] = find(draft, "government").content.tables
@@ -55,6 +57,7 @@ def test_milestones_are_a_table_with_their_dates_and_who_answers() -> None:
     assert table.rows[2][3:6] == ["03/2032", "03/2032", "Colectivo Memoria Viva"]
 
 
+@pytest.mark.slow
 def test_each_doubt_stands_beside_the_field_that_it_is_about() -> None:
     [draft] = read("ficha-revuelta.txt")
 
@@ -77,6 +80,7 @@ def test_two_commitments_are_shown_each_with_its_own() -> None:
     assert {one.anchor for one in parks.fields}.isdisjoint(one.anchor for one in grants.fields)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", sorted(HERE.glob("*.txt")), ids=lambda path: path.stem)
 def test_no_doubt_is_lost(path: Path) -> None:
     told = preview_context(recognise.read(path.read_bytes(), path.name))

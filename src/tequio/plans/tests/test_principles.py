@@ -6,6 +6,7 @@ from datetime import datetime
 from importlib import import_module
 from types import SimpleNamespace
 
+import pytest
 from django.apps import apps
 from django.test import Client
 from django.urls import reverse
@@ -17,6 +18,8 @@ from tequio.plans import actions, document
 from tequio.plans.forms.sections import SectionForm
 from tequio.plans.models import Commitment, Template, Term
 from tequio.plans.tests import worlds
+
+pytestmark = pytest.mark.slow
 
 SECOND = "Principio 2: Participación ciudadana y rendición de cuentas"
 
@@ -56,6 +59,7 @@ def test_an_imported_sheet_brings_it(drafts: SimpleNamespace, at: datetime) -> N
     assert [[str(one.term) for one in axis.classifications.all()] for axis in axes] == [[SECOND], []]
 
 
+@pytest.mark.postgres
 def test_an_axis_published_before_keeps_its_text_until_it_chooses_one(
     drafts: SimpleNamespace, at: datetime, client: Client
 ) -> None:

@@ -84,6 +84,7 @@ def test_what_is_read_is_what_was_shown_and_not_what_the_draft_says_since(
     assert "Otro problema que nadie ha visto." not in page_of(review, at).content.decode()
 
 
+@pytest.mark.slow
 def test_the_final_version_waits_for_the_last_day_and_for_every_answer(
     drafts: SimpleNamespace, review: PublicReview, at: datetime
 ) -> None:
@@ -105,6 +106,7 @@ def test_the_final_version_waits_for_the_last_day_and_for_every_answer(
     assert not thread.is_open
 
 
+@pytest.mark.slow
 def test_the_final_form_carries_the_comments_and_the_versions_say_what_the_public_changed(
     drafts: SimpleNamespace, review: PublicReview, at: datetime, client: Client
 ) -> None:
@@ -181,6 +183,7 @@ def test_a_plan_goes_through_its_review_too(drafts: SimpleNamespace, at: datetim
     assert final.get_absolute_url() in page_of(made, at + AFTER).content.decode()
 
 
+@pytest.mark.postgres
 def test_a_draft_with_empty_sections_or_without_time_is_asked_about_before_it_is_shown(
     drafts: SimpleNamespace, client: Client, at: datetime
 ) -> None:

@@ -41,6 +41,7 @@ def test_publication_waits_for_its_plan(drafts: SimpleNamespace, at: datetime) -
         actions.publish_commitment(commitment=drafts.lab, actor=drafts.coordination, at=at)
 
 
+@pytest.mark.slow
 def test_publication_keeps_the_exact_text_and_cites_it(world: SimpleNamespace) -> None:
     made = world.lab.publications.get()
     fact = json.loads(bytes(record.entries_of(world.lab.urn)[0].entry))
@@ -59,6 +60,7 @@ def test_a_liaison_may_not_publish(drafts: SimpleNamespace, at: datetime) -> Non
         actions.publish_commitment(commitment=drafts.lab, actor=drafts.liaison, at=at)
 
 
+@pytest.mark.slow
 def test_an_empty_draft_says_what_is_missing(world: SimpleNamespace, at: datetime) -> None:
     form = Template.objects.get(code="form-21")
     by = {"actor": world.coordination, "at": at}
@@ -68,6 +70,7 @@ def test_an_empty_draft_says_what_is_missing(world: SimpleNamespace, at: datetim
     assert "2. Compromiso" in str(refused.value.reason)
 
 
+@pytest.mark.slow
 def test_withdrawing_hides_it_and_the_record_keeps_it(world: SimpleNamespace, at: datetime) -> None:
     by = {"actor": world.coordination, "at": at}
     with pytest.raises(Refused):
@@ -94,6 +97,7 @@ def test_what_is_public_cannot_be_published_twice(world: SimpleNamespace, at: da
         actions.publish_commitment(commitment=world.lab, actor=world.coordination, at=at)
 
 
+@pytest.mark.slow
 def test_the_pages_that_publish_say_since_when_a_thing_is_public(world: SimpleNamespace, at: datetime) -> None:
     client = as_officer(world.coordination)
     for name, thing in (("publish_plan", world.plan), ("publish_commitment", world.lab)):

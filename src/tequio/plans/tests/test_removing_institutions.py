@@ -46,6 +46,7 @@ def wrong(world: SimpleNamespace, at: datetime) -> Institution:
     return made
 
 
+@pytest.mark.slow
 def test_each_use_leads_to_the_page_that_changes_it(world: SimpleNamespace, wrong: Institution, client: Client) -> None:
     client.force_login(world.coordination.user)
 
@@ -58,6 +59,8 @@ def test_each_use_leads_to_the_page_that_changes_it(world: SimpleNamespace, wron
         assert f'value="{NAME}' in shown.content.decode(), f"{one} does not lead to where the name is written"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_it_is_merged_from_there_and_parted_again(world: SimpleNamespace, wrong: Institution, client: Client) -> None:
     client.force_login(world.coordination.user)
     culture = world.institutions.culture
@@ -79,6 +82,7 @@ def test_it_is_merged_from_there_and_parted_again(world: SimpleNamespace, wrong:
     assert wrong.current == wrong
 
 
+@pytest.mark.postgres
 def test_one_with_offices_says_from_where_to_merge(world: SimpleNamespace, client: Client) -> None:
     client.force_login(world.coordination.user)
     page = client.get(f"/nl/instituciones/{world.institutions.culture.public_id}/quitar/")

@@ -52,6 +52,7 @@ def test_a_text_without_roadmap_keeps_its_hash(world: SimpleNamespace, at: datet
     assert "deliverables" not in told
 
 
+@pytest.mark.slow
 def test_each_change_of_something_public_is_a_fact_with_its_reason(world: SimpleNamespace, at: datetime) -> None:
     before = document.commitment_document(world.lab)
     save(world, [{"title": "Planear"}, {"title": "Convocar", "depth": 1}], at)
@@ -143,6 +144,8 @@ def test_a_report_of_a_public_commitment_is_written_by_hand(world: SimpleNamespa
         imported(world, HERE / "ruta-becas.txt", at)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.skipif(not REFERENCE, reason="TEQUIO_REFERENCE is not set: the source documents are not here")
 def test_x09_x10_the_source_report_gives_five_phases_and_eight_pairs(world: SimpleNamespace, at: datetime) -> None:
     made = imported(world, next(Path(str(REFERENCE), "spec", "sources").glob("002*.txt")), at)
@@ -155,6 +158,7 @@ def test_x09_x10_the_source_report_gives_five_phases_and_eight_pairs(world: Simp
     assert all(one.step and one.title and one.slip == link.EMPTY for one in made.deliverables.all())
 
 
+@pytest.mark.postgres
 def test_its_pages_keep_what_was_typed_and_say_what_is_wrong(world: SimpleNamespace, at: datetime) -> None:
     client = Client()
     client.force_login(world.coordination.user)

@@ -27,6 +27,7 @@ def rows(world: SimpleNamespace, foreign: SimpleNamespace) -> list[dict[str, Any
     ]
 
 
+@pytest.mark.slow
 def test_parties_keep_their_milestones_and_minimum_and_allies_owe_nothing(
     drafts: SimpleNamespace, at: datetime
 ) -> None:
@@ -44,6 +45,7 @@ def test_parties_keep_their_milestones_and_minimum_and_allies_owe_nothing(
     assert told[1]["jurisdiction"] == foreign.jurisdiction.urn
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "field"),
     [({"milestones": []}, "milestones"), ({"minimum": 9}, "minimum"), ({"name": " ", "institution": None}, "name")],
@@ -64,6 +66,7 @@ def test_only_the_coordination_of_its_place_names_them(drafts: SimpleNamespace, 
             actions.save_shares(commitment=drafts.lab, rows=[], revision=None, actor=actor, at=at)
 
 
+@pytest.mark.postgres
 def test_a_party_of_another_place_sees_no_draft_and_edits_nothing(drafts: SimpleNamespace, at: datetime) -> None:
     foreign = people.mexico(at)
     given = rows(drafts, foreign)
@@ -75,6 +78,7 @@ def test_a_party_of_another_place_sees_no_draft_and_edits_nothing(drafts: Simple
     assert not policies.can_edit_commitment(foreign.coordination, lab)
 
 
+@pytest.mark.postgres
 def test_who_may_join_is_written_with_its_place_where_two_share_a_name(drafts: SimpleNamespace, at: datetime) -> None:
     foreign = people.mexico(at)
     labels = {one.label for one in queries.joiners().values()}

@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import date, datetime
 from types import SimpleNamespace
 
+import pytest
+
 from tequio.kit.month import Precision
 from tequio.planreader.draft import Coded, Day, DraftCommitment, Place, Quote
 from tequio.plans import actions, queries
@@ -33,6 +35,7 @@ def test_is_its_own_step_in_the_draft_and_ready(new_place: SimpleNamespace, at: 
     assert [one.is_ready for one in queries.readiness_of(new_place.plan)] == [True]
 
 
+@pytest.mark.postgres
 def test_has_a_step_that_follows_it_gives_way_and_comes_back(new_place: SimpleNamespace, at: datetime) -> None:
     made, by = import_bare(new_place, at), {"actor": new_place.coordination, "at": at}
 

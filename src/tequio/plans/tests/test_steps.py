@@ -84,6 +84,7 @@ def test_a_table_is_read_by_its_headings_or_by_the_look_of_its_cells(pasted: str
     assert read_table(pasted) == read
 
 
+@pytest.mark.postgres
 def test_a_key_action_and_then_its_activities(drafts: SimpleNamespace) -> None:
     client, address = as_officer(drafts.coordination), page_of(drafts.sheet, "tree")
     blank = ROWS | {"accion-TOTAL_FORMS": "1", "accion-INITIAL_FORMS": "0"}
@@ -96,6 +97,7 @@ def test_a_key_action_and_then_its_activities(drafts: SimpleNamespace) -> None:
     assert drafts.sheet.milestones.get(key_action=action).title == "Padrón de becas"
 
 
+@pytest.mark.slow
 def test_nothing_is_added_to_what_is_public(world: SimpleNamespace) -> None:
     client, address = as_officer(world.coordination), page_of(world.lab, "tree")
     before = world.lab.milestones.count()
@@ -110,6 +112,7 @@ def test_the_value_of_a_baseline_is_the_whole_number_with_which_it_begins() -> N
     assert [row.is_valid() and row.cleaned_data["value"] for row in rows] == [1500, None]
 
 
+@pytest.mark.slow
 def test_a_row_that_is_mended_later_stands_where_it_was_typed(drafts: SimpleNamespace) -> None:
     client, address = as_officer(drafts.liaison), page_of(drafts.lab, "tree")
     typed = {"hito-0-title": "Uno", "hito-1-title": "Dos", "hito-1-end": "pronto", "hito-2-title": "Tres"}

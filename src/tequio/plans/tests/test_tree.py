@@ -14,6 +14,8 @@ from tequio.plans import actions
 from tequio.plans.models import Commitment, KeyAction, Milestone, Objective
 from tequio.plans.tests import worlds
 
+pytestmark = pytest.mark.postgres
+
 
 def by(world: SimpleNamespace, at: datetime) -> dict[str, Any]:
     return {"revision": None, "actor": world.coordination, "at": at}
@@ -170,6 +172,7 @@ def test_the_shape_and_the_weights_freeze_on_publication(world: SimpleNamespace,
             )
 
 
+@pytest.mark.slow
 def test_the_words_and_dates_of_a_public_milestone_are_corrected_with_a_reason(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -184,6 +187,7 @@ def test_the_words_and_dates_of_a_public_milestone_are_corrected_with_a_reason(
     assert '"title":"Inventario de datos públicos"' in world.lab.publications.all()[0].document
 
 
+@pytest.mark.slow
 def test_a_withdrawn_commitment_can_change_its_shape_again(world: SimpleNamespace, at: datetime) -> None:
     actions.withdraw_commitment(commitment=world.lab, reason="Se revisa.", actor=world.coordination, at=at)
     actions.remove_milestone(milestone=worlds.milestone(world.lab, "Inventario"), **by(world, at))

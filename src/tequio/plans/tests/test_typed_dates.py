@@ -55,6 +55,7 @@ def test_what_is_no_date_is_told_with_its_cause(code, texts):
         assert refused.value.code == code, typed
 
 
+@pytest.mark.slow
 @given(
     st.lists(st.sampled_from([*"0123/-. ", "2024", "31", "feb", " de ", " a ", "hasta ", "trimestre"])).map("".join),
     st.booleans(),
@@ -68,6 +69,7 @@ def test_whatever_is_taken_is_shown_so_that_it_reads_the_same(typed, is_end):
     assert field.clean(str(said)) == said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("start", "end", "kept"),
     [
@@ -105,6 +107,7 @@ def test_the_form_of_a_plan_keeps_who_may_move_its_dates(drafts):
     assert PlanForm(jurisdiction=drafts.jurisdiction, plan=drafts.plan)["movers"].value() == "responsible"
 
 
+@pytest.mark.slow
 def test_a_correction_that_leaves_its_plan_is_asked_about_first(world):
     client, address = as_officer(world.coordination), section_url(world.lab, "period")
     shown = {name: str(value) for name, value in client.get(address).context["form"].initial.items()}

@@ -23,6 +23,8 @@ from tequio.plans.tests.test_writing import as_officer
 from tequio.plans.vocab import Section
 from tequio.record import queries as record
 
+pytestmark = pytest.mark.slow
+
 NEW = "Instituto Estatal de la Juventud"
 
 
@@ -134,6 +136,7 @@ def test_a_unit_is_no_person(drafts: SimpleNamespace) -> None:
     assert "unit" in asked.context["rows"].forms[0].errors
 
 
+@pytest.mark.postgres
 def test_one_institution_stands_twice_for_two_of_its_units(drafts: SimpleNamespace) -> None:
     client, name = as_officer(drafts.coordination), drafts.institutions.culture.name
     again = {"rows-TOTAL_FORMS": "2", "rows-1-name": name, "rows-1-unit": "Museos"}
@@ -144,6 +147,7 @@ def test_one_institution_stands_twice_for_two_of_its_units(drafts: SimpleNamespa
     assert sorted(units.values_list("unit", flat=True)) == ["", "Museos"]
 
 
+@pytest.mark.postgres
 def test_a_milestone_and_a_key_action_keep_who_answers_for_them(drafts: SimpleNamespace, at: datetime) -> None:
     by = {"revision": None, "actor": drafts.coordination, "at": at}
     leaf, action = worlds.milestone(drafts.lab, "Inventario"), drafts.sheet.key_actions.first()
@@ -159,6 +163,7 @@ def test_a_milestone_and_a_key_action_keep_who_answers_for_them(drafts: SimpleNa
     assert action.parties.get().institution == made
 
 
+@pytest.mark.postgres
 def test_what_a_liaison_typed_is_tied_when_the_directory_has_it(drafts: SimpleNamespace, at: datetime) -> None:
     assert type_party(as_officer(drafts.liaison), drafts.lab, NEW).status_code == 302
     assert party_of(drafts.lab).institution is None, "only the coordination adds to the directory"
@@ -217,6 +222,7 @@ def test_a_name_of_before_finds_what_was_renamed_or_merged(drafts: SimpleNamespa
     assert party_of(drafts.lab).institution == kept
 
 
+@pytest.mark.postgres
 def test_saving_again_keeps_the_institution_that_a_document_wrote_otherwise(drafts: SimpleNamespace) -> None:
     party = drafts.lab.parties.filter(section=Section.GOVERNMENT).get()
     Party.objects.filter(pk=party.pk).update(name="La dependencia de las artes")

@@ -38,6 +38,7 @@ def who_answers(commitment):
     return party.institution, party.unit, [one.label for one in party.posts.all()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [
@@ -57,6 +58,7 @@ def test_a_post_with_its_institution_is_found(drafts, post, name):
     assert party_of(drafts.lab).posts.get() == post
 
 
+@pytest.mark.slow
 def test_a_title_alone_is_asked_about(drafts, post):
     assert "Esto es un puesto" in type_step(drafts, drafts.coordination, "Director de Museos").text
     assert post.public_id in type_step(drafts, drafts.coordination, post.title).text
@@ -66,6 +68,8 @@ def test_a_title_alone_is_asked_about(drafts, post):
     assert who_answers(drafts.lab) == (post.institution, "", [post.label])
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("role", "kept"), [("coordination", ("", ["Director de Museos"])), ("liaison", ("Director de Museos", []))]
 )
@@ -96,6 +100,7 @@ def test_a_sector_follows_from_what_something_is_and_not_from_what_it_is_about(d
     assert {name: directory.find_or_add_institution(name, "coresponsible").sector for name in sectors} == sectors
 
 
+@pytest.mark.postgres
 def test_the_subject_of_a_post_is_not_its_institution(drafts, at, post):
     Institution.objects.with_unlisted().filter(pk=post.institution_id).update(short_name="Cultura")
 
@@ -104,6 +109,7 @@ def test_the_subject_of_a_post_is_not_its_institution(drafts, at, post):
     assert (party.name, party.institution) == ("Regidora de Cultura", None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("title", "body"), [("Secretaria Técnica", "Secretaría de Cultura"), ("Gerente de Acervos", "Instituto del Libro")]
 )
@@ -118,6 +124,7 @@ def test_half_a_known_pair_is_asked_about_and_told_before_it_is_public(drafts, t
         assert f"{title}, {institution}" in as_officer(drafts.coordination).get(page_of(drafts.lab, name)).text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["Jefa de Sala (sala@cultura.example), Secretaría de Cultura", "Museo, 81 1234 5678"])
 def test_no_contact_becomes_part_of_a_name(drafts, post, name):
     assert "quita el correo" in type_step(drafts, drafts.coordination, name, meant="as-typed").text

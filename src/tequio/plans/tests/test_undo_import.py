@@ -40,6 +40,7 @@ def count_rows() -> list[int]:
     return [model._base_manager.count() for model in TABLES]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["ficha-agua.txt", "eje-parque.txt", "ruta-becas.txt"])
 def test_all_that_a_document_became_goes_and_the_document_waits_again(world: SimpleNamespace, name: str) -> None:
     before = count_rows()
@@ -53,6 +54,8 @@ def test_all_that_a_document_became_goes_and_the_document_waits_again(world: Sim
     actions.confirm_document(document=document, plan=world.plan, **world.by)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_deleting_each_draft_of_a_document_leaves_what_undoing_its_import_does(world: SimpleNamespace) -> None:
     before = count_rows()
     document = bring(world, "eje-parque.txt")
@@ -67,6 +70,8 @@ def test_deleting_each_draft_of_a_document_leaves_what_undoing_its_import_does(w
     assert bring(world, "eje-parque.txt") == document
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_institution_that_another_draft_names_too_stays(world: SimpleNamespace) -> None:
     document = bring(world)
     body = Institution.objects.with_unlisted().filter(is_listed=False).first()
@@ -79,6 +84,7 @@ def test_an_institution_that_another_draft_names_too_stays(world: SimpleNamespac
     assert Institution.objects.with_unlisted().filter(pk=body.pk).exists()
 
 
+@pytest.mark.slow
 def test_what_was_public_stays(world: SimpleNamespace) -> None:
     document = bring(world)
     made = document.commitments.get()
@@ -90,6 +96,7 @@ def test_what_was_public_stays(world: SimpleNamespace) -> None:
         actions.delete_draft(commitment=made, **world.by)
 
 
+@pytest.mark.postgres
 def test_a_roadmap_in_a_draft_that_was_there_takes_nothing_of_it(world: SimpleNamespace, at: datetime) -> None:
     worlds.section(world.lab, "title", world.coordination, at, title="Becas a la vista")
     document = bring(world, "ruta-becas.txt")
@@ -101,6 +108,7 @@ def test_a_roadmap_in_a_draft_that_was_there_takes_nothing_of_it(world: SimpleNa
     assert Commitment.objects.filter(pk=world.lab.pk).exists()
 
 
+@pytest.mark.slow
 def test_a_draft_is_deleted_by_who_wrote_it_and_leaves_its_number_free_of_doubt(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -113,6 +121,8 @@ def test_a_draft_is_deleted_by_who_wrote_it_and_leaves_its_number_free_of_doubt(
     assert worlds.lab(world, world.plan, at).order > world.sheet.order
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_page_says_what_goes_and_names_first_what_somebody_edited(world: SimpleNamespace, at: datetime) -> None:
     document = bring(world, "eje-parque.txt")
     first, second = document.commitments.order_by("order")

@@ -5,9 +5,12 @@ from __future__ import annotations
 from datetime import datetime
 from decimal import Decimal
 
+import pytest
+
 from tequio.plans.tests import worlds
 
 
+@pytest.mark.postgres
 def test_a_world_has_a_published_plan_with_two_published_commitments(db: None, at: datetime) -> None:
     world = worlds.nuevo_leon(at)
 

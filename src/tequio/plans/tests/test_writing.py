@@ -43,6 +43,7 @@ def hidden(client: Client, address: str) -> dict[str, str]:
     return {name: str(form.initial[name]) for name in ("revision", "seen")}
 
 
+@pytest.mark.slow
 def test_asking_for_rows_keeps_what_was_typed_and_saves_nothing(drafts: SimpleNamespace) -> None:
     client, address = as_officer(drafts.liaison), page_of(drafts.lab, "edit_section", "sdgs")
     before = drafts.lab.sdgs.count()
@@ -57,6 +58,7 @@ def test_asking_for_rows_keeps_what_was_typed_and_saves_nothing(drafts: SimpleNa
     assert drafts.lab.sdgs.count() == before
 
 
+@pytest.mark.slow
 def test_a_wrong_row_is_shown_and_nothing_is_saved(drafts: SimpleNamespace) -> None:
     client, address = as_officer(drafts.liaison), page_of(drafts.lab, "edit_section", "sdgs")
     answer = client.post(address, hidden(client, address) | ROWS | {"rows-0-code": "99.z"})
@@ -65,6 +67,7 @@ def test_a_wrong_row_is_shown_and_nothing_is_saved(drafts: SimpleNamespace) -> N
     assert drafts.lab.sdgs.count() == 5
 
 
+@pytest.mark.slow
 def test_rows_are_removed_by_a_tick_and_moved_by_a_number(drafts: SimpleNamespace) -> None:
     client, address = as_officer(drafts.liaison), page_of(drafts.lab, "edit_section", "coresponsible")
     first, second = sections.rows_of(drafts.lab, sections.SECTIONS["coresponsible"].lists[0])
@@ -83,6 +86,7 @@ def test_rows_are_removed_by_a_tick_and_moved_by_a_number(drafts: SimpleNamespac
     assert sections.rows_of(drafts.lab, sections.SECTIONS["coresponsible"].lists[0]) == []
 
 
+@pytest.mark.slow
 def test_a_third_area_is_refused_beside_its_field(drafts: SimpleNamespace) -> None:
     client, address = as_officer(drafts.liaison), page_of(drafts.lab, "edit_section", "policy_areas")
     three = [str(term.pk) for term in Term.objects.in_scheme("policy-area")[2:5]]
@@ -94,6 +98,7 @@ def test_a_third_area_is_refused_beside_its_field(drafts: SimpleNamespace) -> No
     assert [str(pk) for pk in chosen] == three[:2]
 
 
+@pytest.mark.slow
 def test_two_people_in_one_section_see_both_texts_and_lose_nothing(drafts: SimpleNamespace) -> None:
     liaison, coordination = as_officer(drafts.liaison), as_officer(drafts.coordination)
     address = page_of(drafts.lab, "edit_section", "problem")
@@ -113,6 +118,7 @@ def test_two_people_in_one_section_see_both_texts_and_lose_nothing(drafts: Simpl
     assert Commitment.objects.get(pk=drafts.lab.pk).problem == "Lo que acordaron."
 
 
+@pytest.mark.slow
 def test_two_people_in_different_sections_do_not_disturb_each_other(drafts: SimpleNamespace) -> None:
     liaison, coordination = as_officer(drafts.liaison), as_officer(drafts.coordination)
     problem, gender = (page_of(drafts.lab, "edit_section", key) for key in ("problem", "gender"))
@@ -153,6 +159,7 @@ def test_a_weight_above_one_hundred_is_refused_beside_its_field(drafts: SimpleNa
     assert "105" in answer.context["form"].errors["weight"][0]
 
 
+@pytest.mark.slow
 def test_a_long_text_is_accepted_by_coordination_and_then_published(drafts: SimpleNamespace, at: datetime) -> None:
     worlds.section(drafts.lab, "problem", drafts.liaison, at, problem="x" * 1510)
     coordination, liaison = as_officer(drafts.coordination), as_officer(drafts.liaison)
@@ -168,6 +175,7 @@ def test_a_long_text_is_accepted_by_coordination_and_then_published(drafts: Simp
     assert "Así se acordó." in Client().get(public).content.decode()
 
 
+@pytest.mark.slow
 def test_a_public_section_asks_why(world: SimpleNamespace) -> None:
     client, address = as_officer(world.coordination), page_of(world.lab, "edit_section", "problem")
     data = hidden(client, address) | {"problem": "Mejor dicho."}

@@ -38,6 +38,7 @@ def read(address: str) -> Any:
     return html.fromstring(Client().get(address).content.decode())
 
 
+@pytest.mark.slow
 def test_each_of_the_four_pages_leads_to_its_own_card_and_names_its_picture(world: SimpleNamespace) -> None:
     for address in pages_of(world):
         own = read(address)
@@ -115,6 +116,7 @@ def test_a_card_that_was_embedded_survives_another_title_which_stays_text(world:
     assert code in offer.xpath("//@data-copy")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("title", ["palabra " * 400, "x" * 3000, "Ñuu Savi: kɨvɨ ꞌa 🌽\n“dos”"])
 @pytest.mark.parametrize("steps", [1, 1500])
 def test_no_title_and_no_number_of_steps_runs_over_the_margin(world, at: datetime, title: str, steps: int) -> None:

@@ -65,6 +65,7 @@ def read_csv(url: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(content.decode("utf-8-sig"), newline="")))
 
 
+@pytest.mark.slow
 def test_the_front_page_says_one_number_and_shows_the_most_delayed_first(world: SimpleNamespace) -> None:
     text, html = read("/"), Client().get("/").content.decode()
 
@@ -81,6 +82,7 @@ def test_the_front_page_says_one_number_and_shows_the_most_delayed_first(world: 
     assert re.search(r'href="/atrasados.xlsx"[^>]*>Todo lo atrasado o sin informe, en Excel', html)
 
 
+@pytest.mark.slow
 def test_the_map_leads_into_a_state_and_says_itself_in_words(world: SimpleNamespace) -> None:
     html = Client().get("/").content.decode()
 
@@ -95,12 +97,15 @@ def test_the_map_leads_into_a_state_and_says_itself_in_words(world: SimpleNamesp
     assert "En 2 de 3 compromisos, algún hito pasó su fecha, sin informe." in read("/?estado=11")
 
 
+@pytest.mark.postgres
 def test_a_place_is_found_by_its_name(world: SimpleNamespace) -> None:
     assert places("/?lugar=LEON") == ["León", "Nuevo León"]
     assert places("/?lugar=leon&estado=19") == ["Nuevo León"]
     assert "Aquí no hay un lugar con ese nombre" in read("/?lugar=%25")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_many_places_are_paged_and_cost_no_more(world: SimpleNamespace, at: datetime) -> None:
     def count_queries() -> list[int]:
         read("/")
@@ -123,6 +128,7 @@ def test_many_places_are_paged_and_cost_no_more(world: SimpleNamespace, at: date
     assert len(read_csv("/atrasados.csv")) == 64
 
 
+@pytest.mark.slow
 def test_what_is_withdrawn_or_a_draft_stands_nowhere(world: SimpleNamespace, at: datetime) -> None:
     drafting.sheet(world, world.plan, at, title="Borrador secreto")
     assert SHEET in read("/")
@@ -136,6 +142,8 @@ def test_what_is_withdrawn_or_a_draft_stands_nowhere(world: SimpleNamespace, at:
     assert "3 de 5 compromisos" in read("/")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("query", "expected"),
     [
@@ -161,6 +169,7 @@ def test_the_late_list_and_its_file_are_narrowed_and_sorted(
     assert [row["commitment"] for row in read_csv(f"/atrasados.csv?{query}")] == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("query", ["dias=muchos", "dias=99999999999", "estado=99", "orden=x"])
 def test_what_was_asked_wrongly_is_said_beside_its_field(world: SimpleNamespace, query: str) -> None:
     answer = Client().get(f"/atrasados.xlsx?{query}", follow=True)
@@ -202,6 +211,7 @@ def test_a_late_commitment_has_its_place_plan_responsible_days_and_evidence(
     assert {*row, *steps[0]} == {one.name for one in exports.fields() if "atrasados.xlsx" in one.where} >= {"step"}
 
 
+@pytest.mark.postgres
 def test_the_workbook_is_for_people(world: SimpleNamespace) -> None:
     Commitment.objects.filter(title=LEON).update(title="=1+1")
 
@@ -232,6 +242,8 @@ def test_a_sheet_has_no_more_links_than_excel_opens(monkeypatch: pytest.MonkeyPa
     assert [bool(cell.hyperlink) for cell in page["A"]] == [False, True, True, False]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_late_steps_of_a_state_cost_the_same_whatever_other_places_there_are(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -257,6 +269,7 @@ def test_the_late_steps_of_a_state_cost_the_same_whatever_other_places_there_are
     assert len(ask()) == len(before)
 
 
+@pytest.mark.slow
 def test_long_files_are_written_one_at_a_time(world: SimpleNamespace, monkeypatch: pytest.MonkeyPatch) -> None:
     write, meanwhile = views.delays.write_workbook, []
 

@@ -26,6 +26,8 @@ from tequio.portal.queries import findings
 from tequio.questionnaires.actions import close_questionnaire
 from tequio.questionnaires.tests.worlds_results import crowd, survey
 
+pytestmark = pytest.mark.slow
+
 OLD, NEW = "Organismo garante", "Autoridad garante"
 LATER = datetime(2026, 6, 1, 18, tzinfo=UTC)
 
@@ -73,6 +75,7 @@ def test_is_that_of_the_day_of_a_document(world: Any, year: int, word: str) -> N
     assert read_words(met.get_absolute_url()) == {word}
 
 
+@pytest.mark.postgres
 def test_is_that_of_its_time_in_who_was_heard(world: Any, at: datetime) -> None:
     call, asked = open_call(world, at), survey(world, at, asks_profile=True)
     support(propose(call, at)[0], range(10), at, profile={"sector": "oversight"})
@@ -85,6 +88,7 @@ def test_is_that_of_its_time_in_who_was_heard(world: Any, at: datetime) -> None:
     assert read_words(results) == read_words(call.get_absolute_url()) == {OLD}
 
 
+@pytest.mark.postgres
 def test_is_found_by_either_name_unless_it_is_quoted(world: Any, at: datetime) -> None:
     old, new, system = "Red de órganos garantes", "Mesa de autoridades garantes", "Comisión del SNT"
     for name in (old, new, system):

@@ -93,6 +93,7 @@ def test_the_desk_gathers_what_every_room_says_by_date_and_each_thing_once(world
     assert [group.code for group in queries.group_lines(desk.lines)] == ["week", "undated"]
 
 
+@pytest.mark.slow
 def test_what_somebody_waits_for_comes_first_and_old_delays_are_folded(world, client_of: Enter, at) -> None:
     piece = worlds.hand_in(worlds.milestone(world.lab, "Convenios"), world.liaison, at)
     worlds.give_back(piece, world.coordination, at)
@@ -108,6 +109,7 @@ def test_what_somebody_waits_for_comes_first_and_old_delays_are_folded(world, cl
     assert page.index("Somebody waits for you") < page.index("overdue for over a month") < page.index("Directorio")
 
 
+@pytest.mark.slow
 def test_drafts_stand_on_the_desk_of_who_writes_them(world, at) -> None:
     plans.lab(world, world.plan, at, title="Otro laboratorio")
 
@@ -118,6 +120,7 @@ def test_drafts_stand_on_the_desk_of_who_writes_them(world, at) -> None:
     assert drafts(world.other_liaison) == drafts(world.civil_society) == []
 
 
+@pytest.mark.slow
 def test_a_review_that_is_over_waits_for_its_final_version(world, at) -> None:
     draft = plans.lab(world, world.plan, at, title="Otro laboratorio")
     plan_actions.open_review(thing=draft, actor=world.coordination, at=at)
@@ -129,6 +132,7 @@ def test_a_review_that_is_over_waits_for_its_final_version(world, at) -> None:
     assert finals(at + timedelta(days=60)) == [f"/nl/compromisos/{draft.public_id}/publicar/"]
 
 
+@pytest.mark.slow
 def test_what_is_finished_or_over_is_no_longer_owed(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Reglas")
     uid = f"{leaf.urn}#finish"
@@ -139,6 +143,7 @@ def test_what_is_finished_or_over_is_no_longer_owed(world, at) -> None:
     assert uid not in {one.uid for one in duties_of(world.liaison, at)}
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_the_desk_with_five_hundred_milestones_costs_as_with_few(world, client_of: Enter) -> None:
     browser = client_of(world.liaison)
@@ -155,6 +160,7 @@ def test_the_desk_with_five_hundred_milestones_costs_as_with_few(world, client_o
     assert cost() == few
 
 
+@pytest.mark.slow
 def test_the_desk_is_searched_narrowed_paged_and_taken_away(world, client_of: Enter) -> None:
     many(world, 90)
     browser = client_of(world.liaison)
@@ -198,6 +204,7 @@ def secret(browser: Client) -> str:
     return html.split("/escritorio/calendario/")[1].split(".ics")[0]
 
 
+@pytest.mark.postgres
 def test_my_dates_open_with_a_secret_address_until_it_is_closed(world, client_of: Enter) -> None:
     browser, reader = client_of(world.liaison), Client()
     token = secret(browser)
@@ -213,6 +220,7 @@ def test_my_dates_open_with_a_secret_address_until_it_is_closed(world, client_of
     assert reader.get(reverse("portal:calendar_ics", args=[renewed])).status_code == 404
 
 
+@pytest.mark.slow
 def test_the_address_dies_with_the_office(world, client_of: Enter, at) -> None:
     token = notices.open_calendar(officer=world.liaison, actor=world.liaison, at=at)
     address = reverse("portal:calendar_ics", args=[token])
@@ -238,6 +246,7 @@ def morning(at: datetime) -> None:
         worker.drain()
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_an_officer_is_reminded_once_a_day_and_again_only_with_news_or_after_a_week(world, smtp: Mailbox, at) -> None:
     late = at + timedelta(days=30)  # a Wednesday, when several months have passed
@@ -254,6 +263,8 @@ def test_an_officer_is_reminded_once_a_day_and_again_only_with_news_or_after_a_w
     assert len(mails_to(smtp, world.liaison)) == 2
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_nobody_is_reminded_on_a_day_off_or_after_switching_it_off(world, smtp: Mailbox, at) -> None:
     sunday = at + timedelta(days=34)
     assert sunday.isoweekday() == 7
@@ -267,7 +278,7 @@ def test_nobody_is_reminded_on_a_day_off_or_after_switching_it_off(world, smtp: 
 
 
 @pytest.mark.one_database
-@pytest.mark.long
+@pytest.mark.soak
 def test_coordination_hears_of_what_is_late_for_long_as_its_rule_says(world, smtp: Mailbox, at) -> None:
     rule = {"jurisdiction": world.jurisdiction, "is_on": True, "days_before": 0, "actor": world.coordination, "at": at}
     notices.set_reminder_rule(**rule, days_after=90)
@@ -304,6 +315,7 @@ def test_what_several_institutions_owe_together_is_told_of_each(world, at, monke
 # Handing over.
 
 
+@pytest.mark.slow
 def test_a_handover_list_says_what_is_open_and_leaves_a_trace(world, client_of: Enter, at) -> None:
     back = worlds.hand_in(worlds.milestone(world.lab, "Reglas"), world.liaison, at, kind="agreement", title="Sin firma")
     worlds.give_back(back, world.coordination, at)
@@ -336,6 +348,7 @@ def test_only_the_office_and_the_coordination_see_what_is_handed_over(world, cli
         actions.take_handover(tenure=tenure, form="csv", actor=world.other_liaison, at=at)
 
 
+@pytest.mark.slow
 def test_the_desk_of_a_place_without_a_plan_says_what_comes_first(
     db: None, at: datetime, client_of: Enter, settings: Any
 ) -> None:

@@ -28,6 +28,8 @@ from tequio.record import queries as record
 from tequio.tracking.tests import worlds
 from tests.smtp import Mailbox
 
+pytestmark = pytest.mark.slow
+
 Enter = Callable[[Any], Client]
 WHO = "vecina@example.org"
 
@@ -131,6 +133,7 @@ def test_a_round_told_twice_is_one_mail_and_a_quiet_day_none(world, smtp: Mailbo
     assert len(smtp.mails) == 2
 
 
+@pytest.mark.postgres
 def test_a_digest_waits_for_a_server_that_is_down_and_keeps_its_message_id(world, smtp: Mailbox, client_of: Enter, at):
     subscribe(client_of(None), smtp, world.lab)
     worlds.report(worlds.milestone(world.lab, "Convenios"), "in-progress", world.liaison, at)
@@ -185,6 +188,7 @@ def test_each_rhythm_has_its_day(world, smtp: Mailbox, client_of: Enter, at, rhy
     assert len(smtp.mails) == mails
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("thing", ["plan", "jurisdiction"])
 def test_whoever_follows_a_plan_or_a_place_hears_of_its_commitments(world, smtp: Mailbox, client_of: Enter, at, thing):
     subscribe(client_of(None), smtp, getattr(world, thing))
@@ -230,6 +234,7 @@ def test_the_answer_does_not_tell_whether_an_address_is_known(world, smtp: Mailb
     assert len(smtp.mails) == 1, "nobody is sent the same mail twice in an hour"
 
 
+@pytest.mark.postgres
 def test_nobody_fills_the_mailbox_of_somebody_else(world, smtp: Mailbox, at):
     for hour in range(12):
         actions.ask_to_follow(
@@ -249,6 +254,7 @@ def test_too_many_tries_are_told_to_wait(world, client_of: Enter):
     assert answers[-1] == 429
 
 
+@pytest.mark.postgres
 def test_without_the_button_nothing_begins_and_the_address_is_forgotten(world, smtp: Mailbox, client_of: Enter, at):
     visitor = client_of(None)
     visitor.post(address_of(world.lab), {"email": WHO, "rhythm": "daily"})
@@ -272,6 +278,7 @@ def test_drafts_cannot_be_followed(world, client_of: Enter, at):
     assert client_of(None).get("/seguir/office/" + world.liaison.office.public_id + "/").status_code == 404
 
 
+@pytest.mark.postgres
 def test_an_account_follows_with_a_button_and_its_data_say_so(world, client_of: Enter, smtp: Mailbox, at):
     browser = client_of(world.citizen)
     answer = browser.post(address_of(world.lab), {"rhythm": "daily"})
@@ -298,6 +305,7 @@ def test_a_link_of_somebody_else_opens_nothing(world, client_of: Enter, smtp: Ma
     assert WHO not in visitor.get(page).content.decode()
 
 
+@pytest.mark.postgres
 def test_closing_digests_costs_the_same_for_many_readers(world, at, django_assert_max_num_queries):
     def readers(count: int) -> list[int]:
         made = [
@@ -317,6 +325,7 @@ def test_closing_digests_costs_the_same_for_many_readers(world, at, django_asser
             actions.close_digests(readers=group, until=queries.newest_stable_entry(later), actor=SYSTEM, at=later)
 
 
+@pytest.mark.postgres
 def test_an_address_that_takes_no_mail_falls_away_after_three_days(world, smtp: Mailbox, client_of: Enter, at):
     subscribe(client_of(None), smtp, world.lab)
     subscribe(client_of(None), smtp, world.lab, email="otra@example.org")

@@ -22,6 +22,8 @@ from tequio.portal.queries.forgiving import find_forgiving
 from tequio.portal.tests import test_search
 from tequio.tracking import queries as tracking
 
+pytestmark = pytest.mark.postgres
+
 indexed, world = test_search.indexed, test_search.world
 TITLE = "Vigilar el presupuesto de hospitales y calles con transparencia"
 
@@ -34,6 +36,7 @@ def watched(world: SimpleNamespace, at: datetime) -> SimpleNamespace:
     return world
 
 
+@pytest.mark.slow
 def test_each_kind_of_slip_is_forgiven_and_said(watched: SimpleNamespace) -> None:
     meant = {
         "transparensia": "transparencia",
@@ -62,6 +65,7 @@ def test_what_is_far_from_everything_or_quoted_or_a_number_is_not_guessed(world:
     assert not find_forgiving(text).instead
 
 
+@pytest.mark.slow
 def test_a_whole_question_finds_what_it_is_about(watched: SimpleNamespace) -> None:
     plain = find_forgiving("¿Qué pasó con los hospitales que nos prometieron en Nuevo León?")
     loose = find_forgiving("Me prometieron tapar los baches de las cayes y vigilar el presupuesto, ¿cuándo?")
@@ -71,6 +75,7 @@ def test_a_whole_question_finds_what_it_is_about(watched: SimpleNamespace) -> No
     assert (loose.instead, loose.left_out) == ("calles vigilar presupuesto", ["tapar", "baches"])
 
 
+@pytest.mark.slow
 def test_a_word_too_common_to_count_is_kept_where_it_may_be(
     watched: SimpleNamespace, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -80,6 +85,7 @@ def test_a_word_too_common_to_count_is_kept_where_it_may_be(
     assert find_forgiving("ospitales licitación").instead == "hospitales"
 
 
+@pytest.mark.slow
 def test_no_word_of_a_draft_or_of_what_was_withdrawn_is_proposed(watched: SimpleNamespace, at: datetime) -> None:
     assert not find_forgiving("vorrador").instead
 
@@ -94,6 +100,7 @@ def test_no_word_of_a_draft_or_of_what_was_withdrawn_is_proposed(watched: Simple
     assert find_forgiving("lisitasion").rows
 
 
+@pytest.mark.slow
 def test_the_page_says_what_it_searched_how_each_stands_and_who_answers(watched: SimpleNamespace, at: datetime) -> None:
     verdict = tracking.verdicts_of([watched.watched], at=at)[watched.watched.pk]
 
@@ -105,6 +112,7 @@ def test_the_page_says_what_it_searched_how_each_stands_and_who_answers(watched:
     assert verdict.named[0].url in hit.xpath(".//a/@href")
 
 
+@pytest.mark.slow
 def test_places_and_institutions_are_found_by_name(world: SimpleNamespace, at: datetime) -> None:
     body = people.add_institution(
         jurisdiction=world.jurisdiction, name="Comisión del Agua", short_name="OBRA", sector="government",
@@ -142,6 +150,7 @@ def test_words_that_only_look_alike_sound_apart() -> None:
     assert len(set(spelling.sounds(["baches", "bases", "vacas", "guerra", "gerra"]))) == 5
 
 
+@pytest.mark.slow
 def test_the_description_for_browsers_keeps_to_opensearch(world: SimpleNamespace) -> None:
     root = etree.fromstring(Client().get("/opensearch.xml").content)
     said = {etree.QName(one).localname: one for one in root}

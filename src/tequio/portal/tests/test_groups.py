@@ -6,12 +6,15 @@ import csv
 from datetime import datetime
 from types import SimpleNamespace
 
+import pytest
 from django.test import Client
 from lxml import html
 
 from tequio.plans.models import Classification, Term
 from tequio.portal.tests import test_search
 from tequio.tracking import queries as tracking
+
+pytestmark = pytest.mark.postgres
 
 indexed, world = test_search.indexed, test_search.world
 OLDER, HIV = "older-persons", "people-living-with-hiv"

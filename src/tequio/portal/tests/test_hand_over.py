@@ -20,6 +20,8 @@ from tequio.record import queries as record
 from tequio.tracking.tests import worlds
 from tests.smtp import Mailbox
 
+pytestmark = pytest.mark.slow
+
 Enter = Callable[[Any], Client]
 NEXT = "sigue@nl.example"
 
@@ -82,6 +84,7 @@ def test_an_invitation_that_is_refused_leaves_the_office_as_it_was(
     assert not successor or "Cambio de puesto." in answer.content.decode()
 
 
+@pytest.mark.postgres
 def test_an_office_that_may_not_end_invites_nobody(world: SimpleNamespace, tenure: Tenure, at: datetime) -> None:
     last = Tenure.objects.get(user=world.coordination.user)
     with pytest.raises(Refused):

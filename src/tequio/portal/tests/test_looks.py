@@ -14,7 +14,6 @@ from tequio.people.tests import worlds as people
 from tequio.tracking.tests import worlds
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
@@ -37,7 +36,7 @@ def test_a_place_and_a_plan_answer_on_the_first_screen_of_a_telephone(world: Sim
             assert page.locator(part).first.evaluate("one => one.getBoundingClientRect().bottom") <= 640, (path, part)
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_every_page_reads_well(
     world: SimpleNamespace, visit: Visit, both_widths: Look, client_of: Callable[[Any], Client]
 ) -> None:

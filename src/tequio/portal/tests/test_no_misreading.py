@@ -24,6 +24,8 @@ from tequio.portal.tests.places import found_place
 from tequio.portal.tests.test_cloth import LAB, read, read_csv, titles, world  # noqa: F401
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 
 def join_lab(world: SimpleNamespace, step: str, **more: Any) -> Institution:
     body = Institution.objects.create(jurisdiction=world.gto, name="Instituto del Agua", sector="government", **more)
@@ -37,6 +39,7 @@ def read_book(address: str) -> list[dict[str, Any]]:
     return [dict(zip(head, row, strict=True)) for row in rows]
 
 
+@pytest.mark.postgres
 def test_an_institution_is_found_by_any_name_once_its_step_is_late(world: SimpleNamespace, at: datetime) -> None:
     join_lab(world, "Inventario", short_name="IDA2", aliases=["Contraloría hídrica"])
     last = worlds.milestone(world.lab, "Inventario").end

@@ -41,6 +41,7 @@ def test_where_there_is_one_place_the_front_page_leads_there(world, client) -> N
     assert client.get("/")["Location"] == "/nl/"
 
 
+@pytest.mark.slow
 def test_where_there_are_several_one_chooses(world, client, at) -> None:
     people.mexico(at)
     text = read(client, "/")
@@ -51,6 +52,7 @@ def test_where_there_are_several_one_chooses(world, client, at) -> None:
     assert "Public record:" in text
 
 
+@pytest.mark.slow
 def test_a_place_shows_its_plan_what_moved_what_is_late_and_how_to_take_part(world, client, at) -> None:
     worlds.finish(worlds.milestone(world.lab, "Reglas"), world.liaison, world.coordination, at)
     html = client.get("/nl/").content.decode()
@@ -77,6 +79,7 @@ def test_a_place_that_nobody_founded_is_not_found(world, client) -> None:
     assert client.get("/atlantis/").status_code == 404
 
 
+@pytest.mark.slow
 def test_a_desk_shows_what_waits_for_its_office(world, client_of: Enter, at) -> None:
     piece = worlds.hand_in(worlds.milestone(world.lab, "Convenios"), world.liaison, at, kind="agreement")
     back = worlds.hand_in(worlds.milestone(world.lab, "Reglas"), world.liaison, at, kind="agreement", title="Sin firma")
@@ -91,6 +94,7 @@ def test_a_desk_shows_what_waits_for_its_office(world, client_of: Enter, at) -> 
     assert "Import a document" in chief
 
 
+@pytest.mark.slow
 def test_drafts_stand_on_the_desk_of_those_who_write_them(world, client_of: Enter, at) -> None:
     draft = plans.lab(world, world.plan, at, title="Lo que viene")
 
@@ -110,6 +114,7 @@ def asked(client: Client, url: str) -> int:
     return len(caught)
 
 
+@pytest.mark.slow
 def test_front_pages_cost_the_same_with_ten_commitments_and_twenty_five_plans(world, client_of: Enter, at) -> None:
     people.mexico(at)
     worlds.finish(worlds.milestone(world.lab, "Reglas"), world.liaison, world.coordination, at)

@@ -21,6 +21,8 @@ from tequio.portal.tests.test_pages import read
 from tequio.tracking import queries as tracking
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def world(db: None, that_day: datetime) -> SimpleNamespace:
@@ -93,6 +95,7 @@ def test_answer_first_and_list_the_longest_delay_first(world: SimpleNamespace, c
         assert f'href="{world.institutions.culture.get_absolute_url()}"' in client.get(url).content.decode()
 
 
+@pytest.mark.postgres
 def test_show_the_percentages_that_are_explained_line_by_line(world: SimpleNamespace, at: datetime) -> None:
     worlds.finish(worlds.activities(world.sheet, "1")[0], world.other_liaison, world.coordination, at)
     counted = worlds.counted(worlds.milestone(world.lab, "Convenios"), "12")
@@ -114,6 +117,7 @@ def test_go_on_where_the_other_stops(world: SimpleNamespace, client: Client) -> 
     assert 'name="order"' in client.get(f"{world.plan.get_absolute_url()}?q=").content.decode()
 
 
+@pytest.mark.postgres
 def test_name_a_few_places_inside_and_search_among_many(world: SimpleNamespace, client: Client) -> None:
     towns = [
         Jurisdiction(name=f"Villa {number}", slug=f"villa-{number}", level="municipality", parent=world.jurisdiction)
@@ -129,6 +133,7 @@ def test_name_a_few_places_inside_and_search_among_many(world: SimpleNamespace, 
     assert 'href="/villa-569/"' in client.get("/", {"lugar": "villa 569", "estado": state}).content.decode()
 
 
+@pytest.mark.postgres
 def test_hand_over_what_is_late_there_as_a_workbook(world: SimpleNamespace, client: Client) -> None:
     (url,) = re.findall(r'href="(/atrasados\.xlsx[^"]+)"', client.get("/nl/").content.decode())
     cells = {
@@ -139,6 +144,7 @@ def test_hand_over_what_is_late_there_as_a_workbook(world: SimpleNamespace, clie
     assert {world.lab.title, world.sheet.title} <= cells
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("listed", ["atrasados", "fuera-de-fecha", "sin-evidencia"])
 def test_lead_to_lists_that_name_who_answers(listed: str, world: SimpleNamespace, client: Client) -> None:
     url, culture = f"/nl/{listed}/?q=directorio", world.institutions.culture
@@ -147,6 +153,7 @@ def test_lead_to_lists_that_name_who_answers(listed: str, world: SimpleNamespace
     assert f'<a href="{culture.get_absolute_url()}">{culture.name}</a>' in client.get(url).content.decode()
 
 
+@pytest.mark.postgres
 def test_let_the_commitments_of_a_plan_be_found_and_ordered(world, client, at) -> None:
     url = world.plan.get_absolute_url()
     lab, sheet = world.lab.title, world.sheet.title

@@ -43,6 +43,7 @@ def test_a_page_that_did_not_move_is_not_made_again(
     assert {"Cookie", "Accept-Language"} <= set(answer.headers["Vary"].split(", "))
 
 
+@pytest.mark.slow
 def test_a_plan_moves_with_each_of_its_commitments_and_a_stranger_to_it_does_not(
     world: SimpleNamespace,
     at: datetime,
@@ -69,6 +70,7 @@ def test_midnight_in_the_place_moves_a_page_without_any_fact(world: SimpleNamesp
         assert asked_again(address, tag) == 200
 
 
+@pytest.mark.postgres
 def test_the_rules_of_the_place_move_its_pages(world: SimpleNamespace, at: datetime) -> None:
     place = world.jurisdiction
     tag = tag_of(world.plan.get_absolute_url())
@@ -77,6 +79,7 @@ def test_the_rules_of_the_place_move_its_pages(world: SimpleNamespace, at: datet
     assert asked_again(world.plan.get_absolute_url(), tag) == 200
 
 
+@pytest.mark.slow
 def test_each_language_build_and_address_has_its_own_tag(
     world: SimpleNamespace,
     monkeypatch: pytest.MonkeyPatch,
@@ -100,6 +103,7 @@ def test_a_withdrawn_page_is_gone_for_whoever_holds_it(world: SimpleNamespace, a
     assert asked_again(address, tag) in (404, 410)
 
 
+@pytest.mark.postgres
 def test_an_officer_gets_no_shared_tag(world: SimpleNamespace) -> None:
     address = world.lab.get_absolute_url()
     officer = Client(headers={"if-none-match": tag_of(address)})
@@ -119,6 +123,7 @@ def test_a_form_of_one_visitor_is_for_no_shared_cache(world: SimpleNamespace) ->
     assert "private" in answer.headers["Cache-Control"] or "no-store" in answer.headers["Cache-Control"]
 
 
+@pytest.mark.postgres
 def test_a_file_of_data_keeps_its_name_when_it_is_remembered(world: SimpleNamespace, memory: object) -> None:
     address = f"/{world.jurisdiction.slug}/atrasados/?formato=csv"
     first = Client().get(address)

@@ -60,6 +60,7 @@ def test_a_new_fact_makes_a_new_page(world: SimpleNamespace, memory: Any, at: da
     assert b"Falta el servidor" in after
 
 
+@pytest.mark.slow
 def test_midnight_makes_a_new_page(world: SimpleNamespace, memory: Any, at: datetime) -> None:
     address = f"/{world.jurisdiction.slug}/atrasados/"
     before = Client().get(address).content
@@ -79,6 +80,7 @@ def test_each_language_has_its_own_page(world: SimpleNamespace, memory: Any) -> 
     assert spanish != english
 
 
+@pytest.mark.slow
 def test_an_officer_sees_her_own_page_and_leaves_none_behind(world: SimpleNamespace, memory: Any) -> None:
     address = worlds.milestone(world.lab, "Inventario").get_absolute_url()
     officer = Client()

@@ -29,6 +29,8 @@ from tequio.record import queries as record
 from tequio.tracking.evaluations import actions as following
 from tequio.tracking.tests import worlds as tracked
 
+pytestmark = pytest.mark.postgres
+
 AT = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)
 
 
@@ -61,6 +63,7 @@ def titles(text: str, **narrowed: object) -> set[str]:
 BOTH = {"Transparentar las licitaciones públicas", "Abrir la licitación de obra en años de sequía"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "found"),
     [
@@ -137,6 +140,7 @@ def test_a_corrected_title_is_found_by_its_new_words(world: SimpleNamespace, at:
     assert [row.document.urn for row in find("manglares").rows] == [body.urn]
 
 
+@pytest.mark.slow
 def test_the_index_made_again_is_the_same(world: SimpleNamespace) -> None:
     before = set(Findable.objects.values_list("urn", "subject", "kind", "jurisdiction"))
 
@@ -195,6 +199,7 @@ def test_browsers_learn_how_to_search(world: SimpleNamespace) -> None:
     assert "?q={searchTerms}" in answer.content.decode()
 
 
+@pytest.mark.slow
 def test_what_people_ask_is_found_with_its_answer_until_it_is_hidden(world: SimpleNamespace, at: datetime) -> None:
     said = {"kind": "question", "text": "¿Quién cuida los manglares?", "email": "vecina@example.org"}
     place = world.jurisdiction
@@ -230,6 +235,7 @@ def test_a_questionnaire_is_found_by_its_questions_once_it_is_published(world: S
     assert [row.document.urn for row in find("manglar").rows] == [draft.urn]
 
 
+@pytest.mark.slow
 def test_an_organisation_is_found_while_it_stands_in_the_mapping(world: SimpleNamespace, at: datetime) -> None:
     by = {"actor": world.coordination, "at": at}
     told = {"name": "Vecinas del Manglar", "scope": "local", "topics": ["humedales"], "about": "Cuidan el estero."}
@@ -257,6 +263,7 @@ def test_an_organisation_is_found_while_it_stands_in_the_mapping(world: SimpleNa
     assert not Findable.objects.filter(kind="organisation").exists()
 
 
+@pytest.mark.slow
 def test_an_evaluation_is_found_by_its_findings_once_it_is_published(world: SimpleNamespace, at: datetime) -> None:
     by = {"actor": world.coordination, "at": at}
     rules = {"least_sectors": 1, "scale_from": 1, "scale_to": 5, "session_months": 12}
@@ -285,6 +292,7 @@ def test_an_evaluation_is_found_by_its_findings_once_it_is_published(world: Simp
     assert not Findable.objects.filter(kind="evaluation").exists()
 
 
+@pytest.mark.slow
 def test_an_answer_reads_again_one_contribution_and_a_fact_of_another_room_none(world: SimpleNamespace) -> None:
     def list_indexed() -> set[int]:
         worker.drain()

@@ -20,7 +20,7 @@ from tequio.plans.tests import worlds
 from tequio.portal.tests.test_remembered_pages import memory, world  # noqa: F401 - fixtures
 from tequio.tracking.tests import worlds as following
 
-pytestmark = pytest.mark.one_database
+pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 QUESTIONS = ["Qué se prometió", "A quién", "Cómo va", "Qué falta", "A quién preguntar"]
 
 

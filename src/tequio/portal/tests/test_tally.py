@@ -30,6 +30,8 @@ from tequio.tracking import actions as following
 from tequio.tracking import queries as tracking
 from tequio.tracking.tests import worlds
 
+pytestmark = [pytest.mark.slow, pytest.mark.postgres]
+
 TABLES = (CommitmentTally, PlaceTally, StateTally)
 
 

@@ -26,6 +26,8 @@ from tequio.tracking.queries.word import words_of
 from tequio.tracking.tests import worlds
 from tequio.tracking.tests.test_close_period import DUE, HALF
 
+pytestmark = pytest.mark.slow
+
 WORDS = "Pasó su fecha, sin informe"
 WRONG = re.compile(
     r".{0,40}(?:de retraso|con retraso|no iniciado|sin empezar|atrasados?\b(?! o sin informe)).{0,20}", re.IGNORECASE
@@ -52,6 +54,7 @@ def read_claims(url: str) -> str:
     return " ".join(" ".join([body.text_content(), *body.xpath("//@aria-label")]).split())
 
 
+@pytest.mark.postgres
 def test_every_page_of_a_plan_without_reports_says_so(world: SimpleNamespace, at: datetime) -> None:
     things = [one.get_absolute_url() for one in (world.plan, world.lab, world.institutions.culture)]
     names = ("tracking:gantt", "tracking:commitment_progress", "tracking:commitment_workload", "plans:sheet")
@@ -117,6 +120,7 @@ def test_the_api_keeps_its_values_and_adds_a_field(world: SimpleNamespace, at: d
     ]
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("status", ["not-started", "in-progress", "stuck", "incomplete"])
 def test_keeping_quiet_ranks_worse_than_any_report(world: SimpleNamespace, at: datetime, status: str) -> None:
     places = [found_place(world, name, at, MISSED) for name in ("Colima", "Sonora")]

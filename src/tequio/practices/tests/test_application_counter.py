@@ -15,7 +15,6 @@ from tequio.practices.tests import worlds
 from tests.browser import Visit
 from tests.chance import dice
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.one_database, pytest.mark.django_db(transaction=True)]
 
 PIECES = (*"aeñ \t\n\r\x0b\x1f\x85\xa0\u0301\u0303\u200b\u2028\u202e\u3000\ufeff\u0958😀", "\r\n", "🇲🇽", "👩\u200d💻")

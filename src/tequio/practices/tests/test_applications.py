@@ -35,6 +35,7 @@ def world(db: None, at: datetime, settings: Any, tmp_path: Path) -> Iterator[Sim
         yield worlds.open_call(at)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("field", "value", "why"),
     [
@@ -57,6 +58,8 @@ def test_that_is_not_eligible_is_told_why(
     assert why in browse(world.citizen).get(Application.objects.get().get_absolute_url()).text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_fills_each_limit_and_passes_none(world: SimpleNamespace, at: datetime) -> None:
     limits = {"objective": 500, "before": 500, "milestones": 250, "results": 500} | dict.fromkeys(CRITERIA, 140)
     full = {name: "e\u0301\r\n😀" + "a" * (limit - 3) for name, limit in limits.items()}
@@ -68,6 +71,7 @@ def test_fills_each_limit_and_passes_none(world: SimpleNamespace, at: datetime) 
     assert worlds.submitted(world.call, world.citizen, at, **full).folio == "P-0001"
 
 
+@pytest.mark.postgres
 def test_follows_the_rules_of_its_own_call(world: SimpleNamespace, at: datetime) -> None:
     call = worlds.published(
         world, at, tolerance=10, sectors=["academia"], stages=["early"], components=[], began_from=None
@@ -80,6 +84,7 @@ def test_follows_the_rules_of_its_own_call(world: SimpleNamespace, at: datetime)
             worlds.submitted(call, world.citizen, at, **fit | unfit)
 
 
+@pytest.mark.postgres
 def test_loses_no_word_to_a_limit_another_window_or_the_closing(world: SimpleNamespace) -> None:
     client, typed = browse(world.citizen), {"title": "Larga", "objective": "palabra " * 300 + "fin", "revision": 0}
     client.post(locate("apply", world.call), typed)
@@ -100,6 +105,8 @@ def test_loses_no_word_to_a_limit_another_window_or_the_closing(world: SimpleNam
     assert (late.status_code, typed["objective"] in late.text) == (403, True)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_gets_one_receipt_and_names_nobody_in_public(world: SimpleNamespace, at: datetime, client: Client) -> None:
     sent = worlds.submitted(world.call, world.liaison, at)
     receipt = browse(world.liaison).post(locate("submit_application", sent), follow=True).text
@@ -114,6 +121,8 @@ def test_gets_one_receipt_and_names_nobody_in_public(world: SimpleNamespace, at:
         ]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("table", "lie"),
     [
@@ -139,6 +148,7 @@ def test_that_was_changed_in_the_database_is_noticed(
         actions.decide_admission(application=sent, is_admitted=True, reason="Sí.", actor=world.coordination, at=at)
 
 
+@pytest.mark.slow
 def test_is_withdrawn_mended_and_judged_anew_under_its_folio(world: SimpleNamespace, at: datetime) -> None:
     sent, convener = worlds.submitted(world.call, world.citizen, at), browse(world.coordination)
     by, url = {"application": sent, "actor": world.citizen, "at": at}, locate("decide_admission", sent)
@@ -165,6 +175,7 @@ def test_is_not_admitted_by_the_institution_in_whose_name_it_comes(world: Simple
         worlds.admitted(world, world.call, world.citizen, at, applicant="secretaria de  gobierno abierto")
 
 
+@pytest.mark.postgres
 def test_takes_evidence_with_consent_and_shows_it_to_its_readers(world: SimpleNamespace, at: datetime) -> None:
     draft = actions.draft_application(call=world.call, values=worlds.PRACTICE, actor=world.citizen, at=at)
     client, url = browse(world.citizen), locate("attach_evidence", draft)
@@ -187,6 +198,7 @@ def test_takes_evidence_with_consent_and_shows_it_to_its_readers(world: SimpleNa
     assert (File.objects.count(), str(Application.objects.get())) == (0, "Postulación P-0001")
 
 
+@pytest.mark.postgres
 def test_keeps_personal_data_as_long_as_the_notice_says(world: SimpleNamespace, at: datetime) -> None:
     worlds.drafted(world.call, world.citizen, at)
     unjudged = worlds.submitted(world.call, world.citizen, at, contact="81 0000 0000")
@@ -215,6 +227,7 @@ def test_loses_its_applicants_name_by_law_and_still_competes(world: SimpleNamesp
     assert queries.find_altered(Application.objects.all()) == []
 
 
+@pytest.mark.slow
 def test_is_found_by_its_convener_at_the_same_cost_among_many(world: SimpleNamespace, at: datetime) -> None:
     client, url = browse(world.coordination), locate("inbox", world.call)
     worlds.submitted(world.call, world.citizen, at, title="=Árboles")

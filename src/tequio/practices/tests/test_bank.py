@@ -63,6 +63,7 @@ def is_as_recorded(sheet: PracticeSheet) -> bool:
     return hashlib.sha256(served).hexdigest().encode() in bytes(record.entries_of(sheet.urn)[0].entry)
 
 
+@pytest.mark.postgres
 def test_an_institution_adds_corrects_and_withdraws_a_practice_outside_a_call(world: SimpleNamespace) -> None:
     client, said = browse(world.liaison), worlds.WORDS | {"institution": world.institutions.culture.pk}
     client.post(f"{BANK}nueva/", said)
@@ -93,6 +94,7 @@ def test_nobody_writes_in_the_name_of_another_institution(world: SimpleNamespace
             actions.change_sheet(sheet=worlds.draft(world, at), values=other, actor=actor, at=at)
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("more", "field"),
     [
@@ -115,6 +117,8 @@ def test_what_is_wrong_is_refused_at_its_field(world: SimpleNamespace, at: datet
     assert (refusal.value.field, PracticeSheet.objects.count()) == (field, 0)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_filters_and_words_of_both_languages_find_a_practice(world: SimpleNamespace, at: datetime) -> None:
     worlds.published(world, at)
     tags = ["equality", "gender", "groups"]
@@ -125,6 +129,7 @@ def test_filters_and_words_of_both_languages_find_a_practice(world: SimpleNamesp
         assert [(one["title"], one["title_en"]) for one in read_rows(query)] == [("Jardín", "Garden")], query
 
 
+@pytest.mark.postgres
 def test_what_nobody_translated_or_what_changed_since_is_shown_as_spanish(world: SimpleNamespace, at: datetime) -> None:
     sheet = worlds.published(world, at)
     address = f"{sheet.get_absolute_url()}?idioma=en"
@@ -148,6 +153,8 @@ def test_what_nobody_translated_or_what_changed_since_is_shown_as_spanish(world:
         } == {"en", "es"}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_question_and_its_answer_travel_without_either_address(world: SimpleNamespace, at: datetime) -> None:
     sheet, hers = worlds.published(world, at), world.liaison.user.email
     worker.drain()
@@ -169,6 +176,7 @@ def test_a_question_and_its_answer_travel_without_either_address(world: SimpleNa
     assert Client().post(sheet.address("ask"), MESSAGE).status_code == 403
 
 
+@pytest.mark.slow
 def test_neither_one_visitor_nor_many_flood_a_mailbox(world: SimpleNamespace, at: datetime) -> None:
     address = worlds.published(world, at).address("ask")
     assert Client().post(address, MESSAGE | {"website": "x"}).status_code == 422
@@ -203,6 +211,7 @@ def test_a_copy_counts_once_it_is_accepted_and_only_once(world: SimpleNamespace,
     )
 
 
+@pytest.mark.slow
 def test_only_so_many_copies_wait(world: SimpleNamespace, at: datetime) -> None:
     sheet = worlds.published(world, at)
     for _n in range(MOST_WAITING):
@@ -212,6 +221,8 @@ def test_only_so_many_copies_wait(world: SimpleNamespace, at: datetime) -> None:
         worlds.tell_copy(sheet, at)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_country_counts_the_local_practices_that_take_up_its_commitments(at: datetime) -> None:
     country = people.mexico(at)
     load_reference(actor=SYSTEM, at=at)
@@ -235,6 +246,7 @@ def test_the_country_counts_the_local_practices_that_take_up_its_commitments(at:
     assert all(one in shown for one in (cited.get_absolute_url(), "https://plan.example/3", 'num">2</p>'))
 
 
+@pytest.mark.slow
 def test_many_practices_cost_the_queries_of_one(world: SimpleNamespace, at: datetime) -> None:
     def count_queries(more: int) -> int:
         for _n in range(more):

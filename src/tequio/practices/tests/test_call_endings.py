@@ -25,7 +25,7 @@ from tequio.practices.tests.worlds_scoring import enter, reread
 from tequio.record.queries import entries_of
 
 DAY = timedelta(days=1)
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def test_lots_end_a_tie_without_a_majority_a_week_after_the_last_withdrawal(at: datetime, client: Client) -> None:
@@ -50,6 +50,7 @@ def test_lots_end_a_tie_without_a_majority_a_week_after_the_last_withdrawal(at: 
     assert "sorteo. Nadie contesta." in enter(world.applicants[3]).get(world.applications[3].get_absolute_url()).text
 
 
+@pytest.mark.postgres
 def test_jurors_hear_of_a_tie_that_a_withdrawal_makes_matter(at: datetime) -> None:
     world = worlds_scoring.revealed(at)
     worlds_scoring.close(world.jury, world.jurors, at, void_prizes=[1])
@@ -74,6 +75,7 @@ def test_a_call_is_cancelled_only_while_its_jury_stalls(at: datetime) -> None:
         cancel_call(call=world.call, reason="No me gusta quién ganó.", actor=world.coordination, at=last + DAY)
 
 
+@pytest.mark.postgres
 def test_a_juror_admits_the_application_of_the_convener_and_no_other(at: datetime) -> None:
     then = at - 31 * DAY
     world = worlds.open_call(then)
@@ -92,6 +94,7 @@ def test_a_juror_admits_the_application_of_the_convener_and_no_other(at: datetim
     assert entries_of(own.urn)[0].actor == jury.seats.all()[0].handle
 
 
+@pytest.mark.postgres
 def test_no_act_follows_an_altered_table_and_pages_tell_of_one(at: datetime, client: Client) -> None:
     world = worlds_scoring.revealed(at)
     worlds_scoring.close(world.jury, world.jurors, at)

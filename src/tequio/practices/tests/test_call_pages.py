@@ -52,6 +52,7 @@ def fill_call(world: SimpleNamespace, **more: str) -> Any:
     return client.post(url, typed | more)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("zone", "hour"), [("America/Tijuana", 8), ("America/Mexico_City", 6), ("America/Cancun", 5)])
 def test_takes_its_last_second_whole_and_not_the_next(zone: str, hour: int) -> None:
     december, midnight = datetime(2019, 12, 2, tzinfo=UTC), datetime(2020, 2, 8, hour, tzinfo=UTC)
@@ -103,6 +104,7 @@ def test_says_the_same_on_its_page_on_paper_and_in_a_calendar(client: Client) ->
     assert [str(one.decoded("dtstart")) for one in days] == ["2019-12-01", "2020-03-06"]
 
 
+@pytest.mark.slow
 def test_refuses_a_calendar_that_cannot_be(at: datetime) -> None:
     world = people.nuevo_leon(at)
     wrong = {
@@ -139,6 +141,7 @@ def test_is_corrected_in_its_words_and_never_in_its_rules(at: datetime) -> None:
     assert client.post(locate("change_call", call), typed | {"title": "A destiempo"}).status_code == 422
 
 
+@pytest.mark.postgres
 def test_is_not_extended_by_a_zone_a_column_or_publishing_again(at: datetime, client: Client) -> None:
     world = worlds.open_call(at)
     call, late = world.call, world.call.closes_at + SECOND
@@ -157,6 +160,7 @@ def test_is_not_extended_by_a_zone_a_column_or_publishing_again(at: datetime, cl
     assert actions.change_call(values={"title": "Otro"}, reason="Errata.", **by).closes_at == call.closes_at
 
 
+@pytest.mark.postgres
 def test_is_not_extended_by_a_rewritten_or_an_added_entry(at: datetime, settings: Any, tmp_path: Path) -> None:
     settings.LOG_ORIGIN, settings.LOG_ROOT, settings.KEYS_ROOT = "log.example/b", tmp_path / "log", tmp_path / "keys"
     world = worlds.open_call(at)
@@ -173,6 +177,8 @@ def test_is_not_extended_by_a_rewritten_or_an_added_entry(at: datetime, settings
     assert queries.find_phase(call, late) == "closed"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_that_allows_it_is_extended_in_public_until_it_closes(at: datetime, client: Client) -> None:
     world = people.nuevo_leon(at)
     call = worlds.published(world, at, is_extensible=True)

@@ -32,6 +32,7 @@ from tequio.record.queries import entries_of
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.postgres
 def test_an_outsider_takes_a_seat_by_mail_and_gets_no_other_power(
     client: Client, at: datetime, mailoutbox: list[Any]
 ) -> None:
@@ -65,6 +66,7 @@ def test_an_outsider_takes_a_seat_by_mail_and_gets_no_other_power(
     assert slots.list_juries_owed(world.coordination, at) == []
 
 
+@pytest.mark.postgres
 def test_whoever_is_replaced_takes_their_drafts_along(at: datetime) -> None:
     world = worlds.nearly_in(at)
     seat, newcomer = world.jury.seats.all()[0], worlds.outsider("nueva", at)
@@ -108,6 +110,8 @@ def test_it_approves_its_own_rubric_which_then_is_frozen(at: datetime) -> None:
             actions.set_jury_rules(call=world.call, values=values, reason="Prisa.", actor=world.coordination, at=at)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_nobody_gets_their_own_their_institutions_or_what_they_declared(at: datetime) -> None:
     world = calls.closed_call(at)
     bodies, found = world.institutions, world.applications
@@ -160,6 +164,7 @@ def test_an_absence_waits_for_the_last_day_and_keeps_the_quorum(at: datetime) ->
     assert note(seat=seats[1], actor=world.jurors[1], at=late).is_absent
 
 
+@pytest.mark.postgres
 def test_jurors_are_promised_to_be_forgotten_and_are(at: datetime) -> None:
     world = worlds.revealed(at)
     assert not find_expired_juries(at + timedelta(days=375)).exists()

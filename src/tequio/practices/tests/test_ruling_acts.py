@@ -67,6 +67,7 @@ def find_lacking(pdf: bytes, *words: str) -> list[str]:
     return [one for one in words if strip_letters(one) not in letters]
 
 
+@pytest.mark.slow
 def test_three_win_two_are_mentioned_and_all_who_agreed_enter_the_bank(world: SimpleNamespace, at: datetime) -> None:
     ruling = ruled(world, world.call, at)
 
@@ -82,6 +83,7 @@ def test_three_win_two_are_mentioned_and_all_who_agreed_enter_the_bank(world: Si
     assert [one for one in (PERSON, "Práctica 7", "Práctica 8") if strip_letters(one) in public] == []
 
 
+@pytest.mark.slow
 def test_nothing_is_public_before_it_is_signed_and_published(world: SimpleNamespace, at: datetime) -> None:
     facts = record.newest_number()
     ruling = sign(frozen(world, world.call, at), at, but=[2])
@@ -108,6 +110,8 @@ def test_nothing_is_public_before_it_is_signed_and_published(world: SimpleNamesp
     assert {Client().get(one).status_code for one in hidden} == {200}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_act_that_half_refuse_is_signed_anew_and_a_published_one_never(world: SimpleNamespace, at: datetime) -> None:
     by: dict[str, Any] = {"actor": world.coordination, "at": at}
     ruling = sign(frozen(world, world.call, at), at, but=[2])
@@ -129,6 +133,8 @@ def test_an_act_that_half_refuse_is_signed_anew_and_a_published_one_never(world:
             again()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_act_tells_of_absences_conflicts_rubric_digests_and_ties(at: datetime) -> None:
     world = worlds_scoring.nearly_in(at)
     jury, present, at = world.jury, world.jurors[1:], at + timedelta(days=12)
@@ -156,6 +162,8 @@ def test_the_act_tells_of_absences_conflicts_rubric_digests_and_ties(at: datetim
     )
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_void_call_has_no_diplomas_and_still_fills_the_bank(at: datetime) -> None:
     world = worlds.closed_call(at)
     worlds_scoring.judge(world, world.call, at, void_prizes=(1, 2, 3), void_mentions=2)
@@ -167,6 +175,8 @@ def test_a_void_call_has_no_diplomas_and_still_fills_the_bank(at: datetime) -> N
     assert Client().get(f"/nl/diplomas/{world.applications[0].public_id}.pdf").status_code == 404
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_every_applicant_gets_reasons_by_mail_and_on_their_page(world: SimpleNamespace, at: datetime) -> None:
     ruling = ruled(world, world.call, at)
     for _twice in range(2):
@@ -202,6 +212,8 @@ def test_anybody_verifies_a_diploma_and_only_its_holder_reads_her_name(world: Si
     assert Client().get(f"/nl/diplomas/{world.applications[5].public_id}/").status_code == 404
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_results_changed_in_the_database_are_neither_published_nor_shown(world: SimpleNamespace, at: datetime) -> None:
     ruling = sign(frozen(world, world.call, at), at)
     forged, pages = (
@@ -221,6 +233,7 @@ def test_results_changed_in_the_database_are_neither_published_nor_shown(world: 
     assert {Client().get(one).status_code for one in pages} == {409}
 
 
+@pytest.mark.postgres
 def test_a_sheet_leaves_the_bank_if_its_applicant_wants_or_its_words_are_erased(
     world: SimpleNamespace, at: datetime
 ) -> None:

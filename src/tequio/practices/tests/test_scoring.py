@@ -41,6 +41,7 @@ def awards(call: Call) -> list[tuple[int | None, int | str]]:
     return [(one.application.number, one.prize or "mention") for one in rank(call).rows if one.prize or one.is_mention]
 
 
+@pytest.mark.postgres
 def test_a_juror_keeps_drafts_and_seals_only_a_whole_ballot(at: datetime) -> None:
     world = worlds.scoring(at)
     jury, client = world.jury, enter(world.jurors[3])
@@ -110,6 +111,8 @@ def test_a_tie_is_decided_by_those_without_a_conflict(at: datetime, mailoutbox: 
     assert not any(b":application:" in bytes(row.entry) for row in entries_of(jury.urn))
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_lots_order_a_tie_in_which_nobody_is_impartial(at: datetime) -> None:
     world = worlds.scoring(at)
     jury, tied = world.jury, world.applications[1:3]
@@ -127,6 +130,7 @@ def test_lots_order_a_tie_in_which_nobody_is_impartial(at: datetime) -> None:
     assert [one.content["order"] for one in JuryMotion.objects.all()] == [drawn, drawn]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("prizes", "mentions", "left"), [([1], 0, [(2, 2), (3, 3), (1, "mention"), (4, "mention")]), ([1, 2, 3], 2, [])]
 )
@@ -142,6 +146,8 @@ def test_it_may_leave_a_place_void_or_all_with_a_reason(
     assert (awards(world.call), rank(world.call).is_final, rank(world.call).is_void) == (left, True, not left)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_call_without_applications_ends_void_and_its_jurors_sign(at: datetime, mailoutbox: list[Any]) -> None:
     world = calls.open_call(at)
     worlds.judge(world, world.call, at + timedelta(days=31))
@@ -153,6 +159,7 @@ def test_a_call_without_applications_ends_void_and_its_jurors_sign(at: datetime,
     assert worlds_signing.sign(paper.signatories.all()[1], world.jurors[1], at).is_signed
 
 
+@pytest.mark.slow
 def test_its_pages_cost_the_same_however_many_compete(at: datetime) -> None:
     world = worlds.revealed(at)
     client = enter(world.jurors[0])

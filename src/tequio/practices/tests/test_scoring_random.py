@@ -88,6 +88,7 @@ def rank_by_hand(case: SimpleNamespace) -> tuple[dict[Any, Any], set[Any]]:
     return outcome, tied
 
 
+@pytest.mark.slow
 def test_agree_with_the_ranking() -> None:
     chance, met = dice(2020), Counter[str]()
     for _each in range(JURIES):
@@ -200,7 +201,7 @@ def read_case(told: Mapping[str, Any]) -> SimpleNamespace:
     )
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 @pytest.mark.one_database
 @pytest.mark.django_db
 @pytest.mark.parametrize("batch", range(JURIES // 4 if IS_SOAK else 1))

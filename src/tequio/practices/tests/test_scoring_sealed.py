@@ -32,7 +32,7 @@ from tequio.record import guard
 from tequio.record.queries import entries_of, trail_of
 from tequio.tlog.merkle import leaf_hash
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.postgres, pytest.mark.django_db]
 
 
 def list_addresses(world: SimpleNamespace) -> Iterator[str]:

@@ -33,6 +33,8 @@ def response(world: SimpleNamespace, at: datetime) -> Response:
     return made
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("code", "typed", "column", "kept"),
     [
@@ -54,6 +56,7 @@ def test_each_kind_keeps_its_type(
     assert getattr(Answer.objects.get(response=response, question__code=code), column) == kept
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("code", "typed"),
     [
@@ -121,6 +124,7 @@ def test_only_the_institution_that_answers_can_save(response: Response, world: S
             worlds.save(response, other, at, trained="1")
 
 
+@pytest.mark.postgres
 def test_a_visitor_needs_the_private_link_and_stays_unread(world: SimpleNamespace, at: datetime) -> None:
     made = worlds.questionnaire(world, at, audience="anybody")
     response, token = actions.start_response(version=worlds.publish(made, world, at), actor=STRANGER, at=at)
@@ -197,6 +201,7 @@ def test_placeholders_are_filled_with_whoever_answers(
     assert client_of(None).get(url).status_code == 404
 
 
+@pytest.mark.postgres
 def test_answers_leave_as_a_table_with_its_dictionary(
     response: Response, world: SimpleNamespace, that_day: datetime, client: Client
 ) -> None:

@@ -60,6 +60,8 @@ def follow(client: Any, answer: Any) -> Any:
     return client.get(answer["Refresh"].partition("url=")[2], HTTP_ACCEPT="text/html")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_it_marks_paper_and_holds_neither_profile_nor_what_was_merged(
     version: Version, world: SimpleNamespace, client_of: Any
 ) -> None:
@@ -75,6 +77,8 @@ def test_it_marks_paper_and_holds_neither_profile_nor_what_was_merged(
         assert len(client_of(actor).get(address(version, "responses", "csv")).text.splitlines()) == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_it_keeps_what_only_an_older_version_asked(
     version: Version, world: SimpleNamespace, at: datetime, client_of: Any
 ) -> None:
@@ -89,6 +93,7 @@ def test_it_keeps_what_only_an_older_version_asked(
     assert (first[head.index("age")], first[head.index("why")]) == (91, "=1+1\nñ")
 
 
+@pytest.mark.slow
 def test_a_large_file_says_what_a_small_one_does(
     version: Version, world: SimpleNamespace, client_of: Any, request: pytest.FixtureRequest
 ) -> None:
@@ -128,6 +133,7 @@ def test_a_browser_watches_a_large_file_and_then_gets_it(
     assert b"Tomasa" not in read_body(follow(client_of(None), ready))
 
 
+@pytest.mark.postgres
 def test_no_kept_file_outlasts_a_merge(
     version: Version, world: SimpleNamespace, at: datetime, client_of: Any, writers: list[Callable[[], None]]
 ) -> None:

@@ -114,6 +114,7 @@ def send_again(form: AnswerForm, but: str) -> dict[str, Any]:
     return sent
 
 
+@pytest.mark.slow
 def test_no_order_of_conditions_or_of_changing_ones_mind_loses_an_answer(world: SimpleNamespace, at: datetime) -> None:
     chance, by, came_back = dice(20), {"actor": world.liaison, "at": at}, 0
     for _form in range(16):
@@ -144,6 +145,8 @@ def test_no_order_of_conditions_or_of_changing_ones_mind_loses_an_answer(world: 
     assert came_back > 10
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_no_move_changes_what_is_asked_and_no_pen_skips_what_applies(world: SimpleNamespace, at: datetime) -> None:
     chance, by, refused, skipped = dice(21), {"actor": world.coordination, "at": at}, 0, 0
     for _form in range(10):
@@ -206,6 +209,7 @@ def test_the_edges_of_a_rule(tree: dict[str, Any], value: Any, is_met: bool) -> 
     assert conditions.holds(tree, {"q": value}) is is_met
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("tree", "cause"),
     [
@@ -238,6 +242,7 @@ def read_page(page: Any) -> str:
     return " ".join(html.unescape(strip_tags(page.content.decode())).split())
 
 
+@pytest.mark.slow
 def test_what_a_condition_needs_is_not_moved_changed_or_removed(
     world: SimpleNamespace, that_day: datetime, client_of: Callable[[Any], Client]
 ) -> None:

@@ -7,12 +7,15 @@ from datetime import datetime
 from pathlib import Path
 from types import SimpleNamespace
 
+import pytest
+
 from tequio.questionnaires import demo, languages, queries
 from tequio.questionnaires.models import Version
 
 ROOT = Path(__file__).parents[4]
 
 
+@pytest.mark.postgres
 def test_the_sample_is_published_in_both_languages(world: SimpleNamespace, at: datetime) -> None:
     ((_day, _who, what, told),) = json.loads((ROOT / "demo/questionnaires/nuevo-leon.json").read_text("utf-8"))
 

@@ -44,6 +44,7 @@ def read_hidden(page: Any, name: str) -> str:
     return str(re.findall(rf'name="{name}" value="([^"]*)"', page.content.decode())[0])
 
 
+@pytest.mark.slow
 def test_a_long_form_goes_page_by_page_skips_what_does_not_apply_and_resumes(
     world: SimpleNamespace, at: datetime, client: Client
 ) -> None:
@@ -60,6 +61,7 @@ def test_a_long_form_goes_page_by_page_skips_what_does_not_apply_and_resumes(
     assert [list_asked(client.get(f"{link}?pagina={one}"))[0] for one in ("0", "99", "²")] == ["q1", "q181", "q41"]
 
 
+@pytest.mark.postgres
 def test_sending_leads_to_what_lacks_on_another_page(world: SimpleNamespace, at: datetime, client: Client) -> None:
     sections = write_long(80)
     for section in sections[1:3]:
@@ -74,6 +76,8 @@ def test_sending_leads_to_what_lacks_on_another_page(world: SimpleNamespace, at:
     assert read_kept(Response.objects.only_submitted().get()) == {"q41": "Agua", "q61": "Luz"}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_no_page_has_more_fields_than_a_request_carries(
     world: SimpleNamespace, at: datetime, client_of: ClientOf
 ) -> None:
@@ -91,6 +95,8 @@ def test_no_page_has_more_fields_than_a_request_carries(
     assert (len(codes), sheet.answers.count(), sheet.is_on_paper) == (6, 6, True)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_script_saves_only_what_it_names_at_one_cost(world: SimpleNamespace, at: datetime, client: Client) -> None:
     link = begin(client, open_survey(world, at, write_long()))
     client.post(link, {"q1": "Uno", "q2": "Dos", "q3": "Tres"})
@@ -125,6 +131,7 @@ def test_a_hidden_answer_is_kept_in_the_draft_and_neither_required_nor_sent(
     assert read_kept(Response.objects.only_submitted().get()) == {"park": False}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_no_order_of_answering_loses_an_answer(world: SimpleNamespace, at: datetime, seed: int) -> None:
     chance = dice(seed)
@@ -163,6 +170,8 @@ def test_changing_the_language_loses_nothing(world: SimpleNamespace, at: datetim
     assert "Se borran 2 años después" in text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_officer_who_answers_as_a_person_is_named_nowhere(
     world: SimpleNamespace, at: datetime, client_of: ClientOf
 ) -> None:
@@ -207,6 +216,7 @@ def test_a_named_survey_asks_for_the_name_and_what_people_choose_to_say(
     assert client_of(world.liaison).get(address).status_code == 404
 
 
+@pytest.mark.postgres
 def test_what_people_were_promised_stays(world: SimpleNamespace, at: datetime, client_of: ClientOf) -> None:
     version, client = open_survey(world, at), client_of(world.coordination)
     settings = address_of(version, "settings")
@@ -244,6 +254,7 @@ def test_the_days_of_its_owner_bind_all_but_paper(
     assert type_sheet(version, world, midnight, park="no").is_submitted
 
 
+@pytest.mark.slow
 def test_sheets_are_typed_in_one_after_another_and_marked(
     world: SimpleNamespace, at: datetime, client_of: ClientOf
 ) -> None:
@@ -264,6 +275,7 @@ def test_sheets_are_typed_in_one_after_another_and_marked(
     assert client_of(world.liaison).post(paper, sheet).status_code == 403
 
 
+@pytest.mark.postgres
 def test_a_sheet_of_an_institution_names_it(world: SimpleNamespace, at: datetime, client_of: ClientOf) -> None:
     paper, client = (
         address_of(open_survey(world, at, SHORT, audience="offices"), "paper"),
@@ -289,6 +301,7 @@ def test_whoever_typed_a_sheet_wrongly_takes_it_back_soon(world: SimpleNamespace
     assert not Response.objects.exists()
 
 
+@pytest.mark.postgres
 def test_a_whole_response_that_lacks_something_leaves_nothing(world: SimpleNamespace, at: datetime) -> None:
     with pytest.raises(Refused) as refused:
         actions.enter_response(version=open_survey(world, at), given=give(park="yes"), actor=STRANGER, at=at)

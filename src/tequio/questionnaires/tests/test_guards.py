@@ -18,7 +18,7 @@ from tequio.questionnaires.tests.worlds_answering import address_of, begin, open
 from tequio.questionnaires.views import guards
 from tequio.questionnaires.vocab import MOST_HASTY, MOST_OF_BROWSER, TRAP
 
-pytestmark = pytest.mark.usefixtures("that_day")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("that_day")]
 BOXES = {"park": "yes", "often": "daily", "years": "3"}
 WORDS = "Faltan árboles y luz en la calle que lleva al mercado"
 
@@ -58,6 +58,7 @@ def test_once_the_salt_of_the_day_is_gone_no_mark_leads_to_a_browser(version: Ve
     assert answer(client, version) != first
 
 
+@pytest.mark.postgres
 def test_the_same_name_or_sentence_is_a_duplicate_wherever_it_comes_from(
     version: Version, world: SimpleNamespace, at: datetime
 ) -> None:
@@ -101,6 +102,7 @@ def test_one_browser_does_not_spend_what_its_neighbours_may(
     assert Client().post(address_of(version, "start")).status_code == 302
 
 
+@pytest.mark.postgres
 def test_the_trap_keeps_nothing_and_a_person_loses_nothing_by_it(version: Version, client: Client) -> None:
     assert f'name="{TRAP}"' in client.get(address_of(version, "questionnaire")).content.decode()
     assert client.post(address_of(version, "start"), {TRAP: "x"}).status_code == 403

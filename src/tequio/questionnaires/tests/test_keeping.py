@@ -28,6 +28,8 @@ from tequio.questionnaires.results.queries import results_of
 from tequio.questionnaires.tests import worlds
 from tequio.record import queries as record
 
+pytestmark = pytest.mark.postgres
+
 FLOOD = "Queremos que pongan luz en el parque de la colonia"
 QUESTIONS = [
     {"code": "safe", "kind": "yes-no", "text": "¿Es seguro?"},
@@ -68,6 +70,7 @@ def night(at: datetime, days: int) -> None:
         drain()
 
 
+@pytest.mark.slow
 def test_the_list_marks_paper_and_is_searched_at_one_cost(world: Any, client_of: Any, that_day: datetime) -> None:
     version, client = survey(world, that_day), client_of(world.coordination)
     paper = send(version, that_day, "Más camión", name="Persona Núñez")
@@ -119,6 +122,7 @@ def test_a_duplicate_is_compared_merged_in_public_and_undone(world: Any, client_
     assert chosen.context["compared"][0].responses == [first, other]
 
 
+@pytest.mark.slow
 def test_a_flood_is_merged_at_once_and_namesakes_stay(world: Any, client_of: Any, that_day: datetime) -> None:
     version, client = survey(world, that_day), client_of(world.coordination)
     flood = [send(version, that_day, FLOOD) for _copy in range(12)]
@@ -174,6 +178,7 @@ def test_only_what_can_be_a_duplicate_is_merged(world: Any, client_of: Any, at: 
         actions.part_responses(questionnaire=version.questionnaire, responses=[again], **by)
 
 
+@pytest.mark.slow
 def test_answers_are_erased_after_a_warning_and_their_sums_stay(world: Any, at: datetime, monkeypatch: Any) -> None:
     monkeypatch.setattr(actions, "BATCH", 2)
     monkeypatch.setattr(tasks, "_BATCHES", 2)
@@ -238,6 +243,7 @@ def test_nothing_is_erased_unasked_or_without_a_whole_warning(world: Any, at: da
     assert (kept.answers.exists(), lasting.answers.exists()) == (False, True)
 
 
+@pytest.mark.slow
 def test_whoever_answers_is_told_the_day(world: Any, client_of: Any, that_day: datetime) -> None:
     version = survey(world, that_day)
     response, token = asking.start_response(version=version, actor=Visitor(), at=that_day)

@@ -96,6 +96,7 @@ def test_a_point_is_read_however_it_was_copied(typed: str) -> None:
     assert answer_to("where", typed).text == MONTERREY
 
 
+@pytest.mark.slow
 def test_a_location_that_is_shown_again_is_read_as_the_same() -> None:
     chance = dice(20)
     for _try in range(2000):
@@ -119,6 +120,7 @@ def test_a_version_without_anything_new_keeps_the_fields_of_the_first_release(
     assert not {"rows", "translations"} & {name for one in said["sections"] for q in one["questions"] for name in q}
 
 
+@pytest.mark.postgres
 def test_the_next_version_copies_rows_conditions_and_translations(world: SimpleNamespace, at: datetime) -> None:
     first = worlds.publish(worlds_kinds.draft(world, at).questionnaire, world, at)
 
@@ -152,6 +154,7 @@ def test_they_are_answered_without_javascript_and_come_back_as_they_were_left(
     ]
 
 
+@pytest.mark.postgres
 def test_coordination_writes_each_kind_and_finds_it_as_it_was_written(
     world: SimpleNamespace, that_day: datetime, client_of: Callable[[Any], Client]
 ) -> None:

@@ -13,7 +13,6 @@ from tequio.questionnaires import queries
 from tequio.questionnaires.tests import worlds, worlds_kinds
 from tests.browser import NARROW, Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

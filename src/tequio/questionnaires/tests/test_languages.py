@@ -53,6 +53,7 @@ def test_what_lacks_falls_back_is_shown_as_lacking_and_keeps_its_own_lang(versio
     assert "Sin traducir" not in first.content.decode()
 
 
+@pytest.mark.postgres
 def test_a_language_is_added_translated_and_removed_without_javascript(version: Version, browser: Client) -> None:
     url = browser.post(address(version, "add_language"), {"known": "nah"})["Location"]
     every = browser.get(url).context["lacking"]
@@ -93,6 +94,7 @@ def test_a_translation_that_is_refused_comes_back_whole(
         assert 'value="One"' in page.content.decode()
 
 
+@pytest.mark.postgres
 def test_the_translation_of_an_option_goes_with_it(version: Version, world: SimpleNamespace, at: datetime) -> None:
     by = {"actor": world.coordination, "at": at}
     texts = {"question.topics.options.roads": "Roads"}
@@ -122,6 +124,8 @@ def test_a_language_is_a_real_tag_once_and_only_in_a_draft(
         actions.translate_version(code="en", texts={"title": "Late"}, **by)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_pages_and_saving_ask_as_often_however_long_the_form(
     version: Version, world: SimpleNamespace, that_day: datetime, browser: Client
 ) -> None:

@@ -12,7 +12,6 @@ from tequio.people.tests import worlds as people
 from tequio.questionnaires.tests import worlds
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

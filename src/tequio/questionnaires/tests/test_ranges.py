@@ -8,6 +8,7 @@ from datetime import datetime
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
 from django.test import Client
 from django.urls import reverse
 from openpyxl import load_workbook
@@ -52,6 +53,8 @@ def test_eleven_of_fifteen_are_not_all(world: SimpleNamespace, at: datetime, cli
     assert (exact["count"], exact["percent"]) == (11, 73)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_every_public_range_holds_what_the_coordination_reads(world: SimpleNamespace, at: datetime) -> None:
     chance, seen = dice(56), set()
     for least in (5, 5, 5, 7, 10, 10):

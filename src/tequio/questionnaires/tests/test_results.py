@@ -112,6 +112,7 @@ def test_coordination_reads_every_kind_exactly(answered: Version, world: SimpleN
     assert (tables["state"].answered, tables["why"].answered, tables["age"].cells[0].label) == (37, 40, "30–39")
 
 
+@pytest.mark.slow
 def test_the_public_reads_nothing_of_three_people_in_any_shape(answered: Version, client: Client) -> None:
     api = client.get(reverse("api:results", args=[answered.questionnaire.public_id]))
     page, table, data = (
@@ -192,6 +193,7 @@ def test_the_list_does_not_count_a_few_people(world: SimpleNamespace, at: dateti
     assert seen == ["0", "", "5"]
 
 
+@pytest.mark.postgres
 def test_versions_add_up_where_they_ask_the_same(world: SimpleNamespace, at: datetime) -> None:
     first = survey(world, at, QUESTIONS[:4])
     crowd(first, at, [{"need": "parks", "asked": True, "trust": 5}] * 2)
@@ -215,6 +217,8 @@ def test_versions_add_up_where_they_ask_the_same(world: SimpleNamespace, at: dat
     assert results.tables[0].text == "¿Qué falta?"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("has_worker", [True, False])
 def test_the_public_reading_moves_by_five_or_more(world: SimpleNamespace, at: datetime, has_worker: bool) -> None:
     version, seen = survey(world, at, QUESTIONS[:1]), []
@@ -230,6 +234,7 @@ def test_the_public_reading_moves_by_five_or_more(world: SimpleNamespace, at: da
     assert read(version, None).counted == 23
 
 
+@pytest.mark.postgres
 def test_one_more_after_reopening_does_not_move_it(answered: Version, world: SimpleNamespace, at: datetime) -> None:
     before = read(answered, None)
     tasks.renew_results.call()
@@ -242,6 +247,8 @@ def test_one_more_after_reopening_does_not_move_it(answered: Version, world: Sim
     assert (read(answered, world.coordination).counted, read(answered, world.coordination).on_paper) == (41, 13)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_merged_ones_leave_at_once_for_coordination_and_by_five_for_the_public(
     answered: Version, world: SimpleNamespace, at: datetime
 ) -> None:
@@ -255,6 +262,8 @@ def test_merged_ones_leave_at_once_for_coordination_and_by_five_for_the_public(
     assert seen == [(39, 40), (38, 40), (37, 40), (36, 40), (35, 35)]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_results_outlive_the_answers(answered: Version, world: SimpleNamespace, at: datetime) -> None:
     before = [read(answered, actor) for actor in (None, world.coordination)]
     for leaving in (Response.objects.filter(channel="paper"), Response.objects.all()):
@@ -267,6 +276,7 @@ def test_results_outlive_the_answers(answered: Version, world: SimpleNamespace, 
     assert not [one for one in ("Eulalia", "25.68", "2023-05-17") if one in stored]
 
 
+@pytest.mark.postgres
 def test_sums_counted_before_a_merge_are_not_stored(answered: Version, world: SimpleNamespace, at: datetime) -> None:
     late = queries.advance_snapshot(queries.snapshot_of(answered.questionnaire))
     keep_results(questionnaire=answered.questionnaire, leaving=Response.objects.all(), actor=SYSTEM, at=at)

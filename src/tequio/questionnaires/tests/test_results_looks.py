@@ -11,7 +11,6 @@ from tequio.questionnaires.tests.test_results import FEW, MOST, address
 from tequio.questionnaires.tests.worlds_results import crowd, survey
 from tests.browser import LOOKS, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 # How much of its track each bar of the first chart fills: its solid part, and its faint one.

@@ -17,6 +17,7 @@ from random import Random
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
 from django.test import Client
 from django.urls import reverse
 
@@ -99,6 +100,7 @@ def test_the_solver_finds_the_group_where_its_cell_alone_is_hidden() -> None:
     assert find_betrayed(people, publish(people, lambda _name, n: None if n < 5 else n), blur=0)
 
 
+@pytest.mark.slow
 def test_no_rounding_betrays_three_people() -> None:
     chance = dice(20)
     for _case in range(60):
@@ -108,6 +110,8 @@ def test_no_rounding_betrays_three_people() -> None:
         assert not find_betrayed(people, readings), (people, secret)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_no_reading_of_a_survey_betrays_three_people(
     world: SimpleNamespace, at: datetime, client: Client, settings: Any
 ) -> None:

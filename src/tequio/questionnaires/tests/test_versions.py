@@ -61,6 +61,7 @@ def test_an_empty_version_is_not_published(world: SimpleNamespace, at: datetime)
         worlds.publish(empty, world, at)
 
 
+@pytest.mark.postgres
 def test_only_coordination_writes_and_the_reason_is_told(world: SimpleNamespace, made: Questionnaire) -> None:
     for actor in (world.liaison, world.civil_society, world.citizen):
         assert policies.can_manage_questionnaires(actor, world.jurisdiction).reason
@@ -69,6 +70,7 @@ def test_only_coordination_writes_and_the_reason_is_told(world: SimpleNamespace,
     assert made in queries.questionnaires_of(world.jurisdiction, world.coordination)
 
 
+@pytest.mark.postgres
 def test_coordination_adds_moves_and_removes_without_javascript(
     made: Questionnaire, world: SimpleNamespace, that_day: datetime, client_of: Callable[[Any], Client]
 ) -> None:

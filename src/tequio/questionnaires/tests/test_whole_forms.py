@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+import pytest
 from django.test import RequestFactory
 
 from tequio.questionnaires import exports, queries
@@ -17,6 +18,7 @@ QUESTIONS = [
 ]
 
 
+@pytest.mark.postgres
 def test_what_is_right_is_kept_then_sent_and_read_as_a_row(world, that_day):
     asked = worlds.questionnaire(world, that_day, sections=[{"title": "Campaña", "questions": QUESTIONS}])
     version = worlds.publish(asked, world, that_day)

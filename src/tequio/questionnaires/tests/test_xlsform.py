@@ -28,6 +28,8 @@ from tequio.questionnaires.tests.worlds_xlsform import throw_form, workbook
 from tequio.questionnaires.vocab import Kind
 from tests.chance import dice
 
+pytestmark = pytest.mark.postgres
+
 CHOICES = """
     list name | name | label
     yn        | yes  | Sí
@@ -78,6 +80,7 @@ def to_xform(content: bytes) -> Any:
     return root
 
 
+@pytest.mark.slow
 def test_exported_and_imported_forms_are_the_same_form_and_pyxform_takes_them(world: Any, at: datetime) -> None:
     chance, kinds = dice(20), set()
     for _case in range(30):
@@ -321,6 +324,7 @@ REFUSED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cause", REFUSED)
 def test_what_cannot_be_taken_is_refused_with_its_cause(cause: str) -> None:
     with translation.override("en"), pytest.raises(Refused, match=cause):

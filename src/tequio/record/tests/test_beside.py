@@ -93,6 +93,7 @@ def test_an_erasure_that_no_entry_tells_is_shown_nonetheless(at: datetime) -> No
     assert told.at == at
 
 
+@pytest.mark.slow
 def test_a_bundle_discloses_what_everybody_reads_and_never_what_was_erased(
     log: Folder, at: datetime, monkeypatch: pytest.MonkeyPatch
 ) -> None:

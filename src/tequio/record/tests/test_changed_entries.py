@@ -78,6 +78,7 @@ def forged(row: Entry) -> bytes:
     return bytes(row.entry).replace(b'"times":2', b'"times":777')
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "headline", "state"),
     [
@@ -133,6 +134,7 @@ def test_the_entry_after_a_deleted_one_is_not_accused(second: Entry, english: Cl
     assert "Checked: its bytes match its fingerprint." in shown
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("gone", [(1,), (2,), (3,), (1, 2), (2, 3), (1, 2, 3)])
 def test_deleted_entries_stand_in_the_history_and_have_their_page(
     second: Entry, english: Client, gone: tuple[int, ...]
@@ -155,6 +157,7 @@ def test_deleted_entries_stand_in_the_history_and_have_their_page(
         assert english.get(f"/registro/{row.event_id}/hoja.json").content == bytes(row.entry)
 
 
+@pytest.mark.slow
 def test_a_long_history_is_read_in_pages_with_what_was_deleted(log: Folder, english: Client, at: datetime) -> None:
     rows = [ring(at, times=number) for number in range(1, 121)]
     keeper.settle(at=at)

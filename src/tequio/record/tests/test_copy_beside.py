@@ -56,6 +56,7 @@ def test_a_copy_beside_the_running_original_signs_nothing_until_that_is_gone(ori
     assert size() > before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "said", ["", "<!doctype html>", f"{ANOTHER}\n", f"{ANOTHER}\n{SigningKey.make('other').verifier}\n"], ids=range(4)
 )

@@ -27,7 +27,7 @@ from tequio.tlog.witness_server import Server
 # What waits for the commit, which in a test's transaction never comes.
 Commit = Callable[..., AbstractContextManager[list[Callable[[], object]]]]
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.postgres, pytest.mark.django_db]
 
 
 @pytest.fixture(autouse=True)
@@ -98,6 +98,7 @@ def key_of(name: str, kind: int = COSIGNATURE) -> str:
     return str(SigningKey.make(name, kind).verifier)
 
 
+@pytest.mark.slow
 def test_a_witness_is_named_in_the_policy_that_everybody_reads(begun: Folder, at: datetime) -> None:
     key = key_of("testigo.example.org")
 
@@ -203,6 +204,7 @@ def test_each_rule_is_set_alone_and_a_new_quorum_is_a_fact(begun: Folder, at: da
     assert last_of("policy-changed")["quorum"] == 1
 
 
+@pytest.mark.slow
 def test_witnesses_sign_what_the_keeper_publishes(
     begun: Folder, at: datetime, witnesses: Callable[..., University]
 ) -> None:

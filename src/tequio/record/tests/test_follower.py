@@ -51,6 +51,7 @@ def follow(machine: Machine, name: str = "second") -> dict[str, bytes]:
     return files_of(store)
 
 
+@pytest.mark.slow
 def test_a_machine_without_the_key_serves_the_same_files(machine: Machine, at: datetime) -> None:
     ring(at)
     assert publish(machine, at) == follow(machine)  # whoever comes first opens the log and has its key
@@ -69,6 +70,7 @@ def test_a_machine_without_the_key_serves_the_same_files(machine: Machine, at: d
     assert Log.objects.get().trouble == ""
 
 
+@pytest.mark.postgres
 def test_it_says_after_a_minute_that_nobody_publishes(machine: Machine, at: datetime, monkeypatch: Any) -> None:
     ring(at)
     published = publish(machine, at)

@@ -13,6 +13,8 @@ from tequio.kit.event import Fact
 from tequio.record import actions, guard
 from tequio.record.models import Entry
 
+pytestmark = pytest.mark.postgres
+
 
 @dataclass(frozen=True, kw_only=True)
 class StoneLaid(Fact):

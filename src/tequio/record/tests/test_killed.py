@@ -24,10 +24,12 @@ from tequio.tlog.folder import Folder
 from tests.chance import IS_SOAK, seed
 from tests.installation import Installation
 
+pytestmark = pytest.mark.postgres
+
 ROUNDS = {"sqlite": 25, "postgresql": 15}
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 def test_whoever_is_killed_loses_doubles_and_reorders_nothing(installation: Installation) -> None:
     rounds = ROUNDS[connection.vendor] if IS_SOAK else 2
 
@@ -119,6 +121,7 @@ def test_the_judge_names_a_chain_out_of_order(story: list[Told]) -> None:
     assert "#1 does not continue #2" in found
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize("seen", [(5, "00" * 32), (3, "00" * 32), (99, "00" * 32)])
 def test_the_judge_names_a_checkpoint_that_is_no_beginning(

@@ -93,6 +93,7 @@ def test_a_page_changes_only_when_its_own_subject_does(log: Folder, at: datetime
     assert before.standing.size == 3
 
 
+@pytest.mark.postgres
 def test_a_signature_of_nobody_known_is_not_taken(
     client: Client, log: Folder, at: datetime, university: SigningKey
 ) -> None:
@@ -115,6 +116,7 @@ def test_a_signature_of_nobody_known_is_not_taken(
     assert Witness.objects.get().size == 0
 
 
+@pytest.mark.slow
 def test_the_files_of_the_log_are_served_as_caches_like_them(client: Client, log: Folder, at: datetime) -> None:
     for _ring in range(260):
         ring(at)
@@ -145,6 +147,7 @@ def test_the_folder_of_the_log_leads_to_its_page(client: Client, log: Folder, at
     assert client.get("/bitacora/")["Location"] == "/registro/bitacora/"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["../keys/signing", "tile/0/000.p/../../../../keys", "tile/0/1", "secret", "%2e%2e/keys", "tile/0"]
 )
@@ -175,6 +178,8 @@ def test_what_is_taken_home_proves_itself(client: Client, log: Folder, at: datet
     )
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_value_that_was_erased_is_withheld_and_all_else_stays_proven(
     client: Client, log: Folder, at: datetime, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -249,6 +254,7 @@ def test_trouble_and_waiting_facts_are_told(english: Client, log: Folder, at: da
     assert "the disk is full" not in shown
 
 
+@pytest.mark.postgres
 def test_a_printed_root_leads_to_its_own_page_for_ever(english: Client, log: Folder, at: datetime) -> None:
     ring(at)
     keeper.settle(at=at)

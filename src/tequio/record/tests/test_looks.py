@@ -10,7 +10,6 @@ from tequio.record import actions
 from tequio.record.tests.bells import DEED, RINGER, TOWER, known, ring
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

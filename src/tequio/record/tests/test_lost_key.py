@@ -84,6 +84,7 @@ def test_a_log_that_never_published_has_nothing_to_begin_from(log: Folder, at: d
         custody.reopen(at=at)
 
 
+@pytest.mark.postgres
 def test_without_the_key_nothing_is_published_and_whoever_looks_after_the_site_reads_why(
     begun: Folder, at: datetime
 ) -> None:
@@ -99,6 +100,8 @@ def test_without_the_key_nothing_is_published_and_whoever_looks_after_the_site_r
     assert "is not in" in Log.objects.get().trouble
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_next_log_begins_with_the_last_word_of_the_frozen_one(begun: Folder, second: Folder, at: datetime) -> None:
     signed = begun.read("checkpoint")
     lose_the_key()
@@ -121,6 +124,7 @@ def test_the_next_log_begins_with_the_last_word_of_the_frozen_one(begun: Folder,
     assert [one.number for one in queries.frozen_logs()] == [1]
 
 
+@pytest.mark.postgres
 def test_what_was_numbered_and_never_published_gets_its_number_in_the_next_log(
     begun: Folder, second: Folder, at: datetime
 ) -> None:
@@ -144,6 +148,7 @@ def checkpoint_of(store: Folder) -> checkpoint.Checkpoint:
     return checkpoint.Checkpoint.parse(Note.parse(store.read("checkpoint")).text)
 
 
+@pytest.mark.postgres
 def test_bundles_of_both_logs_verify(begun: Folder, at: datetime, tmp_path: Path) -> None:
     old = Entry.objects.get(subject=CHAPEL)
     lose_the_key()
@@ -174,6 +179,8 @@ def test_the_policy_names_both_logs_and_where_each_is(
     assert [url.rpartition("8000")[2] for _key, url in said.logs] == ["/bitacora", "/bitacora/2"]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_rules_and_the_witnesses_go_with_the_site(
     begun: Folder, second: Folder, at: datetime, tmp_path: Path
 ) -> None:
@@ -197,6 +204,7 @@ def test_the_rules_and_the_witnesses_go_with_the_site(
     assert university.last_cosigned(university.logs()[made.origin]).size == checkpoint_of(second).size
 
 
+@pytest.mark.slow
 def test_a_monitor_follows_the_next_log_from_its_first_leaf(
     begun: Folder, second: Folder, at: datetime, tmp_path: Path
 ) -> None:
@@ -239,6 +247,7 @@ def keeper_of_before(at: datetime) -> None:
     sequencer.sequence(at=at)
 
 
+@pytest.mark.slow
 def test_a_third_log_follows_the_second(begun: Folder, second: Folder, at: datetime) -> None:
     for _time in range(2):
         lose_the_key()
@@ -268,6 +277,7 @@ def test_a_site_without_a_name_that_lasts_opens_no_log_and_its_facts_wait(
     assert str(waiting.event_id) in [one["id"] for one in entries_of(log, 1)]
 
 
+@pytest.mark.slow
 def test_a_log_named_in_a_trial_is_followed_by_one_with_the_site_s_name(
     log: Folder, at: datetime, settings: Any
 ) -> None:

@@ -22,6 +22,7 @@ from tequio.tlog.policy import Policy
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.postgres
 def test_its_signature_counts_and_its_key_fits_into_the_record(client: Client, log: Folder, at: datetime) -> None:
     ring(at)
     keeper.settle(at=at)

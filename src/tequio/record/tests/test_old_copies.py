@@ -181,6 +181,8 @@ def test_an_old_database_that_was_even_numbered_further_is_not_signed(
     ]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_what_was_erased_stays_erased_when_an_older_database_comes_back(
     begun: Folder, tmp_path: Path, at: datetime
 ) -> None:
@@ -257,6 +259,8 @@ def test_database_and_folder_of_yesterday_are_not_signed_on(
     assert size_of(begun) == 7
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_where_all_is_of_yesterday_a_witness_remembers(begun: Folder, tmp_path: Path, at: datetime) -> None:
     university = witness.Witness.make(tmp_path / "witness", "testigo.example.org")
     university.watch(queries.keys_of(Log.objects.get())[0])

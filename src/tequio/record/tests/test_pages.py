@@ -90,6 +90,7 @@ def test_a_page_that_makes_no_sense_is_the_first(english: Client, at: datetime, 
     assert str(row.event_id) in text_of(english, f"/registro/?antes={nonsense}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("url", ["/registro/", HISTORY, "/registro/atom/", f"{HISTORY}atom/", "/registro/registro.csv"])
 def test_more_entries_cost_no_more_queries(client: Client, at: datetime, url: str) -> None:
     def cost() -> list[str]:

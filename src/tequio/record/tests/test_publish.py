@@ -42,6 +42,8 @@ def test_the_first_leaf_opens_the_log(log: Folder, at: datetime) -> None:
     assert published(log).size == 3
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_facts_stand_in_the_order_in_which_they_were_stated(log: Folder, at: datetime) -> None:
     rows = [ring(at, times=number) for number in range(1, 600)]
 
@@ -54,6 +56,7 @@ def test_facts_stand_in_the_order_in_which_they_were_stated(log: Folder, at: dat
     assert published(log).size == 600
 
 
+@pytest.mark.slow
 def test_what_is_published_grows_and_each_tree_begins_the_next(log: Folder, at: datetime) -> None:
     seen = []
     for _round in range(5):
@@ -76,6 +79,7 @@ def test_nothing_new_publishes_nothing(log: Folder, at: datetime) -> None:
     assert keeper.settle(at=at) is None
 
 
+@pytest.mark.slow
 def test_a_partial_tile_goes_once_the_full_one_is_there(log: Folder, at: datetime) -> None:
     ring(at)
     keeper.settle(at=at)
@@ -89,6 +93,7 @@ def test_a_partial_tile_goes_once_the_full_one_is_there(log: Folder, at: datetim
     assert not (log.root / "tile/entries/000.p").exists()
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("crash", ["read", "write"])
 def test_a_crash_between_the_files_and_the_row_is_put_right(
     log: Folder, at: datetime, monkeypatch: pytest.MonkeyPatch, crash: str
@@ -125,6 +130,7 @@ def test_an_entry_altered_before_it_was_logged_stops_the_sequencer(log: Folder, 
     assert Log.objects.get().size == 1
 
 
+@pytest.mark.postgres
 def test_an_entry_altered_after_it_was_published_is_not_signed(log: Folder, at: datetime) -> None:
     row = ring(at)
     keeper.settle(at=at)
@@ -147,6 +153,7 @@ def test_an_altered_head_is_not_built_on(log: Folder, at: datetime) -> None:
         sequencer.sequence(at=at)
 
 
+@pytest.mark.postgres
 def test_an_old_database_is_brought_up_from_what_was_published(log: Folder, at: datetime) -> None:
     ring(at)
     keeper.settle(at=at)

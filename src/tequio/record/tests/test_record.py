@@ -20,7 +20,7 @@ from tequio.record.models import Entry, SubjectHead, Trail
 from tequio.record.tests.bells import CHAPEL, DEED, RINGER, TENANT, TOWER, BellOiled, BellRung, ring
 from tequio.tlog import merkle
 
-pytest_plugins = ("tests.flush",)
+pytestmark = pytest.mark.postgres
 
 
 def bodies(subject: str) -> list[dict[str, Any]]:
@@ -183,6 +183,7 @@ def elsewhere(transactional_db: None, tmp_path: Path) -> Callable[[], None]:
 WRITERS, EACH = 4, 10
 
 
+@pytest.mark.slow
 def test_writers_at_once_leave_no_gap_and_no_double(elsewhere: Callable[[], None], at: datetime) -> None:
     def write(_: int) -> None:
         elsewhere()

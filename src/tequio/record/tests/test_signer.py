@@ -130,6 +130,7 @@ signer.sign(20, Grown(20).root, Grown(20).proof)
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("before", "after", "keys", "last"), [(1, 0, 1, 8), (0, 1, 2, 8), (2, 0, 2, 8), (0, 2, 2, 20)])
 def test_a_kill_while_something_is_written_leaves_the_old_or_the_new(
     signer: Signer, before: int, after: int, keys: int, last: int

@@ -35,7 +35,7 @@ from tequio.tlog.submission import Submission
 from tequio.tlog.tests.witnessed import listening
 from tequio.tlog.tiles import Edge, Reader, path
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 RUNG = 270  # more than a tile holds
 
@@ -120,6 +120,7 @@ def other(entry: bytes) -> bytes:
     return entry.replace(b'"times":', b'"times":9')
 
 
+@pytest.mark.postgres
 def test_a_deleted_entry_is_named(begun: Folder, watch: Watch, at: datetime) -> None:
     tamper(lambda: Entry.objects.filter(idx=100).delete())
 
@@ -134,6 +135,7 @@ def test_the_last_entry_deleted_is_named_too(begun: Folder) -> None:
     assert name_differences() == [f"Entry {last}: the database lacks it"]
 
 
+@pytest.mark.postgres
 def test_a_changed_entry_is_named(begun: Folder) -> None:
     row = Entry.objects.get(idx=100)
     tamper(lambda: Entry.objects.filter(idx=100).update(entry=other(bytes(row.entry))))
@@ -141,6 +143,7 @@ def test_a_changed_entry_is_named(begun: Folder) -> None:
     assert name_differences() == ["Entry 100: the database has other bytes"]
 
 
+@pytest.mark.postgres
 def test_entries_that_changed_places_are_named(begun: Folder) -> None:
     def swap() -> None:
         Entry.objects.filter(idx=100).update(idx=None)
@@ -271,6 +274,7 @@ def test_a_witness_does_not_sign_the_rewritten_history(begun: Folder, tmp_path: 
     assert len(list((tmp_path / "witness" / "kept").glob("*.checkpoint"))) == 2
 
 
+@pytest.mark.postgres
 def test_whoever_rewrites_everything_here_fails_at_the_witness(begun: Folder, tmp_path: Path, at: datetime) -> None:
     university = witness.Witness.make(tmp_path / "witness", "testigo.example.org")
     university.watch(queries.keys_of(present())[0])

@@ -16,6 +16,8 @@ from tequio.kit.heard import Heard
 from tequio.record import actions, tasks
 from tequio.record.models import Delivery
 
+pytestmark = pytest.mark.postgres
+
 heard: list[Heard] = []
 
 

@@ -73,6 +73,8 @@ def second_of(subject: str) -> Entry:
     return Entry.objects.get(subject=subject, seq=2)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("changed", [*CHANGES, "all"])
 def test_whoever_changes_the_table_changes_no_page(begun: Folder, english: Client, at: datetime, changed: str) -> None:
     row = second_of(TOWER)
@@ -119,6 +121,7 @@ def test_a_reaction_hears_what_was_signed(at: datetime, monkeypatch: pytest.Monk
     assert abs(one.at - at) < timedelta(milliseconds=1)
 
 
+@pytest.mark.postgres
 def test_a_damaged_entry_keeps_no_other_from_its_reaction(at: datetime, monkeypatch: pytest.MonkeyPatch) -> None:
     heard: list[Any] = []
     monkeypatch.setitem(listeners, BellRung.name, ("somewhere.react",))
@@ -141,6 +144,7 @@ BROKEN = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("broken", BROKEN)
 def test_pages_about_a_damaged_entry_say_so_and_show_what_was_published(
     begun: Folder, english: Client, at: datetime, broken: str
@@ -165,6 +169,7 @@ def test_pages_about_a_damaged_entry_say_so_and_show_what_was_published(
         assert b"".join(english.get(url)), url
 
 
+@pytest.mark.postgres
 def test_an_entry_altered_with_its_fingerprint_is_held_against_the_public_log(begun: Folder, english: Client) -> None:
     row = second_of(TOWER)
     entry = bytes(row.entry).replace(b'"times":2', b'"times":9')
@@ -183,6 +188,8 @@ def test_pages_of_the_log_answer_while_the_entry_of_its_key_is_damaged(begun: Fo
     assert "damaged" in " ".join(name_differences())
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("changes", "says"),
     [
@@ -260,6 +267,7 @@ def test_a_chain_that_was_cut_before_anything_was_published_is_named(log: Folder
     assert said == f"Entry {after.event_id}, which waits for its number: {says}"
 
 
+@pytest.mark.postgres
 def test_changed_heads_are_named(begun: Folder) -> None:
     SubjectHead.objects.filter(subject=TOWER).update(seq=9)
     assert name_differences() == [f"The newest entry of {TOWER} is number 3, and the table of heads says another."]
@@ -269,6 +277,7 @@ def test_changed_heads_are_named(begun: Folder) -> None:
     assert name_differences() == ["The head of log.example/bitacora is not that of its entries."]
 
 
+@pytest.mark.postgres
 def test_a_changed_checkpoint_row_is_named(begun: Folder) -> None:
     Checkpoint.objects.update(root=b"\1" * 32)
 

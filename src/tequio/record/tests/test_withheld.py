@@ -66,6 +66,7 @@ def test_equal_values_have_unlike_digests(at: datetime) -> None:
     assert not set(first) & set(second)
 
 
+@pytest.mark.postgres
 @pytest.mark.usefixtures("site")
 def test_erasing_one_value_leaves_the_bytes_and_the_other_proof(at: datetime) -> None:
     row = ring(at, withheld=PERSONAL)

@@ -68,6 +68,7 @@ def look(shelf: Shelf, fold: Fold, pages: int = 10) -> tuple[list[tuple[str, int
     return found, count.total()
 
 
+@pytest.mark.slow
 def test_what_the_site_lists_is_what_the_log_holds(shelf: Shelf, fold: Fold) -> None:
     assert look(shelf, fold) == ([], MANY)
 
@@ -108,6 +109,7 @@ def test_where_the_last_look_ended_may_be_what_is_gone(shelf: Shelf, fold: Fold)
     assert look(shelf, fold, pages=10) == ([("entry-unshown", 99)], MANY - 1)
 
 
+@pytest.mark.slow
 def test_a_site_that_dropped_everything_is_not_asked_for_each(shelf: Shelf, fold: Fold) -> None:
     shelf.rows = []
 

@@ -89,6 +89,8 @@ def move(world: SimpleNamespace, title: str, end: date, at: datetime) -> None:
     plans.move_milestone(milestone=leaf, start=leaf.start, end=end, reason="Llovió.", actor=world.coordination, at=at)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_what_happens_after_a_period_changes_nothing_of_its_reports(world: SimpleNamespace, at: datetime) -> None:
     worlds.finish(worlds.milestone(world.lab, "Reglas"), world.liaison, world.coordination, at)
     claimed = worlds.milestone(world.lab, "Inventario")
@@ -142,6 +144,7 @@ def test_what_is_told_later_of_a_day_in_the_period_is_reported_and_not_verified(
     assert list(figures("axis_progress", world.of_axis).values())[:2] == ["0%", "14%"]
 
 
+@pytest.mark.slow
 def test_a_closed_period_is_told_as_its_snapshot_froze_it(world: SimpleNamespace, at: datetime) -> None:
     counted = worlds.counted(worlds.milestone(world.lab, "Inventario"), "10")
     worlds.report(counted, "in-progress", world.liaison, at, value=Decimal(6))
@@ -189,6 +192,7 @@ def test_an_axis_tells_its_answers_its_accepted_evidence_and_what_lacks(world: S
     assert "“2023-1”, due on 12/06/2023, lies outside" in repr(tell("axis_formats", later))
 
 
+@pytest.mark.slow
 def test_a_study_tells_what_was_found_only_once_that_is_published(world: SimpleNamespace, at: datetime) -> None:
     area = diagnostics.asking(world, at)
     diagnostics.answer(area.recipients.all()[0], at)
@@ -206,6 +210,8 @@ def test_a_study_tells_what_was_found_only_once_that_is_published(world: SimpleN
     assert not tell("study_scope", replace(scope, diagnosis=diagnostics.draft(world, at)))
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_meetings_and_agreements_are_told_as_they_stood(world: SimpleNamespace, at: datetime) -> None:
     owed = {"responsible": world.institutions.culture, "due_on": HALF.ends_on}
     agreement = worlds_floor.held(forum.secretariat(world, at), at, **owed).agreements.get()
@@ -232,6 +238,7 @@ def test_meetings_and_agreements_are_told_as_they_stood(world: SimpleNamespace, 
     assert "last met" not in printed("period_requirements", world.half)
 
 
+@pytest.mark.slow
 def test_an_institution_counts_its_answers_and_its_data(world: SimpleNamespace, at: datetime) -> None:
     said = {"thing": world.lab.urn, "jurisdiction": world.jurisdiction, "kind": "question", "actor": worlds.STRANGER}
     asked = [contributions.submit_contribution(text=f"¿Duda {n}?", **said, at=at)[0] for n in range(3)]
@@ -250,6 +257,7 @@ def test_an_institution_counts_its_answers_and_its_data(world: SimpleNamespace, 
     assert rows_of("institution_datasets", later)["Visitas"][-1] == "Not delivered"
 
 
+@pytest.mark.slow
 def test_more_commitments_cost_no_more_queries_and_drafts_are_not_told(world: SimpleNamespace, at: datetime) -> None:
     scopes = {"oversight": world.half, "self-assessment": world.of_plan, "institution": world.of_body}
 
@@ -284,6 +292,7 @@ def test_more_commitments_cost_no_more_queries_and_drafts_are_not_told(world: Si
     assert "reservado" not in told
 
 
+@pytest.mark.postgres
 def test_each_kind_is_published_and_printed_in_spanish(world: SimpleNamespace, at: datetime) -> None:
     area = diagnostics.asking(world, at)
     diagnostics.answer(area.recipients.all()[0], at)
@@ -332,6 +341,8 @@ def test_a_gathering_lacks_no_report_while_its_month_lasts(world: SimpleNamespac
         assert any(isinstance(one, Gap) for one in told) is lacks
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_date_that_moved_before_the_period_was_closed_is_told_once(world: SimpleNamespace, at: datetime) -> None:
     move(world, "Directorio", date(2023, 12, 1), datetime(2023, 7, 10, 15, tzinfo=UTC))
     close_half(world, at)

@@ -108,6 +108,7 @@ def test_put_a_thing_in_the_phase_whose_days_are_most_like_its_own(first: int, l
     assert choose_phase(span(first, last), [span(1, 3), span(1, 7), None, span(5, 5)]) == chosen
 
 
+@pytest.mark.slow
 def test_tell_each_milestone_once_in_its_phase_and_lose_nothing_that_falls_in_none(world: Any, at: datetime) -> None:
     lay_phases(world)
     hold_session(world, at, on=date(2023, 5, 1))
@@ -132,6 +133,7 @@ def test_keep_the_key_of_a_phase_that_is_renamed_and_in_every_language(world: An
     assert [one.key for one in keep(Subchapter, tell(world.scope, "final_phases", language="en"))] == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("which", ["lab", "sheet"])
 def test_say_of_a_commitment_with_nothing_yet_what_is_missing_and_print_no_blank(world: Any, which: str) -> None:
     commitment = getattr(world, which)
@@ -147,6 +149,7 @@ def test_say_of_a_commitment_with_nothing_yet_what_is_missing_and_print_no_blank
     assert len(keep(Subchapter, told)) == {"lab": 2, "sheet": 3}[which], "its horizons, or its key actions"
 
 
+@pytest.mark.slow
 def test_keep_what_was_reported_apart_from_what_was_verified(world: Any, at: datetime) -> None:
     first, second = (promised.milestone(world.lab, one) for one in ("Reglas", "Inventario"))
     tracking.finish(first, world.liaison, world.coordination, at)
@@ -170,6 +173,7 @@ def test_show_a_photograph_with_its_credit_only_once_it_was_accepted(world: Any,
     assert (shot.file, shot.alt, shot.credit) == (piece.file.public_id, "La primera mesa", "Archivo de la mesa")
 
 
+@pytest.mark.slow
 def test_tell_nothing_that_is_private(world: Any, at: datetime) -> None:
     link_gathering(commitment=world.lab, gathering=gatherings.session(world, at, title="Sesión SECRETA"), **world.by)
     held = training.draft(world, at, title="Taller SECRETO", commitment=world.lab)
@@ -184,6 +188,8 @@ def test_tell_nothing_that_is_private(world: Any, at: datetime) -> None:
     assert {type(one) for one in hidden} == {Gap}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_tell_nothing_of_a_part_that_the_place_does_without(world: Any, at: datetime) -> None:
     hold_session(world, at)
     pledges.published(world, at, commitment=world.lab)
@@ -227,6 +233,7 @@ def test_take_only_the_lessons_that_name_the_commitment_and_sort_them_by_whom_th
     assert asked.rows == (("Universidades", "Usen la guía\nEnséñenla"),)
 
 
+@pytest.mark.slow
 def test_cost_no_more_queries_for_more_workshops_pledges_and_photographs(world: Any, at: datetime) -> None:
     costs = []
     for tone in ("red", "blue"):
@@ -247,6 +254,7 @@ def test_cost_no_more_queries_for_more_workshops_pledges_and_photographs(world: 
     ]
 
 
+@pytest.mark.postgres
 def test_say_of_a_workshop_all_that_its_frozen_report_says(world: Any, at: datetime) -> None:
     held = training.announced(world, at, commitment=world.lab)
     training.material(world, at, held)
@@ -266,6 +274,7 @@ def test_say_of_a_workshop_all_that_its_frozen_report_says(world: Any, at: datet
     assert [one.says for one in keep(Gap, told)] == ["Su galería no tiene imágenes."]
 
 
+@pytest.mark.postgres
 def test_tell_of_a_milestone_only_what_fell_in_the_period(world: Any, at: datetime) -> None:
     leaf = promised.milestone(world.lab, "Reglas")
     may = hold_session(world, at, title="De mayo", on=date(2023, 5, 1))

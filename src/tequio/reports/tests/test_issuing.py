@@ -29,6 +29,8 @@ from tequio.tracking.tests import worlds as tracking
 from tequio.web.excel import workbook_address
 from tests.archival import find_faults
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def report(small: SimpleNamespace, at: datetime) -> Report:
@@ -55,6 +57,7 @@ def test_is_the_text_that_the_record_cites_stamped_with_its_size(report: Report,
     assert stamp in worlds.read_pdf(client.get(version(report, 1, ".pdf")).content)
 
 
+@pytest.mark.postgres
 def test_keeps_words_as_text_and_gaps_to_itself(report: Report, client: Client) -> None:
     shown, pdf = client.get(report.get_absolute_url()).text, client.get(version(report, 1, ".pdf")).content
 
@@ -114,6 +117,7 @@ def test_holds_nothing_that_the_site_tells_otherwise_by_then(
         worlds.publish(small, report, at + timedelta(hours=1), "Más.")
 
 
+@pytest.mark.postgres
 def test_is_withdrawn_whole(small: SimpleNamespace, report: Report, client: Client, at: datetime) -> None:
     actions.withdraw_report(report=report, reason="Nombraba a una persona.", actor=small.coordination, at=at)
 
@@ -134,6 +138,7 @@ def test_leaves_the_public_with_its_commitment(
     assert record.entries_of(report.urn).get().stated.data["under"] == small.lab.urn
 
 
+@pytest.mark.postgres
 def test_is_handed_in_as_evidence(small: SimpleNamespace, report: Report, client: Client, at: datetime) -> None:
     client.force_login(small.coordination.user)
     with clock.frozen(at):

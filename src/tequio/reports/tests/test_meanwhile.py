@@ -21,6 +21,8 @@ from tequio.reports.tests.test_returning import bring, confirm, retype
 from tequio.reports.tests.test_writing import draft_of, prove, renew
 from tequio.reports.vocab import KINDS
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def report(small: SimpleNamespace, client: Client, at: datetime) -> Any:
@@ -42,6 +44,7 @@ def read_typed(shown: Any) -> str:
     return str(html.fromstring(shown.text).xpath("//textarea[@name='text']")[0].text.strip())
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("is_open", [False, True], ids=["while the draft is read", "while the yes is asked"])
 @pytest.mark.parametrize("what", ["words", "title", "data"])
 def test_is_not_published_unseen(
@@ -187,6 +190,7 @@ def test_leaves_words_with_their_phase(
     assert worlds.publish(small, phased, at.replace(day=13)).version == 1
 
 
+@pytest.mark.postgres
 def test_leaves_them_there_in_a_file_and_in_a_report_that_begins_with_them(
     small: SimpleNamespace, phased: Report, client: Client, at: datetime
 ) -> None:

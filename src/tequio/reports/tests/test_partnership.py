@@ -113,6 +113,7 @@ def test_the_address_chooses_the_language_of_the_form_and_the_reader_that_of_the
     assert "(Civil society)" in "".join(page.xpath("//pre/text()"))
 
 
+@pytest.mark.postgres
 def test_a_long_answer_is_counted_and_stays_whole_and_text(world: SimpleNamespace) -> None:
     words = "<b>#panic()</b> {{ title }} " + "á" * 1000
     Commitment.objects.filter(pk=world.lab.pk).update(problem=words)
@@ -128,6 +129,7 @@ def test_a_long_answer_is_counted_and_stays_whole_and_text(world: SimpleNamespac
     assert written[written.index(words) - 1] == "Problema Público a atender (1028 caracteres; el límite es 1000)"
 
 
+@pytest.mark.slow
 def test_nobody_answers_for_the_monitoring_body(world: SimpleNamespace, at: datetime) -> None:
     assess(world, "government", "complete", world.coordination, at, opened="outstanding")
     assess(world, "irm", "substantial", world.coordination, at, opened="major", **IRM)
@@ -146,6 +148,7 @@ def test_nobody_answers_for_the_monitoring_body(world: SimpleNamespace, at: date
     assert fill("autoevaluacion", world.plan, at, "en")["level"].text == "Completed"
 
 
+@pytest.mark.postgres
 def test_civil_society_is_not_the_monitoring_body(world: SimpleNamespace, at: datetime) -> None:
     assess(world, "society", "limited", world.monitoring, at)
     world.lab.assessments.update(office=world.civil_society.office)
@@ -170,6 +173,7 @@ def test_only_accepted_evidence_is_a_reference_with_its_whole_address(world: Sim
         assert "Aún sin revisar" not in said
 
 
+@pytest.mark.slow
 def test_a_draft_has_no_form_and_is_in_none_and_only_who_may_is_led_to_write(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -186,6 +190,7 @@ def test_a_draft_has_no_form_and_is_in_none_and_only_who_may_is_led_to_write(
     assert "/editar/" not in ask("compromiso-local", world.lab).text
 
 
+@pytest.mark.postgres
 def test_the_inception_form_has_the_forum_the_consultation_and_the_matrix_beside_it(
     db: None, at: datetime, that_day: datetime
 ) -> None:
@@ -224,6 +229,7 @@ def test_the_inception_form_has_the_forum_the_consultation_and_the_matrix_beside
         assert "Secretariado" not in ask(code, world.plan).text
 
 
+@pytest.mark.slow
 def test_more_commitments_cost_no_more_queries(world: SimpleNamespace, at: datetime) -> None:
     def count() -> int:
         with CaptureQueriesContext(connection) as heard:
@@ -238,6 +244,7 @@ def test_more_commitments_cost_no_more_queries(world: SimpleNamespace, at: datet
     assert count() == before
 
 
+@pytest.mark.slow
 def test_the_files_are_in_the_language_of_the_form_and_the_same_each_time(world: SimpleNamespace) -> None:
     files = {shape: ask("evaluacion-final", world.lab, "en", shape).content for shape in ("pdf", "odt", "docx")}
 
@@ -251,6 +258,7 @@ def test_the_files_are_in_the_language_of_the_form_and_the_same_each_time(world:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["es", "en"])
 def test_the_importer_reads_each_template_back(world: SimpleNamespace, language: str) -> None:
     lab, bodies = world.lab, world.institutions
@@ -270,6 +278,7 @@ def test_the_importer_reads_each_template_back(world: SimpleNamespace, language:
         assert draft.vision is None
 
 
+@pytest.mark.postgres
 def test_the_workbook_keeps_the_partnerships_names_of_the_columns(world: SimpleNamespace) -> None:
     Commitment.objects.filter(pk=world.lab.pk).update(text="=1+1")
     address = f"{world.plan.get_absolute_url()}ogp"
@@ -281,6 +290,7 @@ def test_the_workbook_keeps_the_partnerships_names_of_the_columns(world: SimpleN
     assert first[names.index("Full Text")].data_type == "s"
 
 
+@pytest.mark.slow
 def test_a_plan_was_submitted_when_it_was_published_and_not_when_its_draft_was_shown(
     db: None, at: datetime, that_day: datetime
 ) -> None:
@@ -293,6 +303,7 @@ def test_a_plan_was_submitted_when_it_was_published_and_not_when_its_draft_was_s
     assert {row["Year Of Submission"] for row in rows} == {str(at.year + 1)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("days", [30, 1500])
 def test_the_forms_of_a_plan_tell_nothing_of_the_next(world: SimpleNamespace, at: datetime, days: int) -> None:
     later, named = at + timedelta(days=days), {"name": "Plan que sigue", "public_id": "a2b3c4d5e6", "state": "draft"}

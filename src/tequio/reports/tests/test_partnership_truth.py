@@ -22,6 +22,8 @@ from tequio.reports.tests.test_partnership import ask, fill
 from tequio.succession.tests import promised
 from tequio.tracking.tests import conftest, worlds
 
+pytestmark = pytest.mark.slow
+
 that_day = conftest.that_day
 
 
@@ -47,6 +49,7 @@ def test_the_table_names_who_was_succeeded_in_the_part_that_it_had(succeeded: Si
     assert lab["Supporting Institution(s)"] == f"{ally} (until 2023-07-04); Representación vecinal"
 
 
+@pytest.mark.postgres
 def test_the_forms_name_who_was_succeeded_in_the_part_that_it_had(succeeded: SimpleNamespace) -> None:
     succeeded.lab.parties.create(section="government", role="lead", name="Instituto de Transparencia", order=9)
 
@@ -119,6 +122,7 @@ def test_a_step_says_that_it_is_late_and_what_was_agreed_first(world: SimpleName
         assert "(2023, 9, " in repr(draft.milestones[2].end)
 
 
+@pytest.mark.postgres
 def test_no_two_steps_have_one_number(world: SimpleNamespace, at: datetime) -> None:
     for leaf in world.sheet.milestones.all():
         world.sheet.milestones.filter(pk=leaf.pk).update(label=leaf.label[-1])
@@ -133,6 +137,7 @@ def test_no_two_steps_have_one_number(world: SimpleNamespace, at: datetime) -> N
     assert lab["milestones"].text.startswith("Reglas de convivencia")
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("text", "is_added"),
     [
@@ -151,6 +156,7 @@ def test_a_baseline_is_left_out_only_where_the_text_says_it(
     assert ("Conjuntos: 20" in fill("compromiso-local", world.lab, at)["situation"].text) is is_added
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(("text", "more"), [("Para 17 personas", " (7 personas)"), ("Son 7 personas.", "")])
 def test_a_count_is_not_found_in_another_number(world: SimpleNamespace, at: datetime, text: str, more: str) -> None:
     world.lab.resources.filter(count=7).update(text=text)

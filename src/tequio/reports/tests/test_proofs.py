@@ -37,6 +37,8 @@ from tequio.reports.tests import worlds as reports
 from tequio.tracking import actions as tracking
 from tequio.tracking.tests import worlds as steps
 
+pytestmark = pytest.mark.slow
+
 AT = datetime(2023, 3, 1, 18, tzinfo=UTC)
 DAY = timedelta(days=1)
 
@@ -130,6 +132,7 @@ def test_people_are_answered_once_no_comment_waits_and_results_are_out(world: An
     assert (read(world, "response", 61).light, len(read(world, "response", 61).evidence)) == ("met", 2)
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(("present", "light"), [(4, "met"), (3, "unknown")])
 def test_a_reviewed_plan_waits_for_the_forum_whose_vote_endorses_it(world: Any, present: int, light: str) -> None:
     board, who = forum.secretariat(world, AT, seats=5), {"actor": world.coordination, "at": AT}
@@ -149,6 +152,7 @@ def test_a_reviewed_plan_waits_for_the_forum_whose_vote_endorses_it(world: Any, 
     assert read(world, "endorsed", 21).light == light
 
 
+@pytest.mark.postgres
 def test_the_monitoring_body_stands_outside_the_government(world: Any) -> None:
     assert read(world, "monitor").light == "met"
     Institution.objects.with_unlisted().filter(pk=world.institutions.monitoring.pk).update(sector="government")
@@ -238,6 +242,7 @@ def test_a_report_that_is_hidden_with_its_commitment_proves_nothing(small: Any, 
     assert read(small, "repository", (later - AT).days + 1).light == "unmet"
 
 
+@pytest.mark.postgres
 def test_each_version_of_a_report_counts_on_its_own_day(small: Any, at: datetime) -> None:
     first, second = at + 5 * DAY, at + 9 * DAY
     report = reports.publish(small, reports.begin(small, first, "small"), first)

@@ -111,6 +111,8 @@ def plant_secrets(world: Any) -> Any:
     return shown
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_pack_is_verified_offline_and_holds_nothing_private(
     world: Any, client: Client, settings: Any, tmp_path: Path
 ) -> None:
@@ -153,6 +155,7 @@ def test_a_pack_is_verified_offline_and_holds_nothing_private(
     assert [one.name for one in keeper.find_shelf(SHELF).iterdir() if one.suffix != ".lock"] == []
 
 
+@pytest.mark.slow
 def test_what_does_not_fit_a_limit_is_listed_with_its_address(world: Any, client: Client) -> None:
     planned.publish(world, AT)
     noise = b85encode(random.Random(1).randbytes(900_000)).decode().translate(dict.fromkeys(b"0123456789@", " "))
@@ -190,6 +193,7 @@ def test_the_board_leads_to_it_and_crawlers_do_not_follow(world: Any, client: Cl
     assert "Disallow: /*/requisitos-minimos/evidencia.zip" in client.get("/robots.txt").text
 
 
+@pytest.mark.slow
 def test_an_added_language_has_its_own_pack_and_takes_no_other(
     world: Any, client: Client, settings: Any, monkeypatch: Any
 ) -> None:

@@ -50,6 +50,7 @@ def words_of(report: Report) -> dict[str, str]:
     return {key: one["text"] for key, one in Draft.objects.get(report=report).words.items()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", ["docx", "odt"])
 def test_untouched_changes_nothing(report: Report, client: Client, shape: str) -> None:
     shown = bring(client, report, worlds.draft_file(report, shape)).text
@@ -58,6 +59,7 @@ def test_untouched_changes_nothing(report: Report, client: Client, shape: str) -
     assert not html.fromstring(shown).xpath("//main//div[@class='notice warning']")
 
 
+@pytest.mark.slow
 def test_gives_its_words_and_never_its_figures(report: Report, client: Client) -> None:
     file = retype(worlds.draft_file(report, "docx"), {"Así empezó.": "Empezó en enero.", "1000": "9999"})
 
@@ -70,6 +72,7 @@ def test_gives_its_words_and_never_its_figures(report: Report, client: Client) -
     assert "9999" not in worlds.read_pdf(worlds.draft_file(report))
 
 
+@pytest.mark.slow
 def test_undoes_nothing_that_was_written_here_meanwhile(
     small: SimpleNamespace, report: Report, client: Client, at: datetime
 ) -> None:

@@ -22,6 +22,8 @@ from tequio.reports.tests import worlds
 from tequio.tracking.tests import worlds as tracking
 from tests.scenarios.altering import edit, invent, swap
 
+pytestmark = pytest.mark.postgres
+
 WARNING, WITHDRAWN = "Esta página no dice lo que se firmó", "Este informe se retiró"
 
 
@@ -66,6 +68,7 @@ def test_is_watched_through_lists_of_all_that_is_public(
     assert list_items(client, "report-versions") == list_items(client, "withdrawn-reports") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_deleted", [False, True])
 def test_gets_a_warning_in_place_of_the_page_its_files_and_its_proof(
     report: Report, client: Client, is_deleted: bool
@@ -143,6 +146,7 @@ def test_cannot_bring_a_withdrawn_one_back(
     assert client.get(version(report, 1, ".json")).status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("field", ["title", "reason"])
 def test_cannot_reword_a_withdrawal(
     small: SimpleNamespace, report: Report, client: Client, at: datetime, field: str
@@ -191,6 +195,7 @@ def test_cannot_swap_a_photograph(pictured: Report, client: Client) -> None:
     assert left == 0
 
 
+@pytest.mark.slow
 def test_is_not_needed_to_bring_back_a_photograph_that_was_cleaned_again(
     small: SimpleNamespace, pictured: Report, client: Client, at: datetime
 ) -> None:

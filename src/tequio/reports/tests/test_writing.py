@@ -71,6 +71,7 @@ def test_and_keeps_its_words_marked_where_their_figures_moved(small: SimpleNames
     assert worlds.publish(small, report, at).version == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", ["pdf", "docx", "odt"])
 def test_and_has_the_same_bytes_until_its_data_change(small: SimpleNamespace, at: datetime, shape: str) -> None:
     report = worlds.write(small, worlds.begin(small, at, "small"), at, opening="Así fue.")
@@ -146,6 +147,7 @@ def test_in_chapters_that_are_moved_added_and_left_out(small: SimpleNamespace, k
     assert write_document(draft_of(report))["parts"][-1]["words"] == "A todas."
 
 
+@pytest.mark.postgres
 def test_also_from_the_words_of_an_earlier_one(small: SimpleNamespace, at: datetime) -> None:
     earlier = worlds.write(small, worlds.begin(small, at, "small"), at, opening="Van 1000.")
     prove(small, at)
@@ -155,6 +157,7 @@ def test_also_from_the_words_of_an_earlier_one(small: SimpleNamespace, at: datet
         worlds.begin(small, at, "small", like=earlier, language="en")
 
 
+@pytest.mark.postgres
 def test_and_a_long_one_by_the_worker_while_its_page_says_how_far(small: SimpleNamespace, keeper: Client) -> None:
     asked = {"about": small.plan.public_id, "first_on": "2023-01-01", "last_on": "2023-06-30", "language": "es-mx"}
     waiting = keeper.post("/nl/informes/nuevo/long/", asked, follow=True)
@@ -179,6 +182,7 @@ def test_which_says_so_if_no_worker_comes(small: SimpleNamespace, keeper: Client
         worlds.publish(small, report, at)
 
 
+@pytest.mark.postgres
 def test_by_an_institution_only_about_itself(small: SimpleNamespace, client: Client, at: datetime) -> None:
     own = worlds.begin(small, at, "own", about=small.institutions.culture, actor=small.liaison)
     for kind, about in (("own", small.institutions.participation), ("small", small.lab)):
@@ -190,6 +194,7 @@ def test_by_an_institution_only_about_itself(small: SimpleNamespace, client: Cli
         assert client.get(own.draft_url).status_code == status
 
 
+@pytest.mark.postgres
 def test_about_what_is_public_over_a_real_period(small: SimpleNamespace, at: datetime) -> None:
     with pytest.raises(Refused, match="Elige"):
         worlds.begin(small, at, "small", about=small.plan)

@@ -58,6 +58,7 @@ def finish(world: SimpleNamespace, steps: list[Milestone], at: datetime) -> None
         following.finish(step, world.liaison, world.coordination, at)
 
 
+@pytest.mark.slow
 def test_a_year_does_not_change_with_what_happened_after_it(world: SimpleNamespace) -> None:
     first, second, third, *rest = world.steps
     finish(world, [first], on(2023, 7, 3))
@@ -85,6 +86,7 @@ def test_a_year_does_not_change_with_what_happened_after_it(world: SimpleNamespa
     assert world.lab.title not in say(read("/nl/anuario/2026/"))
 
 
+@pytest.mark.postgres
 def test_what_was_due_on_the_last_day_and_not_done_ended_the_year_late(world: SimpleNamespace) -> None:
     Milestone.objects.filter(commitment=world.lab).update(end=date(2023, 12, 1))
 
@@ -95,12 +97,14 @@ def test_what_was_due_on_the_last_day_and_not_done_ended_the_year_late(world: Si
     assert "is not kept. 1 is past its date, no report (1 from earlier years)." in running  # the sheet alone
 
 
+@pytest.mark.slow
 def test_the_year_ends_at_the_midnight_of_its_place(world: SimpleNamespace) -> None:
     finish(world, world.steps, on(2024, 1, 1, hour=5))  # still the 31st in Monterrey
 
     assert "Its one commitment was kept." in say(read("/nl/anuario/2023/"))
 
 
+@pytest.mark.slow
 def test_an_end_that_was_told_later_was_not_late_and_not_yet_proven(world: SimpleNamespace) -> None:
     for step in world.steps:
         pieces = [
@@ -118,6 +122,7 @@ def test_an_end_that_was_told_later_was_not_late_and_not_yet_proven(world: Simpl
     assert "2 are past their date, no report (1 from earlier years)." in say(read("/nl/anuario/2023/"))
 
 
+@pytest.mark.slow
 def test_each_number_leads_to_its_list_and_so_does_that_of_the_year_before(world: SimpleNamespace) -> None:
     finish(world, world.steps[:2], on(2023, 7, 3))
     met = meeting.report(meeting.session(world, on(2023, 12, 5)), world, on(2023, 12, 5))
@@ -143,6 +148,7 @@ def test_each_number_leads_to_its_list_and_so_does_that_of_the_year_before(world
     assert f"2 of {len(due)} steps that fell due, proven" in say(before)
 
 
+@pytest.mark.slow
 def test_small_counts_of_people_and_parts_that_are_not_used_stay_out(world: SimpleNamespace) -> None:
     at = on(2023, 12, 5)
     meeting.report(meeting.session(world, at), world, at)
@@ -160,6 +166,8 @@ def test_small_counts_of_people_and_parts_that_are_not_used_stay_out(world: Simp
         assert "gathering" not in say(read(address)).replace("gatherings and data", "")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_front_page_leads_to_the_years_and_they_to_each(world: SimpleNamespace) -> None:
     Commitment.objects.filter(pk=world.lab.pk).update(title="<script>alert(1)</script>")
 
@@ -181,6 +189,7 @@ def test_a_place_without_anything_says_what_will_be_there(at: datetime) -> None:
     assert "There is no year to tell yet" in say(read("/nl/anuario/"))
 
 
+@pytest.mark.slow
 def test_the_pages_ask_as_often_however_much_there_is(world: SimpleNamespace) -> None:
     def count() -> int:
         with CaptureQueriesContext(connection) as asked:
@@ -220,6 +229,7 @@ def test_an_empty_year_shows_only_what_is_still_late(world: SimpleNamespace) -> 
     assert "No step fell due In all of 2024: 0 of" in say(read("/nl/anuario/2025/"))
 
 
+@pytest.mark.slow
 def test_a_gathering_that_is_known_only_by_its_year_stands_in_no_month(world: SimpleNamespace) -> None:
     meeting.report(meeting.session(world, TODAY, on=date(2025, 1, 1), precision="year"), world, TODAY)
     meeting.report(meeting.session(world, TODAY, on=date(2025, 3, 1)), world, TODAY)
@@ -232,6 +242,8 @@ def test_a_gathering_that_is_known_only_by_its_year_stands_in_no_month(world: Si
     assert "2 gatherings held" in say(page)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("today", "year", "said", "count"),
     [
@@ -255,6 +267,8 @@ def test_the_answer_counts_as_many_late_as_the_figure_and_leads_to_what_is_late_
     assert "/nl/atrasados/" in page.xpath("//*[@class='split yearly']//@href")
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_step_falls_due_also_in_the_year_to_which_it_was_moved(world: SimpleNamespace) -> None:
     move = {"milestone": world.steps[0], "start": None, "reason": "Falta presupuesto.", "actor": world.coordination}
     planning.move_milestone(end=date(2024, 11, 30), at=on(2023, 7, 3), **move)
@@ -269,6 +283,7 @@ def test_a_step_falls_due_also_in_the_year_to_which_it_was_moved(world: SimpleNa
     assert "March 1 step fell due: 1 moved to a later date" in say(read("/nl/anuario/2025/"), "//*[@id='meses']")
 
 
+@pytest.mark.slow
 def test_a_year_tells_of_the_plan_that_was_first_published_in_it(at: datetime) -> None:
     world = worlds.drafts(at)
     worlds.publish(world, on(2018, 1, 1, hour=5))  # still December in Monterrey
@@ -284,6 +299,7 @@ def test_a_year_tells_of_the_plan_that_was_first_published_in_it(at: datetime) -
     assert [world.plan.name in say(read(f"/nl/anuario/{year}/")) for year in (2017, 2018)] == [True, False]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("which", ["commitment", "plan"])
 def test_a_year_names_nothing_that_left_public_sight(world: SimpleNamespace, at: datetime, which: str) -> None:
     finish(world, world.steps[:1], at)

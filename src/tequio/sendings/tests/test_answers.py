@@ -39,6 +39,7 @@ def test_refusals_stand_at_an_address_from_which_the_form_goes_on(world: SimpleN
     assert Organisation.objects.count() == 1
 
 
+@pytest.mark.slow
 def test_only_the_browser_that_sent_it_sees_it(world: SimpleNamespace, enter: Enter) -> None:
     stranger, officer = enter(None), enter(world.coordination)
     of_stranger = stranger.post(REGISTER, WRONG | look_at(stranger, REGISTER), headers=NAVIGATION)["Location"]
@@ -114,6 +115,7 @@ def test_looking_at_a_page_costs_no_query_more(
         stranger.post(REGISTER, WRONG | name)
 
 
+@pytest.mark.postgres
 def test_work_that_takes_long_is_waited_for_on_a_page_and_taken_up_if_its_server_was_stopped(
     world: SimpleNamespace, enter: Enter, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -137,6 +139,7 @@ def test_work_that_takes_long_is_waited_for_on_a_page_and_taken_up_if_its_server
     assert Organisation.objects.count() == 1
 
 
+@pytest.mark.postgres
 def test_what_was_corrected_meanwhile_is_done_after_the_first(
     world: SimpleNamespace, enter: Enter, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -157,6 +160,7 @@ def test_what_was_corrected_meanwhile_is_done_after_the_first(
     assert File.objects.count() == 1
 
 
+@pytest.mark.postgres
 def test_an_answer_whose_form_was_sent_again_and_interrupted_shows_the_form(
     world: SimpleNamespace, enter: Enter
 ) -> None:

@@ -24,7 +24,6 @@ from tequio.sendings.tests.forms import IMAGE, REGISTER, REGISTRATION, logo
 from tests.browser import Look, Visit
 from tests.waiting import HANG, until
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 PASSWORD = "maguey-nube-telar-9"
 SEND = "main form button[type=submit]"

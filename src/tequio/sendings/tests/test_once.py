@@ -117,6 +117,7 @@ def test_a_second_click_on_signing_in_is_signed_in_and_later_ones_sign_in_anew(
     assert browser.get("/mi-cuenta/").status_code == 200
 
 
+@pytest.mark.postgres
 def test_nobody_can_try_passwords_on_the_table(world: SimpleNamespace, enter: Enter) -> None:
     """Two forms with equal content would have equal hashes, if anybody could make one from the content alone."""
     browser = enter(None)
@@ -127,6 +128,7 @@ def test_nobody_can_try_passwords_on_the_table(world: SimpleNamespace, enter: En
     assert len(set(Sending.objects.values_list("content", flat=True))) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_of_two_clicks_at_once_the_second_waits_for_the_first(
     at: datetime, enter: Enter, monkeypatch: pytest.MonkeyPatch
@@ -159,6 +161,7 @@ def test_of_two_clicks_at_once_the_second_waits_for_the_first(
     assert len(begun) == Organisation.objects.count() == 1
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_work_that_takes_long_says_that_somebody_is_at_it(
     at: datetime, enter: Enter, monkeypatch: pytest.MonkeyPatch
@@ -179,6 +182,7 @@ def test_work_that_takes_long_says_that_somebody_is_at_it(
     assert stranger.post(REGISTER, sent).status_code == 302
 
 
+@pytest.mark.postgres
 def test_after_a_day_nothing_of_it_is_kept(world: SimpleNamespace, enter: Enter) -> None:
     stranger = enter(None)
     stranger.post(REGISTER, REGISTRATION | look_at(stranger, REGISTER))
@@ -190,6 +194,7 @@ def test_after_a_day_nothing_of_it_is_kept(world: SimpleNamespace, enter: Enter)
     assert not Sending.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_second_click_on_founding_a_site_reads_what_to_do_next(db: None) -> None:
     browser, twice = Client(), Client()
     site = {

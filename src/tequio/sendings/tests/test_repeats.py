@@ -43,6 +43,7 @@ def say_yes(browser: Client, path: str, question: Any) -> Any:
     return send(browser, path, {"sent_again": name})
 
 
+@pytest.mark.slow
 def test_the_same_in_a_form_fetched_anew_is_asked_about_and_no_leads_to_the_first_answer(browser: Client) -> None:
     send(browser, REGISTER, REGISTRATION | {"revision": "1", "row-seen": "1"})
 
@@ -68,6 +69,7 @@ def test_yes_does_it_once_more_with_its_file_however_often_it_is_clicked(browser
     assert File.objects.count() == 2
 
 
+@pytest.mark.slow
 def test_nobody_else_says_yes(world: SimpleNamespace, browser: Client, enter: Enter) -> None:
     send(browser, REGISTER, REGISTRATION)
     question = send(browser, REGISTER, REGISTRATION)
@@ -84,6 +86,8 @@ def test_going_back_to_what_was_said_before_is_done_without_a_question(browser: 
         assert Jurisdiction.objects.get().motto == motto
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_old_form_that_is_sent_again_after_another_is_not_swallowed(browser: Client) -> None:
     old = look_at(browser, IMAGE) | {"motto": "Puertas abiertas"}
     send(browser, IMAGE, old)
@@ -94,6 +98,7 @@ def test_an_old_form_that_is_sent_again_after_another_is_not_swallowed(browser: 
     assert Jurisdiction.objects.get().motto == "Puertas abiertas"
 
 
+@pytest.mark.slow
 def test_the_same_click_on_the_page_that_answered_is_done_at_once_and_after_back_it_is_not(
     browser: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -137,6 +137,7 @@ def test_an_office_without_its_second_factor_sends_nothing_from_another(
     assert Jurisdiction.objects.get().motto == ""
 
 
+@pytest.mark.postgres
 def test_who_may_not_do_it_any_more_is_told_so(world: SimpleNamespace, enter: Enter) -> None:
     browser = enter(world.coordination)
     sent = look_at(browser, IMAGE) | {"motto": "Puertas abiertas"}
@@ -165,6 +166,7 @@ def test_after_a_day_it_is_gone(world: SimpleNamespace, enter: Enter) -> None:
     assert not Organisation.objects.exists()
 
 
+@pytest.mark.postgres
 def test_passwords_do_not_wait(world: SimpleNamespace, enter: Enter) -> None:
     browser = enter(world.liaison)
     name = look_at(browser, REGISTER)
@@ -176,6 +178,7 @@ def test_passwords_do_not_wait(world: SimpleNamespace, enter: Enter) -> None:
     assert not Sending.objects.filter(status=WAITING).exists()
 
 
+@pytest.mark.postgres
 def test_no_account_fills_the_disk_with_what_waits(
     world: SimpleNamespace, enter: Enter, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -17,6 +17,8 @@ from tequio.succession.tests.promised import DAY, LATER, before, owed_by, read_p
 from tequio.succession.tests.worlds import end
 from tequio.tracking.queries.questions import questions_to
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> SimpleNamespace:
@@ -70,6 +72,7 @@ def test_a_question_may_go_to_another_than_the_main_successor(world: SimpleNames
     worlds.answer(asked, world.other_liaison, DAY)
 
 
+@pytest.mark.postgres
 def test_assigned_points_pass_however_many_and_however_late(world: SimpleNamespace, at: datetime) -> None:
     by, due = {"actor": world.coordination, "at": at}, date(2023, 6, 20)
     world.thread = actions.open_thread(

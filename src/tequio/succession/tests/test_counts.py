@@ -16,6 +16,8 @@ from tequio.tracking.exports.dataset import OPEN_TABLES
 from tequio.tracking.queries.word import words_of
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(params=["named in each step", "only leads"])
 def world(db: None, at: datetime, request: pytest.FixtureRequest) -> SimpleNamespace:
@@ -79,6 +81,7 @@ def test_a_successor_may_end_too(world: SimpleNamespace) -> None:
     assert counts == [(2, 1, 1, 0), (2, 1, 1, 0), (3, 0, 0, 2)]
 
 
+@pytest.mark.postgres
 def test_what_the_successor_shared_already_is_its_own(world: SimpleNamespace) -> None:
     for party in Party.objects.filter(institution=world.culture):
         party.pk, party.institution, party.name = None, world.archive, world.archive.name

@@ -59,6 +59,8 @@ def posts_in(body: Institution) -> list[str]:
     return [one.title for one in Post.objects.filter(institution=body, ends_on=None)]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_its_people_stop_and_gain_nothing(w: Any, at: datetime) -> None:
     people.invite(institution=w.old, role="liaison", email="nueva@nl.example", **w.by)
     coming = worlds.officer(w.old, "liaison", "luego@nl.example", at, starts_on=TODAY + DAY)
@@ -74,6 +76,8 @@ def test_its_people_stop_and_gain_nothing(w: Any, at: datetime) -> None:
         people.invite(institution=w.old, role="liaison", email="tarde@nl.example", **w.by)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(("second", "stays"), [(None, True), ({"ends_on": TODAY + DAY}, True), ({}, False)])
 def test_its_place_keeps_a_coordination(w: Any, at: datetime, second: Any, stays: bool) -> None:
     if second is not None:
@@ -103,6 +107,7 @@ def test_a_day_to_come_begins_at_the_midnight_of_its_place_and_takes_what_came_m
     assert len(record.entries_of(made.urn)) == 2
 
 
+@pytest.mark.slow
 def test_going_back_after_confirming_shows_that_it_was_done(w: Any) -> None:
     made = draft(w.old, w.heir, on=TODAY - DAY, **w.by)
     assert "Ese día ya pasó" in w.chief.get(step("review", made)).text
@@ -113,6 +118,7 @@ def test_going_back_after_confirming_shows_that_it_was_done(w: Any) -> None:
         assert w.chief.post(step(name, made)).status_code == 403
 
 
+@pytest.mark.slow
 def test_its_page_says_that_another_successor_has_ended_too(w: Any) -> None:
     end(w.old, w.heir, w.other, **w.by)
     assert "ya no existe: ¿quién" not in read(w.old)
@@ -132,6 +138,7 @@ def test_what_is_called_off_changes_nothing_and_may_be_decreed_anew(w: Any, at: 
         actions.call_off_succession(succession=again, reason="Tarde.", **w.by)
 
 
+@pytest.mark.postgres
 def test_all_passes_or_nothing_does(w: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     posts, newest = holdings.held_kinds()[0], record.newest_number()
     monkeypatch.setattr(holdings, "held_kinds", lambda: (posts, replace(posts, pass_on=lambda *_told: 1 / 0)))
@@ -156,6 +163,7 @@ def test_one_that_fails_on_its_day_holds_back_no_other_place(w: Any, at: datetim
     assert [one.state for one in Succession.objects.all()] == ["announced", "in-effect"]
 
 
+@pytest.mark.slow
 def test_a_chain_leads_to_who_answers_today_also_for_what_comes_late(w: Any) -> None:
     first = end(w.old, w.heir, on=TODAY - DAY, **w.by)
     end(w.heir, w.other, **w.by)
@@ -169,6 +177,7 @@ def test_a_chain_leads_to_who_answers_today_also_for_what_comes_late(w: Any) -> 
     assert actions.pass_leftovers(succession=first, **w.by) == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("first", [0, 2])
 def test_no_days_make_a_circle(w: Any, first: int) -> None:
     waiting = draft(w.heir, w.old, on=TODAY + DAY, **w.by)
@@ -181,6 +190,7 @@ def test_no_days_make_a_circle(w: Any, first: int) -> None:
             draft(w.heir, w.old, on=TODAY + days * DAY, **w.by)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("days", [0, 1])
 def test_no_side_is_merged_away_or_removed(w: Any, days: int) -> None:
     old = people.add_institution(jurisdiction=w.jurisdiction, name="Junta de Caminos", sector="government", **w.by)
@@ -193,6 +203,7 @@ def test_no_side_is_merged_away_or_removed(w: Any, days: int) -> None:
             people.remove_institution(institution=side, **w.by)
 
 
+@pytest.mark.slow
 def test_pages_and_files_tell_it_and_nothing_private(w: Any) -> None:
     twin = people.add_institution(jurisdiction=w.jurisdiction, name="Sría. Cultural", sector="government", **w.by)
     ally = people.keep_ally(institution=twin, unit="Museos", shares="Visitas", interest="unknown", **w.by)
@@ -212,6 +223,7 @@ def test_pages_and_files_tell_it_and_nothing_private(w: Any) -> None:
     assert (told["ended_on"], told["successor"]) == ("2023-06-12", w.heir.urn)
 
 
+@pytest.mark.slow
 def test_it_is_offered_only_to_what_names_it_and_documents_still_find_it(w: Any) -> None:
     pledge = Pledge.objects.create(jurisdiction=w.jurisdiction, institution=w.old, signed_on=TODAY)
     end(w.old, w.heir, **w.by)
@@ -224,6 +236,7 @@ def test_it_is_offered_only_to_what_names_it_and_documents_still_find_it(w: Any)
     assert not [one for one in names.suggestions if "Cultura" in one]
 
 
+@pytest.mark.slow
 def test_a_draft_its_file_and_its_new_successor_are_private_and_a_citation_is_corrected_in_public(w: Any) -> None:
     made = draft(
         w.old, "Agencia de las Artes", decree_url="", upload=SimpleUploadedFile("d.txt", b"Se extingue."), **w.by
@@ -240,6 +253,8 @@ def test_a_draft_its_file_and_its_new_successor_are_private_and_a_citation_is_co
     assert fact.stated.data["text"] == hash_text(read(step("text", made)))
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_scanned_decree_is_private_until_somebody_has_seen_it(w: Any) -> None:
     made = draft(w.old, w.heir, upload=SimpleUploadedFile("d.pdf", scans.draw("PDF")), **w.by)
     actions.publish_succession(succession=made, **w.by)
@@ -250,6 +265,7 @@ def test_a_scanned_decree_is_private_until_somebody_has_seen_it(w: Any) -> None:
     assert Client().head(made.decree_file.get_absolute_url()).status_code == 200
 
 
+@pytest.mark.postgres
 def test_a_deleted_draft_leaves_no_file(w: Any) -> None:
     for words in (b"Uno.", b"Uno.", b"Otro."):
         made = draft(w.old, w.heir, upload=SimpleUploadedFile("d.txt", words), **w.by)
@@ -289,6 +305,8 @@ def test_a_review_of_another_draft_confirms_nothing(w: Any) -> None:
     assert Succession.objects.get().state == "draft"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_hundreds_of_things_are_allotted_by_pages_that_cost_the_same(w: Any) -> None:
     made = draft(w.old, w.heir, w.other, **w.by)
 

@@ -29,7 +29,7 @@ from tequio.people.queries import Bequest
 from tequio.record import queries as record
 from tequio.succession.tests.worlds import end
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 AT = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)
 TODAY, DAY = AT.date(), timedelta(days=1)
 
@@ -93,6 +93,7 @@ def test_a_successor_that_sits_already_gets_the_chair_and_no_second_vote(world: 
     assert "segundo voto" in client.get(world.body.get_absolute_url()).text
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize(("successor", "seats"), [("monitoring", 2), ("participation", 1)])
 def test_two_seats_stay_two_unless_the_successor_had_its_own(world: Any, successor: str, seats: int) -> None:
     second = {"institution": world.institutions.culture, "label": "Secretaría de Cultura 2", "starts_on": None}
@@ -103,6 +104,7 @@ def test_two_seats_stay_two_unless_the_successor_had_its_own(world: Any, success
     assert len({one.label for one in seats_on(world.body, TODAY).filter(institution=heir.institution)}) == seats
 
 
+@pytest.mark.postgres
 def test_a_session_under_way_goes_on_with_the_successor_and_its_act_tells_both(world: Any, client: Client) -> None:
     board = world.board
     session = worlds_floor.opened(board, AT, present=3)
@@ -154,6 +156,7 @@ def test_its_turn_is_cut_on_that_day_and_its_contact_point_is_not_the_successors
     assert all(one.is_lacking and not one.points for one in list_members(world.body, TODAY))
 
 
+@pytest.mark.postgres
 def test_the_successors_office_of_the_same_role_becomes_the_secretary(world: Any) -> None:
     draft = worlds_bodies.draft_body(world, AT, secretary=world.liaison.office)
 
@@ -163,6 +166,7 @@ def test_the_successors_office_of_the_same_role_becomes_the_secretary(world: Any
     assert not record.entries_of(draft.urn).exists()
 
 
+@pytest.mark.postgres
 def test_an_open_agreement_keeps_its_words_and_is_owed_by_each_successor_in_turn(world: Any, client: Client) -> None:
     agreement = worlds_floor.held(world.board, AT, responsible=world.institutions.culture).agreements.get()
     words = write_agreement(agreement)

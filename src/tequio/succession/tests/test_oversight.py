@@ -19,12 +19,15 @@ from tequio.tracking.policies import can_review_evidence
 from tequio.tracking.queries.unjudged import unjudged_duties
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> Any:
     return worlds.nuevo_leon(at)
 
 
+@pytest.mark.postgres
 def test_what_was_under_it_passes_on_and_what_was_above_it_does_not(world: Any, at: datetime) -> None:
     old = body(world, "Instituto", at, "oversight")
     heir, unit, town, congress = (body(world, one, at) for one in ("Contraloría", "Archivo", "Municipio", "Congreso"))

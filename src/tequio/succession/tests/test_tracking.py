@@ -24,12 +24,15 @@ from tequio.tracking.queries.periods import periods_due
 from tequio.tracking.tests import worlds
 from tequio.tracking.tests.test_close_period import DUE, HALF, send
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> SimpleNamespace:
     return before(at)
 
 
+@pytest.mark.postgres
 def test_open_steps_pass_in_a_new_version_and_the_old_one_stays(world: SimpleNamespace) -> None:
     first, owed = world.lab.publications.get().document, owed_by(world.liaison)
     succeed(world)
@@ -65,6 +68,7 @@ def test_one_that_was_kept_stays_and_leads_on(world: SimpleNamespace, at: dateti
     assert "Responde: Archivo Estatal" in words
 
 
+@pytest.mark.postgres
 def test_a_draft_passes_in_private(world: SimpleNamespace, at: datetime) -> None:
     draft = drafts.lab(world, world.plan, at, "Borrador")
     plans.change_author(commitment=draft, author=world.culture, actor=world.coordination, at=at)
@@ -92,6 +96,7 @@ def test_nobody_passes_one_on_by_themselves(world: SimpleNamespace) -> None:
         )
 
 
+@pytest.mark.postgres
 def test_a_share_in_another_place_passes_with_its_minimum(world: SimpleNamespace, at: datetime) -> None:
     far = people.mexico(at)
     row = {"institution": far.institutions.culture, "minimum": 1, "milestones": [world.late, world.open]}
@@ -109,6 +114,7 @@ def test_a_share_in_another_place_passes_with_its_minimum(world: SimpleNamespace
     assert policies.can_report_status(far.other_liaison, world.open)
 
 
+@pytest.mark.postgres
 def test_the_successor_mends_or_withdraws_open_evidence(world: SimpleNamespace, at: datetime) -> None:
     back = worlds.hand_in(world.late, world.liaison, at, upload=worlds.text_file())
     waiting = worlds.hand_in(world.open, world.liaison, at)
@@ -125,6 +131,7 @@ def test_the_successor_mends_or_withdraws_open_evidence(world: SimpleNamespace, 
     assert not queries.returned_to(world.heir)
 
 
+@pytest.mark.postgres
 def test_the_successor_is_not_its_own_reviewer(world: SimpleNamespace, at: datetime) -> None:
     piece = worlds.hand_in(world.open, world.liaison, at)
     assert policies.can_review_evidence(world.coordination, piece)
@@ -176,6 +183,7 @@ def test_a_closed_period_reads_as_before(world: SimpleNamespace, at: datetime) -
     assert read_page(url, DUE) == said
 
 
+@pytest.mark.postgres
 def test_formats_windows_and_tasks_keep_their_days(world: SimpleNamespace, at: datetime) -> None:
     by, due = {"actor": world.coordination, "at": at}, date(2023, 6, 26)
     sent = worlds.filled_format(world, at)

@@ -28,6 +28,7 @@ def assessed(data: bytes, folder: Path, rules: object = None, name: str = "datos
         return assess(table, schema=schema.parse(rules) if rules else None)
 
 
+@pytest.mark.slow
 def test_a_dirty_file_is_not_called_valid_for_want_of_rules(tmp_path: Path) -> None:
     told = planted.write(tmp_path / "p.csv", most_bytes=1_500_000, ragged=True)
 
@@ -52,6 +53,7 @@ def test_a_dirty_file_is_not_called_valid_for_want_of_rules(tmp_path: Path) -> N
     assert ragged.count == told.counts["ragged"]
 
 
+@pytest.mark.slow
 def test_a_clean_file_gets_no_error_and_no_warning(tmp_path: Path) -> None:
     planted.write(tmp_path / "p.csv", most_bytes=500_000, defects=0)
 
@@ -60,6 +62,7 @@ def test_a_clean_file_gets_no_error_and_no_warning(tmp_path: Path) -> None:
     assert [one for one in found.findings if one.severity is not Severity.NOTE] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "codes"),
     [
@@ -80,6 +83,7 @@ def test_what_somebody_should_look_at_is_told(text: str, codes: set[str], tmp_pa
     assert {one.code for one in found.findings} == codes
 
 
+@pytest.mark.slow
 def test_a_number_that_lies_far_away_is_told_and_a_second_group_is_not(tmp_path: Path) -> None:
     one = "\n".join(f"{n},x" for n in [*range(100, 300), 9_999])
     two = "\n".join(f"{n},x" for n in [*range(100, 300), *range(9_000, 9_100)])
@@ -126,6 +130,7 @@ def test_the_four_scores_can_be_worked_out_again(tmp_path: Path) -> None:
     }
 
 
+@pytest.mark.slow
 def test_what_has_one_fault_has_not_a_hundred_points(tmp_path: Path) -> None:
     planted.write(tmp_path / "p.csv", most_bytes=300_000, defects=0)
     clean = assessed((tmp_path / "p.csv").read_bytes(), tmp_path, planted.SCHEMA)
@@ -135,6 +140,7 @@ def test_what_has_one_fault_has_not_a_hundred_points(tmp_path: Path) -> None:
     assert scores(faulty)[0].points == 99
 
 
+@pytest.mark.slow
 def test_a_profile_is_the_same_whether_cells_are_read_once_or_where_they_stand(tmp_path: Path) -> None:
     planted.write(tmp_path / "p.csv", most_bytes=1_500_000)
     readings = schema.parse(planted.SCHEMA).readings
@@ -152,6 +158,7 @@ def test_a_profile_is_the_same_whether_cells_are_read_once_or_where_they_stand(t
         assert counted == pytest.approx(told) if "mean" in told else counted == told, column
 
 
+@pytest.mark.slow
 def test_values_written_in_several_ways_are_told_without_showing_them(tmp_path: Path) -> None:
     days = ["2024-03-05", "05/03/2024", "5 de marzo de 2024", "7/3/2024"] * 30 + ["05.03.2024"]
     amounts = ["$1,234.50", "980", "12.5", "$7"] * 30 + ["3"]

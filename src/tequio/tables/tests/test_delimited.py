@@ -26,6 +26,7 @@ def test_codes_keep_their_zeros_and_empty_cells_are_empty() -> None:
     assert table.findings == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("delimiter", [",", ";", "\t", "|"])
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
 def test_any_delimiter_and_any_line_break(delimiter: str, end: str) -> None:
@@ -40,6 +41,7 @@ def test_any_delimiter_and_any_line_break(delimiter: str, end: str) -> None:
     assert table.numbers == [2, 3]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252", "mac_roman", "cp850"]
 )
@@ -63,6 +65,7 @@ def test_two_encodings_in_one_file_are_read_line_by_line_and_told() -> None:
     assert [one.row for one in said.examples] == [7]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "rows", "numbers"),
     [
@@ -153,6 +156,7 @@ def test_titles_totals_and_footers_are_listed_and_no_data() -> None:
     assert {one.code for one in table.findings} >= {"header-below-title", "totals-row", "footer-row"}
 
 
+@pytest.mark.slow
 def test_a_row_in_800_with_a_cell_too_many_costs_those_rows_only(tmp_path_factory: pytest.TempPathFactory) -> None:
     """DuckDB's own reader answers one column and no error to this file."""
     path = tmp_path_factory.mktemp("ragged") / "ragged.csv"
@@ -200,6 +204,7 @@ cells = st.one_of(
 lines = st.lists(st.lists(cells, max_size=5).map(",".join), min_size=1, max_size=12)
 
 
+@pytest.mark.slow
 @tries(40, soak=20_000)
 @given(lines=lines, end=st.sampled_from(["\n", "\r\n"]))
 @example(lines=["a,b", '"', "1,2", '"'], end="\n")
@@ -225,6 +230,7 @@ def test_nothing_that_a_file_says_is_lost(lines: list[str], end: str) -> None:
     assert not lost
 
 
+@pytest.mark.slow
 @tries(40, soak=20_000)
 @given(st.binary(max_size=400))
 def test_any_bytes_give_a_table_or_a_clear_error(data: bytes) -> None:
@@ -234,6 +240,7 @@ def test_any_bytes_give_a_table_or_a_clear_error(data: bytes) -> None:
         assert table.numbers == sorted(set(table.numbers))
 
 
+@pytest.mark.slow
 @tries(40, soak=20_000)
 @given(
     st.lists(
@@ -279,6 +286,7 @@ LINES = st.sampled_from(
 )
 
 
+@pytest.mark.slow
 @tries(30, soak=20_000)
 @given(st.lists(LINES, max_size=10))
 @example(["León,1,2", ",,", "Silao,3,4", "a,b,c,d", "", "Año,Meta,", "7,8,9", ",,", "7,8,9", "a,b,c,d"])

@@ -68,6 +68,7 @@ def test_the_schema_tells_how_values_are_written_and_no_personal_one(described: 
     ]
 
 
+@pytest.mark.slow
 @tries(3)
 @given(st.permutations(WAYS), st.randoms(use_true_random=True))
 def test_its_schema_and_its_package_read_a_table_the_same(ways: list[tuple[str, ...]], chance: Any) -> None:

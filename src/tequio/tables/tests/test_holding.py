@@ -23,6 +23,7 @@ from tequio.tables.tests import planted
 WHERE = "SELECT path IS NOT NULL FROM duckdb_databases() WHERE database_name = current_database()"
 
 
+@pytest.mark.slow
 def test_a_table_on_disk_gives_the_same_findings_and_the_same_version(tmp_path: Path) -> None:
     rows = [f'{row},"obra\n{row % 7}",{"S/D" if row == 50 else row % 90}' for row in range(400)]
     rows[10], rows[20] = ",,", "1,2,3,4"
@@ -45,6 +46,7 @@ def test_a_table_on_disk_gives_the_same_findings_and_the_same_version(tmp_path: 
     assert not list(tmp_path.rglob("held.duckdb*"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [10**7, 10**9], ids=["in memory", "on disk"])
 def test_rows_keep_their_numbers_when_others_are_deleted(tmp_path: Path, size: int) -> None:
     with hold_table(size=size, width=1, scratch=tmp_path, limits=SPARING) as connection:
@@ -70,6 +72,7 @@ def test_a_table_is_filled_in_order_and_little_is_held_afterwards(tmp_path: Path
         assert connection.execute(limit).fetchall() == before
 
 
+@pytest.mark.slow
 def test_statements_that_lack_memory_together_are_run_one_after_the_other(tmp_path: Path) -> None:
     queries = [f"CREATE TABLE {name} AS SELECT len(list(range)) AS n FROM range(3_000_000)" for name in "ab"]
     with hold_table(size=0, width=1, scratch=tmp_path, limits=Limits(memory=90_000_000)) as connection:
@@ -86,6 +89,7 @@ def test_a_statement_that_fails_beside_another_is_told(tmp_path: Path) -> None:
         execute_together(connection, ["SELECT 1", "FROM nowhere"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rows", [3, 9_999, 102_400, 276_481, 3_000_001])
 def test_a_sample_has_enough_rows_of_every_tenth_of_a_table(tmp_path: Path, rows: int) -> None:
     with hold_table(size=0, width=1, scratch=tmp_path, limits=DEFAULT) as connection:
@@ -97,6 +101,7 @@ def test_a_sample_has_enough_rows_of_every_tenth_of_a_table(tmp_path: Path, rows
     assert tenths == min(rows, 10)
 
 
+@pytest.mark.slow
 def test_two_threads_find_what_one_finds_in_the_same_order(tmp_path: Path) -> None:
     planted.write(tmp_path / "x.csv", most_bytes=600_000)
     found = []
@@ -111,6 +116,7 @@ def test_two_threads_find_what_one_finds_in_the_same_order(tmp_path: Path) -> No
     assert sum(one.count for one in found[1].results) > 10
 
 
+@pytest.mark.slow
 def test_examples_are_the_first_rows_however_many_threads_look_for_them(tmp_path: Path) -> None:
     rules = [Rule("edad.type", Readable("edad")), Rule("edad.list", Listed(("edad",), "edades"))]
     with hold_table(size=10**7, width=1, scratch=tmp_path, limits=SPARING) as connection:

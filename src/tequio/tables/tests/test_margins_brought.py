@@ -25,6 +25,7 @@ def merged_sheet(path: Path, rows: list[list[Any]], *spans: str) -> Read:
     return read_file(workbook_of(path / "a.xlsx", rows, lambda sheet: [sheet.merge_cells(one) for one in spans]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "found"),
     [
@@ -53,6 +54,7 @@ def test_the_mean_at_the_end_is_no_data(text: str, found: dict[str, list[int]]) 
     assert all(one.is_loss for one in table.said("mean-row"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("below", "rows"),
     [
@@ -102,6 +104,7 @@ def test_a_second_header_with_an_empty_corner(row: str, rows: list[int]) -> None
     assert aside(table_of(f"{YEARS}¶{row}¶México,10,20,30¶Chile,40,50,90")) == rows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("last", "rows"),
     [

@@ -41,6 +41,7 @@ def read_covered(folder: Path, case: str) -> tuple[str | None, set[str]]:
     return whole(sheet)[1][1][1], set(said(sheet))
 
 
+@pytest.mark.slow
 def test_the_contracts_add_up_to_1300() -> None:
     found = bring(reference_table("monto_combinado.xlsx"))
 
@@ -66,6 +67,7 @@ LABELS = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", QUANTITIES.split("|"))
 def test_a_quantity_is_not_repeated(tmp_path: Path, case: str) -> None:
     assert read_covered(tmp_path, case) == (None, {"merged-quantity"})
@@ -76,12 +78,14 @@ def test_a_label_is_filled_down(tmp_path: Path, case: str) -> None:
     assert read_covered(tmp_path, case) == (case.partition("=")[2], {"merged-cells"})
 
 
+@pytest.mark.slow
 def test_a_key_that_reaches_into_the_amounts_is_none_of_them(tmp_path: Path) -> None:
     rows: list[list[object]] = [["Obra", "Clave", "Monto"], ["Pozo", 77, 900], ["Puente", 78], ["Vado", 79, 400]]
 
     assert bring(write_book(tmp_path / "x", "xlsx", rows, [(2, 2, 1, 2)])).cells("Monto") == ["900", "", "400"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_however_cells_are_merged_the_sums_are_those_that_the_sheet_shows(tmp_path: Path, kind: str) -> None:
     luck = dice(6)

@@ -44,6 +44,7 @@ WRITERS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", WRITERS)
 def test_the_same_table_in_every_form(form: str, tmp_path: Path) -> None:
     path = tmp_path / "archivo.dat"

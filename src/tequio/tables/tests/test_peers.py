@@ -30,6 +30,7 @@ def ragged(tmp_path: Path) -> tuple[Path, planted.Planted]:
     return path, planted.write(path, most_bytes=2_000_000, ragged=True)
 
 
+@pytest.mark.slow
 def test_a_dirty_file_without_rules_is_not_called_valid(tmp_path: Path) -> None:
     """As frictionless validate does."""
     planted.write(tmp_path / "x.csv", most_bytes=2_000_000)
@@ -52,6 +53,7 @@ def test_a_municipality_is_no_number(tmp_path: Path) -> None:
         assert (clave.least, clave.most) == ("01001", "19039")
 
 
+@pytest.mark.slow
 def test_ragged_rows_cost_neither_columns_nor_other_rows_nor_their_own_cells(
     ragged: tuple[Path, planted.Planted],
 ) -> None:
@@ -67,6 +69,7 @@ def test_ragged_rows_cost_neither_columns_nor_other_rows_nor_their_own_cells(
         assert {(len(cells), cells[-1]) for _number, cells in aside} == {(17, "de más")}
 
 
+@pytest.mark.slow
 def test_a_row_is_refused_once_however_often_the_file_is_looked_at(ragged: tuple[Path, planted.Planted]) -> None:
     """DuckDB notes what it rejects once for each scan."""
     path, told = ragged
@@ -78,6 +81,7 @@ def test_a_row_is_refused_once_however_often_the_file_is_looked_at(ragged: tuple
         assert [one.count for one in found.findings if one.code == "long-rows"] == [told.counts["ragged"]]
 
 
+@pytest.mark.slow
 def test_a_line_break_in_a_cell_begins_no_row(tmp_path: Path) -> None:
     """As it does for Spark without multiLine."""
     told = planted.write(tmp_path / "x.csv", most_bytes=2_000_000)

@@ -24,6 +24,7 @@ def lost(table: Read) -> dict[str, list[int]]:
     return {one.code: [at.row for at in one.examples] for one in losses}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "columns", "rows", "first", "aside"),
     [
@@ -120,6 +121,7 @@ ASIDE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", ASIDE)
 def test_what_is_no_data_is_set_aside_and_named(file: Path, case: str) -> None:
     text, expected = ASIDE[case]
@@ -131,6 +133,7 @@ def test_what_is_no_data_is_set_aside_and_named(file: Path, case: str) -> None:
     assert sorted([*table.numbers, *dict(table.aside)]) == filled[1:]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [
@@ -167,6 +170,7 @@ def test_rows_that_only_look_so_stay(file: Path, text: str) -> None:
     assert not table.said("lone-rows") + table.said("total-among-rows")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "code", "rows"),
     [
@@ -237,6 +241,7 @@ HEADERS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", HEADERS)
 def test_the_columns_are_named(file: Path, case: str) -> None:
     text, columns, rows = HEADERS[case]
@@ -257,6 +262,7 @@ def test_fixed_width_is_cut_by_its_columns_and_a_line_out_of_them_is_told(file: 
     assert [at.row for one in table.said("out-of-columns") for at in one.examples] == [1202]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "data",
     [
@@ -275,6 +281,7 @@ def test_every_letter_is_read_in_its_encoding(file: Path, data: bytes) -> None:
     assert (table.columns, table.rows[0]) == (["n", "dicho"], ("1", "¿Qué año?"))
 
 
+@pytest.mark.slow
 def test_many_subtotals_are_counted_in_one_finding_and_all_kept_aside(file: Path) -> None:
     table = read(file, "m,a¶" + "¶".join(f"x,{n}¶y,1¶Subtotal,{n + 1}¶," for n in range(1, 61)))
 

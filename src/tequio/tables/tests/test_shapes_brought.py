@@ -28,6 +28,7 @@ def warned(table: Read) -> dict[str, list[int]]:
     return {one.code: [at.row for at in one.examples] for one in table.findings if one.severity is not Severity.NOTE}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["utf-8", "cp1252"])
 @pytest.mark.parametrize("spaces", [",  , ", " ", "\u00a0,,"])
 def test_a_row_of_spaces_is_blank(spaces: str, encoding: str) -> None:
@@ -46,6 +47,7 @@ def test_rows_are_not_short_of_a_column_that_is_none() -> None:
     assert (table.columns, warned(table)) == (["municipio", "casos", "altas"], {"short-rows": [4]})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("top", "found"),
     [
@@ -62,6 +64,7 @@ def test_the_total_on_top_of_a_long_table_is_told_and_stays(top: str, found: dic
     assert (warned(table), table.aside) == (found, [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("last", "found", "rows"),
     [
@@ -78,6 +81,7 @@ def test_numbers_without_a_label_at_the_end(last: str, found: dict[str, list[int
     assert [number for number, _cells in table.aside] == found.get("totals-row", found.get("footer-row", []))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("below", "found"),
     [
@@ -127,6 +131,7 @@ def test_names_that_are_merged_down_into_the_header_belong_to_it(tmp_path: Path)
     assert table.numbers == [6, 7, 8]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("below", "aside"),
     [

@@ -24,12 +24,14 @@ def list_personal(found: Brought) -> list[str]:
     return [one.column for one in found.said("personal-name")]
 
 
+@pytest.mark.slow
 def test_the_child_table_has_two_people() -> None:
     found = bring(reference_table("sipot_tabla_hija.xlsx"), part="Tabla_500004")
 
     assert (found.columns, len(found.rows), list_personal(found)) == (["ID", *NAMES, "Sexo (catálogo)"], 2, NAMES)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [*KINDS, "csv"])
 @pytest.mark.parametrize("count", [0, 1, 2, 70])
 def test_any_number_of_rows_is_read_in_any_format(tmp_path: Path, kind: str, count: int) -> None:
@@ -60,6 +62,7 @@ def test_a_main_sheet_with_little_to_report_has_its_header_in_row_7(tmp_path: Pa
     assert set(said(sheet)) == {"header-below-title"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("row", "personal"),
     [("Yatziri,Pech,Canché", NAMES), ("NICTÉ,HIDALGO,PLAZA", NAMES), ("ND,No dato,Ver nota", [])],

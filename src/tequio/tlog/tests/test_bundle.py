@@ -113,6 +113,7 @@ def test_a_zip_that_would_write_outside_its_folder_is_refused(name: str) -> None
         read_zip(archive((name, b"x")))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("why", "hostile"),
     [
@@ -197,6 +198,7 @@ def test_a_hostile_zip_is_a_finding_not_a_crash(tmp_path: Path) -> None:
     assert verdict == verify_bytes((tmp_path / "hostile.zip").read_bytes())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cut", range(0, 2000, 37))
 def test_a_zip_cut_short_is_refused_whatever_is_left(cut: int) -> None:
     whole = zipped(story().bundle())

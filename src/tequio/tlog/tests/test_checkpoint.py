@@ -73,6 +73,7 @@ def test_checkpoints_are_read_as_they_were_written(origin: str, size: int, root:
     assert Checkpoint.parse(stated.text) == stated
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [

@@ -50,6 +50,7 @@ def test_two_roots_of_one_size_are_enough() -> None:
     assert judge(found, KEYS).verdict is Word.PROVEN
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("later", [2, 5, 8, 9, 300])
 @pytest.mark.parametrize("size", [1, 2, 3, 4, 6, 7, 8])
 def test_an_earlier_tree_that_does_not_begin_the_later_one_is_shown(size: int, later: int) -> None:
@@ -206,6 +207,7 @@ def test_a_broken_file_is_a_finding() -> None:
     assert verdict.exit_code == UNVERIFIABLE
 
 
+@pytest.mark.slow
 def test_the_file_is_verified_by_a_fresh_process_that_knows_nothing(tmp_path: Path) -> None:
     (tmp_path / "evidence.txt").write_bytes(against(4, 9, altered=2).encode())
     script = (

@@ -20,6 +20,8 @@ from tests import golang
 from tests.chance import seed
 from tests.golang import Opened
 
+pytestmark = pytest.mark.slow
+
 NOTES = 20_000
 WITNESS = SigningKey("testigo.example.org", COSIGNATURE, b"\7" * 32)
 
@@ -39,7 +41,6 @@ def ours(data: bytes) -> Opened | None:
     return Opened(found.text.encode(), [f"{key.name}+{key.key_id.hex()}" for key, _signature in by])
 
 
-@pytest.mark.soak
 def test_go_opens_the_same_notes_and_refuses_the_same() -> None:
     cases = list(note_cases.cases(NOTES, seed(20_231_113)))
 

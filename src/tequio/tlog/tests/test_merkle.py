@@ -87,6 +87,7 @@ def test_the_empty_tree_has_the_root_of_nothing() -> None:
     assert merkle.root(node, 0) == merkle.Range().root() == merkle.root_of([]) == root(0) == merkle.EMPTY
 
 
+@pytest.mark.slow
 def test_every_leaf_is_proven_in_every_size() -> None:
     for size in SIZES:
         for index in range(size):
@@ -94,6 +95,7 @@ def test_every_leaf_is_proven_in_every_size() -> None:
             assert merkle.includes(root(size), leaf(index), index, size, proof)
 
 
+@pytest.mark.slow
 def test_every_older_tree_is_proven_to_begin_every_size() -> None:
     for size in SIZES:
         for old in range(size + 1):
@@ -101,6 +103,7 @@ def test_every_older_tree_is_proven_to_begin_every_size() -> None:
             assert merkle.continues(old, root(old), size, root(size), proof)
 
 
+@pytest.mark.slow
 @given(size=large, data=st.data())
 @example(size=65_536, data=None)
 def test_large_trees_are_proven_too(size: int, data: st.DataObject | None) -> None:
@@ -160,12 +163,14 @@ def spoilt(proof: list[bytes]) -> list[list[bytes]]:
     return bad + ([proof[::-1]] if proof[::-1] != proof else [])
 
 
+@pytest.mark.slow
 def test_a_spoilt_inclusion_proof_is_refused() -> None:
     for size, index in pairs():
         for bad in spoilt(merkle.inclusion_proof(node, index, size)):
             assert not merkle.includes(root(size), leaf(index), index, size, bad)
 
 
+@pytest.mark.slow
 def test_a_spoilt_consistency_proof_is_refused() -> None:
     for size, older in pairs():
         old = older + 1
@@ -185,6 +190,7 @@ def test_a_proof_of_another_shape_leads_nowhere() -> None:
             assert merkle.roots_by_consistency(index, size, bad, root(index)) is None
 
 
+@pytest.mark.slow
 def test_each_bit_of_a_proof_counts() -> None:
     included, continued = merkle.inclusion_proof(node, 171, 300), merkle.consistency_proof(node, 171, 300)
 
@@ -200,6 +206,7 @@ def test_each_bit_of_a_proof_counts() -> None:
                     assert not holds([*proof[:at], changed, *proof[at + 1 :]])
 
 
+@pytest.mark.slow
 def test_a_proof_says_nothing_of_another_leaf_index_or_size() -> None:
     for size, index in pairs():
         proof = merkle.inclusion_proof(node, index, size)
@@ -210,6 +217,7 @@ def test_a_proof_says_nothing_of_another_leaf_index_or_size() -> None:
             assert other == size or not merkle.includes(root(max(other, 0)), leaf(index), index, other, proof)
 
 
+@pytest.mark.slow
 def test_a_proof_says_nothing_of_another_pair_of_trees() -> None:
     for size, old in pairs(first=1):
         proof = merkle.consistency_proof(node, old, size)

@@ -44,6 +44,7 @@ def test_the_first_look_audits_everything(watch: Watch, site: Site) -> None:
     assert watch.last_verified(ORIGIN) == site.checkpoint
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [1, 2, 249, 250, 300, 700])
 def test_a_later_look_reads_what_is_new_and_tells_it_in_order(watch: Watch, site: Site, count: int) -> None:
     look(watch, site)
@@ -151,6 +152,7 @@ def test_without_witnesses_age_says_nothing(watch: Watch, site: Site) -> None:
 # Rewritten, split, rolled back
 
 
+@pytest.mark.slow
 def test_a_history_rewritten_with_the_true_key_becomes_a_file_that_anybody_can_check(watch: Watch, site: Site) -> None:
     look(watch, site)
     site.alter(2, data={"text": "another promise"})
@@ -166,6 +168,7 @@ def test_a_history_rewritten_with_the_true_key_becomes_a_file_that_anybody_can_c
     assert note.Note.parse(watch.last_verified(ORIGIN) or b"").text.split("\n")[1] == "7"
 
 
+@pytest.mark.slow
 def test_a_split_view_of_one_size_becomes_a_file_too(watch: Watch, site: Site) -> None:
     look(watch, site)
     site.alter(5, data={"text": "for your eyes only"})
@@ -192,6 +195,7 @@ def test_a_restored_old_database_is_a_rollback(watch: Watch, site: Site) -> None
     assert found.evidence == ()
 
 
+@pytest.mark.slow
 def test_a_rollback_that_also_rewrites_is_proven_by_the_tiles_that_were_left(watch: Watch, site: Site) -> None:
     grow(site, 3)
     look(watch, site)

@@ -78,6 +78,7 @@ def test_keys_are_read_as_they_were_written(name: str, kind: int, seed: bytes) -
     assert VerifierKey.parse(str(key.verifier)) == key.verifier
 
 
+@pytest.mark.slow
 @given(texts, st.lists(names, min_size=1, max_size=4, unique=True))
 def test_notes_are_read_as_they_were_written(text: str, names: list[str]) -> None:
     signers = [SigningKey(name, ED25519, bytes([number] * 32)) for number, name in enumerate(names)]
@@ -189,6 +190,7 @@ def test_base64_is_whole_and_padded(found: str, raw: bytes) -> None:
 UNKNOWN = "— example.org/stranger AAAAAAA=\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "data",
     [
@@ -306,6 +308,7 @@ def test_a_signature_of_another_length_is_false(size: int) -> None:
             assert signer.verifier.has_signed(TEXT, other) is (blob == true.blob)
 
 
+@pytest.mark.slow
 def test_each_bit_of_a_signature_counts() -> None:
     signature = WITNESS.sign(TEXT, time=1_700_000_000)
 

@@ -37,6 +37,7 @@ def test_places_that_show_one_history_agree(watch: Watch, site: Site) -> None:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("altered", [0, 3, 6])
 def test_a_split_view_between_places_becomes_a_file(watch: Watch, site: Site, altered: int) -> None:
     theirs = story()

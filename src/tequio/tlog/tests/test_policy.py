@@ -104,6 +104,7 @@ def test_a_policy_is_written_as_it_is_read() -> None:
     assert str(Policy.parse(str(stated))) == str(stated)
 
 
+@pytest.mark.slow
 @given(st.integers(0, 6), st.integers(0, 7), st.booleans())
 def test_the_usual_policy_asks_so_many_of_its_witnesses(count: int, needs: int, has_url: bool) -> None:
     named = [Witness(name, key(name), "https://w.example.org" if has_url else "") for name in NAMES[:count]]

@@ -26,6 +26,7 @@ def signed(size: int, key: SigningKey = KEY) -> bytes:
     return note.sign(Checkpoint(KEY.name, size, root(size)).text, key).encode()
 
 
+@pytest.mark.slow
 @given(st.integers(1, 5000), st.data())
 def test_a_proof_is_read_as_it_was_written_and_holds(size: int, data: st.DataObject) -> None:
     index = data.draw(st.integers(0, size - 1))

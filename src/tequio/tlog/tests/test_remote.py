@@ -152,6 +152,7 @@ def moving(status: str, to: str) -> Script:
     return script
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("status", ["301 Moved", "302 Found", "307 Again", "308 Forever"])
 @pytest.mark.parametrize("to", ["/new", "new?x=1", "/new#part"])
 def test_a_redirect_within_the_host_is_followed(status: str, to: str) -> None:

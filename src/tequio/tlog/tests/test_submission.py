@@ -106,6 +106,7 @@ def test_a_witness_signs_what_is_pushed(watcher: Witness, log: Log) -> None:
     assert watcher.key.verifier.has_signed(Note.parse(log.note(9)).text, later)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guess", [0, 1, 4, 7, 9, 12])
 def test_a_witness_that_knows_better_is_asked_again_from_its_own_size(watcher: Witness, log: Log, guess: int) -> None:
     watcher.cosign(asks(log, 0, 7))

@@ -51,6 +51,7 @@ def test_files_are_named_in_groups_of_three_digits(level: int | str, index: int,
     assert tiles.path(level, index, width) == path
 
 
+@pytest.mark.slow
 def test_a_log_of_70_000_has_the_files_of_the_specifications_example() -> None:
     expected = {f"tile/{level}/{index:03}" for level in (0, "entries") for index in range(273)}
     expected |= {"tile/0/273.p/112", "tile/entries/273.p/112", "tile/1/000", "tile/1/001.p/17", "tile/2/000.p/1"}
@@ -71,6 +72,7 @@ def test_a_log_of_256_has_a_full_tile_and_one_hash_above_it() -> None:
     assert tiles.unbundle(found["tile/entries/000"]) == [entry(index) for index in range(256)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [*AROUND, 70_000])
 def test_the_root_and_proofs_read_from_the_files_are_those_of_the_plain_tree(size: int) -> None:
     reader = Reader(large(), size) if size == 70_000 else Reader(grown(size), size)
@@ -83,6 +85,7 @@ def test_the_root_and_proofs_read_from_the_files_are_those_of_the_plain_tree(siz
         )
 
 
+@pytest.mark.slow
 @given(st.lists(st.integers(1, 1500), min_size=1, max_size=6).map(sorted), st.data())
 def test_a_log_grown_in_any_steps_is_the_same_log(sizes: list[int], data: st.DataObject) -> None:
     stepwise, at_once, size = grown(*sizes), grown(sizes[-1]), sizes[-1]
@@ -175,6 +178,7 @@ def test_a_reader_asks_no_tile_beyond_its_tree() -> None:
         Reader(grown(700), 700).node(0, 768)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [0, *AROUND, 70_000])
 def test_an_audit_of_what_was_published_gives_its_root(size: int) -> None:
     assert tiles.audit(large() if size == 70_000 else grown(size) if size else Memory(), size) == root(size)
@@ -239,6 +243,7 @@ def test_an_audit_notices_files_that_changed_places(kind: str) -> None:
         tiles.audit(store, 700)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["tile/1/000", "tile/1/001.p/17", "tile/2/000.p/1"])
 def test_an_audit_names_an_altered_tile_high_above(name: str) -> None:
     store = Memory()

@@ -379,6 +379,7 @@ def test_only_what_is_wrong_is_called_false(files: dict[str, bytes]) -> None:
     assert {finding.exit for finding in judged(files).findings if finding.verdict is Word.FALSE} == {1}
 
 
+@pytest.mark.slow
 def test_the_verifier_and_the_monitor_run_without_django() -> None:
     script = (
         "import sys, tequio.tlog.verify, tequio.tlog.monitor;"

@@ -112,6 +112,7 @@ def test_the_first_checkpoint_is_signed_at_once_and_states_when(watcher: Witness
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("old", "size"), [(o, s) for s in range(1, 9) for o in range(1, s + 1)])
 def test_every_honest_step_is_signed(watcher: Witness, log: Log, old: int, size: int) -> None:
     watcher.cosign(asks(log, 0, old))
@@ -263,6 +264,7 @@ def test_another_root_of_the_same_size_is_refused_and_both_are_kept_aside(watche
     assert sorted(kept) == sorted(Note.parse(one.note(5)).text for one in (log, forged))
 
 
+@pytest.mark.slow
 def test_whoever_signs_one_contradiction_after_another_does_not_fill_the_disk(watcher: Witness, log: Log) -> None:
     watcher.cosign(asks(log, 0, 5))
 

@@ -170,6 +170,7 @@ def test_the_private_key_is_never_shown(tmp_path: Path, site: Site, log: Log) ->
     assert secret[-30:].encode() not in public
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGINT])
 def test_a_server_that_is_told_to_end_ends_well(tmp_path: Path, log: Log, how: signal.Signals) -> None:
     witness = witness_of(log, tmp_path / "witness")
@@ -186,6 +187,7 @@ def test_a_server_that_is_told_to_end_ends_well(tmp_path: Path, log: Log, how: s
         remote.fetch(url)
 
 
+@pytest.mark.slow
 def test_pulling_again_and_again_ends_when_told(tmp_path: Path, site: Site, log: Log) -> None:
     witness = witness_of(log, tmp_path / "witness", site.url)
 
@@ -199,6 +201,7 @@ def test_pulling_again_and_again_ends_when_told(tmp_path: Path, site: Site, log:
     assert process.returncode == 0
 
 
+@pytest.mark.slow
 def test_a_restart_keeps_the_memory(tmp_path: Path, log: Log) -> None:
     witness = witness_of(log, tmp_path / "witness")
     with served(witness.folder) as (_process, url):
@@ -213,7 +216,7 @@ def test_a_restart_keeps_the_memory(tmp_path: Path, log: Log) -> None:
     assert (lied, late.status, late.body, right) == (422, 409, b"4\n", 200)
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 def test_a_witness_that_is_killed_never_signs_two_histories(tmp_path: Path, log: Log) -> None:
     """Histories race while the process is killed at any moment; whatever was answered holds after each restart."""
     witness = witness_of(log, tmp_path / "witness")

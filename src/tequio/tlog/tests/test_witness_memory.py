@@ -118,6 +118,7 @@ def test_two_trees_of_one_size_under_its_own_signature_stop_it(watcher: Witness,
         watcher.recall(watcher.logs()[ORIGIN], with_signatures(forged, [watcher.key.sign(forged.text, 1)]))
 
 
+@pytest.mark.slow
 def test_of_racing_histories_only_one_is_ever_signed(watcher: Witness, log: Log) -> None:
     sharing = [watcher, watcher, Witness(watcher.folder), Witness(watcher.folder)]
     signed: list[bytes] = []

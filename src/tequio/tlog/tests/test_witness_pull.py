@@ -57,6 +57,7 @@ def test_a_log_that_is_met_first_is_signed_as_it_stands(watcher: Witness, log: L
     assert memory(watcher).root == log.root(5)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sizes", [(6, 7, 8), (256,), (255, 256, 257), (300, 513, 514), (70_000,)])
 def test_a_log_that_grew_is_signed_by_the_proof_that_its_tiles_give(
     watcher: Witness, log: Log, site: Site, sizes: tuple[int, ...]
@@ -70,6 +71,7 @@ def test_a_log_that_grew_is_signed_by_the_proof_that_its_tiles_give(
     assert memory(watcher).root == log.root(sizes[-1])
 
 
+@pytest.mark.slow
 def test_few_tiles_are_read_for_a_proof(watcher: Witness, log: Log, site: Site) -> None:
     log.grow(69_000).publish(site.folder)
     pulled(watcher)
@@ -183,6 +185,7 @@ def test_a_smaller_tree_that_is_no_beginning_of_the_larger_is_shown_at_once(
     assert any("contradiction" in path.name for path in wrong.kept)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [5, 6, 8, 300])
 @pytest.mark.parametrize("at", [0, 3, 4])
 def test_a_rewritten_log_is_not_signed_and_the_file_that_shows_it_is_kept(

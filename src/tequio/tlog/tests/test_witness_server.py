@@ -108,6 +108,7 @@ def test_422_for_a_first_checkpoint_with_a_proof(watcher: Witness, log: Log) -> 
         assert submit(server, Submission(0, (b"\x07" * 32,), log.note(7))).status == 422
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [5, 6, 8, 13])
 def test_422_for_a_forged_history_signed_with_the_true_key(watcher: Witness, log: Log, size: int) -> None:
     forged = log.split(at=4, count=size - 4)
@@ -266,6 +267,7 @@ def test_its_operator_is_told_of_each_submission(watcher: Witness, log: Log) -> 
     assert said == [f"add-checkpoint 200 {ORIGIN} 5", f"add-checkpoint 409 {ORIGIN} 8", "add-checkpoint 400 ?"]
 
 
+@pytest.mark.slow
 def test_two_racing_histories_are_never_both_signed(watcher: Witness, log: Log) -> None:
     signed: list[Signature] = []
 

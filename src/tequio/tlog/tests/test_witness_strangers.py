@@ -75,6 +75,7 @@ def test_whoever_says_too_much_is_dropped(watcher: Witness) -> None:
         assert raw(server, endless + b"\r\n") == b"an answer"
 
 
+@pytest.mark.slow
 def test_there_is_room_again_when_others_have_gone(watcher: Witness, log: Log, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(witness_server, "SECONDS", HANG)
 

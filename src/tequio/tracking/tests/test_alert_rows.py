@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from tequio.tracking.tests import worlds
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 def test_its_row_has_all_its_alerts_and_the_file_one_row_for_each(client: Client, at: datetime) -> None:

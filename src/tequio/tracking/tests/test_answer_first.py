@@ -48,6 +48,7 @@ def disagree(world: SimpleNamespace, thing: Any, at: datetime) -> Any:
     return contributions.submit_contribution(**said, actor=worlds.STRANGER, at=at)[0]
 
 
+@pytest.mark.slow
 def test_the_answer_follows_the_title_in_either_language(world: SimpleNamespace) -> None:
     who = world.institutions.culture.name
 
@@ -76,6 +77,7 @@ def test_what_holds_a_step_back_is_quoted_as_text_with_who_said_it(world: Simple
     assert line.xpath(".//a[@href=$url]", url=world.institutions.culture.get_absolute_url())
 
 
+@pytest.mark.slow
 def test_three_voices_stand_on_one_scale_and_their_difference_beside_the_figure(
     world: SimpleNamespace, that_day: datetime
 ) -> None:
@@ -101,6 +103,7 @@ def test_three_voices_stand_on_one_scale_and_their_difference_beside_the_figure(
     assert "Mecanismo de Revisión Independiente (IRM" in page.text_content()
 
 
+@pytest.mark.slow
 def test_a_disagreement_marks_the_step_and_the_piece_that_it_disputes_and_no_other(
     world: SimpleNamespace, that_day: datetime
 ) -> None:
@@ -131,6 +134,7 @@ def test_an_answer_softens_the_mark_and_does_not_remove_it(world: SimpleNamespac
     assert texts(read(world.lab).get_element_by_id("answer"), "disputed") == ["Se disputó y hay respuesta"]
 
 
+@pytest.mark.slow
 def test_somebody_always_answers_for_a_milestone(world: SimpleNamespace) -> None:
     Party.objects.filter(commitment=world.lab).delete()
 
@@ -139,6 +143,7 @@ def test_somebody_always_answers_for_a_milestone(world: SimpleNamespace) -> None
     assert " ".join(said.split()) == "Responde: la coordinación de Nuevo León."
 
 
+@pytest.mark.slow
 def test_those_for_whom_the_answer_has_no_room_stand_where_it_leads(world: SimpleNamespace) -> None:
     Party.objects.filter(commitment=world.lab).delete()
     names = [f"Dirección General de Archivos y Datos de la Región {one}" for one in ("Norte", "Sur", "Centro")]
@@ -151,6 +156,8 @@ def test_those_for_whom_the_answer_has_no_room_stand_where_it_leads(world: Simpl
     assert all(name in page.get_element_by_id(more.removeprefix("#")).text_content() for name in names)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("listed", ["/nl/atrasados/", "/nl/sin-evidencia/", "{body}?ver=pasos"])
 def test_a_list_of_steps_tells_silence_from_a_report_that_it_has_not_started(
     world: SimpleNamespace, that_day: datetime, listed: str

@@ -49,6 +49,8 @@ MAY_ASSESS = {
 }
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("state", MAY_ASSESS)
 def test_who_speaks_for_each_side(world: SimpleNamespace, at: datetime, state: str) -> None:
     track, _, more = state.partition(", ")
@@ -129,6 +131,7 @@ def test_what_is_no_assessment_is_refused(world, at: datetime, wrong: dict[str, 
     assert refused.value.field == field
 
 
+@pytest.mark.slow
 def test_the_governments_side_follows_what_was_reported_by_the_rule(world: SimpleNamespace, at: datetime) -> None:
     leaves = list(world.lab.milestones.order_by("order"))
     expected = [Completion.NO_EVIDENCE]

@@ -25,6 +25,8 @@ from tequio.people.tests import worlds as people
 from tequio.plans import actions as plans
 from tequio.tracking.tests import both, worlds
 
+pytestmark = pytest.mark.slow
+
 ROLES = ("coordination", "liaison", "other_liaison", "civil_society", "monitoring", "citizen")
 EVERYBODY = ["coordination", "civil-society", "monitoring-body"]
 
@@ -157,6 +159,7 @@ def test_nobody_reads_that_there_is_none_while_one_is_under_review(
     assert sorted([*said(), before[0]]) == sorted([*before, "se muestra cuando se acepta"])
 
 
+@pytest.mark.postgres
 def test_costs_the_same_however_many_wait(world: SimpleNamespace, waiting: SimpleNamespace, at: datetime) -> None:
     def cost() -> int:
         with CaptureQueriesContext(connection) as taken:

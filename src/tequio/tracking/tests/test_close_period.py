@@ -49,6 +49,8 @@ def send(world: SimpleNamespace, by: Any, at: datetime = AFTER) -> None:
     actions.send_report(period=world.half, reasons=reasons(world.half, by, at), actor=by, at=at)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_report_without_its_reasons_is_refused_and_names_them(world: SimpleNamespace) -> None:
     worlds.report(worlds.milestone(world.lab, "Reglas"), "in-progress", world.liaison, AFTER)
     told = reasons(world.half, world.liaison, AFTER)
@@ -68,6 +70,7 @@ def test_a_report_without_its_reasons_is_refused_and_names_them(world: SimpleNam
     assert world.half not in periods_due(world.liaison.institution_id, **today)
 
 
+@pytest.mark.slow
 def test_the_desk_asks_no_more_for_what_was_finished_instead_of_explained(world: SimpleNamespace) -> None:
     told = reasons(world.half, world.liaison, AFTER)
     leaf = worlds.milestone(world.lab, "Reglas")
@@ -134,6 +137,7 @@ def test_it_closes_after_the_last_day_to_report_and_not_on_it(world: SimpleNames
     assert len(fact["missing"]) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_its_page_names_each_gap_before_it_closes_for_ever(world: SimpleNamespace, client_of) -> None:
     bodies = [
@@ -165,6 +169,8 @@ def test_its_page_names_each_gap_before_it_closes_for_ever(world: SimpleNamespac
     assert not Snapshot.objects.exists()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_closed_period_never_changes_again(world: SimpleNamespace) -> None:
     send(world, world.liaison)
     send(world, world.other_liaison)
@@ -181,6 +187,7 @@ def test_a_closed_period_never_changes_again(world: SimpleNamespace) -> None:
     assert (again.document, again.sha256) == kept
 
 
+@pytest.mark.slow
 def test_two_periods_compare_by_what_moved(world: SimpleNamespace) -> None:
     first = actions.close_period(period=world.half, reason="Nadie reportó.", actor=world.coordination, at=DUE)
     worlds.finish(worlds.milestone(world.lab, "Convenios"), world.liaison, world.coordination, AFTER)
@@ -237,6 +244,7 @@ MAY = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("verb", MAY)
 def test_who_may_what_with_periods(world: SimpleNamespace, at: datetime, verb: str) -> None:
     when = at if verb.endswith(("opens", "running")) else DUE if verb == "close, over" else AFTER

@@ -54,6 +54,7 @@ def test_has_a_table_of_today_and_of_each_month_in_which_something_changes() -> 
     ]
 
 
+@pytest.mark.slow
 @given(st.lists(st.dates(), max_size=60), st.lists(st.dates(max_value=YEAR.today), max_size=40), st.dates())
 def test_stays_in_its_box_with_labels_apart_whatever_the_days(due: list[date], done: list[date], start: date) -> None:
     curve = Curve(sorted(due), sorted(done), sorted(done)[::2], start, YEAR.today)
@@ -68,6 +69,7 @@ def test_stays_in_its_box_with_labels_apart_whatever_the_days(due: list[date], d
     assert curve.table[-1].promised == len(due)
 
 
+@pytest.mark.postgres
 @pytest.mark.django_db
 def test_counts_a_step_as_reported_on_its_day_and_as_verified_when_its_evidence_was_accepted(
     that_day: datetime,

@@ -16,6 +16,8 @@ from tequio.kit import clock
 from tequio.plans.tests import worlds as plans
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 Enter = Callable[[Any], Client]
 
 

@@ -77,6 +77,7 @@ def _leaf(row: dict[str, str], what: str) -> Fraction:
     return Fraction(row["status"] in done)
 
 
+@pytest.mark.slow
 def test_every_figure_can_be_computed_again_from_the_csv_alone(world, at) -> None:
     worlds.finish(worlds.milestone(world.lab, "Reglas"), world.liaison, world.coordination, at)
     worlds.hand_in(worlds.milestone(world.lab, "Inventario"), world.liaison, at)
@@ -170,6 +171,7 @@ def test_every_record_has_every_field_and_no_other(world, at) -> None:
     assert {tuple(one) for one in exports.progress(measured)} == {tuple(f.name for f in exports.PROGRESS_FIELDS)}
 
 
+@pytest.mark.postgres
 def test_a_spreadsheet_does_not_run_somebodys_text(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     Milestone.objects.filter(pk=leaf.pk).update(title="=HYPERLINK(1)")

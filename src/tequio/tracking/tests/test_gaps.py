@@ -57,6 +57,7 @@ def test_no_gap_where_somebody_of_an_institution_that_answers_has_an_office(
     assert gaps(drafts, at) == []
 
 
+@pytest.mark.slow
 def test_an_institution_without_anybody_is_a_gap_until_somebody_accepts(
     drafts: SimpleNamespace, empty: Institution, client_of: Enter, at: datetime
 ) -> None:
@@ -94,6 +95,7 @@ def test_an_invitation_that_no_mail_carries_is_no_waiting(
     assert "aún no la acepta" in gaps(drafts, at)[0][0]
 
 
+@pytest.mark.postgres
 def test_a_name_that_is_no_institution_leads_to_where_it_was_written(drafts: SimpleNamespace, at: datetime) -> None:
     Party.objects.filter(commitment=drafts.lab).update(institution=None, name="Quien sea")
 
@@ -112,6 +114,7 @@ def test_a_milestone_for_which_nobody_answers_leads_to_its_own_page(drafts: Simp
     assert {url for _, url, _ in found} == {f"{place}/{leaf.pk}/" for leaf in drafts.lab.milestones.all()}
 
 
+@pytest.mark.postgres
 def test_the_rule_of_the_place_says_whose_office_counts(
     drafts: SimpleNamespace, empty: Institution, at: datetime
 ) -> None:
@@ -124,6 +127,7 @@ def test_the_rule_of_the_place_says_whose_office_counts(
     assert gaps(drafts, at) == []
 
 
+@pytest.mark.slow
 def test_the_coordination_is_told_on_its_desk_as_long_as_it_holds(
     drafts: SimpleNamespace, client_of: Enter, at: datetime
 ) -> None:
@@ -145,7 +149,7 @@ def test_the_coordination_is_told_on_its_desk_as_long_as_it_holds(
 
 
 @pytest.mark.browser
-@pytest.mark.long
+@pytest.mark.soak
 def test_what_is_asked_and_warned_is_clean_and_narrow(
     visit: Visit, client: Client, both_widths: Look, at: datetime
 ) -> None:

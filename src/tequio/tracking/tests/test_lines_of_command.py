@@ -35,6 +35,8 @@ def world(db: None, that_day: datetime) -> Any:
     return made
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_is_kept_out_alike_by_the_rule_the_queue_and_the_list_of_reviewers(world: Any, at: datetime) -> None:
     names = ("below", "far below", "beside", "left that day", "left before", "apart")
     bodies = {name: body(world, name, at) for name in names} | {"above": world.head}
@@ -61,6 +63,7 @@ def test_is_kept_out_alike_by_the_rule_the_queue_and_the_list_of_reviewers(world
         assert answers == [name not in barred.get(reach, ())] * 3, (reach, name)
 
 
+@pytest.mark.postgres
 def test_is_told_the_line_and_what_to_do(world: Any, at: datetime, client_of: Any) -> None:
     assert not unjudged_duties(world.coordination, at)
     line(world.institutions.coordination, "belongs-to", world.head, at)
@@ -73,6 +76,7 @@ def test_is_told_the_line_and_what_to_do(world: Any, at: datetime, client_of: An
     assert "/nl/vigilancia/#rule" in chief.get(world.leaf.get_absolute_url()).content.decode()
 
 
+@pytest.mark.slow
 def test_is_named_beside_a_review_as_things_stood_that_day(world: Any, at: datetime, client_of: Any) -> None:
     visitor, url = client_of(None), world.leaf.get_absolute_url()
     worlds.accept(world.piece, world.coordination, at)

@@ -17,7 +17,6 @@ from tequio.plans.tests import worlds as plans
 from tequio.tracking.tests import worlds
 from tests.browser import Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
@@ -39,7 +38,7 @@ def address(name: str, thing: Any) -> str:
     return reverse(f"tracking:{name}", args=["nl", thing.public_id, thing.slug])
 
 
-@pytest.mark.long
+@pytest.mark.soak
 def test_every_page_reads_well(
     world: SimpleNamespace, visit: Visit, both_widths: Look, client_of: Callable[[Any], Client]
 ) -> None:

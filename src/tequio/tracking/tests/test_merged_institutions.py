@@ -14,6 +14,8 @@ from tequio.plans.queries import commitments_visible_to, milestones_visible_to
 from tequio.tracking import policies, queries, slots
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.postgres
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> SimpleNamespace:

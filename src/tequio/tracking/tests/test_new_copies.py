@@ -20,6 +20,8 @@ from tequio.tracking.formats import actions as formats
 from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 COPIED = "tracking.evidence-copied"
 
 
@@ -44,6 +46,7 @@ def copies_told() -> list[Any]:
     return list(record.feed(type=COPIED))
 
 
+@pytest.mark.postgres
 def test_the_record_hears_once_of_a_copy_that_was_made_again(piece: Evidence) -> None:
     deliver_all()
     assert copies_told() == []
@@ -66,6 +69,7 @@ def test_the_record_hears_once_of_a_copy_that_was_made_again(piece: Evidence) ->
     assert copies_told() == [told]
 
 
+@pytest.mark.postgres
 def test_evidence_of_an_indicator_is_told_alike(db: None, that_day: datetime, at: datetime) -> None:
     world = worlds.nuevo_leon(that_day)
     filled = worlds.filled_format(world, at)

@@ -72,6 +72,7 @@ def test_what_the_irm_says_stands_in_ogps_words_and_nobody_says_it_for_it(world:
     assert (after[completion], after[opened]) == ("Substantial", "Marginal")
 
 
+@pytest.mark.slow
 def test_a_draft_is_in_nobodys_table(world: SimpleNamespace, at: datetime) -> None:
     draft = worlds.lab(world, world.plan, at, title="Un borrador que nadie ve")
 
@@ -79,6 +80,7 @@ def test_a_draft_is_in_nobodys_table(world: SimpleNamespace, at: datetime) -> No
     assert draft.title.encode() not in Client().get(addresses(world)[0].replace("csv", "json")).content
 
 
+@pytest.mark.postgres
 def test_what_was_never_recorded_is_empty(world: SimpleNamespace, at: datetime) -> None:
     said: dict[str, Any] = {"track": "irm", "completion": "limited", "explanation": "Falta la guía.", **IRM}
     actions.assess_commitment(commitment=world.sheet, actor=world.coordination, at=at, **said)

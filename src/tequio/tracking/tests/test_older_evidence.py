@@ -12,7 +12,8 @@ from tequio.tracking.formats import policies
 from tequio.tracking.formats.models import FormatEvidence
 from tequio.tracking.tests import worlds
 
-pytest_plugins = ("tests.flush",)
+pytestmark = pytest.mark.slow
+
 # The one that gives the days, and each that changes their table after it.
 CHANGES = [("tracking", "0006_one_evidence"), ("tracking", "0016_what_successors_inherit")]
 

@@ -21,7 +21,7 @@ from tequio.plans.models import CitizenProposal
 from tequio.plans.papers import comments
 from tequio.plans.tests import worlds
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 ONE, TWO = "Que haya un laboratorio de datos.", "Que abra los sábados."
 SECRET = "Un borrador que nadie ve"
 
@@ -50,6 +50,7 @@ def read(url: str) -> str:
     return found.content.decode()
 
 
+@pytest.mark.postgres
 def test_a_proposal_to_a_plan_leads_to_its_commitment_and_back_and_no_draft_shows(world: Any, at: datetime) -> None:
     review = actions.open_review(thing=world.plan, **world.by)
     said = propose(world, world.plan, ONE)
@@ -82,6 +83,7 @@ def test_a_proposal_to_a_plan_leads_to_its_commitment_and_back_and_no_draft_show
     assert ONE not in read(origins)
 
 
+@pytest.mark.postgres
 def test_what_a_point_became_is_not_told_once_it_is_not_public(world: Any) -> None:
     review = actions.open_review(thing=world.plan, **world.by)
     other = actions.open_review(thing=world.secret, **world.by)
@@ -123,6 +125,7 @@ def test_the_final_form_carries_each_point_with_the_answer_that_counts(world: An
     assert sheet.index("Habrá uno.") < sheet.index("Desde marzo.") < sheet.index(said.thread.matrix_url)
 
 
+@pytest.mark.postgres
 def test_of_very_many_comments_a_form_carries_the_first_and_says_where_all_are(world: Any, at: datetime) -> None:
     review = actions.open_review(thing=world.plan, **world.by)
     thread = propose(world, world.plan, ONE).thread

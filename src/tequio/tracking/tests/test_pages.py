@@ -50,6 +50,7 @@ def rows(client: Client, url: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(client.get(url).content.decode())))
 
 
+@pytest.mark.slow
 def test_a_commitment_says_what_was_promised_who_answers_and_how_far_it_is(world, client, at) -> None:
     worlds.finish(worlds.milestone(world.lab, "Reglas"), world.liaison, world.coordination, at)
     text = read(client, world.lab.get_absolute_url())
@@ -71,6 +72,7 @@ def test_a_commitment_hides_whom_to_call(world, client) -> None:
     assert [value for value in private if value in html] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BELOW)
 def test_a_draft_does_not_exist_for_whoever_may_not_see_it(name, world, client_of: Enter, at) -> None:
     draft = plans.lab(world, world.plan, at, title="Un borrador")
@@ -104,6 +106,7 @@ def test_a_milestone_says_who_answers_in_order_and_what_is_missing(world, client
     assert "Report how it stands" not in text
 
 
+@pytest.mark.slow
 def test_a_report_without_its_reason_comes_back_with_the_error_beside_the_field(world, client_of: Enter) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     sent = {"report-status": "stuck", "report-note": ""}
@@ -126,6 +129,7 @@ def test_finished_without_evidence_is_refused_beside_the_status_and_keeps_the_no
     assert "Ya está en línea." in answer.content.decode()
 
 
+@pytest.mark.slow
 def test_evidence_with_neither_file_nor_address_says_so_and_keeps_what_was_written(world, client_of: Enter) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     sent = {"kind": "agreement", "title": "Convenio firmado", "credit": "Cultura", "licence": "cc-by-4.0"}
@@ -140,6 +144,7 @@ def test_evidence_with_neither_file_nor_address_says_so_and_keeps_what_was_writt
     assert leaf.evidence.count() == 0
 
 
+@pytest.mark.slow
 def test_a_report_leads_back_to_where_it_was_made(world, client_of: Enter) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     browser = client_of(world.liaison)
@@ -152,6 +157,7 @@ def test_a_report_leads_back_to_where_it_was_made(world, client_of: Enter) -> No
     assert text.index("Van tres.") < text.index("Van dos.")
 
 
+@pytest.mark.slow
 def test_what_the_imported_document_states_waits_for_somebody_to_confirm_it(world, client_of: Enter) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     Milestone.objects.filter(pk=leaf.pk).update(stated="in-progress")
@@ -166,6 +172,7 @@ def test_what_the_imported_document_states_waits_for_somebody_to_confirm_it(worl
     assert asked not in read(client_of(world.liaison), leaf.get_absolute_url())
 
 
+@pytest.mark.slow
 def test_a_reviewer_accepts_and_the_milestone_is_finished(world, client_of: Enter, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     piece = worlds.hand_in(leaf, world.liaison, at, kind="agreement")
@@ -183,6 +190,7 @@ def test_a_reviewer_accepts_and_the_milestone_is_finished(world, client_of: Ente
     assert "Finished, evidence accepted" in read(client_of(None), leaf.get_absolute_url())
 
 
+@pytest.mark.slow
 def test_the_reason_of_a_return_is_for_those_who_work_on_it(world, client_of: Enter, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     worlds.give_back(
@@ -248,6 +256,7 @@ def test_the_lists_of_a_place_lead_to_each_other_and_stay_narrowed(client: Clien
     assert f'href="{reverse("tracking:late", args=["nl"])}{asked}" aria-current="page"' in page
 
 
+@pytest.mark.slow
 def test_late_milestones_can_be_searched_narrowed_and_taken_away(world, client) -> None:
     url = reverse("tracking:late", args=["nl"])
     lab = "Datos para decidir juntas"
@@ -318,6 +327,7 @@ def test_a_reviewer_sees_what_waits_the_oldest_first(world, client_of: Enter, at
     assert "None like that" in read(client_of(world.coordination), url + "?q=tercera")
 
 
+@pytest.mark.slow
 def test_the_dictionary_explains_the_columns_of_the_downloads(world, client) -> None:
     text = read(client, reverse("plans:dictionary"))
 
@@ -354,6 +364,7 @@ def _plan(world: SimpleNamespace, number: int) -> ActionPlan:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("who", ["anonymous", "liaison"])
 def test_pages_cost_the_same_with_ten_commitments_and_twenty_five_plans(who, world, client_of: Enter, at) -> None:
     worlds.finish(worlds.milestone(world.lab, "Reglas"), world.liaison, world.coordination, at)

@@ -20,6 +20,8 @@ from tequio.tables.personal.tests import made_up
 from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 Enter = Callable[[Any], Client]
 WARNING = "This file may hold personal data"
 TELEPHONE = made_up.a_telephone(3)

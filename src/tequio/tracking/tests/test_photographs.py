@@ -45,6 +45,7 @@ def read_gallery(world: SimpleNamespace, client: Client | None = None) -> dict[s
     return {one.xpath(".//img/@alt")[0]: " ".join(one.text_content().split()) for one in figures}
 
 
+@pytest.mark.slow
 def test_it_is_refused_without_consent_whatever_it_is_called_and_kept_with_it(world: Any, client_of: Any) -> None:
     client, before = client_of(world.liaison), File.objects.count()
 
@@ -63,6 +64,7 @@ def test_it_is_refused_without_consent_whatever_it_is_called_and_kept_with_it(wo
     assert "aceptaron publicarla" in client_of(world.coordination).get(world.leaf.get_absolute_url()).text
 
 
+@pytest.mark.slow
 def test_among_many_rows_it_is_asked_once_a_picture_came_and_the_picture_waits(world: Any, client_of: Any) -> None:
     (leaf,), client = worlds.add_steps(world.lab, 1), client_of(world.liaison)
     row, piece = leaf.public_id, f"{leaf.public_id}-any"
@@ -78,6 +80,7 @@ def test_among_many_rows_it_is_asked_once_a_picture_came_and_the_picture_waits(w
     assert leaf.evidence.get().file.consent == "nobody"
 
 
+@pytest.mark.slow
 def test_the_evidence_of_an_indicator_needs_it_too(world: Any, at: datetime) -> None:
     filled = worlds.filled_format(world, at)
 
@@ -87,6 +90,8 @@ def test_the_evidence_of_an_indicator_needs_it_too(world: Any, at: datetime) -> 
     assert worlds.prove(filled, world.liaison, at, upload=take_picture(), consent="given").file.consent == "given"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_gallery_shows_accepted_pictures_with_caption_source_and_consent(world: Any, at: datetime) -> None:
     assert "Todavía no hay fotografías" in Client().get(world.gallery).text
     show_picture(world, at, 41, title="De antes")
@@ -103,6 +108,8 @@ def test_the_gallery_shows_accepted_pictures_with_caption_source_and_consent(wor
     assert world.gallery in Client().get(world.lab.get_absolute_url()).text
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_whoever_reviews_it_takes_it_down_when_somebody_objects(world: Any, client_of: Any, at: datetime) -> None:
     piece = show_picture(world, at, 41, consent="given")
     address, reviewer = reverse("files:sharing", args=[piece.file.public_id]), client_of(world.coordination)

@@ -16,6 +16,8 @@ from tequio.tracking import actions, policies, queries
 from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 ROLES = ("coordination", "liaison", "other_liaison", "civil_society", "monitoring", "citizen", "stranger")
 #                    coord liaison other civil monit citizen stranger
 REPORT = {
@@ -114,6 +116,7 @@ def test_who_sees_a_piece(world: SimpleNamespace, at: datetime, state: str) -> N
         assert listed(queries.evidence_visible_to(actor), piece) is expected, role
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("state", REVIEW)
 def test_who_reviews_a_piece(world: SimpleNamespace, at: datetime, state: str) -> None:
     piece = piece_in(state, world, at)
@@ -156,6 +159,7 @@ def test_whoever_left_the_institution_before_may_review_it(world: SimpleNamespac
     assert listed(queries.review_queue(now_coordination), piece)
 
 
+@pytest.mark.postgres
 def test_the_same_roles_of_another_place_may_nothing(world: SimpleNamespace, at: datetime) -> None:
     mexico = people.mexico(at)
     leaf = worlds.milestone(world.lab, "Convenios")
@@ -180,6 +184,7 @@ def test_an_activity_is_answered_by_its_key_actions_party(world: SimpleNamespace
     assert not listed(queries.answered_by(world.liaison), leaf)
 
 
+@pytest.mark.postgres
 def test_a_party_of_one_milestone_answers_only_for_that_one(world: SimpleNamespace) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     leaf.parties.create(
@@ -192,6 +197,7 @@ def test_a_party_of_one_milestone_answers_only_for_that_one(world: SimpleNamespa
         assert bool(policies.can_report_status(world.other_liaison, one)) is (one.pk == leaf.pk)
 
 
+@pytest.mark.postgres
 def test_files_follow_their_evidence(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     open_piece = worlds.hand_in(leaf, world.liaison, at, upload=worlds.text_file())
@@ -207,6 +213,7 @@ def test_files_follow_their_evidence(world: SimpleNamespace, at: datetime) -> No
     assert queries.originals_visible(files, world.coordination) == files
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("state", ORIGINAL)
 def test_who_reads_a_file_as_it_was_received(world: SimpleNamespace, at: datetime, state: str) -> None:
     piece = piece_in(state, world, at, upload=worlds.text_file())
@@ -223,6 +230,7 @@ def test_an_organisation_of_elsewhere_decides_about_no_file_here(world: SimpleNa
     assert queries.files_judged({piece.file_id}, world.civil_society) == {piece.file_id}
 
 
+@pytest.mark.postgres
 def test_the_pieces_of_a_page_agree_with_the_policies(world: SimpleNamespace, at: datetime) -> None:
     for state in ("submitted", "accepted", "returned", "submitted by coordination"):
         piece_in(state, world, at)

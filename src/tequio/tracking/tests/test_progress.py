@@ -5,6 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 from random import Random
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -46,6 +47,7 @@ def trees(draw: st.DrawFn) -> Tree:
     return Tree("one", tuple(draw(st.lists(branch, max_size=5))))
 
 
+@pytest.mark.slow
 @given(trees())
 def test_every_figure_is_between_nothing_and_all_and_verified_never_exceeds_reported(tree: Tree) -> None:
     figures = progress.measure(tree)
@@ -54,16 +56,19 @@ def test_every_figure_is_between_nothing_and_all_and_verified_never_exceeds_repo
     assert 0 <= figures.unknown <= 1 - figures.reported
 
 
+@pytest.mark.slow
 @given(trees())
 def test_the_figures_are_the_sum_of_the_lines_that_explain_them(tree: Tree) -> None:
     assert progress.measure(tree) == progress.total(progress.lines(tree))
 
 
+@pytest.mark.slow
 @given(trees())
 def test_the_shares_of_a_commitment_make_one_whole(tree: Tree) -> None:
     assert sum(line.share for line in progress.lines(tree)) == 1
 
 
+@pytest.mark.slow
 @given(trees(), st.randoms(use_true_random=False))
 def test_the_order_of_the_parts_changes_nothing(tree: Tree, random: Random) -> None:
     parts = [_shuffled(part, random) for part in tree.parts]
@@ -72,6 +77,7 @@ def test_the_order_of_the_parts_changes_nothing(tree: Tree, random: Random) -> N
     assert progress.measure(Tree("one", tuple(parts))) == progress.measure(tree)
 
 
+@pytest.mark.slow
 @given(st.lists(leaves(), min_size=1, max_size=8), weights)
 def test_equal_weights_count_as_no_weights(plain: list[Leaf], weight: Fraction) -> None:
     weighted = tuple(_weighing(leaf, weight) for leaf in plain)
@@ -79,6 +85,7 @@ def test_equal_weights_count_as_no_weights(plain: list[Leaf], weight: Fraction) 
     assert progress.measure(Tree("one", weighted)) == progress.measure(Tree("one", tuple(plain)))
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(amounts, amounts), min_size=1, max_size=6))
 def test_the_mean_of_several_lies_among_them(rows: list[tuple[Fraction, Fraction]]) -> None:
     figures = [Figures(a / 200, b / 200, Fraction(0)) for a, b in rows]

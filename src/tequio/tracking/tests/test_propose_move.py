@@ -39,6 +39,7 @@ def propose(leaf: Milestone, by: Any, at: datetime) -> MoveProposal:
     )
 
 
+@pytest.mark.postgres
 def test_an_accepted_proposal_moves_the_dates_and_says_who_asked(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     proposal = propose(leaf, world.liaison, at)
@@ -52,6 +53,7 @@ def test_an_accepted_proposal_moves_the_dates_and_says_who_asked(world: SimpleNa
     assert move.proposal.office == world.liaison.office
 
 
+@pytest.mark.postgres
 def test_a_declined_proposal_stays_with_its_answer_and_moves_nothing(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     proposal = propose(leaf, world.liaison, at)
@@ -81,6 +83,7 @@ def test_one_proposal_waits_at_a_time_and_its_office_may_take_it_back(world: Sim
 ROLES = ("coordination", "liaison", "other_liaison", "civil_society", "monitoring", "citizen", "stranger")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("verb", "row"), [("propose", "no yes no no no no no"), ("decide", "yes no no no no no no")])
 def test_who_proposes_and_who_decides(world: SimpleNamespace, at: datetime, verb: str, row: str) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
@@ -95,6 +98,7 @@ def test_who_proposes_and_who_decides(world: SimpleNamespace, at: datetime, verb
         assert decision or str(decision.reason), role
 
 
+@pytest.mark.postgres
 def test_a_moved_date_is_in_time_but_never_silently(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     later = at + timedelta(days=30)  # 12 July: past the end of June, before the end of August
@@ -109,6 +113,8 @@ def test_a_moved_date_is_in_time_but_never_silently(world: SimpleNamespace, at: 
     assert Alert.SLIPPED in [one.alert for one in queries.alerts_of([row])]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_lists_and_rows_agree_on_what_is_past_the_agreed_date(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Directorio")
     plans.move_milestone(
@@ -132,6 +138,7 @@ def move(leaf: Milestone, by: Any, at: datetime, end: date = AUGUST) -> Any:
     return plans.move_milestone(milestone=leaf, start=leaf.start, end=end, reason="Se amplió.", actor=by, at=at)
 
 
+@pytest.mark.slow
 def test_nobody_moves_dates_past_a_proposal_that_somebody_can_decide(world: SimpleNamespace, at: datetime) -> None:
     leaf = shared_place(world, at).leaf
     proposal = propose(leaf, world.liaison, at)
@@ -145,6 +152,7 @@ def test_nobody_moves_dates_past_a_proposal_that_somebody_can_decide(world: Simp
     assert worlds.milestone(world.lab, "Convenios").ends_on == date(2023, 8, 31)
 
 
+@pytest.mark.slow
 def test_coordination_proposes_the_dates_of_its_own_institution(world: SimpleNamespace, at: datetime) -> None:
     leaf = shared_place(world, at).leaf
     other_office = worlds.also(world, "coordination", world.institutions.monitoring, at, user=world.own.user)
@@ -159,6 +167,8 @@ def test_coordination_proposes_the_dates_of_its_own_institution(world: SimpleNam
     assert policies.can_decide_move(world.coordination, proposal)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_where_nobody_else_can_decide_it_moves_them_and_that_is_public(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     worlds.also(world, "liaison", world.institutions.culture, at, user=world.coordination.user)
@@ -173,6 +183,7 @@ def test_where_nobody_else_can_decide_it_moves_them_and_that_is_public(world: Si
     assert fact.data["why"] == hash_text(made.reason)
 
 
+@pytest.mark.slow
 def test_a_plan_may_let_who_answers_move_dates_and_that_is_public_too(world: SimpleNamespace, at: datetime) -> None:
     plan = ActionPlan.objects.get(pk=world.plan.pk)
     told = {"values": {"movers": "responsible"}, "revision": plan.revision, "reason": "Lo acordó la mesa."}

@@ -59,6 +59,7 @@ def test_a_month_deadline_runs_to_the_end_of_its_last_day_here(world, at) -> Non
     assert leaf in queries.late_milestones(at=FIRST_OF_JULY)
 
 
+@pytest.mark.postgres
 def test_each_place_is_judged_by_its_own_midnight(world) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     Jurisdiction.objects.filter(pk=world.jurisdiction.pk).update(time_zone="America/Tijuana")
@@ -67,6 +68,8 @@ def test_each_place_is_judged_by_its_own_midnight(world) -> None:
     assert leaf in queries.late_milestones(at=datetime(2023, 7, 1, 7, 10, tzinfo=UTC))
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("at_night", [LAST_NIGHT, FIRST_OF_JULY, datetime(2024, 6, 1, 12, 0, tzinfo=UTC)])
 def test_the_list_of_the_late_agrees_with_each_of_them(world, at, at_night) -> None:
     worlds.finish(worlds.milestone(world.lab, "Reglas"), world.liaison, world.coordination, at)
@@ -84,6 +87,7 @@ def test_the_list_of_the_late_agrees_with_each_of_them(world, at, at_night) -> N
     assert "Actividad 2.1" in listed  # without dates of its own it has those of its key action
 
 
+@pytest.mark.postgres
 def test_lists_are_public_and_of_one_place_if_asked(world, at) -> None:
     later = datetime(2024, 6, 1, 12, 0, tzinfo=UTC)
     worlds.report(worlds.milestone(world.lab, "Convenios"), "in-progress", world.liaison, at)
@@ -140,6 +144,7 @@ def test_rows_stand_in_the_order_of_the_tree_under_their_headings(world, at) -> 
     assert sheet[0][0] == "1 Diagnóstico del acceso a la información"
 
 
+@pytest.mark.postgres
 def test_rows_keep_the_order_that_was_asked(world) -> None:
     later = datetime(2024, 6, 1, 12, 0, tzinfo=UTC)
     late = queries.late_milestones(at=later, jurisdiction=world.jurisdiction)
@@ -147,6 +152,7 @@ def test_rows_keep_the_order_that_was_asked(world) -> None:
     assert [row.milestone for row in queries.leaves(late[:3], at=later)] == list(late[:3])
 
 
+@pytest.mark.postgres
 def test_alerts_flag_what_is_late_unevidenced_unreported_or_unmeasured(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     Means.objects.filter(milestone=leaf).delete()
@@ -167,6 +173,7 @@ def test_a_milestone_of_next_year_is_not_blamed_for_lacking_evidence(world, at) 
     assert alerts == []
 
 
+@pytest.mark.slow
 def test_the_lab_starts_at_zero_with_no_data_and_the_sheet_reaches_51(world, at) -> None:
     started = queries.progress_of([world.lab])[world.lab.pk]
     assert (started.reported_percent, started.verified_percent, started.unknown_percent) == (0, 0, 100)
@@ -211,6 +218,8 @@ def test_a_plan_counts_only_its_published_commitments(world, at) -> None:
     assert [one.commitment for one in queries.plan_progress(world.plan).commitments] == [world.sheet]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_one_commitment_and_ten_cost_the_same(world, at) -> None:
     worlds.finish(worlds.milestone(world.lab, "Reglas"), world.liaison, world.coordination, at)
     every = Commitment.objects.filter(plan=world.plan).select_related("plan__jurisdiction")
@@ -235,6 +244,7 @@ def test_one_commitment_and_ten_cost_the_same(world, at) -> None:
     assert max(before.values()) <= 12
 
 
+@pytest.mark.slow
 def test_the_pieces_of_a_milestone_cost_the_same_however_many(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     worlds.give_back(worlds.hand_in(leaf, world.liaison, at), world.coordination, at)
@@ -246,6 +256,7 @@ def test_the_pieces_of_a_milestone_cost_the_same_however_many(world, at) -> None
     assert count(lambda: queries.pieces_of(leaf, world.coordination)) == before
 
 
+@pytest.mark.postgres
 def test_a_desk_holds_what_one_answers_for_what_one_reviews_and_what_came_back(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     returned = worlds.hand_in(leaf, world.liaison, at, kind="agreement")
@@ -263,6 +274,7 @@ def test_a_desk_holds_what_one_answers_for_what_one_reviews_and_what_came_back(w
     assert queries.desk(world.liaison, at=at).returned == []
 
 
+@pytest.mark.postgres
 def test_an_account_can_take_along_what_it_did_and_be_forgotten(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     worlds.report(leaf, "in-progress", world.liaison, at, "Vamos.")

@@ -44,6 +44,7 @@ def test_evidence_takes_questions_once_it_is_accepted_and_its_commitment_tells_t
     assert record.resolve([piece.urn, leaf.urn]) == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("role", "may"), [("liaison", True), ("civil_society", False), ("coordination", True), ("other_liaison", False)]
 )
@@ -57,6 +58,7 @@ def test_whoever_answers_for_a_milestone_answers_for_its_evidence_too(at: dateti
         assert bool(policies.can_answer(getattr(world, role), ask(world, thing, at))) is may
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("role", "may"), [("party", True), ("ally", False)])
 def test_a_party_of_a_transversal_commitment_is_asked_about_its_own_steps(at: datetime, role: str, may: bool) -> None:
     world = worlds.nuevo_leon(at)
@@ -97,6 +99,7 @@ def test_where_nobody_answers_for_the_whole_those_of_its_steps_are_asked_about_i
     assert list(answerable_by(world.other_liaison)) == [about_all]
 
 
+@pytest.mark.postgres
 def test_who_answers_costs_the_same_for_one_and_for_many(at: datetime, django_assert_num_queries) -> None:
     world = worlds.nuevo_leon(at)
     leaves = [leaf.urn for leaf in world.lab.milestones.all()]

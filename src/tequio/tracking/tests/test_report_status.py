@@ -28,6 +28,7 @@ def facts(subject: str) -> list[dict]:
     return [json.loads(bytes(one.entry)) for one in record.entries_of(subject) if one.type.startswith("tracking.")]
 
 
+@pytest.mark.postgres
 def test_before_any_report_a_milestone_has_not_started_and_nobody_confirmed_it(world, at) -> None:
     row = queries.leaf(worlds.milestone(world.lab, "Convenios"), at=at)
 
@@ -47,6 +48,7 @@ def test_to_confirm_that_it_has_not_started_is_a_report(world, at) -> None:
     assert no.value.field == "status"
 
 
+@pytest.mark.postgres
 def test_a_report_keeps_who_when_and_note(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
 
@@ -110,6 +112,7 @@ def test_another_time_zone_has_another_midnight(world) -> None:
     worlds.report(leaf, "incomplete", world.liaison, datetime(2023, 7, 1, 7, 30, tzinfo=UTC))
 
 
+@pytest.mark.postgres
 def test_without_an_end_date_nothing_is_incomplete(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     type(leaf).objects.filter(pk=leaf.pk).update(end=None)
@@ -139,6 +142,7 @@ def test_a_returned_piece_is_no_piece(world, at) -> None:
         worlds.report(leaf, "finished", world.liaison, at)
 
 
+@pytest.mark.postgres
 def test_where_no_kind_is_announced_one_piece_of_any_kind_is_enough(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     Means.objects.filter(milestone=leaf).update(kind="")
@@ -168,6 +172,7 @@ def test_finished_with_an_accepted_piece_of_each_kind_is_finished_at_once(world,
     assert worlds.report(leaf, "finished", world.liaison, at).is_finished
 
 
+@pytest.mark.postgres
 def test_what_was_finished_opens_again_only_with_a_reason(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     worlds.finish(leaf, world.liaison, world.coordination, at)

@@ -61,6 +61,7 @@ def test_each_review_states_exactly_one_fact(world, at) -> None:
     assert record.entries_of(world.lab.urn).count() == before + 1
 
 
+@pytest.mark.postgres
 def test_a_return_takes_the_claim_back_to_what_was_last_reported(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     worlds.report(leaf, "stuck", world.liaison, at, "Falta una firma.")
@@ -121,6 +122,7 @@ def test_a_decision_that_is_neither_is_refused(world, at) -> None:
         actions.review_evidence(evidence=piece, decision="maybe", actor=world.coordination, at=at)
 
 
+@pytest.mark.postgres
 def test_of_two_reviewers_at_once_the_second_is_told_that_it_was_decided(world, at) -> None:
     second = worlds.also(world, "coordination", world.institutions.participation, at)
     piece = worlds.hand_in(worlds.milestone(world.lab, "Convenios"), world.liaison, at)
@@ -174,6 +176,7 @@ def test_of_a_number_only_the_part_with_accepted_evidence_is_proven(world, at) -
     assert worlds.standing(leaf).accepted_value == 40
 
 
+@pytest.mark.postgres
 def test_a_piece_without_a_number_vouches_for_the_one_that_stood_when_it_was_accepted(world, at) -> None:
     leaf = worlds.counted(worlds.milestone(world.lab, "Convenios"), "80")
     worlds.report(leaf, "in-progress", world.liaison, at, value=Decimal(60))
@@ -185,6 +188,7 @@ def test_a_piece_without_a_number_vouches_for_the_one_that_stood_when_it_was_acc
     assert Evidence.objects.get().value == 60
 
 
+@pytest.mark.postgres
 def test_a_number_is_finished_only_when_evidence_proves_all_of_it(world, at) -> None:
     leaf = worlds.counted(worlds.milestone(world.lab, "Convenios"), "80")
     worlds.accept(worlds.hand_in(leaf, world.liaison, at, kind="agreement", value=Decimal(40)), world.coordination, at)

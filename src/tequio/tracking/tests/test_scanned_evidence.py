@@ -19,6 +19,8 @@ from tequio.files.models import File, Screening
 from tequio.files.tests import makers, scans
 from tequio.tracking.tests import both, worlds
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def world(db: None, that_day: datetime, client_of: Any, request: Any) -> Any:
@@ -134,6 +136,7 @@ def test_a_program_that_gives_no_answer_leaves_it_private_on_the_desk(world: Any
     assert is_public(piece)
 
 
+@pytest.mark.postgres
 def test_one_that_was_public_before_goes_to_the_desk_and_can_be_hidden(world: Any, at: datetime) -> None:
     piece = submit(world)
     world.kind.review(piece, "accepted", world.coordination)

@@ -19,6 +19,8 @@ from tequio.people.models import Tenure
 from tequio.people.tests.worlds import SECRET
 from tequio.tracking.tests import both, worlds
 
+pytestmark = pytest.mark.slow
+
 Enter = Callable[[Any], Client]
 DECISIONS = ("accepted", "returned")
 LATER = timedelta(days=3)

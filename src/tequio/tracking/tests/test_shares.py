@@ -50,6 +50,8 @@ def joint(world: SimpleNamespace, at: datetime) -> SimpleNamespace:
     return world
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_party_of_another_place_reports_on_its_own_milestones_and_on_nothing_else(joint: SimpleNamespace) -> None:
     own, others = joint.third, Milestone.objects.filter(commitment=joint.lab).exclude(pk=joint.third.pk)
 
@@ -62,6 +64,7 @@ def test_a_party_of_another_place_reports_on_its_own_milestones_and_on_nothing_e
     assert not plan_policies.can_publish_commitment(joint.foreign, joint.lab)
 
 
+@pytest.mark.slow
 def test_it_is_complete_only_when_all_its_parties_comply(joint: SimpleNamespace, at: datetime) -> None:
     tracking.report(joint.first, "in-progress", joint.liaison, at)
     assert [one.verified.complies for one in shares.joint_of(joint.lab).parties] == [False, False]
@@ -89,6 +92,7 @@ def test_one_page_shows_each_party_and_the_commitment_leads_to_it(
     assert nothing.status_code == 404
 
 
+@pytest.mark.slow
 def test_whoever_joined_stands_wherever_it_is_said_who_answers(
     joint: SimpleNamespace, at: datetime, client: Client
 ) -> None:
@@ -101,6 +105,7 @@ def test_whoever_joined_stands_wherever_it_is_said_who_answers(
     assert name in loads.content.decode()
 
 
+@pytest.mark.slow
 def test_parties_cost_no_more_queries_than_one(
     joint: SimpleNamespace, at: datetime, django_assert_max_num_queries: object
 ) -> None:
@@ -108,6 +113,8 @@ def test_parties_cost_no_more_queries_than_one(
         assert len(shares.joint_of(joint.lab).parties) == 2
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_r021_resources_that_are_not_assured_are_flagged(world: SimpleNamespace, at: datetime, client: Client) -> None:
     plans.edit_section(
         commitment=world.lab,
@@ -129,6 +136,7 @@ def test_r021_resources_that_are_not_assured_are_flagged(world: SimpleNamespace,
     assert "#part-resources" in shown
 
 
+@pytest.mark.postgres
 def test_r017_a_plan_is_filtered_by_the_areas_that_its_commitments_chose(
     world: SimpleNamespace, at: datetime, client: Client
 ) -> None:
@@ -139,6 +147,8 @@ def test_r017_a_plan_is_filtered_by_the_areas_that_its_commitments_chose(
     assert world.sheet.title not in listed
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_share_that_names_only_a_place_is_reported_by_the_coordination_of_that_place(
     joint: SimpleNamespace, at: datetime
 ) -> None:

@@ -31,6 +31,7 @@ def fact(world) -> dict:
     return json.loads(bytes(record.entries_of(world.lab.urn).filter(type="tracking.evidence-submitted").get().entry))
 
 
+@pytest.mark.postgres
 def test_a_file_is_kept_and_the_public_fact_cites_its_bytes(world, leaf, at) -> None:
     upload = worlds.text_file("Convenio firmado.\n")
 
@@ -59,6 +60,8 @@ def test_an_address_is_evidence_too_cited_by_the_hash_of_its_letters(world, leaf
     ]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("field", "wrong"),
     [
@@ -90,6 +93,7 @@ def test_a_file_and_an_address_at_once_are_refused(world, leaf, at) -> None:
     assert not File.objects.exists()
 
 
+@pytest.mark.postgres
 def test_the_same_piece_twice_is_refused(world, leaf, at) -> None:
     worlds.hand_in(leaf, world.liaison, at, kind="link", url="https://datos.example/a")
     worlds.hand_in(leaf, world.liaison, at, kind="report", upload=worlds.text_file("uno"))

@@ -49,6 +49,8 @@ def said(milestones: list[Milestone], **changed: dict[str, str]) -> dict[str, An
     return sent
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_forty_milestones_are_reported_on_one_page_each_with_its_own_fact(world, forty, client_of: Enter) -> None:
     before = record.entries_of(world.lab.urn).count()
     browser = client_of(world.liaison)
@@ -62,6 +64,7 @@ def test_forty_milestones_are_reported_on_one_page_each_with_its_own_fact(world,
     assert record.entries_of(world.lab.urn).count() == before + 40
 
 
+@pytest.mark.slow
 def test_the_good_rows_are_kept_and_the_bad_one_waits_as_it_was_typed(world, forty, client_of: Enter) -> None:
     good, stuck, *_ = forty
     sent = said(
@@ -113,6 +116,7 @@ def test_each_row_is_kept_in_a_transaction_of_its_own(world, forty, at: datetime
     assert [worlds.standing(one).status for one in forty[:3]] == ["in-progress", "not-started", "not-started"]
 
 
+@pytest.mark.slow
 def test_back_and_save_again_reports_nothing_twice(world, forty, client_of: Enter) -> None:
     sent = said(forty, **{forty[0].public_id: {"status": "in-progress", "note": "Va bien"}})
     browser = client_of(world.liaison)
@@ -123,6 +127,8 @@ def test_back_and_save_again_reports_nothing_twice(world, forty, client_of: Ente
     assert forty[0].status_changes.count() == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_row_that_back_fills_in_again_is_named_and_on_another_day_it_is_a_report(world, client_of: Enter, at) -> None:
     (leaf,) = worlds.add_steps(world.lab, 1)
     row = {"status": "in-progress", "note": "Va bien", "happened_on": f"{at.date() - timedelta(days=3)}"}
@@ -141,6 +147,7 @@ def test_a_row_that_back_fills_in_again_is_named_and_on_another_day_it_is_a_repo
     assert leaf.status_changes.count() == 3
 
 
+@pytest.mark.postgres
 def test_missing_evidence_is_attached_in_the_row_and_a_file_is_chosen_once(world, client_of: Enter) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     kinds = queries.evidence_lacking(leaf)
@@ -168,6 +175,8 @@ def test_missing_evidence_is_attached_in_the_row_and_a_file_is_chosen_once(world
 PIECE = {"status": "in-progress", "any-kind": "report", "any-url": "https://nl.example/informe"}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_evidence_has_the_day_and_value_of_its_row_unless_it_says_its_own(world, client_of: Enter, at) -> None:
     leaves = [worlds.counted(one, "10") for one in worlds.add_steps(world.lab, 4)]
     day, earlier = at.date() - timedelta(days=20), at.date() - timedelta(days=30)
@@ -185,6 +194,7 @@ def test_evidence_has_the_day_and_value_of_its_row_unless_it_says_its_own(world,
     assert (worlds.standing(leaves[1]).began_on, worlds.standing(leaves[1]).value) == (day, Decimal("3.5"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("field", "wrong"), [("happened_on", (["happened_on"], [])), ("any-dated_on", ([], ["dated_on"]))]
 )
@@ -211,6 +221,7 @@ def test_a_held_file_goes_to_nobody_else(world, at: datetime) -> None:
         assert stored.find_held_upload(ticket + "x", world.liaison) is None
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_what_changed_is_shown_before_it_is_saved_without_javascript(world, forty, client_of: Enter) -> None:
     sent = said(forty, **{forty[3].public_id: {"status": "in-progress"}}) | {"check": "1"}
@@ -243,6 +254,7 @@ def test_nobody_reports_on_what_is_not_theirs(world, forty, client_of: Enter, at
         actions.report_statuses(reports=reports, way="page", actor=worlds.STRANGER, at=at)
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_the_page_costs_the_same_for_three_and_for_forty(world, client_of: Enter) -> None:
     browser = client_of(world.liaison)
@@ -259,6 +271,7 @@ def test_the_page_costs_the_same_for_three_and_for_forty(world, client_of: Enter
     assert cost() == few
 
 
+@pytest.mark.slow
 def test_a_round_target_is_written_as_people_write_it(world, client_of: Enter) -> None:
     leaf = worlds.counted(worlds.add_steps(world.lab, 1)[0], "1500")
     browser = client_of(world.liaison)

@@ -15,6 +15,8 @@ from tequio.people.tests import worlds as people_worlds
 from tequio.plans.models import Party
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> SimpleNamespace:
@@ -34,6 +36,7 @@ def test_is_on_no_desk_while_civil_society_that_takes_part_can_decide(world: Sim
     assert owed(world, at) == []
 
 
+@pytest.mark.postgres
 def test_asks_to_invite_who_can_decide_until_somebody_accepts(world: SimpleNamespace, at: datetime) -> None:
     Party.objects.filter(institution=world.institutions.civil_society).delete()
 

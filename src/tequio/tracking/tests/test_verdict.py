@@ -134,6 +134,7 @@ def test_has_words_a_colour_and_an_example_for_each_outcome() -> None:
     assert set(HEADLINES) == set(DYES) == set(Outcome)
 
 
+@pytest.mark.slow
 def test_never_tells_better_news_than_the_steps_do() -> None:
     for one in every_case():
         unfinished = [step for step in one.parts if step.status != "finished"]
@@ -151,6 +152,7 @@ def test_never_tells_better_news_than_the_steps_do() -> None:
             assert any(step.is_reported for step in one.parts), one
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["es-mx", "en"])
 def test_is_always_one_whole_short_sentence(language: str) -> None:
     with translation.override(language):

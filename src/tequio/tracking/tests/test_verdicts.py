@@ -41,6 +41,7 @@ def disagree(world: SimpleNamespace, thing, at: datetime) -> Contribution:
     return contributions.submit_contribution(**said, actor=worlds.STRANGER, at=at)[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("days", [-2000, 0, 45, 900])
 def test_counts_as_the_rows_of_its_milestones_do(world: SimpleNamespace, at: datetime, days: int) -> None:
     keep(world, [worlds.milestone(world.lab, "Reglas")], at)
@@ -82,6 +83,7 @@ def test_without_a_lead_those_of_its_steps_answer_and_at_last_the_coordination(
     assert verdict(world.lab, at).sentence.endswith("Responde: la coordinación de Nuevo León.")
 
 
+@pytest.mark.postgres
 def test_a_milestone_for_which_the_rule_names_nobody_falls_to_whoever_leads(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -97,6 +99,7 @@ def test_a_milestone_for_which_the_rule_names_nobody_falls_to_whoever_leads(
     assert not row.answerers, "who may report stays as the place decided"
 
 
+@pytest.mark.slow
 def test_a_transversal_one_is_kept_when_each_party_did_its_minimum(world: SimpleNamespace, at: datetime) -> None:
     leaves = list(world.lab.milestones.all())
     for name, taken in (("Norte", leaves[:4]), ("Sur", leaves[4:])):
@@ -125,6 +128,7 @@ def test_a_disagreement_that_was_hidden_or_turned_down_marks_nothing(world: Simp
     assert verdict(world.lab, at).disputes == ()
 
 
+@pytest.mark.slow
 def test_kept_is_disputed_where_another_voice_says_less(world: SimpleNamespace, at: datetime) -> None:
     said = {"completion": "limited", "explanation": "Faltan los convenios.", "source_on": date(2023, 5, 1)}
     actions.assess_commitment(
@@ -137,6 +141,7 @@ def test_kept_is_disputed_where_another_voice_says_less(world: SimpleNamespace, 
     assert verdict(world.lab, at).is_contradicted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("in_time", "code"), [((0, 4), Outcome.KEPT), ((0, 1), Outcome.KEPT_LATE)])
 def test_a_transversal_one_ended_when_the_last_party_reached_its_minimum_whatever_was_done_after(
     world: SimpleNamespace, at: datetime, in_time: tuple[int, ...], code: Outcome
@@ -151,6 +156,7 @@ def test_a_transversal_one_ended_when_the_last_party_reached_its_minimum_whateve
     assert verdict(world.lab, later).code == code
 
 
+@pytest.mark.postgres
 def test_who_only_supervises_leads_in_no_page_card_or_file(world: SimpleNamespace, at: datetime) -> None:
     Party.objects.filter(commitment=world.lab, milestone=None).delete()
     for order, (name, role) in enumerate([("Contraloría", "supervision"), ("Archivo", "")]):

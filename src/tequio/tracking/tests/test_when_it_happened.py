@@ -62,6 +62,7 @@ def test_a_report_typed_later_keeps_both_days(world, at) -> None:
     assert queries.history_of(leaf).first().happened_on == MARCH
 
 
+@pytest.mark.postgres
 def test_an_end_says_no_beginning_and_one_that_was_told_stays(world, at) -> None:
     leaf = claim(world, at + LATER, happened_on=MARCH)
     assert newest(world)[1]["begins"] is False
@@ -84,6 +85,7 @@ def test_a_day_to_come_or_long_before_the_plan_is_a_slip(world, at, day) -> None
     assert no.value.field == "happened_on"
 
 
+@pytest.mark.slow
 def test_a_correction_of_the_day_is_a_report_and_is_dated_when_it_is_typed(world, at) -> None:
     leaf = claim(world, at + LATER)
 
@@ -198,6 +200,8 @@ def test_what_reached_its_number_says_why_it_still_counts_as_late(world, at) -> 
         assert f"Finish: {leaf.short} ({row.reason_of_delay})" in owed
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_page_asks_for_the_day_and_shows_both(world, at, client) -> None:
     leaf = claim(world, at)
     with clock.frozen(at + LATER):
@@ -212,6 +216,7 @@ def test_the_page_asks_for_the_day_and_shows_both(world, at, client) -> None:
     assert "It says that this was on 12/03/2023." in page
 
 
+@pytest.mark.postgres
 def test_whoever_mends_returned_evidence_is_told_which_day_was_said(world, at) -> None:
     leaf = claim(world, at + LATER, happened_on=MARCH)
     assert queries.day_of_undone_end(leaf) is None

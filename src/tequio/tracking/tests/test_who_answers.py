@@ -63,6 +63,8 @@ def is_answering(world: SimpleNamespace, actor: Any, at: datetime) -> bool:
     return said.pop()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_reports_nothing_of_what_it_supervises(world: SimpleNamespace, at: datetime) -> None:
     assert not is_answering(world, world.civil_society, at)
     assert is_answering(world, world.liaison, at)
@@ -86,6 +88,8 @@ def test_reports_nothing_of_what_it_supervises(world: SimpleNamespace, at: datet
     assert not StatusChange.objects.exists()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_reports_it_where_its_place_says_so_and_everybody_reads_since_when(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -114,6 +118,7 @@ def test_is_decided_by_the_coordination_alone(world: SimpleNamespace, at: dateti
             actions.change_answerers(jurisdiction=world.jurisdiction, answerers=["other"], actor=actor, at=at)
 
 
+@pytest.mark.postgres
 def test_an_ally_of_a_transversal_commitment_only_accompanies(world: SimpleNamespace, at: datetime) -> None:
     body = world.institutions.participation
     for role, may in (("ally", False), ("party", True)):
@@ -126,6 +131,7 @@ def test_an_ally_of_a_transversal_commitment_only_accompanies(world: SimpleNames
     assert policies.can_report_status(world.other_liaison, world.leaf)
 
 
+@pytest.mark.slow
 def test_what_it_reported_before_stays_under_its_name(world: SimpleNamespace, at: datetime, client_of: Enter) -> None:
     let(world, at, *USUAL_ANSWERERS, "coresponsible", "supervision")
     worlds.report(world.leaf, "stuck", world.civil_society, at, "No llegan los convenios.")
@@ -143,6 +149,7 @@ def test_what_it_reported_before_stays_under_its_name(world: SimpleNamespace, at
     assert "El gobierno dice</h2>" not in said
 
 
+@pytest.mark.slow
 def test_reads_on_the_page_what_it_can_do_instead(world: SimpleNamespace, at: datetime, client_of: Enter) -> None:
     with clock.frozen(at):
         text = client_of(world.civil_society).get(world.leaf.get_absolute_url()).content.decode()
@@ -154,6 +161,7 @@ def test_reads_on_the_page_what_it_can_do_instead(world: SimpleNamespace, at: da
     assert not any("Tu institución participa" in one.content.decode() for one in others)
 
 
+@pytest.mark.postgres
 def test_the_rule_is_changed_on_the_page_of_all_rules(world: SimpleNamespace, at: datetime, client_of: Enter) -> None:
     url, rules = reverse("tracking:answerers", args=["nl"]), reverse("tracking:rules", args=["nl"])
     with clock.frozen(at):
@@ -168,6 +176,7 @@ def test_the_rule_is_changed_on_the_page_of_all_rules(world: SimpleNamespace, at
     assert queries.rules_of(world.jurisdiction).answerers == ["government", "other"]
 
 
+@pytest.mark.slow
 def test_whoever_waits_for_a_review_reads_who_can_give_it(
     world: SimpleNamespace, at: datetime, client_of: Enter
 ) -> None:
@@ -185,6 +194,8 @@ def test_whoever_waits_for_a_review_reads_who_can_give_it(
     assert not policies.can_review_evidence(world.coordination, piece)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_same_stands_on_the_page_of_an_indicators_evidence(
     world: SimpleNamespace, at: datetime, client_of: Enter
 ) -> None:
@@ -199,6 +210,7 @@ def test_the_same_stands_on_the_page_of_an_indicators_evidence(
     assert "Quién puede decidir" not in none + everybody
 
 
+@pytest.mark.postgres
 def test_whoever_adds_institutions_reads_first_which_and_since_when(
     world: SimpleNamespace, at: datetime, client_of: Enter
 ) -> None:
@@ -216,6 +228,7 @@ def test_whoever_adds_institutions_reads_first_which_and_since_when(
     assert policies.can_report_status(world.civil_society, world.leaf)
 
 
+@pytest.mark.slow
 def test_whose_own_piece_waits_reads_that_another_institution_decides(
     world: SimpleNamespace, at: datetime, client_of: Enter
 ) -> None:
@@ -254,6 +267,8 @@ def text_of(response: Any) -> str:
     return " ".join(strip_tags(response.content.decode()).split())
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_draft_doubts_only_milestones_for_which_nobody_answers(world: SimpleNamespace) -> None:
     def doubted() -> list[str]:
         found = checks.check_commitment(world.lab)
@@ -266,6 +281,8 @@ def test_a_draft_doubts_only_milestones_for_which_nobody_answers(world: SimpleNa
     assert len(doubted()) == world.lab.milestones.count()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_thousands_of_places_may_each_choose(world: SimpleNamespace) -> None:
     here = {world.jurisdiction.pk: tuple(ANSWERERS)}
     everywhere = Answerers(dict.fromkeys(range(10_000, 12_500), USUAL_ANSWERERS) | here)

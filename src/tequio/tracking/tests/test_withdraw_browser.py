@@ -12,7 +12,6 @@ from tequio.tracking import actions
 from tequio.tracking.tests import worlds
 from tests.browser import NARROW, Look, Visit
 
-pytest_plugins = ("tests.browser", "tests.flush")
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 

@@ -29,6 +29,7 @@ def test_its_office_withdraws_it_and_the_fact_is_public(world, at) -> None:
     assert record.entries_of(world.lab.urn).filter(type="tracking.evidence-withdrawn").count() == 1
 
 
+@pytest.mark.slow
 def test_the_claim_that_it_held_up_falls_with_it(world, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     worlds.report(leaf, "in-progress", world.liaison, at)
@@ -58,6 +59,7 @@ def test_what_was_reviewed_stays(world, at) -> None:
     assert str(no.value.reason)
 
 
+@pytest.mark.slow
 def test_its_button_says_so_in_spanish_and_asks_first(world, client_of, at) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     piece = worlds.hand_in(leaf, world.liaison, at, kind="agreement", title="Convenio <firmado>")

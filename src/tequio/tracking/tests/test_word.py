@@ -32,6 +32,8 @@ from tequio.tracking.queries.lists import public_milestones
 from tequio.tracking.queries.word import OwedStep, Stake, Word, words_of
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> Iterator[SimpleNamespace]:
@@ -122,6 +124,7 @@ def test_tells_honestly_of_a_body_that_only_takes_part_or_only_leads(world: Simp
     assert leading.detail == "Encabeza 1 compromiso, en el que ningún paso está a su nombre."
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("case", ["as written", "nearer", "shared", "merged", "society", "nobody", "draft"])
 def test_counts_what_the_pages_of_commitments_say(world: SimpleNamespace, at: datetime, case: str) -> None:
     other = world.institutions.monitoring
@@ -227,6 +230,7 @@ def test_counts_questions_about_its_steps_but_not_hidden_ones_nor_those_for_othe
     assert "Ninguna pregunta espera" in read_page(world.institutions.civil_society)
 
 
+@pytest.mark.postgres
 def test_of_what_only_drafts_name_takes_no_question_and_gives_no_file(world: SimpleNamespace, at: datetime) -> None:
     body = add_body(world, "Archivo General", at)
     Institution.objects.with_unlisted().filter(pk=body.pk).update(is_listed=False)
@@ -235,6 +239,7 @@ def test_of_what_only_drafts_name_takes_no_question_and_gives_no_file(world: Sim
         assert Client().get(address).status_code == 404
 
 
+@pytest.mark.postgres
 def test_has_a_tag_that_moves_with_its_steps_elsewhere_its_questions_and_its_posts(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -256,6 +261,7 @@ def test_has_a_tag_that_moves_with_its_steps_elsewhere_its_questions_and_its_pos
     assert "Nuevo León" in read_page(body)
 
 
+@pytest.mark.postgres
 def test_asks_no_more_with_ten_times_the_steps_and_the_questions(world: SimpleNamespace, at: datetime) -> None:
     counts = []
     for more in (1, 70):

@@ -81,6 +81,7 @@ def saved(browser: Client, answer: Any, **changed: str) -> Any:
     return browser.post(reverse(UPLOAD), form | sent | changed, headers={"accept-language": "en"})
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_a_filled_workbook_is_shown_first_and_then_its_good_rows_are_kept(world, forty, client_of: Enter) -> None:
     browser = client_of(world.liaison)
@@ -123,6 +124,7 @@ def answers_of(browser: Client, answer: Any) -> Any:
     return load_workbook(io.BytesIO(taken.content))
 
 
+@pytest.mark.slow
 def test_a_mended_workbook_is_judged_wherever_it_is_sent_from(world, forty, client_of: Enter) -> None:
     browser = client_of(world.liaison)
     book = taken(browser)
@@ -136,6 +138,7 @@ def test_a_mended_workbook_is_judged_wherever_it_is_sent_from(world, forty, clie
     assert "1 row changes something" in shown.content.decode()
 
 
+@pytest.mark.slow
 def test_what_does_not_fit_on_one_page_comes_once_that_is_saved(world, forty, client_of: Enter, monkeypatch) -> None:
     monkeypatch.setattr(workbooks, "MOST", 25)
     browser = client_of(world.liaison)
@@ -157,6 +160,7 @@ def test_what_does_not_fit_on_one_page_comes_once_that_is_saved(world, forty, cl
     assert "0 rows do not hold yet" in answer.content.decode()
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 def test_columns_are_found_by_their_headings_and_nothing_is_left_unsaid(world, forty, client_of: Enter) -> None:
     browser = client_of(world.liaison)
@@ -193,6 +197,7 @@ def test_a_workbook_of_another_site_gets_one_plain_sentence(world, client_of: En
     assert html.count("None of its milestones is of your office") == 2  # in the summary, and beside the field
 
 
+@pytest.mark.postgres
 def test_an_untouched_workbook_changes_nothing(world, client_of: Enter, at) -> None:
     worlds.report(worlds.milestone(world.lab, "Inventario"), "stuck", world.liaison, at, note="Falta")
     browser = client_of(world.liaison)
@@ -200,6 +205,7 @@ def test_an_untouched_workbook_changes_nothing(world, client_of: Enter, at) -> N
     assert sent_back(browser, taken(browser)).status_code == 302
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 @pytest.mark.parametrize(
     ("column", "value", "says"),
@@ -253,10 +259,10 @@ def bomb() -> bytes:
     return held.getvalue()
 
 
-@pytest.mark.parametrize("data", [b"", b"hola", b"PK\x03\x04", bomb()], ids=["empty", "text", "torn", "bomb"])
-def test_a_hostile_file_is_refused_with_a_reason(data: bytes) -> None:
+@pytest.mark.parametrize("data", [b"", b"hola", b"PK\x03\x04", bomb], ids=["empty", "text", "torn", "bomb"])
+def test_a_hostile_file_is_refused_with_a_reason(data) -> None:
     with pytest.raises(Refused):
-        imports.read_workbook(data)
+        imports.read_workbook(data() if callable(data) else data)
 
 
 @pytest.mark.parametrize(
@@ -275,6 +281,7 @@ def test_a_day_is_read_as_people_write_it_and_what_is_no_day_stays_as_typed(type
     assert line.said["happened_on"] == read
 
 
+@pytest.mark.slow
 def test_another_workbook_is_not_taken_for_ours(world, client_of: Enter) -> None:
     browser = client_of(world.liaison)
     book = taken(browser)
@@ -289,6 +296,7 @@ VALUES = st.one_of(
 )  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.one_database
 @pytest.mark.django_db
 @tries(30, soak=2000, allow=[HealthCheck.function_scoped_fixture])
@@ -321,6 +329,7 @@ def test_no_workbook_brings_the_reader_down(cells: Any, torn: int, is_torn: bool
     imports.write_answer(outcomes, who="Cultura")
 
 
+@pytest.mark.postgres
 def test_a_party_of_another_commitment_sees_only_its_own(world, client_of: Enter) -> None:
     book = taken(client_of(world.other_liaison))
     ids = {cell.value for cell in book.worksheets[0]["A"]} - {"ID"}

@@ -41,6 +41,7 @@ def test_each_party_carries_its_own_milestones(world: SimpleNamespace, at: datet
     assert found["Secretaría de Cultura"].figures.reported_percent == 0
 
 
+@pytest.mark.slow
 def test_punctuality_compares_with_the_date_agreed_first(world: SimpleNamespace, at: datetime) -> None:
     late, in_time = worlds.milestone(world.lab, "Directorio"), worlds.milestone(world.lab, "Convenios")
     plans.move_milestone(
@@ -54,6 +55,7 @@ def test_punctuality_compares_with_the_date_agreed_first(world: SimpleNamespace,
     assert found.days == (date(2023, 6, 12) - date(2023, 3, 31)).days + (date(2023, 6, 12) - date(2023, 6, 30)).days
 
 
+@pytest.mark.postgres
 def test_a_later_acceptance_does_not_make_it_end_later(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     piece = worlds.hand_in(leaf, world.liaison, at, kind="agreement")
@@ -67,6 +69,7 @@ def test_a_later_acceptance_does_not_make_it_end_later(world: SimpleNamespace, a
     assert Standing.objects.get(milestone=leaf).finished_at == at
 
 
+@pytest.mark.postgres
 def test_what_does_not_move_is_flagged_after_the_days_of_the_place(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Convenios")
     worlds.report(leaf, "in-progress", world.liaison, at)
@@ -83,6 +86,7 @@ def test_what_does_not_move_is_flagged_after_the_days_of_the_place(world: Simple
     assert (is_quiet(30), is_quiet(31)) == (False, True)
 
 
+@pytest.mark.postgres
 def test_many_milestones_cost_as_much_as_one(world: SimpleNamespace, at: datetime, django_assert_num_queries) -> None:
     few, all_of_them = Milestone.objects.filter(commitment=world.lab)[:1], queries.public_leaves(world.plan)
     for found in (Milestone.objects.filter(pk__in=[one.pk for one in few]), all_of_them):

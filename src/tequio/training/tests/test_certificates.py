@@ -75,6 +75,7 @@ def test_it_comes_by_a_private_link_and_anybody_verifies_it(world: Any, client: 
     assert "cuatro grupos" in client.post("/nl/constancias/", {"code": "ABC"}).text
 
 
+@pytest.mark.postgres
 def test_a_stranger_checks_it_with_hashes_alone_and_counts_nobody(world: Any, client: Client) -> None:
     cited = json.loads(bytes(feed().get(type="training.certificates-issued").entry))["data"]["text"]
     listed, code = client.get(f"/nl/constancias/{cited}.json").content, world.own.code.encode()
@@ -85,6 +86,8 @@ def test_a_stranger_checks_it_with_hashes_alone_and_counts_nobody(world: Any, cl
     assert (Certificate.objects.count(), len(seals)) == (6, 50)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize("is_alone", [True, False])
 def test_the_paper_is_verified_after_its_name_was_erased(
     world: Any, client: Client, at: datetime, is_alone: bool
@@ -106,6 +109,7 @@ def test_the_paper_is_verified_after_its_name_was_erased(
     assert judge(world) == "revoked"
 
 
+@pytest.mark.slow
 def test_a_corrected_name_holds_once_it_is_published(world: Any, at: datetime) -> None:
     url = f"{world.classroom.address('certificates')}{world.own.public_id}/corregir/"
     browser(world.coordination).post(url, {"name": "Fulana Muñoz"})
@@ -118,6 +122,8 @@ def test_a_corrected_name_holds_once_it_is_published(world: Any, at: datetime) -
     assert sum("Corregimos" in one.body for one in read_letters("Tu constancia")) == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_revoked_one_says_why_and_is_replaced_only_on_request(world: Any, client: Client) -> None:
     staff, url = browser(world.coordination), world.classroom.address("certificates")
     assert staff.post(f"{url}{world.own.public_id}/revocar/", {"ground": ""}).status_code == 422
@@ -136,6 +142,7 @@ def test_a_revoked_one_says_why_and_is_replaced_only_on_request(world: Any, clie
     assert judge(world, world.other.code) == "valid"
 
 
+@pytest.mark.postgres
 def test_changed_columns_change_no_verdict(world: Any, client: Client) -> None:
     actions.revoke_certificate(certificate=world.other, ground="absent", **world.by)
     Certificate.objects.update(name="Perengana", revoked_for="")
@@ -147,6 +154,7 @@ def test_changed_columns_change_no_verdict(world: Any, client: Client) -> None:
     assert judge(world, world.other.code) == "revoked"
 
 
+@pytest.mark.postgres
 def test_an_invented_one_is_not_valid_however_many_rows_agree(world: Any) -> None:
     code, listed = make_code(), world.own.issued_in
     Certificate.objects.create(workshop=world.classroom, issued_in=listed, key=hash_text(code), code=code, name="Yo")
@@ -167,6 +175,8 @@ def test_an_invented_one_is_not_valid_however_many_rows_agree(world: Any) -> Non
         assert judge(world, code) == "waiting"
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(("is_published", "validity"), [(True, "revoked"), (False, "unbacked")])
 def test_deleting_a_revocation_brings_nothing_back(world: Any, at: datetime, is_published: bool, validity: str) -> None:
     actions.revoke_certificate(certificate=world.own, ground="absent", **world.by)
@@ -179,6 +189,8 @@ def test_deleting_a_revocation_brings_nothing_back(world: Any, at: datetime, is_
     assert judge(world) == validity
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_whoever_comes_late_gets_one_and_many_cost_no_more_queries(world: Any, at: datetime) -> None:
     staff, url = browser(world.coordination), world.classroom.address("certificates")
     with CaptureQueriesContext(connection) as few:
@@ -197,6 +209,7 @@ def test_whoever_comes_late_gets_one_and_many_cost_no_more_queries(world: Any, a
         actions.issue_certificates(workshop=worlds.announced(world, at, 3), **world.by)
 
 
+@pytest.mark.slow
 @given(st.text(ids.CROCKFORD, min_size=16, max_size=16), st.randoms(), st.text())
 def test_a_code_is_read_however_it_is_typed(code: str, chance: Any, anything: str) -> None:
     alike = {"0": "0oO", "1": "1iIlL"}
@@ -209,6 +222,8 @@ def test_a_code_is_read_however_it_is_typed(code: str, chance: Any, anything: st
     assert len(read_code(anything)) in (0, 16)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_an_arrival_that_is_sent_after_the_report_still_earns_one(world: Any, at: datetime) -> None:
     worlds.report(world, world.classroom, at)
     take_notes(

@@ -40,6 +40,7 @@ def version(world: Any, at: datetime) -> Any:
     return catalogue.published(world, at).current
 
 
+@pytest.mark.slow
 def test_a_card_counts_or_adds_the_rows_of_its_version(world: Any, version: Any, at: datetime) -> None:
     cards = [make_card(world, version, at, **how) for how in ({"size": 2}, {"adds": "dias"}, {"by": "fecha"})]
     catalogue.publish(world, version.dataset, at, catalogue.REQUESTS + "A-007,2024-01-01,Salud,Mujer,90\n")
@@ -54,6 +55,7 @@ def test_a_card_counts_or_adds_the_rows_of_its_version(world: Any, version: Any,
             make_card(world, version, at, **wrong)
 
 
+@pytest.mark.postgres
 def test_a_card_is_private_until_published_and_again_once_changed(
     world: Any, version: Any, at: datetime, client: Client
 ) -> None:
@@ -75,6 +77,8 @@ def test_a_card_is_private_until_published_and_again_once_changed(
     assert not DataCard.objects.exists()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(("take_back", "left"), [(withdraw_version, 1), (erase_version, 0)])
 def test_a_card_goes_with_its_version(world: Any, version: Any, at: datetime, take_back: Any, left: int) -> None:
     card, staff = make_card(world, version, at), browser(world.coordination)
@@ -106,6 +110,8 @@ def test_no_picture_is_taken_without_words_credit_and_consent(world: Any, at: da
     assert File.objects.count() == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_a_picture_is_cleaned_and_erased_when_consent_is_withdrawn(
     world: Any, at: datetime, client: Client, django_capture_on_commit_callbacks: Any
 ) -> None:
@@ -126,6 +132,7 @@ def test_a_picture_is_cleaned_and_erased_when_consent_is_withdrawn(
     assert picture.alt not in client.get(world.classroom.get_absolute_url()).text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("answer", "statuses"), [("", [403, 404]), ("yes", [403, 404]), ("no", [200, 200])])
 def test_a_picture_and_its_small_copy_wait_for_the_answer(
     world: Any, at: datetime, client: Client, answer: str, statuses: list[int]
@@ -139,6 +146,7 @@ def test_a_picture_and_its_small_copy_wait_for_the_answer(
     assert picture.alt in browser(world.coordination).get(world.classroom.address("gallery")).text
 
 
+@pytest.mark.postgres
 def test_its_words_are_corrected_and_a_restore_does_not_bring_it_back(world: Any, at: datetime, client: Client) -> None:
     picture = show_picture(world, at)
     for _twice in range(2):

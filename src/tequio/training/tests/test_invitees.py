@@ -62,6 +62,8 @@ def send(world: Any, **sent: str) -> dict[str, str]:
     return {one.to[0][0]: str(one.body) for one in mail.outbox}
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_invited_register_decline_or_are_reminded_once_and_all_are_erased(world: Any, at: datetime) -> None:
     culture = world.institutions.culture
     bring(world, pasted="\n".join(f"Núñez {n}, {n}@mapa.example, {culture.name}" for n in "abcde"), profile=UT)
@@ -100,6 +102,7 @@ def test_the_invited_register_decline_or_are_reminded_once_and_all_are_erased(wo
     assert queries.count_replies(queries.list_invitees(world.seating)) == page.context["counts"]
 
 
+@pytest.mark.postgres
 def test_the_directory_is_mapped_by_the_profiles_of_the_place(world: Any, at: datetime) -> None:
     culture = world.institutions.culture
     for n, title in enumerate(["Directora de Tecnologías", "Titular de la UT", "Archivo del Instituto"]):
@@ -118,6 +121,7 @@ def test_the_directory_is_mapped_by_the_profiles_of_the_place(world: Any, at: da
     assert queries.map_directory(place, at.date(), queries.profiles_of(place), public_only=True) == []
 
 
+@pytest.mark.slow
 def test_a_pasted_list_is_read_whatever_its_order_and_separators(world: Any) -> None:
     chance, culture = dice(114), world.institutions.culture.name
     names, profiles = InstitutionNames(world.jurisdiction), queries.profiles_of(world.jurisdiction)
@@ -138,6 +142,7 @@ def test_a_pasted_list_is_read_whatever_its_order_and_separators(world: Any) -> 
         assert all(re.fullmatch(r"[^@\s]+@[\w.]+", one.email) for one in reading.people)
 
 
+@pytest.mark.postgres
 def test_files_and_addressees_are_read_and_nobody_is_listed_twice(world: Any) -> None:
     rows = [["Personas mapeadas"], ["No.", "Nombre", "Apellidos", "E-mail", "Perfil"]]
     rows += [["1", "Ána", "Núñez", "a@mapa.example", "TI"], ["2", "Sin", "Buzón", "", "UT"]]
@@ -154,6 +159,7 @@ def test_files_and_addressees_are_read_and_nobody_is_listed_twice(world: Any) ->
     assert [(one[1], one[3]) for one in listed(world)] == [("Núñez, Ana", IT), ("Luis", ""), ("", "")]
 
 
+@pytest.mark.slow
 def test_a_list_with_a_fault_or_past_the_limit_saves_nobody(world: Any) -> None:
     many = "\n".join(f"{n}@mapa.example" for n in range(2000))
     for wrong, said in (
@@ -167,6 +173,7 @@ def test_a_list_with_a_fault_or_past_the_limit_saves_nobody(world: Any) -> None:
     assert listed(world) == []
 
 
+@pytest.mark.slow
 def test_the_demo_seats_49_people_of_13_institutions_at_7_tables(world: Any, at: datetime) -> None:
     lines = json.loads((ROOT / "demo/seating/nuevo-leon.json").read_text(encoding="utf-8"))
     for _day, _who, what, told in lines:

@@ -52,6 +52,7 @@ def read_matrix(query: str = "") -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(Client().get(f"/nl/talleres.csv{query}").getvalue().decode("utf-8-sig"))))
 
 
+@pytest.mark.slow
 def test_writes_itself_from_the_door_and_gives_tasks(world: Any, at: datetime, client: Client) -> None:
     made, own = worlds.announced(world, at), world.liaison.office.institution
     worlds.material(world, at, made)
@@ -90,6 +91,7 @@ def test_counts_an_institution_once_however_it_is_typed(world: Any, at: datetime
     assert report.workshop.gathering.minute["parties"] == [name, "Ágora"]
 
 
+@pytest.mark.slow
 def test_is_frozen_until_it_is_corrected_with_a_reason(world: Any, at: datetime, client: Client) -> None:
     made = worlds.draft(world, at)
     first, url = worlds.report(world, made, at), made.gathering.address("report_pdf")
@@ -106,6 +108,8 @@ def test_is_frozen_until_it_is_corrected_with_a_reason(world: Any, at: datetime,
     assert [words for words in ("2 49 3", "Versión 2", "Horas", "CC BY-NC-SA") if words not in said] == []
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_is_evidence_once_somebody_else_accepts_it(world: Any, at: datetime, client: Client) -> None:
     made, leaf = worlds.draft(world, at, commitment=world.lab), world.lab.milestones.first()
     report = worlds.report(world, made, at)
@@ -122,6 +126,8 @@ def test_is_evidence_once_somebody_else_accepts_it(world: Any, at: datetime, cli
     assert "2 49 2" in read_words(client.get(piece.address).getvalue())
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_feeds_the_matrix_and_the_indicators(world: Any, at: datetime) -> None:
     about: dict[str, Any] = {"activity": "webinar", "commitment": world.lab}
     held = [worlds.draft(world, at, -40, **about), worlds.draft(world, at, university="=Universidad", **about)]
@@ -145,6 +151,7 @@ def test_feeds_the_matrix_and_the_indicators(world: Any, at: datetime) -> None:
     assert [one.people for one in queries.count_activities(world.lab, day, day)] == [15]
 
 
+@pytest.mark.slow
 def test_counts_for_outreach_for_two_years(world: Any, at: datetime, client: Client) -> None:
     def lights() -> list[str]:
         told = client.get("/nl/requisitos-minimos.json").json()["requirements"]
@@ -159,6 +166,7 @@ def test_counts_for_outreach_for_two_years(world: Any, at: datetime, client: Cli
     assert queries.judge_outreach(world.jurisdiction, made.gathering.on + timedelta(days=732))[0].light == "unmet"
 
 
+@pytest.mark.slow
 def test_costs_the_same_queries_among_many(world: Any, at: datetime) -> None:
     cycle, first = worlds.cycle(world, at), worlds.announced(world, at)
 
@@ -180,6 +188,8 @@ def test_costs_the_same_queries_among_many(world: Any, at: datetime) -> None:
     assert cost(1) >= cost(10)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_is_told_by_the_demo(world: Any) -> None:
     files = [ROOT / "demo" / folder / "nuevo-leon.json" for folder in ("workshops", "seating")]
     story = [line for one in files for line in json.loads(one.read_bytes())]
@@ -193,6 +203,8 @@ def test_is_told_by_the_demo(world: Any) -> None:
     assert Evidence.objects.filter(file__is_private=False).count() == 1
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_demo_has_tables_and_certificates_that_its_first_night_does_not_erase(world: Any, at: datetime) -> None:
     old, recent = (
         json.loads((ROOT / "demo" / one / "nuevo-leon.json").read_bytes()) for one in ("workshops", "training")
@@ -209,6 +221,7 @@ def test_the_demo_has_tables_and_certificates_that_its_first_night_does_not_eras
     assert held.gathering.seating.invitees.filter(profile="Toma de decisiones").count() == 6
 
 
+@pytest.mark.slow
 def test_what_a_report_does_not_know_is_not_made_up(world: Any, client: Client, at: datetime) -> None:
     held = worlds.announced(world, at, title="Sin lista")
     worlds.report(world, held, at, attendance=[{"sector": "unsorted", "women": 9}], minute={"parties": ""})

@@ -60,6 +60,7 @@ def sizes(world: Any) -> list[int]:
     return [one.size for one in queries.read_room(world.workshop).tables]
 
 
+@pytest.mark.slow
 def test_a_thousand_random_rooms_keep_every_bound_and_mix_as_well_as_can_be() -> None:
     chance = dice(115)
     for _room in range(1000):
@@ -121,6 +122,8 @@ def test_a_table_of_nine_is_refused_and_a_swap_is_not(world: Any) -> None:
     assert sizes(world) == [7, 8]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_whoever_comes_late_is_seated_and_nobody_moves(world: Any, at: datetime) -> None:
     come(world, 15)
     absent, token = register(world.seating, at, 1)
@@ -141,6 +144,8 @@ def test_whoever_comes_late_is_seated_and_nobody_moves(world: Any, at: datetime)
     assert set(before.values()) <= set(seats(world).values())
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_lists_cost_the_same_for_many_and_end_with_the_names(world: Any, at: datetime) -> None:
     room, met = world.workshop.address("seats"), world.workshop.gathering
     urls = [

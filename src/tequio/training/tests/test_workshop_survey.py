@@ -28,6 +28,8 @@ from tequio.training.tests import worlds
 from tequio.training.tests.worlds_classroom import classroom, read_letters
 from tests.changed import ROOT
 
+pytestmark = pytest.mark.postgres
+
 
 @pytest.fixture
 def world(db: None, at: datetime) -> Iterator[Any]:
@@ -54,6 +56,7 @@ def test_facilitation_opens_the_next_with_the_questions_of_the_last(world: Any, 
     assert (len(asked), asked[1], second.naming, second.asks_profile) == (5, "¿Se oía bien?", "anonymous", False)
 
 
+@pytest.mark.slow
 def test_whoever_attended_gets_the_same_link_once(world: Any) -> None:
     actions.mail_survey(workshop=world.classroom, **world.by)
     first, second = read_letters("¿Cómo estuvo")
@@ -88,6 +91,7 @@ def test_it_closes_by_itself_hides_the_few_and_can_open_again(world: Any, at: da
     assert queries.takes_answers(actions.offer_survey(closes_on=later.date(), **again), later)
 
 
+@pytest.mark.slow
 def test_the_demo_tells_it_and_a_certificate_that_visitors_can_try(db: None, at: datetime, client: Client) -> None:
     world = classroom(at)
     arrange_tables(workshop=world.classroom, **world.by)

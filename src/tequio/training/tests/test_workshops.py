@@ -27,6 +27,8 @@ from tequio.training.models import Cycle, Workshop
 from tequio.training.tests import worlds
 from tequio.training.tests.worlds import send_form
 
+pytestmark = pytest.mark.postgres
+
 TYPED = {"title": "Datos <b>", "purpose": "Aprender", "audience": "Enlaces", "on": "30/05/2024", "venue": "Sala"}
 SLIDES = {"title": "Láminas", "credit": "Formación", "licence": "cc-by-nc-sa-4.0"}
 
@@ -59,6 +61,7 @@ def test_writes_it_in_one_form_and_everybody_reads_one_page(world: Any, at: date
     assert record.feed().count() == facts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("duration", ["0", "-2", "99999"])
 def test_is_refused_a_duration_that_is_none(world: Any, duration: str) -> None:
     answer = send_form(world.browser, "/nl/talleres/nuevo/", **TYPED, duration=duration)
@@ -67,6 +70,7 @@ def test_is_refused_a_duration_that_is_none(world: Any, duration: str) -> None:
     assert not Gathering.objects.exists()
 
 
+@pytest.mark.slow
 def test_keeps_the_programme_in_order_and_in_the_record(world: Any, at: datetime, client: Client) -> None:
     made, typed = worlds.announced(world, at), {"partes-2-organisation": world.institutions.culture.name.upper()}
     for n, title in enumerate(("Ejercicio", "Charla", "Intervención")):
@@ -99,6 +103,7 @@ def test_saves_nothing_of_a_programme_that_is_refused(world: Any, at: datetime, 
     assert not made.segments.exists()
 
 
+@pytest.mark.slow
 def test_completes_a_gathering_of_before_whose_kind_then_stays(world: Any, at: datetime) -> None:
     met = meetings.session(world, at, kind="workshop", hours="Por la tarde", purpose="Aprender")
     assert met.address("training:edit") in world.browser.get(met.get_absolute_url()).text
@@ -113,6 +118,7 @@ def test_completes_a_gathering_of_before_whose_kind_then_stays(world: Any, at: d
     assert no.value.field == "kind"
 
 
+@pytest.mark.slow
 def test_moves_and_renames_stages_without_losing_their_workshops(world: Any, at: datetime, client: Client) -> None:
     send_form(
         world.browser, "/nl/ciclos/nuevo/", title="Reservado", year="2024", stages="1. Uno\r\n2. Dos\r\n\r\n3. Tres"
@@ -138,6 +144,7 @@ def test_adds_no_material_without_credit_licence_and_content(world: Any, at: dat
     assert not Material.objects.exists()
 
 
+@pytest.mark.slow
 def test_shares_a_file_from_its_publication_to_its_withdrawal(world: Any, at: datetime, client: Client) -> None:
     made = worlds.announced(world, at)
     send_form(world.browser, made.address("add_material"), **SLIDES, upload=SimpleUploadedFile("a.txt", b"Primera"))

@@ -15,6 +15,7 @@ def write(source: str, **context: object) -> str:
     return engines["django"].from_string(source).render(context)
 
 
+@pytest.mark.slow
 def test_in_every_form_of_the_tag() -> None:
     forms = "{% url 'tracking:plans' a %} {% url 'tracking:plans' jurisdiction=a %} {% url 'tracking:plans' a as b %}"
 

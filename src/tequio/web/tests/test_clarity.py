@@ -20,7 +20,6 @@ from tequio.web.fields import list_box
 from tequio.web.views import clarity
 from tests.browser import LOOKS, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser",)
 pytestmark = pytest.mark.urls("tequio.web.tests.urls")
 
 PAGE, FIELD = "/lenguaje-claro/", "/lenguaje-claro/campo/"
@@ -47,6 +46,7 @@ def test_marks_nest_and_what_was_written_stays_text() -> None:
     assert marked.xpath("span")[0].xpath("text()")[2].startswith(" <b>a fin</b> ")
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 def test_anybody_has_a_text_marked_and_nothing_is_kept(client: Client, site: str) -> None:
     empty = html.fromstring(client.get(PAGE).text)
@@ -63,6 +63,7 @@ def test_anybody_has_a_text_marked_and_nothing_is_kept(client: Client, site: str
     assert [one["sql"] for one in asked if not one["sql"].startswith("SELECT")] == []
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize("sent", [{}, {"text": " \0"}, {"prose_fields": "a=A&%%&=", "a": ""}])
 def test_no_text_is_asked_for(client: Client, site: str, sent: dict[str, str]) -> None:

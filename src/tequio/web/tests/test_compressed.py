@@ -9,6 +9,7 @@ from django.test import Client, RequestFactory
 from tequio.web.middleware import GZipPagesMiddleware
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 def test_a_page_travels_compressed_and_reads_the_same(client: Client, site: str) -> None:
     whole = client.get("/accesibilidad/")

@@ -13,7 +13,7 @@ from django.test import RequestFactory
 from tequio.web import counters, rate
 from tests.installation import Installation
 
-pytest_plugins = ("tests.installation",)
+pytestmark = pytest.mark.postgres
 
 # Each of two processes tries as often as this says, once both are ready.
 TRY = """
@@ -68,6 +68,7 @@ print(json.dumps([answer.status_code, answer.headers.get("Retry-After"), answer.
 """
 
 
+@pytest.mark.slow
 def test_counters_outlive_hundreds_of_others(db: None, rf: RequestFactory) -> None:
     def are_spent(prefix: str, people: int) -> set[bool]:
         return {rate.is_spent(rf.post("/"), "x", most=1, who=f"{prefix}{one}") for one in range(people)}
@@ -89,7 +90,7 @@ def test_a_count_begins_anew_when_its_time_is_over(db: None, monkeypatch: pytest
 @pytest.mark.parametrize(
     ("attempt", "times", "most"), [(OURS, 150, 200), (ALLAUTHS, 25, 30)], ids=["ours", "allauth's"]
 )
-@pytest.mark.long
+@pytest.mark.soak
 def test_two_processes_count_as_one(
     installation: Installation, tmp_path: Path, attempt: str, times: int, most: int
 ) -> None:
@@ -101,6 +102,7 @@ def test_two_processes_count_as_one(
         assert sum(json.loads(out.readline()) for out in outs) == most
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("trouble", [FULL, LOCKED], ids=["full disk", "locked"])
 def test_a_database_that_cannot_save_is_told_and_opens_nothing(installation: Installation, trouble: str) -> None:
     if trouble is FULL and "postgres" in installation.env["DATABASE_URL"]:

@@ -10,7 +10,6 @@ from django.test import Client
 
 from tests.browser import LOOKS, Look, Visit, axe, overflow
 
-pytest_plugins = ("tests.browser",)
 pytestmark = [pytest.mark.browser, pytest.mark.urls("tequio.web.tests.urls")]
 
 STATEMENTS = ["/accesibilidad/", "/privacidad/", "/contacto/"]

@@ -79,6 +79,7 @@ def test_a_card_has_one_picture_and_no_links() -> None:
     assert 'role="img" aria-label="Milestones: 1 (stuck: 1)"' in drawn
 
 
+@pytest.mark.slow
 @given(rows=rows, compact=st.booleans())
 def test_any_title_gives_well_formed_markup_without_inline_style(rows: list[Row], compact: bool) -> None:
     printable = [

@@ -84,6 +84,7 @@ def test_a_page_that_opens_without_a_line_has_the_content_policy_of_the_site(cli
     assert set(policy.split("; ")) == set(given.split("; "))
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize("path", ["/componentes/", "/privacidad/", "/denied/", "/cuenta/login/"])
 def test_no_page_has_style_or_script_in_line_or_from_elsewhere(client: Client, site: str, path: str) -> None:

@@ -21,6 +21,7 @@ def fail(error: Exception, sent: dict[str, str] | None = None) -> HttpResponse:
         return views.server_error(request)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("error", [OperationalError("away"), OSError(errno.ENOSPC, "full"), OSError(errno.EROFS, "")])
 def test_what_was_typed_can_be_sent_again(error: Exception) -> None:
     answer = fail(error, {"text": "Falta <agua>\nen mi colonia", "csrfmiddlewaretoken": "x"})

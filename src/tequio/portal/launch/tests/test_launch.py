@@ -93,6 +93,8 @@ def test_a_name_without_its_kind_of_office_is_recognised(one, other, is_same):
     assert names.is_shortened(one, other) is names.is_shortened(other, one) is is_same
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_look_alikes_are_published_under_one_name(world):
     bring(world)
     send(world, "institutions")
@@ -120,6 +122,8 @@ def test_who_answers_is_named_for_all_or_for_each_and_is_never_a_person(world):
     assert [one.parties.get().name for one in world.new.commitments.all()] == ["Parques", "Secretaría de Cultura"]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_headline_of_the_preview_is_the_public_one_and_nothing_is_public_before(world):
     facts = record.feed().count()
     bring(world)
@@ -142,6 +146,8 @@ def test_the_headline_of_the_preview_is_the_public_one_and_nothing_is_public_bef
     assert not Launch.objects.exists()
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_another_choice_shows_its_headline_first_and_the_rest_can_follow(world):
     bring(world)
     send(world, "progress")
@@ -165,6 +171,7 @@ def test_a_refusal_on_the_way_publishes_nothing(world):
     assert not world.new.commitments.filter(state="published").exists()
 
 
+@pytest.mark.slow
 def test_all_that_is_past_is_noted_at_once_and_a_wrong_day_is_refused(world):
     bring(world)
     day = f"day-{step('Publicar contratos').public_id}"
@@ -179,6 +186,7 @@ def test_all_that_is_past_is_noted_at_once_and_a_wrong_day_is_refused(world):
     assert not Standing.objects.filter(milestone=step("Revisar las tomas")).exists()
 
 
+@pytest.mark.postgres
 def test_a_long_plan_is_noted_page_by_page(world, monkeypatch):
     monkeypatch.setattr(views, "PER_PAGE", 3)
     bring(world)
@@ -188,6 +196,8 @@ def test_a_long_plan_is_noted_page_by_page(world, monkeypatch):
     assert len(Launch.objects.get().progress) == 5
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_what_was_noted_as_finished_asks_its_liaison_for_evidence(world, at):
     bring(world)
     send(world, "progress")
@@ -207,6 +217,8 @@ def test_what_was_noted_as_finished_asks_its_liaison_for_evidence(world, at):
         tracking.report_prior_status(milestone=done, status="finished", actor=world.liaison, at=at)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(("months", "ends"), [(3, [6, 9, 12]), (12, [12]), (0, [])])
 def test_periods_are_fixed_from_today_on(world, months, ends):
     bring(world)
@@ -217,6 +229,7 @@ def test_periods_are_fixed_from_today_on(world, months, ends):
     assert [one.ends_on.month for one in Period.objects.filter(plan=world.new).order_by("ends_on")] == ends
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_member", [True, False])
 def test_only_a_member_of_the_partnership_is_scored_by_its_requirements(world, is_member):
     bring(world)
@@ -236,6 +249,8 @@ def test_only_a_member_of_the_partnership_is_scored_by_its_requirements(world, i
     assert ("/nl/alianza/" in stranger.get(world.plan.get_absolute_url()).text) is is_member
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 @pytest.mark.parametrize(
     ("wrong", "field"),
     [
@@ -260,6 +275,7 @@ def test_nobody_is_invited_until_the_verifier_is_somebody_who_can_verify(world, 
     assert invited == {"agua@example.org": "liaison", "ojo@example.org": "monitoring-body"}
 
 
+@pytest.mark.slow
 def test_the_desk_resumes_it_and_a_plan_that_has_not_begun_is_not_asked_for_progress(world):
     bring(world, start=date(2023, 7, 1))
     assert send(world, "institutions").url == url(world, "rules")
@@ -268,6 +284,7 @@ def test_the_desk_resumes_it_and_a_plan_that_has_not_begun_is_not_asked_for_prog
     assert world.client.get(url(world)).url == url(world, "rules")
 
 
+@pytest.mark.slow
 def test_the_short_way_to_publish_has_the_ready_commitments_ticked_too(world):
     bring(world)
     page = world.client.get(reverse("plans:publish_plan", args=["nl", world.new.public_id]))
@@ -275,6 +292,8 @@ def test_the_short_way_to_publish_has_the_ready_commitments_ticked_too(world):
     assert len(html.fromstring(page.text).xpath("//input[@name='commitments'][@checked]")) == 3
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_not_started_in_the_file_is_a_report_and_an_empty_cell_is_none(world):
     bring(world, MATRIX.replace("En proceso", "No iniciado"))
     send(world, "progress")
@@ -287,6 +306,7 @@ def test_not_started_in_the_file_is_a_report_and_an_empty_cell_is_none(world):
     assert not Standing.objects.filter(milestone=step("Revisar las tomas")).exists()
 
 
+@pytest.mark.slow
 def test_bad_news_of_the_file_survives_the_bulk_tick_and_the_tick_can_be_undone(world):
     bring(world, MATRIX.replace("28/02/2023,Concluido", "28/02/2023,No cumplido"))
     assert send(world, "progress", {f"status-{step('Medir los pozos').public_id}": "incomplete"}).status_code == 422
@@ -301,6 +321,7 @@ def test_bad_news_of_the_file_survives_the_bulk_tick_and_the_tick_can_be_undone(
     assert not Standing.objects.filter(milestone=step("Abrir el mapa")).exists()
 
 
+@pytest.mark.slow
 def test_a_name_that_was_corrected_is_published_as_corrected(world):
     bring(world, MATRIX.replace("Agua Potable", "Agua Potabel"))
     edit = reverse("people:edit-institution", args=["nl", body("Agua Potabel").public_id])
@@ -312,6 +333,7 @@ def test_a_name_that_was_corrected_is_published_as_corrected(world):
     assert "Potabel" not in step("Medir los pozos").commitment.publications.get().document
 
 
+@pytest.mark.slow
 def test_an_unknown_day_makes_nothing_late_and_is_asked_with_the_evidence(world, at):
     bring(world)
     send(world, "progress")
@@ -332,6 +354,7 @@ def test_an_unknown_day_makes_nothing_late_and_is_asked_with_the_evidence(world,
     assert verdicts_of([done.commitment], at=at)[done.commitment_id].code == "kept"
 
 
+@pytest.mark.postgres
 def test_working_notes_and_percentages_are_no_part_of_the_promise(world):
     headings = "Compromiso,Fecha de término,Estatus,% de avance,Observaciones,Eje\n"
     bring(world, headings + "Doce plazas,2023,En proceso,40%,No contestan,Ciudad\n")

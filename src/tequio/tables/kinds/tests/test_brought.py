@@ -12,6 +12,8 @@ import pytest
 from tequio.tables.finding import Severity
 from tequio.tables.tests.brought import Brought, bring, reference_table
 
+pytestmark = pytest.mark.slow
+
 
 def brought(columns: dict[str, Sequence[str]]) -> Brought:
     """Check and convert a table of some columns, behind one that tells its rows apart."""

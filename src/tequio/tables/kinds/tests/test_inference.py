@@ -9,6 +9,7 @@ from tequio.tables.kinds.reading import Kind, Order
 from tequio.tables.kinds.values import value_of
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cells", "kind"),
     [

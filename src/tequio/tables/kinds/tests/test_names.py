@@ -80,6 +80,7 @@ def test_dates_that_stay_text_get_a_word() -> None:
     assert judged("fecha", ["13/01/2024", "14/01/2024", "15/01/2024", "2019"]) == ("string", {"numbers-among-text"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("day", "is_loss"), [("{}/1/2024", True), ("1/{}/2024", False)])
 def test_an_open_order_is_a_loss_where_the_dates_may_begin_months(day: str, is_loss: bool) -> None:
     found = bring("fecha,valor\n" + "".join(f"{day.format(one)},{one}\n" for one in range(1, 7)))

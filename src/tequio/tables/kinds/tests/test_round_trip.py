@@ -7,6 +7,7 @@ from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
 
 import duckdb
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -16,6 +17,8 @@ from tequio.tables.kinds.tests.test_brought import brought
 from tequio.tables.kinds.values import NotAValue, value_of
 from tequio.tables.rules.duck import DuckDB
 from tests.chance import tries
+
+pytestmark = pytest.mark.slow
 
 MEMORY = duckdb.connect()
 Meant = tuple[str, object]  # a cell, and what its writer meant: its own text, if it is a code or a word

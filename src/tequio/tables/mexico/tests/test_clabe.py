@@ -21,6 +21,7 @@ def by_hand(key: str) -> bool:
     return (10 - int(str(total)[-1])) % 10 == int(key[17])
 
 
+@pytest.mark.slow
 @tries(200, soak=10_000)
 @given(DIGITS)
 def test_it_is_what_the_rule_says(key: str) -> None:

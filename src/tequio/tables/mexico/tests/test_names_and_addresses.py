@@ -51,6 +51,7 @@ def test_a_name_and_a_surname_are_a_person(text: str) -> None:
     assert names.is_name(text)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", NOT_PEOPLE)
 def test_a_municipality_an_institution_or_a_street_is_not(text: str) -> None:
     assert names.likelihood(text) < names.ENOUGH

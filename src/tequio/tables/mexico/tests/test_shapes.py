@@ -25,6 +25,7 @@ TEXTS = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SHAPES)
 def test_re2_finds_what_python_finds(name: str) -> None:
     found = duckdb.execute(

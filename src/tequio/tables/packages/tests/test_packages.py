@@ -55,6 +55,7 @@ def name_fields(*names: str) -> list[dict[str, Any]]:
     return [{"name": one} for one in names]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["descriptor", "folder", "zip", "zip of a folder"])
 def test_each_resource_is_checked_with_its_keys(form: str, tmp_path: Path) -> None:
     keys = [
@@ -91,6 +92,7 @@ def test_each_resource_is_checked_with_its_keys(form: str, tmp_path: Path) -> No
         checked.check_file(path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("content", "said"),
     [
@@ -227,6 +229,7 @@ def test_the_header_of_a_later_file_is_no_row_and_its_order_counts(tmp_path: Pat
     assert refused.value.code == "package-columns"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("way", "codes"), [("%m/%d/%Y", ["mixed-order"]), ("%d/%m/%Y", [])])
 def test_a_date_against_its_declared_order_is_said(way: str, codes: list[str], tmp_path: Path) -> None:
     schema = {"fields": [{"name": "id"}, {"name": "f", "type": "date", "format": way}]}

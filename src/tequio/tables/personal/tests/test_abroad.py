@@ -6,6 +6,8 @@ import pytest
 
 from tequio.tables.tests.brought import bring
 
+pytestmark = pytest.mark.slow
+
 
 def alarms(header: str, rows: list[str]) -> set[tuple[str, str]]:
     found = bring("\n".join([header, *rows, ""]))

@@ -23,6 +23,7 @@ def undecided(columns: dict[str, list[str]], *, is_wary: bool = False) -> set[st
         return {one.column for one in scan(connection, is_wary=is_wary) if one.needs_decision}
 
 
+@pytest.mark.slow
 def test_the_reference_file_of_municipalities_holds_no_personal_data() -> None:
     found = bring(reference_table("municipio-con-nombre.csv"))
 
@@ -45,6 +46,7 @@ QUIET: dict[str, dict[str, list[str]]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", QUIET)
 def test_no_decision_is_needed_for(name: str) -> None:
     assert undecided(QUIET[name]) == set()
@@ -88,6 +90,7 @@ LISTS: dict[str, tuple[dict[str, list[str]], set[str]]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LISTS)
 def test_people_are_still_found_in(name: str) -> None:
     columns, expected = LISTS[name]

@@ -10,6 +10,8 @@ from tequio.tables.personal.tests.made_up import table
 from tequio.tables.personal.treatment import apply
 from tequio.tables.tests.brought import bring, reference_table
 
+pytestmark = pytest.mark.slow
+
 PATIENTS = {
     "nacimiento": ["1984-03-02", "23/11/1991", "14 de julio de 1979", "30-Ene-2002", "19660909", "17/12/58"],
     "sexo": ["F", "M", "F", "M", "F", "M"],

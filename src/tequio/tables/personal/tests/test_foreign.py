@@ -14,6 +14,7 @@ def suspect(column: str, *cells: str) -> list[tuple[str, int, str]]:
         return [(one.kind, one.cells, "company" if one.official else one.confidence) for one in scan(connection)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("column", "cells", "kind", "how"),
     [
@@ -46,6 +47,7 @@ def test_a_key_is_found(column: str, cells: list[str], kind: str, how: str) -> N
     assert suspect(column, *cells) == [(kind, len(cells), how)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("column", "cells"),
     [

@@ -47,6 +47,7 @@ def planted() -> dict[str, list[str | None]]:
     }  # fmt: skip
 
 
+@pytest.mark.slow
 def test_a_register_without_personal_data_raises_no_suspicion() -> None:
     with table(planted()) as connection:
         suspicions = scan(connection)
@@ -66,6 +67,7 @@ PLANTS: list[tuple[str, str, Callable[[int], str], Confidence]] = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "column", "make", "confidence"), PLANTS, ids=[plant[0] for plant in PLANTS])
 def test_a_column_of_its_own_is_counted_cell_by_cell(
     kind: str, column: str, make: Callable[[int], str], confidence: Confidence
@@ -93,6 +95,7 @@ INSIDE: list[tuple[str, str, Callable[[int], str], Confidence]] = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "text", "make", "confidence"), INSIDE, ids=[plant[0] for plant in INSIDE])
 def test_it_is_found_inside_a_long_text(
     kind: str, text: str, make: Callable[[int], str], confidence: Confidence
@@ -150,6 +153,7 @@ def test_a_companys_key_is_told_and_needs_no_decision() -> None:
     assert [(one.kind, one.cells, one.official) for one in suspicions] == [("rfc-company", 10, True)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("column", ["CURP", "rfc", "Correo electrónico", "Tel. celular", "CLABE interbancaria"])
 def test_an_empty_column_of_that_name_is_a_note(column: str) -> None:
     suspicions = notes({column: [None, ""], "otra": ["a", "b"]})
@@ -214,6 +218,7 @@ FALSE_ALARMS: dict[str, tuple[str, list[str]]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FALSE_ALARMS)
 def test_no_alarm_for(name: str) -> None:
     column, values = FALSE_ALARMS[name]
@@ -282,6 +287,7 @@ CELLS: dict[str, Callable[[int], str | None]] = {
 }
 
 
+@pytest.mark.slow
 @tries(40)
 @given(st.lists(st.sampled_from(sorted(CELLS)), min_size=1, max_size=60))
 def test_whatever_is_planted_is_counted_and_nothing_else(plan: list[str]) -> None:

@@ -16,6 +16,8 @@ from tequio.tables.rules.local import Local
 from tequio.tables.tests.brought import bring
 from tests.chance import tries
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("kind", [kind for kind in KINDS if kind.unnamed], ids=lambda kind: kind.code)
 @tries(25)

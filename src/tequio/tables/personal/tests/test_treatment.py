@@ -157,6 +157,7 @@ TABLES = st.dictionaries(
 )
 
 
+@pytest.mark.slow
 @tries(200)
 @given(TABLES)
 def test_no_line_of_a_table_has_a_single_hidden_count_while_another_could_hide_it(

@@ -28,6 +28,7 @@ SAY = lambda body: line.sendall(struct.pack(">I", len(body)) + body)
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "says",
     [
@@ -88,6 +89,7 @@ def test_a_child_inherits_nothing_of_the_server(tmp_path, monkeypatch):
     assert str(tmp_path / "secret") not in held
 
 
+@pytest.mark.slow
 def test_no_process_and_no_thread_is_left_behind(tmp_path):
     version, others = versions.make(tmp_path), set(threading.enumerate())
     with Sandbox(workers=2, deadline=HANG) as sandbox:

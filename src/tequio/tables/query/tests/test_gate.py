@@ -29,6 +29,7 @@ def judged(sql: str, parser: duckdb.DuckDBPyConnection) -> None:
     gate.judge(sql, tables=("data",), parser=parser)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(set(attacks.ALL) - HANG - SLOW))
 def test_the_gate_alone_stops(name, parser):
     with pytest.raises(Refused) as no:
@@ -38,6 +39,7 @@ def test_the_gate_alone_stops(name, parser):
     assert "Traceback" not in str(no.value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "sql",
     [

@@ -43,6 +43,7 @@ def test_leaves_one_seat_to_all_who_took_long_and_forgives_them_in_time():
     assert try_seat(seats, "worst") == "seated"
 
 
+@pytest.mark.slow
 def test_starts_when_asked_keeps_a_lane_for_what_is_published_and_forgets_what_is_erased(tmp_path):
     lanes, path, many = Lanes(1), str(versions.make(tmp_path)), "FROM range(20000)"
     assert lanes._strangers.sandbox is lanes._reviewed.sandbox is None

@@ -24,7 +24,6 @@ from tests.waiting import HANG, until
 # The child as it is, but for the judge: what stands when the gate has a hole.
 UNGATED = _BOOT.replace("[1]))", "[1]), judge=lambda sql, parser: None)")
 LONGEST = 4.0  # seconds
-pytestmark = [pytest.mark.soak] if IS_SOAK else []
 
 
 @pytest.fixture(scope="module")
@@ -132,6 +131,7 @@ WORST = {
 TRIED = [one for one in attacks.ALL if IS_SOAK or one not in attacks.BOMBS or one in WORST]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("neighbour", ["gated"], indirect=True)
 @pytest.mark.parametrize("name", TRIED)
 def test_an_attack_is_refused_or_killed_while_another_is_answered(name, neighbour, gated, attacked):
@@ -150,6 +150,7 @@ def test_an_attack_is_refused_or_killed_while_another_is_answered(name, neighbou
 HARMLESS = {*attacks.LEAKS, "factorial in a loop"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("neighbour", ["ungated"], indirect=True)
 @pytest.mark.parametrize("name", TRIED)
 def test_without_the_gate_an_attack_is_refused_harmless_or_killed(name, neighbour, ungated, attacked, folder):
@@ -168,6 +169,7 @@ def test_no_question_is_waited_for_longer_than_four_seconds():
         assert sandbox.bounds.deadline + GRACE < LONGEST
 
 
+@pytest.mark.slow
 def test_a_child_that_says_nothing_is_killed(version):
     with Sandbox(workers=1, deadline=0.1) as sandbox:
         child = sandbox._start_child()
@@ -228,6 +230,7 @@ def test_what_python_would_blur_comes_as_text(gated, version):
     assert answer.types[0] == "INTERVAL"
 
 
+@pytest.mark.slow
 def test_an_answer_is_cut_at_the_most_rows(version):
     with Sandbox(workers=1, deadline=HANG, most_rows=10) as sandbox:
         cut = sandbox.ask(version, "SELECT folio FROM data ORDER BY folio")
@@ -237,6 +240,7 @@ def test_an_answer_is_cut_at_the_most_rows(version):
     assert (len(whole.rows), whole.is_cut) == (10, False)
 
 
+@pytest.mark.slow
 def test_an_answer_is_cut_at_the_most_bytes(version):
     with Sandbox(workers=1, deadline=HANG, most_bytes=5_000) as sandbox:
         answer = sandbox.ask(version, "SELECT pregunta FROM data")
@@ -248,6 +252,7 @@ def test_an_answer_is_cut_at_the_most_bytes(version):
     assert no.value.code == "too-big"
 
 
+@pytest.mark.slow
 def test_many_people_at_once_each_get_their_own_answer(gated, version):
     wrong = []
 
@@ -266,6 +271,7 @@ def test_many_people_at_once_each_get_their_own_answer(gated, version):
     assert wrong == []
 
 
+@pytest.mark.slow
 def test_a_process_never_sees_two_versions(folder, tmp_path, gated, version):
     other = versions.make(tmp_path, name="other", rows=5)
 
@@ -286,6 +292,7 @@ def test_nothing_of_a_question_stays_for_the_next(ungated, version):
     assert ungated.ask(version, "SELECT getvariable('mine')").rows == ((None,),)
 
 
+@pytest.mark.slow
 def test_the_child_has_given_up_what_the_machine_lets_it(version):
     with Sandbox(workers=1, boot=[UNGATED]) as sandbox:
         child = sandbox._start_child()
@@ -303,6 +310,7 @@ def test_the_child_has_given_up_what_the_machine_lets_it(version):
         assert fields["Seccomp"].strip() == "2"
 
 
+@pytest.mark.slow
 def test_the_pool_outlives_a_child_that_dies(version):
     with Sandbox(workers=1, deadline=HANG) as sandbox:
         sandbox.ask(version, "SELECT 1")
@@ -339,11 +347,13 @@ def at_work(sandbox: Sandbox, version: Path) -> Iterator[None]:
     assert answers == [((2,),)]
 
 
+@pytest.mark.slow
 def test_while_one_question_is_at_work_another_is_answered(version):
     with Sandbox(workers=2, deadline=HANG) as sandbox, at_work(sandbox, version):
         assert sandbox.ask(version, "SELECT 3").rows == ((3,),)
 
 
+@pytest.mark.slow
 def test_who_comes_when_all_are_busy_is_told_so(version):
     with Sandbox(workers=1, deadline=HANG, patience=0) as sandbox, at_work(sandbox, version):
         with pytest.raises(Refused) as no:
@@ -352,6 +362,7 @@ def test_who_comes_when_all_are_busy_is_told_so(version):
         assert no.value.code == "busy"
 
 
+@pytest.mark.slow
 def test_a_fork_of_the_server_begins_with_its_own_children(version):
     with Sandbox(workers=1, deadline=HANG) as sandbox:
         sandbox.ask(version, "SELECT 1")

@@ -19,9 +19,6 @@ from tequio.tables.query.tests import versions
 from tests.chance import IS_SOAK, seed, tries
 from tests.waiting import HANG
 
-pytestmark = [pytest.mark.soak] if IS_SOAK else []
-
-
 CALM = {"deadline": HANG, "patience": HANG}  # all others take what this machine needs
 
 
@@ -189,6 +186,7 @@ def walked(serving, version, document, *, back=False):
 CELL = st.one_of(st.none(), st.integers(-2, 2))
 
 
+@pytest.mark.slow
 @tries(25, soak=400, allow=[HealthCheck.function_scoped_fixture])
 @given(
     rows=st.lists(st.tuples(CELL, CELL), min_size=1, max_size=40),
@@ -218,6 +216,7 @@ def test_pages_forward_and_back_show_every_row_once_in_order(rows, sort, size, t
     assert backward == expected
 
 
+@pytest.mark.slow
 def test_pages_of_every_kind_of_column_lose_no_row(tmp_path):
     path = versions.make(
         tmp_path,
@@ -309,6 +308,7 @@ def test_a_late_answer_is_interrupted(tmp_path):
     assert no.value.code == "too-slow"
 
 
+@pytest.mark.slow
 def test_versions_are_closed_when_others_take_their_place(tmp_path):
     paths = [versions.make(tmp_path, name=f"v{n}", rows=n + 1) for n in range(5)]
 
@@ -339,6 +339,7 @@ def test_a_version_that_cannot_be_opened_is_said_without_its_path(tmp_path, serv
         assert str(no.value) == "This version of the data cannot be opened."
 
 
+@pytest.mark.slow
 def test_of_thousands_of_answers_under_eight_threads_none_is_wrong(tmp_path):
     """Ask 10,000 times in a soak, 400 times in a check."""
     answers = 10_000 if IS_SOAK else 400

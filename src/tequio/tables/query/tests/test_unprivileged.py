@@ -17,6 +17,8 @@ from tequio.tables.query.sandbox import _HOMES
 from tequio.tables.query.tests import versions
 from tests.waiting import HANG
 
+pytestmark = pytest.mark.slow
+
 NOBODY = 65534
 IMPORTS = f"import sys; sys.path[:0] = {list(_HOMES)!r}; import duckdb; "
 ATTACK = (

@@ -12,6 +12,8 @@ from hypothesis import strategies as st
 from tequio.tables.query.words import pattern
 from tests.chance import tries
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def finds():

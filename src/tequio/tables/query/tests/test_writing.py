@@ -22,6 +22,7 @@ from tequio.tables.store import files
 INSTANT = datetime.fromisoformat("2024-03-05T10:30:15")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rows", [5, 130_000])
 def test_rows_that_are_not_sorted_come_in_their_order_whatever_the_filter(tmp_path: Path, rows: int) -> None:
     path, folios = versions.make(tmp_path, rows=rows), [*range(129_990, 0, -130), 3, 1]

@@ -134,6 +134,7 @@ def bomb(path: Path) -> Path:
     return path
 
 
+@pytest.mark.slow
 def test_a_zip_bomb_is_refused_within_bounds(tmp_path: Path) -> None:
     expression = f"archive.unzip(path, Path({str(tmp_path)!r}))"
 
@@ -141,6 +142,7 @@ def test_a_zip_bomb_is_refused_within_bounds(tmp_path: Path) -> None:
     assert not (tmp_path / "unpacked").exists()
 
 
+@pytest.mark.slow
 def test_a_gzip_bomb_is_refused_within_bounds(tmp_path: Path) -> None:
     path = tmp_path / "bomb.gz"
     with gzip.open(path, "wb", compresslevel=1) as packed:
@@ -150,6 +152,7 @@ def test_a_gzip_bomb_is_refused_within_bounds(tmp_path: Path) -> None:
     assert confined(f"archive.gunzip(path, Path({str(tmp_path)!r}))", path)[:2] == ["unreadable", "too-big"]
 
 
+@pytest.mark.slow
 def test_a_zip_of_a_million_names_is_refused_before_they_are_read(tmp_path: Path) -> None:
     entry = struct.pack("<4s6H3I5H2I", b"PK\x01\x02", 20, 20, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0) + b"a"
     directory = entry * 1_000_000
@@ -160,6 +163,7 @@ def test_a_zip_of_a_million_names_is_refused_before_they_are_read(tmp_path: Path
     assert found[:2] == ["unreadable", "too-many-files"]
 
 
+@pytest.mark.slow
 @tries(150)
 @given(st.sampled_from([zipped({"a.csv": TABLE[:80]}), gzip.compress(TABLE[:80], mtime=0)]), st.data())
 def test_a_file_altered_anywhere_is_read_as_it_was_or_refused(

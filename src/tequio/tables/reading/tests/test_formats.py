@@ -33,6 +33,7 @@ def second(sheet: Sheet) -> list[str | None]:
     return [row[1] for _number, row in sheet.rows]
 
 
+@pytest.mark.slow
 def test_the_zeros_of_the_reference_workbook_are_kept() -> None:
     brought = bring(reference_table("ceros_por_formato.xlsx"))
 
@@ -42,6 +43,7 @@ def test_the_zeros_of_the_reference_workbook_are_kept() -> None:
     assert not brought.grave
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("code", "numbers", "shown"),
     [
@@ -60,6 +62,7 @@ def test_a_code_is_converted_as_its_format_shows_it(
     assert bring(formatted(tmp_path / "x.xlsx", [(one, code) for one in numbers])).cells("dato") == shown
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "code", ["General", "0", "0.00", "#,##0", "#\\ ###\\ ##0", "00.0", '00" años"', "0.00E+00", "# ?/?", "0_)", "00%"]
 )
@@ -73,6 +76,7 @@ def test_no_digit_is_lost_under_the_format_of_a_code(tmp_path: Path) -> None:
     assert second(workbook.read(formatted(tmp_path / "x.xlsx", [(1.5, "000"), (-2, "000")]))) == ["1.5", "-2"]
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.text('0#-. "\\[]$;%_*E', max_size=10), st.integers(0, 10**12))
 def test_any_format_keeps_every_digit_in_its_order(code: str, number: int) -> None:
@@ -81,6 +85,7 @@ def test_any_format_keeps_every_digit_in_its_order(code: str, number: int) -> No
     assert all(digit in shown for digit in str(number))
 
 
+@pytest.mark.slow
 def test_the_currencies_of_the_reference_workbook_are_a_loss() -> None:
     [mixed] = bring(reference_table("moneda_mixta.xlsx")).said("currencies-by-format")
 

@@ -80,6 +80,7 @@ def said(sheet: Sheet) -> dict[str, int]:
     return {one.code: one.count for one in sheet.findings}
 
 
+@pytest.mark.slow
 def test_points_of_a_shapefile_are_columns_in_degrees(tmp_path: Path) -> None:
     path = shapefile(tmp_path, [point(-101.68, 21.122), point(-100.5, 20.9), None])
 
@@ -95,6 +96,7 @@ def test_points_of_a_shapefile_are_columns_in_degrees(tmp_path: Path) -> None:
     assert sniffing.kind_of(path) == sniffing.Kind.SHAPEFILE
 
 
+@pytest.mark.slow
 def test_places_of_another_system_become_degrees(tmp_path: Path) -> None:
     sheet = geo.read(shapefile(tmp_path, [point(2500000, 800000)], crs="EPSG:6372"))
 
@@ -103,6 +105,7 @@ def test_places_of_another_system_become_degrees(tmp_path: Path) -> None:
     assert said(sheet) == {"reprojected": 1}
 
 
+@pytest.mark.slow
 def test_places_without_a_system_are_kept_and_called_so(tmp_path: Path) -> None:
     path = shapefile(tmp_path, [point(2500000, 800000)])
     zipped_parts(path, tmp_path / "parts", without=(".prj",))
@@ -114,6 +117,7 @@ def test_places_without_a_system_are_kept_and_called_so(tmp_path: Path) -> None:
     assert said(sheet) == {"no-coordinate-system": 1}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("encoding", "told"), [("cp1252", "CP1252"), ("utf-8", "UTF-8")])
 def test_words_without_a_declared_encoding_are_read_and_said(tmp_path: Path, encoding: str, told: str) -> None:
     path = shapefile(tmp_path, [point(-101, 21), point(-101, 22)], encoding=encoding)
@@ -125,6 +129,7 @@ def test_words_without_a_declared_encoding_are_read_and_said(tmp_path: Path, enc
     assert [one.values["encoding"] for one in sheet.findings if one.code == "encoding-guessed"] == [told]
 
 
+@pytest.mark.slow
 def test_places_that_cannot_be_are_listed(tmp_path: Path) -> None:
     sheet = geo.read(shapefile(tmp_path, [point(21.1, -101.6), point(500, 21), point(-101, 21)]))
 
@@ -132,6 +137,7 @@ def test_places_that_cannot_be_are_listed(tmp_path: Path) -> None:
     assert {one.code: one.examples[0].row for one in sheet.findings} == {"position-swapped": 1, "position-outside": 2}
 
 
+@pytest.mark.slow
 def test_polygons_are_geojson(tmp_path: Path) -> None:
     sheet = geo.read(shapefile(tmp_path, [SQUARE], kind="Polygon"))
 
@@ -149,6 +155,7 @@ def test_a_map_without_its_index_is_read_and_without_its_table_refused(tmp_path:
         geo.read(zipped_parts(path, tmp_path / "parts", without=(".dbf",)))
 
 
+@pytest.mark.slow
 def test_a_layer_of_a_geopackage_is_chosen_and_the_others_listed(tmp_path: Path) -> None:
     path = geopackage(tmp_path / "x.gpkg", "uno", "dos")
 
@@ -165,6 +172,7 @@ def test_a_layer_of_a_geopackage_is_chosen_and_the_others_listed(tmp_path: Path)
         geo.read(path, layer="tres")
 
 
+@pytest.mark.slow
 def test_the_first_of_several_maps_is_read_or_the_one_that_is_named(tmp_path: Path) -> None:
     path = shapefile(tmp_path, [point(-101, 21)])
     parts = tmp_path / "parts"
@@ -178,6 +186,7 @@ def test_the_first_of_several_maps_is_read_or_the_one_that_is_named(tmp_path: Pa
     assert len(list(geo.read(path, layer="n").rows)) == 1
 
 
+@pytest.mark.slow
 def test_a_description_of_other_files_called_a_map_is_refused(tmp_path: Path) -> None:
     secret = tmp_path / "secret.csv"
     secret.write_text("a,b\nTOP,SECRET\n")
@@ -192,6 +201,7 @@ def test_a_description_of_other_files_called_a_map_is_refused(tmp_path: Path) ->
         assert refused.value.code == "broken"
 
 
+@pytest.mark.slow
 def test_a_database_that_reaches_for_other_files_is_refused(tmp_path: Path) -> None:
     path = geopackage(tmp_path / "x.gpkg", "uno")
     with sqlite3.connect(path) as database:
@@ -206,6 +216,7 @@ def test_a_database_that_reaches_for_other_files_is_refused(tmp_path: Path) -> N
         geo.read(path)
 
 
+@pytest.mark.slow
 def test_a_shape_too_long_for_a_cell_is_listed(tmp_path: Path) -> None:
     sheet = geo.read(geopackage(tmp_path / "x.gpkg", "uno"), limits=Limits(most_cell=50))
 
@@ -213,6 +224,7 @@ def test_a_shape_too_long_for_a_cell_is_listed(tmp_path: Path) -> None:
     assert said(sheet) == {"shape-too-long": 1, "no-geometry": 1}
 
 
+@pytest.mark.slow
 def test_a_map_whose_rows_are_never_read_leaves_nothing_behind(tmp_path: Path, monkeypatch: Any) -> None:
     path, ours = shapefile(tmp_path, [point(-101, 21)]), tmp_path / "ours"
     ours.mkdir()
@@ -240,6 +252,7 @@ def test_without_the_package_it_is_told_how_to_install_it(tmp_path: Path) -> Non
     )
 
 
+@pytest.mark.slow
 @tries(8)
 @given(st.sampled_from([".shp", ".dbf", ".shx", ".prj"]), st.data())
 def test_a_map_altered_anywhere_is_read_or_refused(
@@ -272,6 +285,7 @@ def test_heights_and_measures_are_told_by_bits_or_by_thousands(kind: int, more: 
     assert Wkb(data).geometry() == {"type": "Point", "coordinates": [-100, 25, *height]}
 
 
+@pytest.mark.slow
 def test_a_shapefile_with_heights_keeps_its_shapes(tmp_path: Path) -> None:
     line = struct.pack("<BII6d", 1, 1002, 2, -101, 21, 1800, -100, 22, 1810)
 
@@ -280,6 +294,7 @@ def test_a_shapefile_with_heights_keeps_its_shapes(tmp_path: Path) -> None:
     assert cells[-1] == '{"type": "LineString", "coordinates": [[-101.0, 21.0, 1800.0], [-100.0, 22.0, 1810.0]]}'
 
 
+@pytest.mark.slow
 @tries(300)
 @given(st.binary(max_size=80))
 def test_any_bytes_are_a_geometry_or_none(data: bytes) -> None:

@@ -115,6 +115,7 @@ REFUSED: dict[str, tuple[Callable[[Path], Path], str]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", REFUSED)
 def test_a_hostile_workbook_is_refused_within_bounds(tmp_path: Path, name: str) -> None:
     make, code = REFUSED[name]
@@ -131,6 +132,7 @@ READ: dict[str, tuple[Callable[[Path], Path], int]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", READ)
 def test_an_odd_workbook_is_read_within_bounds(tmp_path: Path, name: str) -> None:
     make, rows = READ[name]
@@ -162,6 +164,7 @@ def test_a_workbook_that_was_cut_is_refused(tmp_path: Path, kind: str) -> None:
             workbook.read(path)
 
 
+@pytest.mark.slow
 @tries(150)
 @given(st.sampled_from(["xlsx", "ods"]), st.data())
 def test_a_workbook_with_broken_xml_is_read_or_refused(
@@ -194,6 +197,7 @@ def test_a_workbook_with_broken_xml_is_read_or_refused(
     assert all(len(row) == len(sheet.header) for _number, row in given_rows)
 
 
+@pytest.mark.slow
 @tries(150)
 @given(st.sampled_from([b"", b"PK\x03\x04", b"PK\x05\x06"]), st.binary(max_size=100))
 def test_any_bytes_are_refused(tmp_path_factory: pytest.TempPathFactory, start: bytes, rest: bytes) -> None:

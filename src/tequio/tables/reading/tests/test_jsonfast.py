@@ -54,6 +54,7 @@ def test_plain_records_are_read_fast_with_every_digit(is_lines: bool) -> None:
     assert is_read_fast(join_records(PLAIN, is_lines=is_lines), is_lines=is_lines)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_lines", [True, False])
 def test_what_is_odd_behind_the_sample_is_left_to_the_careful_reader(
     is_lines: bool, monkeypatch: pytest.MonkeyPatch
@@ -100,6 +101,7 @@ def objects_of(values: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     return members.map(lambda made: "{" + ",".join(f"{name}: {value}" for name, value in made.items()) + "}")
 
 
+@pytest.mark.slow
 @tries(20)
 @given(st.lists(objects_of(st.recursive(SCALARS, objects_of, max_leaves=3)), min_size=1, max_size=4), st.booleans())
 def test_both_readers_agree_on_any_records(records: list[str], is_lines: bool) -> None:
@@ -108,6 +110,7 @@ def test_both_readers_agree_on_any_records(records: list[str], is_lines: bool) -
     assert is_fast or any(mark in "".join(records) for mark in ("\\", '"a.b"', '":1', '" :', "]", ",{"))
 
 
+@pytest.mark.slow
 def test_a_large_file_is_loaded_as_the_careful_reader_would(tmp_path: Path) -> None:
     records = [f'{{"id": {row}, "ID": "x", "lugar": {{"monto": {row}.10}}}}' for row in range(5_000)]
     records[7] = '{"id": null}'

@@ -152,6 +152,7 @@ def test_the_line_of_the_break_is_told(tmp_path: Path) -> None:
         jsons.read(written(tmp_path, '[{"a": 1},\n{"a": 2},\nx]'))
 
 
+@pytest.mark.slow
 def test_numbers_are_whole_where_the_pieces_of_the_file_meet(tmp_path: Path) -> None:
     numbers = [10**12 + n for n in range(60_000)]
 
@@ -307,6 +308,7 @@ def test_a_single_feature_is_a_table_of_one_row(tmp_path: Path) -> None:
     )
 
 
+@pytest.mark.slow
 def test_a_long_list_is_read_within_bounds(tmp_path: Path) -> None:
     path = tmp_path / "x.json"
     with path.open("w") as file:
@@ -317,19 +319,20 @@ def test_a_long_list_is_read_within_bounds(tmp_path: Path) -> None:
     assert confined("jsons.read(path)", path)[:2] == ["rows", 100_000]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("content", "code"),
     [
-        pytest.param('[{"a": "' + "x" * 60_000_000, "line-too-long", id="a-string-never-closed"),
-        pytest.param('{"' + "x" * 60_000_000, "line-too-long", id="a-name-never-closed"),
-        pytest.param("[" * 20_000_000, "too-deep", id="a-million-brackets"),
+        pytest.param(lambda: '[{"a": "' + "x" * 60_000_000, "line-too-long", id="a-string-never-closed"),
+        pytest.param(lambda: '{"' + "x" * 60_000_000, "line-too-long", id="a-name-never-closed"),
+        pytest.param(lambda: "[" * 20_000_000, "too-deep", id="a-million-brackets"),
         pytest.param(
-            "{" + ",".join(f'"k{n}": {n}' for n in range(100_000)) + "}", "too-many-columns", id="100,000-names"
+            lambda: "{" + ",".join(f'"k{n}": {n}' for n in range(100_000)) + "}", "too-many-columns", id="100,000-names"
         ),
     ],
 )
-def test_hostile_json_is_refused_within_bounds(tmp_path: Path, content: str, code: str) -> None:
-    assert confined("jsons.read(path)", written(tmp_path, content))[:2] == ["unreadable", code]
+def test_hostile_json_is_refused_within_bounds(tmp_path: Path, content: Any, code: str) -> None:
+    assert confined("jsons.read(path)", written(tmp_path, content()))[:2] == ["unreadable", code]
 
 
 VALUE = st.recursive(
@@ -339,6 +342,7 @@ VALUE = st.recursive(
 )
 
 
+@pytest.mark.slow
 @tries(150)
 @given(st.lists(VALUE, min_size=1, max_size=6))
 def test_every_item_of_a_list_is_a_row_or_listed(tmp_path_factory: pytest.TempPathFactory, items: list[Any]) -> None:
@@ -354,6 +358,7 @@ def test_every_item_of_a_list_is_a_row_or_listed(tmp_path_factory: pytest.TempPa
     assert sorted(rows + aside + header_row) == list(range(1, len(items) + 1))
 
 
+@pytest.mark.slow
 @tries(150)
 @given(st.lists(st.one_of(VALUE.map(json.dumps), st.text("{}[]a1 ", max_size=6)), max_size=6))
 def test_every_line_is_a_row_or_listed(tmp_path_factory: pytest.TempPathFactory, lines: list[str]) -> None:
@@ -370,6 +375,7 @@ def test_every_line_is_a_row_or_listed(tmp_path_factory: pytest.TempPathFactory,
     assert sorted({*rows, *aside, *last}) == list(range(1, len(lines) + 2))
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.sampled_from([b"", b"[", b"{", b'{"features":[{', b"\xff\xfe[\x00", b'[{"a":']), st.binary(max_size=60))
 @pytest.mark.parametrize("reader", [jsons, jsonlines, geojson], ids=["json", "lines", "geojson"])

@@ -185,6 +185,7 @@ CELLS = st.sampled_from(
 )
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.lists(st.lists(CELLS, max_size=6), max_size=12))
 def test_every_row_is_title_header_or_data(rows: list[list[str | None]]) -> None:
@@ -197,6 +198,7 @@ def test_every_row_is_title_header_or_data(rows: list[list[str | None]]) -> None
     layout.header_findings(rows, found)
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.lists(st.lists(CELLS, max_size=6), max_size=12))
 def test_every_row_below_is_kept_or_listed(rows: list[list[str | None]]) -> None:

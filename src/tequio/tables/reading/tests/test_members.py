@@ -11,7 +11,7 @@ import pytest
 from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.reading import archive
 
-pytestmark = pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
+pytestmark = [pytest.mark.slow, pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])]
 TABLE = "".join(f"{row},obra {row * row}\n" for row in range(30_000)).encode()
 
 

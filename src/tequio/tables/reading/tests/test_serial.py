@@ -36,6 +36,7 @@ def test_a_number_is_given_as_plain_decimals(stored: str, text: str, is_long: bo
     assert serial.plain_number(stored) == (text, is_long)
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.floats(allow_nan=False, allow_infinity=False))
 def test_a_number_loses_nothing_that_the_program_shows(number: float) -> None:
@@ -45,6 +46,7 @@ def test_a_number_loses_nothing_that_the_program_shows(number: float) -> None:
     assert f"{Decimal(text):.14e}" == f"{Decimal(repr(number)):.14e}" or Decimal(text) == 0 == number
 
 
+@pytest.mark.slow
 @tries(200)
 @given(st.datetimes(min_value=dt.datetime(1900, 3, 1), max_value=dt.datetime(9999, 12, 30)), st.booleans())
 def test_a_moment_is_read_as_openpyxl_writes_it(moment: dt.datetime, from_1904: bool) -> None:

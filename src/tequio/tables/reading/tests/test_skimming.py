@@ -72,6 +72,7 @@ def outcome(path: Path, limits: Limits | None = None) -> Any:
         return no.code
 
 
+@pytest.mark.slow
 @tries(50)
 @given(ROWS, st.lists(TEXT, max_size=12), st.sampled_from(["", *ODD]), st.integers(0, 25), st.integers(20, 900))
 def test_both_ways_of_reading_agree(
@@ -110,6 +111,7 @@ def long_sheet(path: Path, middle: str = "", before: str = "") -> Path:
     return raw_xlsx(path, data, shared=shared, styles=STYLES, before=before)
 
 
+@pytest.mark.slow
 def test_a_long_sheet_is_skimmed_and_loses_no_meaning(tmp_path: Path) -> None:
     path = long_sheet(tmp_path / "x.xlsx")
 
@@ -155,6 +157,7 @@ def cell(text: str) -> str:
     return f'<row r="3002"><c r="A3002" t="str"><v>{text}</v></c></row>'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("middle", "code"),
     [
@@ -175,6 +178,7 @@ def test_skimmed_cells_count_against_the_limit(tmp_path: Path) -> None:
     assert outcome(long_sheet(tmp_path / "x.xlsx"), Limits(most_cells=10_000)) == "too-big"
 
 
+@pytest.mark.slow
 def test_a_sheet_in_another_encoding_is_left_to_the_parser(tmp_path: Path) -> None:
     path = long_sheet(tmp_path / "x.xlsx", before='<?xml version="1.0" encoding="ISO-8859-1"?>')
 

@@ -126,6 +126,7 @@ STARTS = st.sampled_from(
 )
 
 
+@pytest.mark.slow
 @tries(300)
 @given(STARTS, st.binary(max_size=300))
 @example(b"\xff\xfe\x00\x00", b"\x00\x00\x11\x00")

@@ -48,11 +48,13 @@ def unpack_bytes(content: bytes, limits: Limits | None = None) -> bytes | str:
             return refusal.code
 
 
+@pytest.mark.slow
 @each_packer
 def test_a_compressed_table_is_known_by_its_content(form: str) -> None:
     assert bring(PACKERS[form](TABLE)).rows == [["01001", "Aguascalientes"], ["31050", "Mérida"]]
 
 
+@pytest.mark.slow
 @each_packer
 @tries(25)
 @given(pieces=st.lists(st.binary(max_size=40), max_size=4), zeros=st.sampled_from([0, 4, 70_000]))
@@ -71,6 +73,7 @@ def test_a_later_stream_that_is_cut_or_altered_is_never_passed_over(form: str) -
     assert {unpack_bytes(content) for content in altered} - {TABLE * 2, "too-big"} == {"broken"}
 
 
+@pytest.mark.slow
 @each_packer
 def test_what_grows_too_much_or_holds_another_archive_is_refused(form: str) -> None:
     pack = PACKERS[form]

@@ -38,6 +38,7 @@ def lost(sheet: Sheet) -> dict[str, object]:
     return {one.code: one.values["names"] for one in sheet.findings if one.is_loss}
 
 
+@pytest.mark.slow
 def test_the_cover_of_the_reference_workbook_is_passed_over() -> None:
     brought = bring(reference_table("portada.xlsx"))
 
@@ -56,6 +57,7 @@ BEFORE: dict[str, Rows] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BEFORE)
 def test_what_speaks_of_the_data_is_passed_over_in_a_note(make: Make, name: str) -> None:
     sheet = workbook.read(make({name: BEFORE[name], "Datos": DATA, "Vacía": []}))
@@ -73,6 +75,7 @@ FIRST: dict[str, Rows] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FIRST)
 def test_a_small_table_is_no_cover_and_the_other_table_is_a_loss(make: Make, name: str) -> None:
     sheet = workbook.read(make({name: FIRST[name], "Datos": DATA}))

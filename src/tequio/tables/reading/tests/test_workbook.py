@@ -104,6 +104,7 @@ def test_a_row_merged_over_the_whole_table_is_not_spread_over_its_columns(tmp_pa
     assert said(sheet) == {"section-row": 1}
 
 
+@pytest.mark.slow
 def test_a_table_that_begins_elsewhere_is_found_and_what_stands_beside_it_is_listed(tmp_path: Path) -> None:
     def fill(sheet: openpyxl.worksheet.worksheet.Worksheet) -> None:
         for row, values in enumerate([["a", "b"], [1, 2], [3, 4], [5, 6]], start=4):
@@ -141,6 +142,7 @@ def test_of_merged_cells_that_overlap_the_first_is_taken(tmp_path: Path) -> None
     assert whole(sheet) == [(2, ["x", "y", None]), (3, ["x", "x", "z"])]
 
 
+@pytest.mark.slow
 def test_a_million_formatted_rows_cost_nothing(tmp_path: Path) -> None:
     rows = "".join(f'<row r="{n}"><c r="A{n}" s="0"/></row>' for n in range(4, 200_000))
     data = '<row r="1"><c r="A1" t="str"><v>a</v></c></row><row r="2"><c r="A2"><v>1</v></c></row>'
@@ -302,6 +304,7 @@ CELL = st.one_of(
 )
 
 
+@pytest.mark.slow
 @tries(25)
 @given(st.lists(st.lists(CELL, min_size=3, max_size=3), min_size=1, max_size=8))
 def test_every_row_of_a_workbook_is_read_or_listed(
@@ -320,6 +323,7 @@ def test_every_row_of_a_workbook_is_read_or_listed(
     assert not read & listed
 
 
+@pytest.mark.slow
 @tries(15)
 @given(st.lists(st.lists(CELL, min_size=3, max_size=3), min_size=2, max_size=8))
 def test_calamine_counts_the_same_cells(tmp_path_factory: pytest.TempPathFactory, rows: list[list[object]]) -> None:

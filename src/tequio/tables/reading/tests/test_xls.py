@@ -86,6 +86,7 @@ TABLE = [
 ]
 
 
+@pytest.mark.slow
 def test_an_old_workbook_keeps_its_zeros_and_days_and_tells_its_losses(tmp_path: Path) -> None:
     brought = bring(xls_of(tmp_path / "x", {"Portada": cells([["Informe anual"]]), "Datos": cells(TABLE)}))
 
@@ -96,6 +97,7 @@ def test_an_old_workbook_keeps_its_zeros_and_days_and_tells_its_losses(tmp_path:
     assert brought.said("cover-sheet")
 
 
+@pytest.mark.slow
 def test_an_old_workbook_is_found_in_a_zip(tmp_path: Path) -> None:
     content = xls_of(tmp_path / "x", {"Datos": cells(TABLE)}).read_bytes()
 
@@ -122,6 +124,7 @@ def test_merged_cells_hidden_rows_and_the_days_of_1904_are_known(tmp_path: Path)
     assert said(sheet) == {"merged-cells": 1, "hidden-rows": 1}
 
 
+@pytest.mark.slow
 def test_a_cell_in_the_last_corner_is_listed_within_bounds(tmp_path: Path) -> None:
     path = xls_of(tmp_path / "x", {"a": cells([["a"], [1]]) + cell(65_535, 255, 1)})
 
@@ -144,6 +147,7 @@ def test_what_is_protected_cut_or_too_big_is_refused(tmp_path: Path) -> None:
     assert refusal(path) == "xls"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_a_damaged_one_is_read_or_refused(tmp_path: Path, seed: int) -> None:
     path, chance = xls_of(tmp_path / "x", {"a": cells(TABLE)}), random.Random(seed)

@@ -48,6 +48,7 @@ BROKEN = {
 }
 
 
+@pytest.mark.slow
 def test_every_planted_defect_is_found_and_none_is_invented(tmp_path: Path) -> None:
     path = tmp_path / "solicitudes.csv"
     told = planted.write(path, most_bytes=4_000_000)
@@ -71,6 +72,7 @@ def field(name: str, type_: str = "string", **more: Any) -> dict[str, Any]:
     return {"name": name, "type": type_, "constraints": constraints, **more}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("column", "cells", "expected"),
     [
@@ -201,6 +203,7 @@ pieces = st.lists(
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", READINGS)
 @tries(60, soak=6_000)
 @given(cells=st.lists(pieces.map("".join), min_size=1, max_size=20))

@@ -39,6 +39,7 @@ def session() -> Iterator[Any]:
         yield session
 
 
+@pytest.mark.slow
 def test_every_rule_has_the_same_count_on_spark_on_duckdb_and_as_planted(session: Any, tmp_path: Path) -> None:
     path = tmp_path / "solicitudes.csv"
     told = planted.write(path, most_bytes=SIZE)
@@ -108,6 +109,7 @@ CASES: dict[str, tuple[dict[str, Any], dict[str, list[str | None]]]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_each_kind_of_rule_counts_alike(session: Any, name: str) -> None:
     document, columns = CASES[name]
@@ -126,6 +128,7 @@ def test_each_kind_of_rule_counts_alike(session: Any, name: str) -> None:
     assert any(one.count for one in far.results)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", READINGS)
 @tries(8, soak=300)
 @given(cells=st.lists(pieces.map("".join), min_size=20, max_size=60))

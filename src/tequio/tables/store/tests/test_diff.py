@@ -45,6 +45,7 @@ row = st.tuples(
 )
 
 
+@pytest.mark.slow
 @given(st.lists(row, max_size=8, unique_by=lambda one: one[0]), st.lists(row, max_size=8, unique_by=lambda one: one[0]))
 @tries(8, soak=1_000)
 def test_changes_by_key_make_the_second_version_of_the_first(before: list[Row], after: list[Row]) -> None:
@@ -76,6 +77,7 @@ def test_changes_by_key_make_the_second_version_of_the_first(before: list[Row], 
     assert found.is_none == (sorted(map(repr, before)) == sorted(map(repr, after)))
 
 
+@pytest.mark.slow
 @given(st.lists(row, max_size=6), st.lists(row, max_size=6))
 @tries(8, soak=1_000)
 def test_changes_without_a_key_make_the_second_heap_of_the_first(before: list[Row], after: list[Row]) -> None:
@@ -104,6 +106,7 @@ def of_texts(folder: Path, before: bytes, after: bytes, key: Sequence[str] = (),
     return diff(paths[0], paths[1], key, **more)
 
 
+@pytest.mark.slow
 def test_added_removed_and_changed_are_counted_with_examples(tmp_path: Path) -> None:
     before = "folio,monto,lugar\n" + "".join(f"{n},{n * 10},León\n" for n in range(50))
     after = "folio,monto,lugar\n" + "".join(f"{n},{n * 10 + n % 2},León\n" for n in range(1, 51))
@@ -116,6 +119,7 @@ def test_added_removed_and_changed_are_counted_with_examples(tmp_path: Path) -> 
     assert [(one.key, one.before, one.after) for one in column.examples] == [((1,), 10, 11), ((3,), 30, 31)]
 
 
+@pytest.mark.slow
 def test_columns_that_came_went_or_changed_their_type_are_told(tmp_path: Path) -> None:
     found = of_texts(tmp_path, b"id,a,b,c\n1,1.50,x,2024-01-05\n", b"id,a,d,c\n1,1.5,y,2024-01-05\n", ["id"])
 
@@ -127,6 +131,7 @@ def test_columns_that_came_went_or_changed_their_type_are_told(tmp_path: Path) -
     assert not found.is_none
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("types", "values", "is_same"), [
     (("DECIMAL(38,20)", "DECIMAL(38,0)"), (Decimal(7), Decimal(7)), True),
     (("BIGINT", "DECIMAL(4,1)"), (100, Decimal(100)), True),
@@ -147,6 +152,7 @@ def test_values_of_a_new_type_are_compared_by_what_they_say(
     assert as_heaps.added == as_heaps.removed == by_itself.added == by_itself.removed == (0 if is_same else 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "key", "says"),
     [
@@ -186,6 +192,7 @@ def test_all_changes_go_to_a_csv_a_line_for_each_cell(tmp_path: Path) -> None:
         ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", [[], ["a"]], ids=["heaps", "key"])
 def test_versions_without_rows_are_compared(key: list[str], tmp_path: Path) -> None:
     one = version(tmp_path / "1.duckdb", {"a": "BIGINT"}, [])

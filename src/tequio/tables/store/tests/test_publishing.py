@@ -122,6 +122,7 @@ cell = st.one_of(
 )
 
 
+@pytest.mark.slow
 @given(st.lists(st.lists(cell, min_size=len(NAMES), max_size=len(NAMES)), min_size=1, max_size=6))
 @tries(6, soak=2_000)
 def test_from_text_to_types_and_back_nothing_is_lost(rows: list[list[str]]) -> None:
@@ -158,6 +159,7 @@ def test_from_text_to_types_and_back_nothing_is_lost(rows: list[list[str]]) -> N
     assert (len(unread), len(missing)) == (version.unread, version.missing)
 
 
+@pytest.mark.slow
 def test_columns_get_the_types_of_their_kinds_and_numbers_keep_every_digit(tmp_path: Path) -> None:
     rows = [
         ["clave", "n", "monto", "dia", "momento", "si"],
@@ -190,6 +192,7 @@ def test_columns_get_the_types_of_their_kinds_and_numbers_keep_every_digit(tmp_p
     ]
 
 
+@pytest.mark.slow
 def test_a_digit_far_down_the_file_is_not_rounded_away(tmp_path: Path) -> None:
     rows = [["n", "monto"], *([str(n), "1.5"] for n in range(20_000)), ["x", "1.123456789"]]
 
@@ -209,6 +212,7 @@ def test_numbers_too_long_for_any_type_stay_text_and_that_is_said(tmp_path: Path
     assert asked(version, "FROM data") == [("9" * 30, 1), ("0." + "1" * 20, int("9" * 38)), (None, 3)]
 
 
+@pytest.mark.slow
 def test_every_cell_that_is_not_read_is_listed_with_its_row_in_the_file(tmp_path: Path) -> None:
     rows = [[str(n), "S/D" if n % 10 == 1 else str(n)] for n in range(2_000)]
     for bad in (7, 9, 1_999):
@@ -227,6 +231,7 @@ def test_every_cell_that_is_not_read_is_listed_with_its_row_in_the_file(tmp_path
     ]
 
 
+@pytest.mark.slow
 def test_the_same_file_published_twice_is_the_same_version(tmp_path: Path) -> None:
     data = written([["a", "b"], *([f"c{n % 7}", str(n)] for n in range(50_000))])
 
@@ -247,6 +252,7 @@ def test_the_same_file_published_twice_is_the_same_version(tmp_path: Path) -> No
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "other",
     [b"a,b\n1,x\n2,y\n3,z\n", b"a,b\n1,x\n3,\n2,y\n", b"a,b\n1,x\n2,y\n\n3,\n"],
@@ -260,6 +266,7 @@ def test_whatever_differs_makes_another_version(other: bytes, tmp_path: Path) ->
     assert first.id != second.id
 
 
+@pytest.mark.slow
 def test_cells_that_are_only_listed_make_another_version_too(tmp_path: Path) -> None:
     rules = {"fields": [{"name": "a", "type": "integer"}]}
 
@@ -270,6 +277,7 @@ def test_cells_that_are_only_listed_make_another_version_too(tmp_path: Path) -> 
     assert len(ids) == 2
 
 
+@pytest.mark.slow
 def test_another_description_makes_another_version(tmp_path: Path) -> None:
     bare, _found = published(b"a,b\n1,x\n", tmp_path)
 
@@ -279,12 +287,14 @@ def test_another_description_makes_another_version(tmp_path: Path) -> None:
     assert asked(told, "SELECT name, description FROM columns") == [("a", "Cuántas"), ("b", "")]
 
 
+@pytest.mark.slow
 def test_a_version_can_be_read_by_all_and_written_by_nobody(tmp_path: Path) -> None:
     version, _found = published(b"a,b\n1,2\n", tmp_path)
 
     assert {path.stat().st_mode & 0o777 for path in version.parquet.parent.iterdir()} == {0o444}
 
 
+@pytest.mark.slow
 def test_both_files_hold_the_same_rows_in_the_same_order(tmp_path: Path) -> None:
     places = ["León", "Mérida", "Celaya"]
     rows = [[str(n), places[n * 7 % 3], f"2024-01-{n * 5 % 28 + 1:02d}"] for n in range(30_000)]
@@ -300,6 +310,7 @@ def test_both_files_hold_the_same_rows_in_the_same_order(tmp_path: Path) -> None
         assert connection.execute(groups, [str(version.parquet)]).fetchall() == [(9_520, "ZSTD"), (20_480, "ZSTD")]
 
 
+@pytest.mark.slow
 def test_an_order_that_is_asked_for_is_kept_and_none_is_that_of_the_file(tmp_path: Path) -> None:
     data = b"a,b\n3,x\n1,y\n,z\n2,y\n"
 
@@ -310,6 +321,7 @@ def test_an_order_that_is_asked_for_is_kept_and_none_is_that_of_the_file(tmp_pat
     assert asked(as_is, "FROM data") == [(3, "x"), (1, "y"), (None, "z"), (2, "y")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "names",
     [
@@ -334,6 +346,7 @@ def test_no_name_of_a_column_confuses_it(names: list[str], tmp_path: Path) -> No
     assert set(asked(version, "FROM data")) == {("x", 1, date(2024, 1, 5)), ("y", None, date(2024, 5, 5))}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("data", [b"a,b\n", b"a\n1\n2\n"], ids=["no rows", "one column"])
 def test_the_smallest_tables_are_published(data: bytes, tmp_path: Path) -> None:
     version, _found = published(data, tmp_path)

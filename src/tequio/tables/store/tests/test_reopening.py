@@ -21,6 +21,7 @@ from tequio.tables.store.reopening import reopen
 from tequio.tables.store.tests.publishing import asked, published
 
 
+@pytest.mark.slow
 def test_both_files_of_a_version_hold_its_rows(tmp_path: Path) -> None:
     version, _found = published(b"clave,n\n01001,1\n09015,2\n", tmp_path)
 
@@ -45,6 +46,7 @@ def dirty(folder: Path) -> Version:
     return published(DIRTY, folder, rules=rules | {"missingValues": ["", "S/D"]}, **more)[0]
 
 
+@pytest.mark.slow
 def test_the_database_is_made_again_from_the_open_files(tmp_path: Path) -> None:
     version = dirty(tmp_path)
     told = {name: asked(version, f"FROM {name}") for name in ("data", *TOLD)}
@@ -60,6 +62,7 @@ def test_the_database_is_made_again_from_the_open_files(tmp_path: Path) -> None:
     assert len(list(version.database.parent.iterdir())) == 4
 
 
+@pytest.mark.slow
 def test_whoever_needs_the_database_finds_it(tmp_path: Path) -> None:
     version = dirty(tmp_path)
     with Sandbox(workers=1) as sandbox, Serving() as serving:
@@ -82,6 +85,7 @@ def test_the_typed_rows_are_read_without_the_files_beside_them(tmp_path: Path) -
         assert connection.execute("SELECT count(*) FROM data").fetchall() == [(3,)]
 
 
+@pytest.mark.slow
 def test_the_files_of_another_version_are_not_taken_for_its_own(tmp_path: Path) -> None:
     version = dirty(tmp_path)
     other, _found = published(b"clave,n\n01001,1\n09015,2\n", tmp_path)

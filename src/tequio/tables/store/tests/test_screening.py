@@ -5,6 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tequio.tables import checked
 from tequio.tables.personal import findings
 from tequio.tables.store import screening
@@ -32,6 +34,7 @@ def screen(folder: Path, text: str, *decisions: Any, before: screening.Screened 
         return screening.treat_table(held, screening.select_decisions(held, decisions, seen), seen)
 
 
+@pytest.mark.slow
 def test_ranges_of_age_leave_it_open_until_the_advice_is_taken(tmp_path: Path) -> None:
     left = screen(tmp_path, AGES, BANDS).open
 
@@ -46,6 +49,7 @@ def test_ranges_of_age_leave_it_open_until_the_advice_is_taken(tmp_path: Path) -
     assert not screen(tmp_path, AGES.replace("Zona C", "Zona B"), BANDS).open
 
 
+@pytest.mark.slow
 def test_no_other_change_is_believed_either(tmp_path: Path) -> None:
     births = "fecha_nacimiento,sexo,colonia\n" + "".join(
         f"{2020 - age}-03-14,{sex},{zone}\n" for age, sex, zone in ROWS

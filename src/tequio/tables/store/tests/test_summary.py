@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import duckdb
+import pytest
 
 from tequio.tables.store import exporting
 from tequio.tables.store.summary import MOST_BINS, summarise_columns
@@ -40,6 +41,7 @@ def test_shapes_have_the_box_of_those_on_the_earth(tmp_path: Path) -> None:
     assert "box" not in found["nota"]
 
 
+@pytest.mark.slow
 def test_categories_are_counted_in_all_rows_also_where_the_first_have_none(tmp_path: Path) -> None:
     late = "CASE WHEN range >= 60000 THEN ['Salud', 'Salud', 'Agua'][range % 3 + 1] END"
     table = f"""SELECT 'A-' || range AS folio, {late} AS "te""ma", NULL::BIGINT AS nada FROM range(60300)"""
@@ -94,6 +96,7 @@ def test_numbers_that_no_double_tells_apart_have_ends_and_no_bins(tmp_path: Path
     assert (found["n"]["most"], found["n"]["bins"]) == (str(10**30 + 4), [])
 
 
+@pytest.mark.slow
 def test_more_columns_than_one_statement_asks_for_are_all_told(tmp_path: Path) -> None:
     found = summarise_columns(make(tmp_path, "SELECT " + ", ".join(f"{n}::BIGINT AS c{n}" for n in range(120))))
 

@@ -15,6 +15,7 @@ from tequio.tables.store.publishing import publish
 from tequio.tables.tests.brought import bring, reference_table
 
 
+@pytest.mark.slow
 def test_the_wide_table_of_the_reference_is_written_whole() -> None:
     path = reference_table("ancha.csv")
     header, *rows = (line.split(",") for line in path.read_text(encoding="utf-8").splitlines())
@@ -25,6 +26,7 @@ def test_the_wide_table_of_the_reference_is_written_whole() -> None:
     assert (len(rows), set(brought.kinds.values())) == (30, {"integer"})
 
 
+@pytest.mark.slow
 def test_columns_of_every_kind_stay_beside_each_other() -> None:
     rows = [
         [
@@ -42,6 +44,7 @@ def test_columns_of_every_kind_stay_beside_each_other() -> None:
     assert list(brought.kinds.values()) == ["integer", "number", "date", "string"] * 9
 
 
+@pytest.mark.slow
 def test_a_sorted_table_of_more_columns_than_its_memory_could_join(tmp_path: Path) -> None:
     header = [f"mes_{place}" for place in range(26)]
     rows = [[str((row * 11 + place) % 30) for place in range(26)] for row in range(30)]

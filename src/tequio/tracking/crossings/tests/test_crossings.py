@@ -71,6 +71,7 @@ def test_r023_a_code_that_recurs_under_two_axes_stands_twice(world: SimpleNamesp
     assert [row.cells[1].text for row in made.rows if row.cells[0].text == "Plan Estatal"] == ["Eje 2", "Eje 10"]
 
 
+@pytest.mark.slow
 def test_c20_a_law_is_cited_word_for_word_by_article_fraction_and_day(world: SimpleNamespace, at: datetime) -> None:
     words = "Definir las políticas de <datos abiertos>; y las demás que señale la ley."
     typed = {"kind": "law", "instrument": "Ley de Ejemplo", "text": words, "article": "37", "fraction": "XXI"}
@@ -124,6 +125,7 @@ def address(world: SimpleNamespace, which: str) -> str:
     return reverse(f"tracking:{which}", args=[world.jurisdiction.slug, world.plan.public_id, world.plan.slug])
 
 
+@pytest.mark.slow
 def test_r013_the_agenda_is_crossed_with_every_public_plan_of_a_place(
     world: SimpleNamespace, client_of: Callable[[Any], Client], that_day: datetime
 ) -> None:
@@ -137,6 +139,7 @@ def test_r013_the_agenda_is_crossed_with_every_public_plan_of_a_place(
     assert "14.c" not in page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("which", PAGES)
 def test_each_table_shows_its_rows_or_says_that_it_has_none_and_costs_the_same(
     world: SimpleNamespace, client_of: Callable[[Any], Client], that_day: datetime, which: str
@@ -158,6 +161,7 @@ def test_each_table_shows_its_rows_or_says_that_it_has_none_and_costs_the_same(
     assert lines.headers["Content-Type"].startswith("text/csv")
 
 
+@pytest.mark.slow
 def test_a_draft_is_in_no_table(world: SimpleNamespace, that_day: datetime) -> None:
     planned.lab(world, world.plan, that_day, title="Un borrador")
 

@@ -40,6 +40,7 @@ def owed(actor: Any, at: datetime) -> list[Any]:
     return [one for one in duties_of(actor, at) if one.kind == "errand"]
 
 
+@pytest.mark.slow
 def test_a_task_stands_on_the_desk_of_each_that_shares_it_until_one_has_done_it(
     world: SimpleNamespace, that_day: datetime
 ) -> None:
@@ -56,6 +57,7 @@ def test_a_task_stands_on_the_desk_of_each_that_shares_it_until_one_has_done_it(
     assert (done.note, done.closed_by.institution) == ("Va por correo.", world.institutions.participation)
 
 
+@pytest.mark.postgres
 def test_only_who_shares_or_asked_it_closes_it_and_once(world: SimpleNamespace, that_day: datetime) -> None:
     with pytest.raises(Denied, match="comparten"):
         actions.finish_errand(errand=world.errand, actor=world.monitoring, at=that_day)
@@ -79,6 +81,8 @@ def test_a_task_needs_words_and_somebody_of_this_place(world: SimpleNamespace, t
         actions.ask_errand(text="Algo", institutions=[world.institutions.culture], **by | {"actor": world.monitoring})
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_it_is_shared_and_closed_on_its_page(world: SimpleNamespace, client_of: Callable[[Any], Client]) -> None:
     url = queries.errands_url(world.leaf)
     own, other = client_of(world.liaison), client_of(world.other_liaison)

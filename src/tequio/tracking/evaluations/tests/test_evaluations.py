@@ -103,6 +103,7 @@ def test_a_place_that_asks_for_two_sectors_publishes_with_two(world: SimpleNames
     assert actions.publish_evaluation(evaluation=world.evaluation, findings="Sirve.", **by).is_published
 
 
+@pytest.mark.slow
 def test_it_stands_on_the_desk_of_who_has_not_scored_yet_and_then_of_who_publishes_it(
     world: SimpleNamespace, that_day: datetime
 ) -> None:
@@ -167,6 +168,7 @@ def test_the_record_cites_what_the_report_gives_away(
     assert len(rows) == 6
 
 
+@pytest.mark.postgres
 def test_whoever_has_no_office_is_copied_from_paper_and_it_is_told(
     world: SimpleNamespace, that_day: datetime, client: Client
 ) -> None:
@@ -204,6 +206,7 @@ def test_what_an_organisation_says_itself_replaces_its_copy(world: SimpleNamespa
     assert (own.is_assisted, world.evaluation.evaluators.count()) == (False, 1)
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("value", [0, 6])
 def test_a_score_off_the_scale_keeps_nothing(world: SimpleNamespace, that_day: datetime, value: int) -> None:
     with pytest.raises(Refused):
@@ -212,6 +215,7 @@ def test_a_score_off_the_scale_keeps_nothing(world: SimpleNamespace, that_day: d
     assert not world.evaluation.evaluators.exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("who", ["citizen", "liaison", "monitoring"])
 def test_only_coordination_opens_and_publishes(world: SimpleNamespace, that_day: datetime, who: str) -> None:
     actor = getattr(world, who)
@@ -237,6 +241,7 @@ def test_a_published_report_and_open_criteria_do_not_change(world: SimpleNamespa
         score(world, world.other_liaison, that_day, 1, 1)
 
 
+@pytest.mark.postgres
 def test_its_address_becomes_evidence_of_a_milestone(
     world: SimpleNamespace, that_day: datetime, client_of: Callable[[Any], Client]
 ) -> None:
@@ -250,6 +255,7 @@ def test_its_address_becomes_evidence_of_a_milestone(
     assert (piece.kind, piece.url.endswith(shown.get_absolute_url())) == ("results-report", True)
 
 
+@pytest.mark.postgres
 def test_scores_and_criteria_are_written_in_the_browser(
     world: SimpleNamespace, that_day: datetime, client_of: Callable[[Any], Client]
 ) -> None:

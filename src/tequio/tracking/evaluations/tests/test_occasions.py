@@ -42,6 +42,7 @@ def told(world: SimpleNamespace, at: datetime, **values: Any) -> Gathering:
     return meetings.report(session, world, at)
 
 
+@pytest.mark.slow
 def test_everybody_reads_who_took_part_and_what_was_learned_by_commitment(
     world: SimpleNamespace, that_day: datetime, client: Client
 ) -> None:
@@ -67,6 +68,7 @@ def test_accountability_sessions_come_first(world: SimpleNamespace, that_day: da
     assert kinds == ["accountability", "meeting"]
 
 
+@pytest.mark.postgres
 def test_a_draft_is_linked_and_stays_unseen_until_it_is_announced(
     world: SimpleNamespace, that_day: datetime, client: Client
 ) -> None:
@@ -113,6 +115,7 @@ def test_a_gathering_is_unlinked_and_both_are_in_the_record(world: SimpleNamespa
     assert types == ["tracking.gathering-unlinked", "tracking.gathering-linked"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("who", ["liaison", "civil_society", "monitoring", "citizen"])
 def test_others_are_told_why_they_link_nothing(world: SimpleNamespace, that_day: datetime, who: str) -> None:
     session = meetings.session(world, that_day)
@@ -169,6 +172,7 @@ def test_an_open_recommendation_shows_who_and_by_when(
     assert world.institutions.culture.name in client.get(page(world)).content.decode()
 
 
+@pytest.mark.slow
 def test_the_page_costs_the_same_with_one_and_with_many(
     world: SimpleNamespace, that_day: datetime, client: Client
 ) -> None:

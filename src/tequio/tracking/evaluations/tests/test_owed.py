@@ -35,6 +35,7 @@ def evaluation(world: SimpleNamespace, at: datetime) -> None:
     actions.open_evaluation(evaluation=made, **by)
 
 
+@pytest.mark.postgres
 def test_an_evaluation_whose_report_nobody_published_is_an_alert_from_the_next_day(
     world: SimpleNamespace, that_day: datetime
 ) -> None:
@@ -67,6 +68,7 @@ def test_an_accountability_session_that_is_late_is_an_alert_until_it_is_held(
     assert Alert.NO_SESSION not in owed(world, that_day)
 
 
+@pytest.mark.postgres
 def test_everybody_reads_and_takes_what_a_commitment_owes(
     world: SimpleNamespace, that_day: datetime, client: Client
 ) -> None:

@@ -44,6 +44,8 @@ def brought(world: SimpleNamespace) -> list[queries.Brought]:
     return queries.brought_questions(world.plan, queries.standard_format()["sections"])
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_x07_a_question_of_another_institution_is_refused_until_it_is_mended(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -82,6 +84,7 @@ def test_each_axis_is_asked_in_the_words_of_its_document_beside_the_numbers_of_a
     assert all(len(row.answers) > 1 for row in rows), "the number that compares axes stays"
 
 
+@pytest.mark.slow
 def test_only_the_coordination_adopts_them_and_nothing_brought_is_nothing_to_adopt(
     world: SimpleNamespace, at: datetime
 ) -> None:
@@ -92,6 +95,8 @@ def test_only_the_coordination_adopts_them_and_nothing_brought_is_nothing_to_ado
         actions.adopt_formats(plan=world.plan, actor=world.liaison, at=at)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_the_page_offers_what_came_and_suggests_how_to_mend_it(
     world: SimpleNamespace, that_day: datetime, client_of: Callable[[Any], Client]
 ) -> None:
@@ -112,6 +117,8 @@ def test_the_page_offers_what_came_and_suggests_how_to_mend_it(
     assert client_of(world.liaison).get(address).status_code == 403
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_x07_the_source_document_keeps_its_five_axes_with_the_one_question_flagged(
     world: SimpleNamespace, at: datetime
 ) -> None:

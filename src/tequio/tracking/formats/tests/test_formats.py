@@ -115,6 +115,7 @@ def test_x07_a_format_cannot_name_an_institution_that_is_not_its_axis_own(
     assert queries.findings_of(format) == []
 
 
+@pytest.mark.postgres
 def test_x07_a_name_in_what_every_axis_is_asked_keeps_the_format_from_the_members(
     world: SimpleNamespace, format: IndicatorFormat, at: datetime
 ) -> None:
@@ -135,6 +136,8 @@ def test_x07_a_name_in_what_every_axis_is_asked_keeps_the_format_from_the_member
         propose(world, format, at)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_x07_each_axis_is_asked_in_the_name_of_its_own_institution(
     world: SimpleNamespace, format: IndicatorFormat, at: datetime
 ) -> None:
@@ -222,6 +225,7 @@ def test_what_is_in_force_does_not_change(world: SimpleNamespace, format: Indica
         )
 
 
+@pytest.mark.postgres
 def test_evidence_of_an_indicator_needs_somebody_of_another_institution(
     world: SimpleNamespace, format: IndicatorFormat, at: datetime
 ) -> None:
@@ -252,6 +256,7 @@ def test_evidence_of_an_indicator_needs_somebody_of_another_institution(
     assert warning in Client().get(one.get_absolute_url()).text
 
 
+@pytest.mark.slow
 def test_what_is_owed_is_a_duty_until_it_is_sent(world: SimpleNamespace, format: IndicatorFormat, at: datetime) -> None:
     propose(world, format, at)
     assert [one.due for one in queries.format_duties(world.liaison, at)] == [date(2023, 6, 25)]
@@ -287,6 +292,7 @@ def test_everybody_reads_what_was_sent_and_compares_it(
     assert book.worksheets[0].max_row == len(table) + 1
 
 
+@pytest.mark.slow
 def test_the_liaison_fills_it_by_page_and_a_wrong_number_loses_nothing(
     world: SimpleNamespace, format: IndicatorFormat, at: datetime, client_of: Callable[[Any], Client]
 ) -> None:
@@ -304,6 +310,7 @@ def test_the_liaison_fills_it_by_page_and_a_wrong_number_loses_nothing(
     assert other.status_code == 404
 
 
+@pytest.mark.slow
 def test_the_comparison_asks_as_often_however_many_axes(
     world: SimpleNamespace, format: IndicatorFormat, at: datetime, client: Client
 ) -> None:

@@ -15,6 +15,8 @@ from tequio.tracking.formats import actions, exports, queries
 from tequio.tracking.formats.models import FilledFormat
 from tequio.tracking.tests import worlds
 
+pytestmark = pytest.mark.slow
+
 
 def ask_kinds(world: Any, at: datetime, later: datetime) -> FilledFormat:
     """Ask an axis a format with every kind of question; its second indicator has a condition."""

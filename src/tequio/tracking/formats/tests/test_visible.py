@@ -21,6 +21,7 @@ def actor_of(world: SimpleNamespace, role: str) -> Officer | Visitor:
     return found if isinstance(found, Officer) else Visitor(getattr(found, "user", None))
 
 
+@pytest.mark.postgres
 @pytest.mark.parametrize("state", ["published", "draft"])
 def test_the_lists_hold_what_the_policies_allow(standing: SimpleNamespace, db: None, state: str) -> None:
     ActionPlan.objects.filter(pk=standing.plan.pk).update(state=state)

@@ -79,6 +79,8 @@ def fails(_url: str) -> Visit:
     return Visit(Outcome.FAILED, 404)
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_x09_the_job_follows_what_is_published_and_keeps_what_it_found(
     world: SimpleNamespace, site: str, at: datetime
 ) -> None:
@@ -97,6 +99,8 @@ def test_x09_the_job_follows_what_is_published_and_keeps_what_it_found(
     assert tasks.follow_links(here, at=at) == 0  # nothing is due twice
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_x09_a_link_is_called_broken_after_failing_on_different_days(world: SimpleNamespace, at: datetime) -> None:
     url = "https://nl.example/a"
     deliver(world, [url], at)
@@ -128,6 +132,7 @@ def test_few_of_one_host_are_asked_on_one_run() -> None:
     assert sum("uno.example" in url for url in kept) == tasks.MOST_PER_HOST
 
 
+@pytest.mark.postgres
 def test_without_a_network_nobody_is_accused(world: SimpleNamespace, at: datetime) -> None:
     deliver(world, ["https://uno.example", "https://dos.example"], at)
 
@@ -155,6 +160,7 @@ def test_whoever_leads_and_the_coordination_owe_its_mending(world: SimpleNamespa
     assert world.lab.public_id in owed["liaison"][0].url
 
 
+@pytest.mark.slow
 def test_x05_whoever_leads_by_another_spelling_owes_it_too(world: SimpleNamespace, at: datetime) -> None:
     deliver(world, [""], at)
     worlds.written_otherwise(world, world.institutions.culture, at)
@@ -162,6 +168,7 @@ def test_x05_whoever_leads_by_another_spelling_owes_it_too(world: SimpleNamespac
     assert len(queries.link_duties(world.liaison, at)) == 1
 
 
+@pytest.mark.slow
 def test_a_link_that_leads_nowhere_is_an_alert_of_its_milestone(world: SimpleNamespace, at: datetime) -> None:
     deliver(world, [""], at)
     rows = following.leaves_of(world.lab, at=at)
@@ -172,6 +179,8 @@ def test_a_link_that_leads_nowhere_is_an_alert_of_its_milestone(world: SimpleNam
     assert [one.row.milestone.pk for one in found if one.alert == Alert.BROKEN_LINK] == [leaf.pk]
 
 
+@pytest.mark.slow
+@pytest.mark.postgres
 def test_anybody_reads_the_links_filters_them_and_takes_them(
     world: SimpleNamespace, client_of: Callable[[Any], Client], that_day: datetime
 ) -> None:
@@ -189,6 +198,7 @@ def test_anybody_reads_the_links_filters_them_and_takes_them(
     assert len(lines) == 2
 
 
+@pytest.mark.slow
 def test_the_links_of_many_cost_as_many_questions_as_those_of_one(
     world: SimpleNamespace, at: datetime, django_assert_num_queries: Any
 ) -> None:
