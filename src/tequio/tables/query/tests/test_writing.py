@@ -57,7 +57,8 @@ def test_short_texts_of_a_serving_copy_stand_in_a_dictionary(tmp_path: Path) -> 
     with files.engine.open_database(scratch=tmp_path) as connection:
         files.write_parquet(connection, versions.REQUESTS.format(rows=5_000), tmp_path / "v.parquet")
 
-    with files.engine.open_database(files.provide_database(tmp_path / "v.duckdb"), scratch=tmp_path) as connection:
+    database = files.provide_database(tmp_path / "v.duckdb")
+    with files.engine.open_database(database, scratch=tmp_path, read_only=True) as connection:
         asked = "SELECT compression FROM pragma_storage_info('data') WHERE column_name = 'municipio'"
         assert ("Dictionary",) in connection.execute(asked).fetchall()
 
