@@ -1,0 +1,30 @@
+"""Asserting why something is refused: by its words, so that no earlier refusal can stand in for it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import pytest
+from django.utils import translation
+
+from tequio.kit.policy import Denied, Refused
+
+
+@contextmanager
+def refused(words: str, field: str | None = None) -> Iterator[None]:
+    """Expect `Refused` about a field, with these words in its English message."""
+    with translation.override("en"):
+        with pytest.raises(Refused) as raised:
+            yield
+        assert words in str(raised.value), f"refused otherwise: {raised.value}"
+        assert raised.value.field == field, f"it names the field {raised.value.field!r}"
+
+
+@contextmanager
+def denied(words: str) -> Iterator[None]:
+    """Expect `Denied`, with these words in its English reason."""
+    with translation.override("en"):
+        with pytest.raises(Denied) as raised:
+            yield
+        assert words in str(raised.value), f"denied otherwise: {raised.value}"
