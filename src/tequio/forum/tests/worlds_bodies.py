@@ -10,6 +10,8 @@ from tequio.formalities.correspondence.actions import register_letter
 from tequio.formalities.correspondence.models import Letter
 from tequio.forum import actions
 from tequio.forum.models import Body, Holder, Seat
+from tequio.people.tests import worlds as people
+from tequio.people.tests.kept import kept
 
 
 def draft_body(world: SimpleNamespace, at: datetime, **values: Any) -> Body:
@@ -31,6 +33,13 @@ def coalition(world: SimpleNamespace, at: datetime, **values: Any) -> SimpleName
         board.titulars.append(actions.seat_holder(seat=seat, values=said, **who))
     board.body = actions.publish_body(body=board.body, **who)
     return board
+
+
+@kept
+def seated(at: datetime) -> SimpleNamespace:
+    """A place and its coalition as one, to pass as a world or a board; `.who` is its keeper at that instant."""
+    world = people.nuevo_leon(at)
+    return SimpleNamespace(**vars(world), **vars(coalition(world, at)), who={"actor": world.coordination, "at": at})
 
 
 def letter(world: SimpleNamespace, at: datetime, number: str) -> Letter:
