@@ -9,6 +9,7 @@ from collections.abc import Callable
 from datetime import datetime
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from openpyxl import load_workbook
@@ -149,3 +150,15 @@ def test_no_kept_file_outlasts_a_merge(
     assert not list(keeper.find_shelf("answers").glob("*/*.whole"))
     assert follow(client, ready).status_code == 202
     writers.pop()()
+
+
+def test_a_browser_is_told_that_a_large_file_could_not_be_written(
+    version: Version, world: SimpleNamespace, client_of: Any, writers: list[Callable[[], None]]
+) -> None:
+    client = client_of(world.coordination)
+    waiting = client.get(address(version, "responses", "csv"), HTTP_ACCEPT="text/html")
+
+    with patch.object(exports, "write_records", side_effect=OSError("the disk is full")):
+        writers.pop()()
+
+    assert (follow(client, waiting).status_code, writers) == (503, [])
