@@ -38,3 +38,9 @@ def client_of() -> Callable[[Any], Client]:
         return client
 
     return enter
+
+
+@pytest.fixture
+def by(world: SimpleNamespace, at: datetime) -> dict[str, Any]:
+    """The coordination, acting on that day."""
+    return {"actor": world.coordination, "at": at}

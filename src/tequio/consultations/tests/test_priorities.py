@@ -25,11 +25,6 @@ from tequio.kit.policy import Denied, Refused
 GOOD = dict.fromkeys(Factor.values, (4, "Porque sí se puede."))
 
 
-@pytest.fixture
-def by(world, at):
-    return {"actor": world.coordination, "at": at}
-
-
 def list_places(ranking):
     found = queries.rank_topics(queries.rankings().get(pk=ranking.pk))
     return [(one.place, one.topic.title, one.points) for one in found]
