@@ -7,15 +7,7 @@ import pytest
 from openpyxl import Workbook
 
 from tequio.diagnostics.requests import intake, vocab
-from tequio.diagnostics.tests.worlds_requests import bring, make_rows, write_csv
-
-
-def pack(files):
-    file = io.BytesIO()
-    with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as package:
-        for name, one in files.items():
-            package.writestr(name, one)
-    return file.getvalue()
+from tequio.diagnostics.tests.worlds_requests import bring, make_rows, pack, write_csv
 
 
 def write_workbook(count, row="<row><c><v>{}</v></c></row>", top=""):

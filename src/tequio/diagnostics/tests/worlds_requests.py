@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
+import zipfile
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date, datetime
 from itertools import count
@@ -55,6 +56,15 @@ def write_csv(rows: Iterable[list[str]], header: list[str] = HEADER, encoding: s
     text = io.StringIO()
     csv.writer(text, **how).writerows([header, *rows])
     return text.getvalue().encode(encoding)
+
+
+def pack(files: Mapping[str, bytes | str]) -> bytes:
+    """Return some files as a zip."""
+    file = io.BytesIO()
+    with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as package:
+        for name, one in files.items():
+            package.writestr(name, one)
+    return file.getvalue()
 
 
 def bring(world: SimpleNamespace, at: datetime, content: bytes | list[list[str]], **how: Any) -> RequestImport:
