@@ -69,7 +69,8 @@ class DetailsForm(RefusableForm):
             jurisdiction=jurisdiction, merged_into=None
         )
         self.fields["commitment"].queryset = Commitment.objects.filter(  # type: ignore[attr-defined]
-            Q(state=State.PUBLISHED) | Q(pk=self.initial.get("commitment")), plan__jurisdiction=jurisdiction
+            Q(state=State.PUBLISHED, plan__state=State.PUBLISHED) | Q(pk=self.initial.get("commitment")),
+            plan__jurisdiction=jurisdiction,
         )
         if document is None:
             return

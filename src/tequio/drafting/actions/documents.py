@@ -89,6 +89,8 @@ def delete_document(*, document: Document, actor: Actor, at: datetime) -> None:
 
 def _fill_document(document: Document, values: Mapping[str, Any]) -> None:
     """Give a document the values that are told, tidy, and save it."""
+    # What it cites already may stay, though it was withdrawn since.
+    cited = None if values.get("commitment") == document.commitment else values.get("commitment")
     for name in ("title", "summary", "kind", "commitment", *OF_THE_EDITION):
         setattr(document, name, values.get(name, getattr(document, name)))
     document.title, document.summary = " ".join(tidy(document.title).split()), tidy(document.summary)
@@ -100,8 +102,9 @@ def _fill_document(document: Document, values: Mapping[str, Any]) -> None:
             raise Refused(name, _("Shorten this to %(most)s characters.") % {"most": most})
     if document.kind not in Genre.values:
         raise Refused("kind", _("Choose what kind of document it is."))
-    cited = values.get("commitment")
-    if cited and not (cited.is_published and cited.plan.jurisdiction_id == document.jurisdiction_id):
+    if cited and not (
+        cited.is_published and cited.plan.is_published and cited.plan.jurisdiction_id == document.jurisdiction_id
+    ):
         raise Refused("commitment", _("Choose a public commitment of this place."))
     document.save()
     if "authors" in values:

@@ -11,6 +11,7 @@ from tequio.drafting import actions, queries
 from tequio.drafting.exchange import forms, imports
 from tequio.drafting.exchange.vocab import Said
 from tequio.drafting.exercises.actions import save_solutions
+from tequio.drafting.forms import DetailsForm
 from tequio.drafting.groups.vocab import LONGEST_NOTES
 from tequio.drafting.tests import worlds
 from tequio.drafting.tests.worlds_margins import SAID, group
@@ -18,6 +19,7 @@ from tequio.drafting.vocab import LONGEST_CHANGES, LONGEST_SUMMARY, LONGEST_TITL
 from tequio.gatherings.tests.worlds import session
 from tequio.paper.manuscripts.parts import Copy, Part
 from tequio.people.tests import worlds as people
+from tequio.plans.actions import withdraw_commitment, withdraw_plan
 from tequio.plans.tests import worlds as plans
 from tests.refusals import denied, refused
 
@@ -87,3 +89,17 @@ def test_a_file_brings_nothing_if_it_is_too_long_too_heavy_or_nothing_of_it_is_t
     with translation.override("en"):
         assert "more than 20 MB" in heavy.errors["file"][0]
         assert "Tick at least one" in unticked.non_field_errors()[0]
+
+
+def test_a_document_may_keep_citing_what_was_withdrawn_but_not_begin_to(db, at):
+    world = plans.nuevo_leon(at)
+    document, by = worlds.begun(world, at, commitment=world.lab), {"actor": world.coordination, "at": at}
+    cited = withdraw_commitment(commitment=world.lab, reason="Se rehará.", **by)
+    world.sheet.plan = withdraw_plan(plan=world.plan, reason="Se rehará.", **by)
+
+    actions.change_details(document=document, values={"title": "Otra guía", "commitment": cited}, **by)
+    for one in (cited, world.sheet):
+        with refused("a public commitment", "commitment"):
+            worlds.begun(world, at, commitment=one)
+    form = DetailsForm(jurisdiction=world.jurisdiction, document=document)
+    assert list(form.fields["commitment"].queryset) == [cited]
