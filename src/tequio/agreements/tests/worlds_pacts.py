@@ -46,7 +46,10 @@ def propose(world: SimpleNamespace, at: datetime, ally: Any = None, **promised: 
 
 def sign(world: SimpleNamespace, pact: Pact, at: datetime) -> Pact:
     """Put a proposal to signature, and let every party sign."""
-    sent: Any = actions.send_pact(pact=pact, actor=world.coordination, at=at)
+    return sign_sent(world, actions.send_pact(pact=pact, actor=world.coordination, at=at), at)
+
+
+def sign_sent(world: SimpleNamespace, sent: Any, at: datetime) -> Pact:
     for line, officer in zip(sent.instrument.signatories.all(), (world.coordination, world.liaison), strict=True):
         if line.office_id:
             # Unsaved, so that no account of the world gains a second step.
@@ -54,7 +57,7 @@ def sign(world: SimpleNamespace, pact: Pact, at: datetime) -> Pact:
             sign_in_platform(signatory=line, sha256=shown, factor=factor, actor=officer, at=at)
         else:
             worlds_signing.scan(sent.instrument, world.coordination, at)
-    return reading.pacts().get(pk=pact.pk)
+    return reading.pacts().get(pk=sent.pk)
 
 
 def enact(world: SimpleNamespace, at: datetime, ally: Any = None, **promised: Any) -> Pact:
