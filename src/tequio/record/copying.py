@@ -18,7 +18,7 @@ from tequio.tlog import merkle, mirror
 from tequio.tlog.checkpoint import Checkpoint, root_of, size_of
 from tequio.tlog.folder import Folder
 from tequio.tlog.note import Malformed, Note
-from tequio.tlog.tiles import CHECKPOINT, ENTRIES, Reader, Source, bundle, unbundle
+from tequio.tlog.tiles import CHECKPOINT, ENTRIES, Broken, Reader, Source, bundle, unbundle
 
 _NAME = re.compile(rf"(?:{LATER}/)?(?:checkpoint|policy\.txt|snapshot/[0-9]+\.txt|tile/[a-z0-9./]+)", re.ASCII)
 _PARTIAL = re.compile(r"(.+)\.p/([0-9]+)")
@@ -82,7 +82,14 @@ def _is_ahead(prefix: str, members: dict[str, bytes]) -> bool:
     theirs = _parse_checkpoint(members[prefix + CHECKPOINT])
     small, large = (here, theirs) if here.size < theirs.size else (theirs, here)
     larger: Source = store if large is here else _Members(prefix, members)
-    if here.origin != theirs.origin or merkle.root(Reader(larger, large.size).nodes, small.size) != small.root:
+    try:
+        fits = here.origin == theirs.origin and merkle.root(Reader(larger, large.size).nodes, small.size) == small.root
+    except Broken as error:
+        says = _("The backup is damaged at %(name)s. Nothing was changed.")
+        if larger is store:
+            says = _("The log %(name)s is damaged here. Move %(folder)s away to restore the backup's.")
+        raise Refused("file", says % {"name": theirs.origin, "folder": store.root}) from error
+    if not fits:
         says = _("This place has published another history of %(log)s. Move %(folder)s away to restore the backup's.")
         raise Refused("file", says % {"log": theirs.origin, "folder": store.root})
     return here.size >= theirs.size

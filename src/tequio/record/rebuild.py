@@ -54,7 +54,8 @@ def rebuild(*, at: datetime) -> Rebuilt:
     stated, note = found
     reader, head = Reader(queries.store_of(log), stated.size), range_of(log)
     if merkle.root(reader.nodes, log.size) != head.root():
-        raise Diverged(_describe_difference(difference(log, queries.store_of(log), log.size)))
+        first = difference(log, queries.store_of(log), stated.size)  # only a size that was published has its files
+        raise Diverged(_describe_difference(first if first and first.index < log.size else None))
     came = known = 0
     for place, entry in enumerate(reader.entries(log.size), start=log.base + log.size):
         head.push(merkle.leaf_hash(entry))
