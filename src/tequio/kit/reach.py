@@ -93,13 +93,13 @@ def visit(url: str, *, allowed: Judge = is_public) -> Visit:
     for _hop in range(MOST_HOPS + 1):
         try:
             status, to = _ask_head_then_get(here, allowed, deadline)
+            if to and 300 <= status < 400:
+                here, has_moved = urljoin(here, to), True
+                continue
         except _Forbidden as no:
             return Visit(Outcome.MALFORMED, None, here, str(no))
         except (OSError, http.client.HTTPException, ValueError) as error:
             return Visit(Outcome.FAILED, None, here, type(error).__name__)
-        if to and 300 <= status < 400:
-            here, has_moved = urljoin(here, to), True
-            continue
         if status in _CLOSED:
             return Visit(Outcome.CLOSED, status, here)
         if status >= 300:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from html.parser import HTMLParser
-from urllib.parse import urljoin
 
 from tequio.tlog import remote
 from tequio.tlog.note import Malformed
@@ -33,7 +32,7 @@ def bundle_of(url: str) -> bytes:
     links.feed(answer[:_MOST_PAGE].decode("utf-8", "replace"))
     if not links.found:
         raise Malformed("this page offers no bundle")
-    return _fetch(urljoin(url, links.found), _MOST_BUNDLE)
+    return _fetch(remote.join_address(url, links.found), _MOST_BUNDLE)
 
 
 def _fetch(url: str, most: int) -> bytes:

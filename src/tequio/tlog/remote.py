@@ -336,6 +336,14 @@ def is_address(url: str) -> bool:
     return True
 
 
+def join_address(base: str, address: str) -> str:
+    """Return an address as it is meant where it stands; raise Unreachable if it is none."""
+    try:
+        return urljoin(base, address)
+    except ValueError:
+        raise Unreachable(Phrase(_("%(url)s is not an address"), url=address)) from None
+
+
 def _parse_address(url: str) -> SplitResult:
     try:
         place = urlsplit(url)
@@ -357,7 +365,7 @@ def _redirect_url(url: str, answer: Answer, method: str) -> str:
     if answer.status not in (_MOVED if method == "GET" else _SAME_AGAIN) or not location:
         return ""
     here = _parse_address(url)
-    there = _parse_address(urljoin(url, location).partition("#")[0])
+    there = _parse_address(join_address(url, location).partition("#")[0])
     same_door = (there.scheme, there.port) == (here.scheme, here.port)
     upgraded = (here.scheme, there.scheme) == ("http", "https")
     if there.hostname != here.hostname or not (same_door or upgraded):
