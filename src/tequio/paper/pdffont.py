@@ -24,7 +24,7 @@ _CHAR = re.compile(rb"<([0-9A-Fa-f\s]+)>\s*<([0-9A-Fa-f\s]*)>")
 _RANGE = re.compile(rb"<([0-9A-Fa-f\s]+)>\s*<([0-9A-Fa-f\s]+)>\s*(?:<([0-9A-Fa-f\s]*)>|\[([^\]]*)\])")
 _ITEM = re.compile(rb"<([0-9A-Fa-f\s]*)>")
 _SPACE = re.compile(rb"\s+")
-_MOST_CODES = 70_000
+_MOST_CODES = 140_000  # in all the ranges of a list: each code of two bytes may be named twice
 _SIGNS = (
     "space zero one two three four five six seven eight nine period comma colon hyphen at parenleft parenright slash"
     " underscore plus"
@@ -83,13 +83,14 @@ def _read_widths(font: Any, decode: Decode) -> Font:
 
 def _read_pair_widths(listed: Any) -> Iterator[tuple[int, float]]:
     """Read "from this code on, these widths" and "from this code to that one, this width"."""
-    rest = iter(listed)
+    rest, count = iter(listed), 0
     for first in rest:
         second = next(rest, 0)
         if isinstance(second, pikepdf.Array):
             yield from ((int(first) + place, float(width) / 1000) for place, width in enumerate(second))
             continue
-        if int(second) - int(first) > _MOST_CODES:
+        count += max(0, int(second) - int(first))
+        if count > _MOST_CODES:
             raise Unreadable("too-many")
         width = float(next(rest, 0)) / 1000
         yield from ((code, width) for code in range(int(first), int(second) + 1))
@@ -140,7 +141,7 @@ def _read_differences(listed: Any) -> dict[int, str]:
 def _read_table(table: bytes) -> tuple[_Letters, int]:
     """Return which letters each code is, and how many bytes a code has."""
     letters = _Letters()
-    width = 1
+    width, count = 1, 0
     for kind, body in _SECTION.findall(table):
         if kind == b"bfchar":
             for code, text in _CHAR.findall(body):
@@ -150,7 +151,8 @@ def _read_table(table: bytes) -> tuple[_Letters, int]:
         for first, last, start, each in _RANGE.findall(body):
             width = max(width, len(_SPACE.sub(b"", first)) // 2)
             low, high = int(_SPACE.sub(b"", first), 16), int(_SPACE.sub(b"", last), 16)
-            if high - low > _MOST_CODES:
+            count += max(0, high - low)
+            if count > _MOST_CODES:
                 raise Unreadable("too-many")
             texts = [_utf16(one) for one in _ITEM.findall(each)] or _following(_utf16(start), high - low + 1)
             letters.update(zip(range(low, high + 1), texts, strict=False))
