@@ -219,13 +219,13 @@ def read_number(column: Field, text: str) -> Decimal | int:
     """Read a number as people type it."""
     try:
         value = number.read(text)
-        if column.kind == "integer":
-            if value != value.to_integral():
-                raise ValueError(text)
-            return int(value)
     except ValueError:
         raise Unreadable(_("“%(words)s” is not a number. Write it as 1234.5.") % {"words": text}) from None
-    return value
+    if column.kind not in ("integer", "orders"):
+        return value
+    if value != value.to_integral():
+        raise Unreadable(_("Write a whole number, without decimals."))
+    return int(value)
 
 
 def escape_words(words: str) -> str:

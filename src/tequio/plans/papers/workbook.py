@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from django.utils.functional import lazy
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
@@ -107,9 +108,10 @@ def read_workbook(book: office.Workbook) -> Book:
 
 
 def _grid_of_commitments() -> _Grid:
-    templates = tuple((one.code, one.name) for one in Template.objects.order_by("code"))
+    templates = tuple((one.code, lazy(getattr, str)(one, "name")) for one in Template.objects.order_by("code"))
     asked = {one.key: one for key in sections.SECTIONS for one in fields.section_fields(key)}
-    return _Grid(_COMMITMENTS, (Field("template", _("Template"), "choice", choices=templates), *asked.values()))
+    template = Field("template", gettext_lazy("Template"), "choice", choices=templates, is_needed=True)
+    return _Grid(_COMMITMENTS, (template, *asked.values()))
 
 
 def _list_grids() -> list[_Grid]:
@@ -131,13 +133,17 @@ def _add_list_column(grid: _Grid) -> _Grid:
     if len(grid.names) == 1:
         return grid
     choices = tuple((code, _LISTS.get(code, code)) for name in grid.names for code in [name.partition(":")[2]])
-    column = Field("list", _("List"), "choice", choices=choices, is_needed=True)
+    column = Field("list", gettext_lazy("List"), "choice", choices=choices, is_needed=True)
     return replace(grid, columns=(column, *grid.columns))
 
 
 def _tree_grids() -> dict[str, _Grid]:
-    above = (Field("objective", _("Objective no."), "integer"),)
-    under = (*above, Field("group", _("Heading no."), "integer"), Field("key_action", _("Key action no."), "integer"))
+    above = (Field("objective", gettext_lazy("Objective no."), "integer"),)
+    under = (
+        *above,
+        Field("group", gettext_lazy("Heading no."), "integer"),
+        Field("key_action", gettext_lazy("Key action no."), "integer"),
+    )
     own = tuple(one for one in fields.milestone_fields() if one.key not in ("objective", "group"))
     return {
         "objectives": _Grid(_OBJECTIVES, (_ORDER, *fields.objective_fields())),

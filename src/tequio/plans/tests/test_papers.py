@@ -238,6 +238,8 @@ def test_a_plan_comes_back_from_excel_to_the_same_values(world: Any, language: s
 
     assert workbook.is_ours(book)
     read = workbook.read_workbook(book)
+    with translation.override("es-mx" if language == "en" else "en"):
+        assert workbook.read_workbook(book) == read, "whatever the language of whoever brings it"
 
     assert [str(fault) for fault in read.faults] == []
     for said, commitment in zip(read.contents, (world.lab, world.sheet), strict=True):
@@ -256,6 +258,8 @@ def test_a_plan_comes_back_from_excel_to_the_same_values(world: Any, language: s
         ("Hitos", "C2", 99, "Hitos!A2"),
         ("Hitos", "G2", "=1+1", "Hitos!G2: Escribe el valor"),
         ("Compromisos", "B2", "otra ficha", "Compromisos!B2"),
+        ("Compromisos", "B2", None, "Plantilla: Escribe algo"),
+        ("Hitos", "B2", 1.5, "sin decimales"),
         ("Hitos", "G1", "Ocurrencia", "Hitos!G1: “Ocurrencia” no es una columna"),
         ("Hitos", "P2", "Cultura · puestos: Lic. Zutana Inventada Ruiz", "nombra a una persona"),
     ],
