@@ -85,6 +85,14 @@ def test_a_token_that_somebody_else_signed_opens_nothing(world: SimpleNamespace,
     assert not is_in(enter(provider))
 
 
+def test_a_token_that_nobody_signed_opens_nothing(
+    world: SimpleNamespace, provider: Provider, caplog: pytest.LogCaptureFixture
+) -> None:
+    provider.signer, provider.header = None, {"alg": "none"}
+    assert not is_in(enter(provider))
+    assert "signed with none" in caplog.text
+
+
 def test_an_answer_to_another_question_opens_nothing(world: SimpleNamespace, provider: Provider) -> None:
     client = Client()
     first, second = ask(client), ask(client)
