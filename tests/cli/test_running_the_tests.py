@@ -103,6 +103,7 @@ INSTALLED_APPS = ["django.contrib.auth", "django.contrib.contenttypes"]
 MARKED = """
 import pytest
 from django.contrib.auth.models import Group
+from django.db import transaction
 
 def test_plain(): pass
 def test_reads(db): pass
@@ -116,7 +117,9 @@ def test_dear(the_database): pass
 @pytest.mark.soak
 def test_long(the_database): pass
 @pytest.mark.postgres
-def test_lock(db): assert not Group.objects.filter(user=None).select_for_update()
+def test_lock(db):
+    with transaction.atomic():
+        assert not Group.objects.filter(user=None).select_for_update()
 """
 
 
@@ -127,7 +130,7 @@ def test_the_check_runs_each_test_once_and_catches_what_only_postgresql_refuses(
     (tmp_path / "test_two.py").write_text("import pytest\npytestmark = pytest.mark.slow\ndef test_file(): pass")
     (tmp_path / "small.py").write_text(SMALL_SITE)
     (tmp_path / "pytest.ini").write_text("[pytest]\npythonpath = .\naddopts = -p tests.tiers")
-    command = [sys.executable, "tests/run.py", "--check", "-n", "0", "-rpf", "--ds=small", str(tmp_path)]
+    command = [sys.executable, "tests/run.py", "--check", "-n", "0", "-rpfE", "--ds=small", str(tmp_path)]
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "PYTEST_"))}
 
     done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True)
@@ -139,5 +142,5 @@ def test_the_check_runs_each_test_once_and_catches_what_only_postgresql_refuses(
         {"commits", "command"},
     ], done.stdout
     assert re.search(r"(?m)^FAILED \S*::test_lock", passes[-1])
-    assert done.stdout.splitlines()[-1].startswith("10 passed, 1 failed in ")
+    assert done.stdout.splitlines()[-1].startswith("10 passed, 1 failed in "), done.stdout
     assert done.returncode == 1
