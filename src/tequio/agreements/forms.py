@@ -49,7 +49,7 @@ class PledgeForm(RefusableForm):
         bodies = Institution.objects.listed().filter(jurisdiction=jurisdiction, merged_into=None)
         self.fields["institution"].queryset = bodies.existing(self.initial.get("institution"))  # type: ignore[attr-defined]
         self.fields["commitment"].queryset = Commitment.objects.filter(  # type: ignore[attr-defined]
-            plan__jurisdiction=jurisdiction, state=Publicity.PUBLISHED
+            plan__jurisdiction=jurisdiction, plan__state=Publicity.PUBLISHED, state=Publicity.PUBLISHED
         )
         if pledge:
             self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=pledge.revision)

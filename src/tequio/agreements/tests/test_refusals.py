@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils import translation
 
 from tequio.agreements.actions import report_practice
+from tequio.agreements.forms import PledgeForm
 from tequio.agreements.pacts import actions
 from tequio.agreements.pacts.actions import proposing
 from tequio.agreements.pacts.forms import BackingForm
@@ -20,6 +21,7 @@ from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
 from tequio.people.tests import worlds as people
+from tequio.plans.actions import withdraw_plan
 from tequio.plans.tests import worlds as plans
 from tests.refusals import denied, refused
 
@@ -115,3 +117,14 @@ def test_the_site_reminds_a_party_once_when_its_delivery_is_near(world, at, mail
         assert len(letters) == count
     assert "Visitas" in letters[0]
     assert "12/07/2023" in letters[0]
+
+
+def test_nothing_of_a_withdrawn_plan_is_offered_or_cited(at) -> None:
+    world = plans.nuevo_leon(at)
+    assert world.lab in PledgeForm(jurisdiction=world.jurisdiction).fields["commitment"].queryset
+
+    world.lab.plan = withdraw_plan(plan=world.plan, reason="Se rehará.", actor=world.coordination, at=at)
+
+    assert not PledgeForm(jurisdiction=world.jurisdiction).fields["commitment"].queryset
+    with refused("a public commitment", "commitment"):
+        published(world, at, commitment=world.lab)

@@ -76,7 +76,9 @@ class TopicForm(WordsForm):
         axes = topic.axes.all() if topic.pk else ()
         super().__init__(data, initial={"name": topic.name, "words": ", ".join(topic.words), "axes": axes})
         self.fields["words"].required = True
-        offered = Commitment.objects.filter(plan__jurisdiction=place, state=State.PUBLISHED).select_related("plan")
+        offered = Commitment.objects.filter(
+            plan__jurisdiction=place, plan__state=State.PUBLISHED, state=State.PUBLISHED
+        ).select_related("plan")
         if offered.exists():
             self.fields["axes"] = forms.ModelMultipleChoiceField(
                 offered,
