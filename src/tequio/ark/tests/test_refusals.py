@@ -24,7 +24,6 @@ from tequio.people.tests import worlds as people
 from tequio.record import cli as log
 from tequio.record import publisher
 from tequio.record import queries as record
-from tequio.record.models import Entry
 from tequio.record.tests.bells import ring
 from tequio.tlog import proof, tiles
 from tequio.tlog.note import COSIGNATURE, Malformed, SigningKey
@@ -106,7 +105,7 @@ def test_is_not_trusted_with_another_format_history_proof_or_an_endless_policy(w
     monkeypatch.setattr(names, "FORMAT", "another")
     assert_unfit(ark, "a format that this version does not know")
 
-    witnessed.Log([bytes(Entry.objects.get(idx=0).entry)]).publish(ark / names.LOG)
+    witnessed.Log([bytes(record.feed().get(idx=0).entry)]).publish(ark / names.LOG)
     assert_unfit(ark, "does not go on from the log before it")
 
     ring(AT)

@@ -30,7 +30,7 @@ class Site(BaseHTTPRequestHandler):
             "/guía%20uno": (200, ""),
             "/movida": (301, "/"),
             "/vueltas": (302, "/vueltas"),
-            "/adentro": (302, "http://169.254.169.254/latest"),
+            "/adentro": (302, f"http://127.0.0.2:{self.server.server_port}/"),
             "/archivo": (302, "file:///etc/passwd"),
             "/robots": (403, ""),
             "/sin-head": (200 if self.command == "GET" else 500, ""),
