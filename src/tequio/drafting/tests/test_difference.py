@@ -29,7 +29,6 @@ def aligned(old: list[Line], *texts: str) -> list[Line]:
     return [replace(line, anchor=line.anchor or str(at)) for at, line in enumerate(found)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "anchors"),
     [
@@ -151,7 +150,6 @@ def test_a_quote_is_found_as_the_text_writes_it(quote: str, found: str) -> None:
     assert difference.find_quote(quote, OPEN) == found
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("new", "quote", "place"),
     [
@@ -175,3 +173,28 @@ def test_a_paragraph_that_went_whole_into_another_is_carried_there() -> None:
     old = anchored(ASK, OPEN)
 
     assert Trail(old, aligned(old, f"{OPEN} {ASK}")).follow("a") == Place(CARRIED, "b")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "anchors"),
+    [
+        (("agua pozo", ASK), (ASK, "agua lago"), "ba"),
+        (("agua pozo", ASK), (ASK, "agua lago presa"), "b1"),
+        (("1 2 3 4 5",), ("1 6 7 8 9",), "a"),
+        (("1 2 3 4 5",), ("1 6 7 8 9 10",), "0"),
+        (("1 2 3 4 5", ASK), (ASK, f"1 2 3 4 {OPEN}"), "ba"),
+        (("1 2 3 4 5", ASK), (ASK, f"1 2 3 {OPEN}"), "b1"),
+        (("1 2 3", ASK), (ASK, f"1 2 3 {OPEN}"), "ba"),
+        (("1 2", ASK), (ASK, f"1 2 {OPEN}"), "b1"),
+        ((ASK, "Sí"), ("Sí", ASK, "Sí"), "0ab"),
+        ((ASK, "…", "…", COST), (OPEN, "…", "…", TALK), "0bc3"),
+    ],
+)
+def test_a_paragraph_stays_itself_by_half_its_words_a_fifth_in_place_or_most_of_it_within_another(old, new, anchors):
+    assert "".join(line.anchor for line in aligned(anchored(*old), *new)) == anchors
+
+
+def test_a_style_counts_as_a_change_and_five_letters_between_two_changes_go_with_them():
+    assert difference.align(anchored("Agua"), [Line("heading", "Luz")])[0].anchor == ""
+    assert difference.compare(anchored("Agua"), [Line("heading", "Agua", "a")])[0].kind == CHANGED
+    assert [len(difference.compare_words(f"a {word} b", f"c {word} d")) for word in ("agua", "aguas")] == [2, 5]

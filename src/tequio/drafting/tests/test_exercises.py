@@ -4,18 +4,22 @@ from __future__ import annotations
 
 import csv
 import io
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime, timedelta
+from functools import partial
 
 import pytest
 from django.test import Client
 
 from tequio.drafting import queries as documents
-from tequio.drafting.exercises import actions, queries
+from tequio.drafting.exercises import actions, exports, queries
 from tequio.drafting.exercises.models import Solution
 from tequio.drafting.tests import worlds
+from tequio.drafting.tests.worlds_reviews import put, traced
 from tequio.kit.policy import Refused
 from tequio.paper.pdf import read_pages
+from tequio.paper.writing import Heading, Paragraph
 from tequio.people.tests import worlds as places
+from tequio.people.tests.kept import kept
 
 AT = datetime(2024, 3, 4, 18, 0, tzinfo=UTC)
 FIRST, SECOND = "Escribe las tres preguntas que más recibes.", "Di dónde vas a publicar la respuesta."
@@ -25,8 +29,13 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def world():
-    made = places.nuevo_leon(AT)
-    made.guide = worlds.issued(made, AT, TEXT)
+    return with_guide(AT)
+
+
+@kept
+def with_guide(at):
+    made = places.nuevo_leon(at)
+    made.guide = worlds.issued(made, at, TEXT)
     made.url = made.guide.address("exercises")
     made.one, made.two = (one.anchor for one in queries.exercises_of(documents.newest_draft(made.guide)))
     return made
@@ -130,3 +139,35 @@ def test_the_working_copy_has_no_exercises_for_anybody(world):
     assert "secreto" not in sign_in(world.other_liaison).post(world.url, {"draft": copy.number}, follow=True).text
     with pytest.raises(Refused):
         actions.save_solutions(draft=copy, answers={world.one: "No"}, actor=world.liaison, at=AT)
+
+
+def test_answers_are_counted_and_laid_out_by_guide_and_institution(reviews, at):
+    guide, culture, (one, two) = reviews.guide, reviews.institutions.culture, reviews.anchors[3:]
+    save = partial(actions.save_solutions, draft=reviews.draft, actor=reviews.liaison, at=at)
+    other = documents.newest_draft(reviews.other)
+    save(draft=other, answers={queries.exercises_of(other)[0].anchor: "Ajena"})
+    assert [save(answers={one: "a" * 6000, two: "Portal"}) for _ in range(2)] == [2, 0]
+    assert save(answers={one: "Becas", two: "Portal"}, at=at + timedelta(hours=36)) == 1
+    assert (traced(guide).before, traced(guide).after) == ({one: "a" * 6000}, {one: "Becas"})
+    asked = queries.exercises_of(reviews.draft)[:1]
+    assert queries.list_efforts(guide, asked) == [queries.Effort(culture, 1, date(2023, 6, 13))]
+    assert [tuple(row.values()) for row in exports.read_solutions(guide, asked, queries.solutions_in(guide))] == [
+        (culture.name, 1, "Anota dudas.", "Becas", date(2023, 6, 13)),
+        (culture.name, None, "Di dónde.", "Portal", date(2023, 6, 12)),
+    ]
+    blocks = exports.build_workbook(
+        reviews.draft, asked, queries.solutions_of(guide, culture.pk), whose="", on=at.date()
+    ).blocks
+    assert blocks[1:4] == (Heading("Agua"), Heading("1. Anota dudas.", 2), Paragraph("Becas"))
+    assert blocks[5:] == (Heading("Di dónde.", 2), Paragraph("Portal"))
+
+
+def test_the_exercises_on_offer_are_those_of_the_newest_public_drafts_of_a_place(reviews, at, client):
+    worlds.reissue(reviews, reviews.guide, at, "Lee.\n? Suma.\n? Resta.")
+    worlds.rewrite(reviews, reviews.guide, at, "? Secreto.")
+    put(reviews.other, jurisdiction=reviews.elsewhere)
+    assert [(one.guide, one.text) for one in queries.offer_exercises([reviews.jurisdiction.pk])] == [
+        ("Guía", "Suma."),
+        ("Guía", "Resta."),
+    ]
+    assert client.get(reviews.other.address("exercises")).status_code == 404

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tequio.drafting.marks import read_marks, tidy_lines, write_marks
+from tequio.drafting.marks import read_marks, tidy_lines, write_marks, write_prose
 from tequio.drafting.merging import Merged, merge_texts, take_fingerprints
 from tequio.drafting.tests import worlds
 from tequio.drafting.vocab import Line, Style
@@ -106,3 +106,10 @@ def test_nothing_that_either_of_two_wrote_is_lost(saved: str, typed: str) -> Non
     assert merged & set("WXYZ") == set(saved + typed) & set("WXYZ")
     assert merged >= set(saved.split()) & set(typed.split())
     assert merge_words(seen, saved, seen)[0] == saved
+
+
+def test_words_that_look_like_marks_stay_words_and_prose_has_no_titles_or_cells():
+    lines = [Line("text", one) for one in ("| a", "# b", "1. c", "\\- d")]
+    lines += [Line("step", "e"), Line("row", "f|g\th"), Line("step", "i")]
+    assert read_marks(write_marks(lines)) == lines
+    assert write_prose(read_marks("# a\n## b\nc\n- d\n| e |")) == "c\n\nd"
