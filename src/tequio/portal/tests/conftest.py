@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from datetime import datetime
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from django.test import Client
 
 from tequio.kit import clock
+from tequio.portal.tests.places import five_places
 
 
 @pytest.fixture
@@ -30,3 +32,9 @@ def client_of() -> Callable[[Any], Client]:
         return client
 
     return enter
+
+
+@pytest.fixture
+def country(db: None, that_day: datetime) -> SimpleNamespace:
+    """Five places, of which nothing is counted yet."""
+    return five_places(that_day)

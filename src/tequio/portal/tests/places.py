@@ -10,7 +10,9 @@ from django.utils.text import slugify
 from tequio.kit.actor import SYSTEM
 from tequio.people import actions
 from tequio.people.models import Jurisdiction
+from tequio.people.tests.kept import kept
 from tequio.plans.models import ActionPlan, Commitment, Milestone
+from tequio.tracking.tests import worlds
 
 
 def found_place(
@@ -33,3 +35,23 @@ def found_place(
         )
         Milestone.objects.create(commitment=promised, title="Único paso", end=end, precision="day")
     return place
+
+
+@kept
+def five_places(at: datetime) -> SimpleNamespace:
+    """On 12 June 2023: two late commitments in Nuevo León, one each in León and Celaya, and two that are in time."""
+    made = worlds.nuevo_leon(at)
+    made.gto = found_place(made, "Guanajuato", at)
+    made.celaya = found_place(made, "Celaya", at, date(2023, 6, 11), date(2023, 6, 12), parent=made.gto)
+    made.leon = found_place(made, "León", at, date(2019, 1, 31), parent=made.gto)
+    made.sonora = found_place(made, "Sonora", at, date(2024, 1, 1))
+    made.yesterday, made.today, made.oldest, made.ahead = Commitment.objects.exclude(plan=made.plan).order_by("pk")
+    made.by = {"actor": made.coordination, "at": at}
+    return made
+
+
+def put(row, **values):
+    """Write values straight into a row, and return it as the database has it."""
+    rows = type(row)._base_manager.filter(pk=row.pk)
+    rows.update(**values)
+    return rows.get()

@@ -78,6 +78,7 @@ def test_only_a_card_may_be_framed_also_when_it_is_remembered(world: SimpleNames
         assert answer["X-Frame-Options"] == "DENY"
 
 
+@pytest.mark.slow
 def test_a_picture_is_drawn_again_only_after_a_fact_or_a_night(world, memory, at: datetime, monkeypatch) -> None:
     address = f"{world.lab.get_absolute_url()}tarjeta.png"
     first = Client().get(address).content

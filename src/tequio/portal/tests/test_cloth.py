@@ -21,7 +21,7 @@ from tequio.plans import exports
 from tequio.plans.models import Commitment, Party
 from tequio.plans.tests import worlds as drafting
 from tequio.portal.queries import cloth, late
-from tequio.portal.tests.places import found_place
+from tequio.portal.tests.places import five_places, found_place
 from tequio.portal.views import cloth as views
 from tequio.tracking.models import Rules
 from tequio.tracking.tests import worlds
@@ -33,13 +33,7 @@ LEON, CELAYA = "Promesa 1 de León", "Promesa 1 de Celaya"
 
 @pytest.fixture
 def world(db: None, that_day: datetime) -> SimpleNamespace:
-    """On 12 June 2023: two late commitments in Nuevo León, one each in León and Celaya, and two that are in time."""
-    made = worlds.nuevo_leon(that_day)
-    made.gto = found_place(made, "Guanajuato", that_day)
-    found_place(made, "Celaya", that_day, date(2023, 6, 11), date(2023, 6, 12), parent=made.gto)
-    found_place(made, "León", that_day, date(2019, 1, 31), parent=made.gto)
-    found_place(made, "Sonora", that_day, date(2024, 1, 1))
-    return made
+    return five_places(that_day)
 
 
 def read(url: str) -> str:

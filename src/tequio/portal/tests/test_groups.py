@@ -10,14 +10,21 @@ import pytest
 from django.test import Client
 from lxml import html
 
-from tequio.plans.models import Classification, Term
-from tequio.portal.tests import test_search
+from tequio.plans.models import Classification, Commitment, Term
+from tequio.portal.queries import groups
 from tequio.tracking import queries as tracking
+from tequio.tracking.tests import worlds
 
 pytestmark = pytest.mark.postgres
 
-indexed, world = test_search.indexed, test_search.world
 OLDER, HIV = "older-persons", "people-living-with-hiv"
+
+
+@pytest.fixture
+def world(db: None, that_day: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(that_day)
+    made.draft = Commitment.objects.create(plan=made.plan, template=made.lab.template, title="Un borrador")
+    return made
 
 
 def name_groups(world: SimpleNamespace) -> None:
@@ -62,3 +69,12 @@ def test_the_search_and_the_place_lead_there(world: SimpleNamespace) -> None:
     assert 'href="/buscar/grupos/"' in Client().get("/buscar/").text
     assert 'href="/nl/grupos/"' in Client().get("/nl/buscar/").text
     assert 'href="/nl/grupos/"' in Client().get("/nl/").text
+
+
+def test_a_place_counts_only_its_own_commitments_and_only_by_groups(country):
+    older = Term.objects.get(code=OLDER)
+    Classification.objects.filter(term__scheme="vulnerable-group").delete()
+    for one in (country.sheet, country.ahead):
+        one.classifications.create(term=older)
+    assert list(groups.commitments_naming(None, None)) == [country.ahead, country.sheet]
+    assert [dict(groups.count_by_group(place))[older] for place in (None, country.sonora, country.gto)] == [2, 1, 0]

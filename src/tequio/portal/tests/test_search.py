@@ -63,7 +63,6 @@ def titles(text: str, **narrowed: object) -> set[str]:
 BOTH = {"Transparentar las licitaciones públicas", "Abrir la licitación de obra en años de sequía"}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "found"),
     [
@@ -199,7 +198,6 @@ def test_browsers_learn_how_to_search(world: SimpleNamespace) -> None:
     assert "?q={searchTerms}" in answer.content.decode()
 
 
-@pytest.mark.slow
 def test_what_people_ask_is_found_with_its_answer_until_it_is_hidden(world: SimpleNamespace, at: datetime) -> None:
     said = {"kind": "question", "text": "¿Quién cuida los manglares?", "email": "vecina@example.org"}
     place = world.jurisdiction

@@ -30,7 +30,7 @@ from tequio.tracking import actions as following
 from tequio.tracking import queries as tracking
 from tequio.tracking.tests import worlds
 
-pytestmark = [pytest.mark.slow, pytest.mark.postgres]
+pytestmark = pytest.mark.postgres
 
 TABLES = (CommitmentTally, PlaceTally, StateTally)
 
@@ -109,6 +109,7 @@ def tell_story(world: SimpleNamespace, at: datetime) -> Iterator[object]:
     yield plans.publish_plan(plan=world.plan, reason="Vuelve", **by)
 
 
+@pytest.mark.slow
 def test_it_is_right_after_every_kind_of_change_without_any_worker(world: SimpleNamespace, at: datetime) -> None:
     assert_right(at)
     before = read_tables()
@@ -119,6 +120,7 @@ def test_it_is_right_after_every_kind_of_change_without_any_worker(world: Simple
         before = read_tables()
 
 
+@pytest.mark.slow
 def test_it_is_right_when_many_facts_waited(world: SimpleNamespace, at: datetime, monkeypatch: Any) -> None:
     monkeypatch.setattr(tally, "BATCH", 2)
     tally.catch_up(at)
@@ -128,6 +130,7 @@ def test_it_is_right_when_many_facts_waited(world: SimpleNamespace, at: datetime
     assert_right(at)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("days", [-2000, -1, 1, 20, 400])
 def test_it_is_right_on_any_other_day(world: SimpleNamespace, at: datetime, days: int) -> None:
     tally.catch_up(at)
@@ -135,6 +138,7 @@ def test_it_is_right_on_any_other_day(world: SimpleNamespace, at: datetime, days
     assert_right(at + timedelta(days=days))
 
 
+@pytest.mark.slow
 def test_each_place_is_late_from_its_own_midnight(world: SimpleNamespace, at: datetime) -> None:
     found_place(world, "Baja California", at, date(2023, 6, 12), time_zone="America/Tijuana")
     found_place(world, "Quintana Roo", at, date(2023, 6, 12), time_zone="America/Cancun")
@@ -151,6 +155,7 @@ def test_each_place_is_late_from_its_own_midnight(world: SimpleNamespace, at: da
     assert len(tags) == 4
 
 
+@pytest.mark.slow
 def test_a_commitment_without_dated_steps_is_late_since_its_own_end(world: SimpleNamespace, at: datetime) -> None:
     undated = Commitment.objects.get(title="Promesa 2 de Apodaca")
     Commitment.objects.filter(pk=undated.pk).update(end=date(2023, 6, 2), precision="day")
@@ -159,6 +164,7 @@ def test_a_commitment_without_dated_steps_is_late_since_its_own_end(world: Simpl
     assert_right(at)
 
 
+@pytest.mark.slow
 def test_the_worker_leaves_nothing_for_a_visitor_to_count(
     world: SimpleNamespace, at: datetime, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
@@ -171,6 +177,7 @@ def test_the_worker_leaves_nothing_for_a_visitor_to_count(
         assert cloth.add_up(tally.catch_up(at)).late == 2
 
 
+@pytest.mark.slow
 def test_a_crash_while_counting_loses_no_fact(world: SimpleNamespace, at: datetime, monkeypatch: Any) -> None:
     tally.catch_up(at)
     plans.withdraw_commitment(commitment=world.sheet, reason="Se repite", actor=world.coordination, at=at)
@@ -196,6 +203,7 @@ def only_reading() -> Iterator[None]:
             transaction.set_rollback(True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", ["/", "/atrasados/", "/atrasados.csv"])
 def test_a_midnight_is_counted_though_nothing_can_be_saved(world: SimpleNamespace, at: datetime, address: str) -> None:
     before = cloth.add_up(tally.catch_up(at)).late
@@ -209,6 +217,7 @@ def test_a_midnight_is_counted_though_nothing_can_be_saved(world: SimpleNamespac
     assert cloth.add_up(StateTally.objects.all()).late == before + 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", ["/", "/atrasados/"])
 def test_a_page_that_could_not_count_a_fact_says_so_and_is_not_kept(
     world: SimpleNamespace, at: datetime, settings: Any, address: str
@@ -230,6 +239,7 @@ def test_a_page_that_could_not_count_a_fact_says_so_and_is_not_kept(
     assert "no incluyen los últimos cambios" not in later.text
 
 
+@pytest.mark.slow
 def test_only_a_page_is_impatient_with_other_writers(world: SimpleNamespace, at: datetime, monkeypatch: Any) -> None:
     def read_patience() -> str:
         with connection.cursor() as cursor:
