@@ -75,7 +75,6 @@ def test_a_text_within_its_limit_needs_no_acceptance(drafts: SimpleNamespace, at
         actions.accept_limit(commitment=drafts.lab, key="gender", reason="Sí.", actor=drafts.coordination, at=at)
 
 
-@pytest.mark.slow
 def test_the_reason_of_a_correction_accepts_its_length(world: SimpleNamespace, at: datetime) -> None:
     actions.edit_section(
         commitment=world.lab,

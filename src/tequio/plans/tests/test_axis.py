@@ -15,6 +15,7 @@ from tequio.plans import actions, checks, difference, document, periods, queries
 from tequio.plans.forms.axis import ChannelRow, MechanismRow, ProposalRow
 from tequio.plans.models import Commitment
 from tequio.plans.tests import worlds
+from tequio.plans.tests.worlds_full import MARCH
 
 SESSION = "XVIII sesión, 18 de enero, acuerdo cuarto."
 
@@ -146,3 +147,7 @@ def test_r032_an_institution_with_two_axes_is_doubted_and_not_refused(
 
     said = [check for check in checks.check_commitment(axis) if other.title in check.sentence]
     assert [(check.is_blocking, check.key) for check in said] == [(False, "government")]
+
+
+def test_a_schedule_of_one_day_has_one_period():
+    assert periods.split_into_periods(MARCH, MARCH, 1) == [(MARCH, MARCH)]

@@ -11,9 +11,11 @@ import pytest
 from django.test import Client
 
 from tequio.kit.policy import Refused
-from tequio.plans import actions, checks
-from tequio.plans.models import Commitment, Template
+from tequio.plans import actions, checks, doubts, queries, sections
+from tequio.plans.models import Commitment, FormRules, LimitAcceptance, Party, Template
+from tequio.plans.queries.sheet import Part
 from tequio.plans.tests import worlds
+from tequio.plans.tests.worlds_full import JUNE, MARCH, put
 
 
 def of(commitment: Commitment, *, blocking: bool) -> list[str]:
@@ -153,3 +155,80 @@ def test_the_page_that_publishes_shows_what_deserves_a_second_look(
     client.force_login(drafts.coordination.user)
     page = client.get(f"/nl/compromisos/{drafts.sheet.public_id}/publicar/").content.decode()
     assert "Empieza (10/12/2019) antes que su plan" in page
+
+
+def count_told(commitment, *words):
+    found = checks.check_commitment(put(commitment))
+    return [sum(one in check.sentence for check in found) for one in words]
+
+
+def test_each_doubt_is_told_of_just_what_deserves_it(rich, monkeypatch):
+    full, (first, second, _third) = rich.full, rich.leaves
+    monkeypatch.setattr(checks.unanswered, "_fillers", [lambda _leaves: [first.pk]])
+    words = (
+        "no means",
+        "no end date",
+        "outside the key",
+        "nobody answers",
+        "guessed",
+        "horizon",
+        "after its",
+        "and lists",
+    )
+    assert count_told(full, *words) == [1, 1, 2, 1, 1, 0, 0, 0]
+    put(first, end=date(2024, 12, 1), purpose="Tres pasos:\n- a\n- b")
+    put(second, end=date(2025, 1, 1))
+    put(full, end=None, state="published", template=Template.objects.get(code="plain"))
+    assert count_told(full, *words) == [0, 0, 2, 1, 0, 1, 1, 1]
+    for order, day in enumerate((JUNE, JUNE, MARCH, JUNE), start=2):
+        full.key_actions.create(title="Red de", order=order, start=day, end=day)
+    assert count_told(full, "overlap in time", "seems cut", "or to none") == [2, 4, 1]
+
+
+def test_what_a_form_lacks_only_warns_in_a_lenient_place_and_a_wrong_sum_never_does(rich):
+    put(rich.lab, state="withdrawn")
+    rich.sheet.milestones.filter(label__startswith="1.").update(weight=30)
+    sheet, full = queries.readiness_of(rich.plan)
+    assert (sheet.is_ready, sheet.others, "add up to 90" in sheet.blocking[0].sentence, full.is_ready) == (
+        False,
+        0,
+        True,
+        True,
+    )
+    assert {(one.key, one.is_blocking) for one in full.warnings} == {
+        (key, False) for key in ("policy_areas", "thematic_areas", "values", "situation")
+    }
+    axis = put(rich.full, template=Template.objects.get(code="thematic-axis"))
+    assert "approval" in {one.key for one in checks.find_warnings(axis)}
+    assert queries.Readiness(axis, []).is_ready
+    FormRules.objects.create(jurisdiction=rich.jurisdiction, is_strict=True)
+    assert [queries.Readiness(put(axis, approval=one), []).is_ready for one in ("", "Sesión")] == [False, True]
+    put(rich.plan, state="published")
+    FormRules.objects.all().delete()
+    assert actions.publish_commitment(commitment=put(axis, approval=""), **rich.by).is_published
+
+
+def test_a_second_axis_is_doubted_only_in_the_same_plan_and_while_it_stands(rich):
+    Commitment.objects.exclude(pk=rich.sheet.pk).update(template=Template.objects.get(code="thematic-axis"))
+    Party.objects.filter(section="government").update(institution=rich.water)
+    for plan, state, count in ((rich.plan, "draft", 1), (rich.plan, "withdrawn", 0), (rich.far_plan, "draft", 0)):
+        put(rich.lab, plan=plan, state=state)
+        assert count_told(rich.full, "has another axis") == [count]
+    names = ["Salud", "Rastro", "Cultura"]
+    assert doubts.find_foreign_names({"a": " ".join(names)}, "Casa de Cultura", iter(names)) == [("a", "Rastro")]
+
+
+def test_a_text_is_over_from_one_character_past_its_limit_or_what_was_accepted():
+    form = Template(sections=[{"key": "text", "limit": 3}])
+    assert [sections.over_limit(Commitment(template=form, text=one)) for one in ("abc", "abcd")] == [
+        {},
+        {"text": (4, 3)},
+    ]
+    accepted = LimitAcceptance(length=4)
+    for length, acceptance, state in (
+        (3, None, "filled"),
+        (4, None, "over"),
+        (4, accepted, "filled"),
+        (5, accepted, "over"),
+    ):
+        assert Part("", "", "", "", "a", length=length, limit=3, acceptance=acceptance).state == state

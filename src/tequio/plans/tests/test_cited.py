@@ -17,8 +17,6 @@ from tequio.plans.tests.test_chapters import read_chapter, read_page
 from tequio.plans.tests.test_writing import as_officer, page_of
 from tequio.plans.vocab import State
 
-pytestmark = pytest.mark.slow
-
 PLAN = {"kind": "plan", "instrument": "Plan de Educación", "period": "2022-2027"}
 LINE = PLAN | {"axis": "Gestión", "code": "3.1", "text": "Abrir <b>datos</b>. " * 9 + "Y usarlos."}
 LAW = {"kind": "law", "instrument": "Ley de Archivos", "article": "7", "published_on": date(2019, 11, 4)}
@@ -98,6 +96,7 @@ def test_lines_without_a_code_are_told_apart_by_their_text(world: SimpleNamespac
     assert [one["text"] for one in version.lines.values()] == ["", "Otro", "Uno"]
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_only_what_is_public_is_offered(world: SimpleNamespace, draft: Commitment, at: datetime) -> None:
     cite(world, draft, at, PLAN | {"instrument": "Plan reservado"})
@@ -107,6 +106,7 @@ def test_only_what_is_public_is_offered(world: SimpleNamespace, draft: Commitmen
     assert name_versions(world.jurisdiction) == []
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_place_has_what_those_above_it_cite_in_one_query(
     world: SimpleNamespace, draft: Commitment, django_assert_num_queries: Any
@@ -122,6 +122,7 @@ def test_a_place_has_what_those_above_it_cite_in_one_query(
     assert name_versions(beside) == name_versions(world.jurisdiction) == []
 
 
+@pytest.mark.slow
 def test_a_picked_line_fills_its_row_and_what_is_typed_wins(world: SimpleNamespace, draft: Commitment) -> None:
     client, address, sent = pick(world, draft, "3.1 · Gestión · Abrir")
     assert client.post(address, sent).status_code == 302
@@ -133,6 +134,7 @@ def test_a_picked_line_fills_its_row_and_what_is_typed_wins(world: SimpleNamespa
     assert (LAW | {"article": "8", "text": "Lo mío."}).items() <= second.items()
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_version_is_picked_without_a_line_and_shown_before_it_is_saved(
     world: SimpleNamespace, draft: Commitment
@@ -148,6 +150,7 @@ def test_a_version_is_picked_without_a_line_and_shown_before_it_is_saved(
     assert (LAW | {"article": ""}).items() <= draft.citations.values().get().items()
 
 
+@pytest.mark.slow
 def test_a_line_that_left_meanwhile_is_said_and_one_saved_again_is_found(
     world: SimpleNamespace, draft: Commitment, at: datetime
 ) -> None:
@@ -164,6 +167,7 @@ def test_a_line_that_left_meanwhile_is_said_and_one_saved_again_is_found(
     assert draft.citations.get().article == "7"
 
 
+@pytest.mark.slow
 def test_a_pick_is_kept_when_somebody_else_saved_first(world: SimpleNamespace, draft: Commitment, at: datetime) -> None:
     client, address, sent = pick(world, draft, "Artículo 7")
     worlds.section(draft, "additional", world.coordination, at, rows=[[PLAN]])

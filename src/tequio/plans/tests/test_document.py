@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import astuple
 from datetime import datetime
 from types import SimpleNamespace
 
@@ -12,6 +13,7 @@ import rfc8785
 from tequio.kit.canonical import encode_document
 from tequio.plans import document
 from tequio.plans.models import Commitment
+from tequio.plans.words import COMMITMENT
 
 
 def test_the_document_is_canonical_and_the_same_each_time(drafts: SimpleNamespace) -> None:
@@ -79,3 +81,20 @@ def test_headings_are_cited_by_position_even_after_reordering(drafts: SimpleName
 def test_a_plan_says_what_it_is(drafts: SimpleNamespace) -> None:
     body = document.plan_document(drafts.plan)
     assert (body["level"], body["jurisdiction"]) == ("state", drafts.jurisdiction.urn)
+
+
+def test_a_monitor_reads_from_the_text_its_days_its_parties_and_what_each_paper_holds(rich):
+    body, says = document.commitment_document(rich.full), COMMITMENT.parts[0].says
+    span = ("2023-03-01", "2023-06-30")
+    assert [(says["begins_on"](one, body), says["ends_on"](one, body)) for one in body["milestones"]] == [
+        span,
+        (None, None),
+        span,
+    ]
+    assert COMMITMENT.notes["shares"](body) == [{"milestones": [one.urn for one in rich.leaves[:2]], "minimum": 1}]
+    assert COMMITMENT.notes["areas"](body) == []
+    _page, printed, editable, _book, plan = (set(astuple(one)[1](body).values()) for one in COMMITMENT.papers)
+    unasked = {"(summary)", "(goal)", rich.leaves[2].title}
+    assert plan == {"Agua", "Saber"}
+    assert {"(relevance)", "Medir"} < printed < editable - unasked
+    assert unasked < editable

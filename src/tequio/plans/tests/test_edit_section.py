@@ -146,7 +146,6 @@ def test_a_public_text_is_corrected_with_its_reason_by_coordination(world: Simpl
     assert '"problem":"Otro problema."' not in second.document
 
 
-@pytest.mark.slow
 def test_a_correction_cannot_leave_the_public_form_with_a_hole(world: SimpleNamespace, at: datetime) -> None:
     correct = {"commitment": world.lab, "revision": world.lab.revision, "actor": world.coordination, "at": at}
     with pytest.raises(Refused):

@@ -41,7 +41,6 @@ def fresh(commitment: Commitment) -> Commitment:
     return Commitment.objects.get(pk=commitment.pk)
 
 
-@pytest.mark.slow
 def test_what_no_field_took_is_kept_with_its_line_and_its_likeliest_section(world: SimpleNamespace) -> None:
     [made] = bring(world)
 
@@ -223,7 +222,6 @@ def test_only_the_row_that_was_added_is_taken_back(world: SimpleNamespace, secti
     assert "Falta dinero" not in [str(one) for one in getattr(world.lab, section).all()]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("section", ["problem", "resources", "milestones"])
 def test_the_name_of_a_person_is_left_out_unless_somebody_keeps_it(world: SimpleNamespace, section: str) -> None:
     text = "Lo coordina la Lic. Juana Pérez López desde 2020.\nRegidora de Cultura Juana Pérez"

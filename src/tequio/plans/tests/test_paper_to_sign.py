@@ -14,9 +14,8 @@ from tequio.paper import word
 from tequio.paper.writing import Paper, Table
 from tequio.plans import actions
 
-pytestmark = pytest.mark.slow
 
-
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_it_says_how_much_is_promised_and_nothing_made_for_reading_it_back(world):
     world.lab.milestones.update(target=777, unit="cajas")
@@ -31,6 +30,7 @@ def test_it_says_how_much_is_promised_and_nothing_made_for_reading_it_back(world
     assert paper.paragraphs[-1].paragraph_format.keep_with_next, "signatures stay with what is signed"
 
 
+@pytest.mark.slow
 def test_a_narrow_column_holds_its_longest_word():
     table = Table(("Comparado con", "Texto"), (("40", "Algo"),), (1, 30))
 

@@ -308,6 +308,7 @@ def test_a_workbook_with_one_bad_cell_changes_nothing(world: Any) -> None:
     assert Commitment.objects.count() == before
 
 
+@pytest.mark.slow
 def test_comments_at_the_end_of_a_form_come_back_with_it(world: Any) -> None:
     said = "Que los talleres sean también por la tarde."
     contributions.bring_comments(

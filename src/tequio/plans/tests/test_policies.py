@@ -9,9 +9,11 @@ import pytest
 
 from tequio.kit.actor import SYSTEM
 from tequio.people.tests import worlds as people
+from tequio.people.tests.kept import kept
 from tequio.plans import actions, policies, queries
 from tequio.plans.models import ActionPlan, Commitment, ImportedDocument
 from tequio.plans.tests import worlds
+from tequio.plans.tests.worlds_full import put
 
 EVERYBODY = (
     "coordination",
@@ -40,29 +42,27 @@ TABLE = [
     ("can_publish_commitment", "draft", "y......y."),
     ("can_publish_commitment", "published", "y......y."),
     ("can_accept_limit", "draft", "y......y."),
+    ("can_save_shares", "draft", "y......y."),
+    ("can_open_review", "draft", "y......y."),
+    ("can_open_review", "published", "........."),
+    ("can_delete_draft", "draft", "yy.....y."),
+    ("can_delete_draft", "withdrawn", "........."),
     ("can_import", "draft", "yyy....y."),
     ("can_load_reference", "draft", ".......y."),
 ]
 
 
-def everybody(world: SimpleNamespace, at: datetime) -> dict[str, object]:
-    named = {name: getattr(world, name) for name in EVERYBODY[:6]}
-    return named | {
-        "stranger": worlds.STRANGER,
-        "system": SYSTEM,
-        "foreign_coordination": people.mexico(at).coordination,
-    }
+@kept
+def with_everybody(at: datetime) -> SimpleNamespace:
+    world = worlds.drafts(at)
+    world.stranger, world.system, world.foreign_coordination = worlds.STRANGER, SYSTEM, people.mexico(at).coordination
+    return world
 
 
-def in_state(world: SimpleNamespace, state: str, at: datetime) -> Commitment:
-    """Bring the plan and the lab's commitment to a state."""
-    if state != "draft":
-        worlds.publish(world, at)
-    if state == "withdrawn":
-        by = {"reason": "Se revisa.", "actor": world.coordination, "at": at}
-        actions.withdraw_commitment(commitment=world.lab, **by)
-        actions.withdraw_plan(plan=world.plan, **by)
-    return Commitment.objects.select_related("plan__jurisdiction").get(pk=world.lab.pk)
+def in_state(world: SimpleNamespace, plan: str, commitment: str) -> Commitment:
+    """Put the plan and the lab's commitment each in a state."""
+    put(world.plan, state=plan)
+    return put(world.lab, state=commitment)
 
 
 def about(policy: str, commitment: Commitment) -> tuple[object, ...]:
@@ -73,31 +73,27 @@ def about(policy: str, commitment: Commitment) -> tuple[object, ...]:
     return (commitment.plan if policy in ("can_view_plan", "can_draft_commitment") else commitment,)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("policy", "state", "answers"), TABLE, ids=[f"{row[0]}-{row[1]}" for row in TABLE])
-def test_each_actor_may_do_what_the_table_says(
-    drafts: SimpleNamespace, at: datetime, policy: str, state: str, answers: str
-) -> None:
-    actors = everybody(drafts, at)
-    commitment = in_state(drafts, state, at)
-
-    decided = {name: getattr(policies, policy)(actors[name], *about(policy, commitment)) for name in EVERYBODY}
-
-    assert "".join("y" if decided[name] else "." for name in EVERYBODY) == answers
-    assert all(decision or str(decision.reason) for decision in decided.values())
+def test_each_actor_may_do_what_the_table_says(db: None, at: datetime) -> None:
+    world = with_everybody(at)
+    for policy, state, answers in TABLE:
+        asked = about(policy, in_state(world, state, state))
+        decided = [getattr(policies, policy)(getattr(world, name), *asked) for name in EVERYBODY]
+        assert "".join("y" if one else "." for one in decided) == answers, (policy, state)
+        assert all(one or str(one.reason) for one in decided)
 
 
-@pytest.mark.slow
 @pytest.mark.postgres
-@pytest.mark.parametrize("state", ["draft", "published", "withdrawn"])
-def test_lists_show_exactly_what_may_be_seen(drafts: SimpleNamespace, at: datetime, state: str) -> None:
-    actors = everybody(drafts, at)
-    in_state(drafts, state, at)
+@pytest.mark.parametrize(
+    "states", [*((one, one) for one in ("draft", "published", "withdrawn")), ("withdrawn", "published")]
+)
+def test_lists_show_exactly_what_may_be_seen(db: None, at: datetime, states: tuple[str, str]) -> None:
+    world = with_everybody(at)
+    in_state(world, *states)
     plans = ActionPlan.objects.select_related("jurisdiction")
     commitments = Commitment.objects.select_related("plan__jurisdiction")
 
     for name in set(EVERYBODY) - {"system"}:
-        actor = actors[name]
+        actor = getattr(world, name)
         allowed = {one.pk for one in plans if policies.can_view_plan(actor, one)}
         assert set(queries.plans_visible_to(actor).values_list("pk", flat=True)) == allowed, name
         allowed = {one.pk for one in commitments if policies.can_view_commitment(actor, one)}
@@ -121,3 +117,17 @@ def test_urns_name_only_what_is_public(drafts: SimpleNamespace, at: datetime) ->
     leaf = worlds.milestone(drafts.lab, "Inventario")
     urns = [drafts.plan.urn, drafts.lab.urn, leaf.urn, "urn:tequio:nl:plan:0000000000", "nonsense"]
     assert queries.resolve_urns(urns) == {}
+
+
+def test_a_merger_hands_on_a_draft_and_a_public_review_keeps_it_from_deletion(rich):
+    full = put(rich.full, author=rich.institutions.civil_society)
+    assert policies.can_edit_commitment(rich.liaison, full)
+    assert not policies.can_delete_draft(rich.civil_society, full)
+    put(full.author, merged_into=rich.institutions.participation)
+    assert policies.can_edit_commitment(rich.other_liaison, full)
+    assert full in queries.commitments_visible_to(rich.other_liaison)
+    assert not policies.can_delete_plan(rich.liaison, rich.plan)
+    actions.open_review(thing=full, **rich.by)
+    actions.open_review(thing=rich.far_plan, **rich.by | {"actor": SYSTEM})
+    assert not policies.can_delete_draft(SYSTEM, full)
+    assert not any(policies.can_delete_plan(SYSTEM, one) for one in (rich.plan, rich.far_plan))

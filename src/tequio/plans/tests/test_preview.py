@@ -57,7 +57,6 @@ def test_milestones_are_a_table_with_their_dates_and_who_answers() -> None:
     assert table.rows[2][3:6] == ["03/2032", "03/2032", "Colectivo Memoria Viva"]
 
 
-@pytest.mark.slow
 def test_each_doubt_stands_beside_the_field_that_it_is_about() -> None:
     [draft] = read("ficha-revuelta.txt")
 

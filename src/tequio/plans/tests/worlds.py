@@ -77,6 +77,7 @@ def add_drafts(world: SimpleNamespace, at: datetime) -> SimpleNamespace:
     return world
 
 
+@kept
 def new_place(at: datetime) -> SimpleNamespace:
     """A place that chose no rules, with the draft of an empty plan."""
     world = people.nuevo_leon(at)
