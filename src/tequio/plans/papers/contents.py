@@ -172,7 +172,7 @@ def _directory_name(held: Party | Share) -> str:
 def _node_values(held: KeyAction | Milestone, columns: Iterable[Field]) -> Row:
     row: Row = {}
     for column in columns:
-        if column.key in _PLACES:
+        if isinstance(held, Milestone) and column.key in _PLACES:
             continue
         row[column.key] = (
             [_row_values(one, column.parts) for one in getattr(held, column.key).all()]
