@@ -25,15 +25,27 @@ def nobody_above(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
-def world(db: None, at: datetime) -> SimpleNamespace:
+def world(db: None, at: datetime, request: pytest.FixtureRequest) -> SimpleNamespace:
     """Nuevo León with its people."""
-    return worlds.nuevo_leon(at)
+    return worlds.two_places(at) if "other" in request.fixturenames else worlds.nuevo_leon(at)
 
 
 @pytest.fixture
-def other(world: SimpleNamespace, at: datetime) -> SimpleNamespace:
+def other(world: SimpleNamespace) -> SimpleNamespace:
     """México with its people, on the same site as Nuevo León."""
-    return worlds.mexico(at)
+    return world.other
+
+
+@pytest.fixture
+def by(world: SimpleNamespace, at: datetime) -> dict[str, Any]:
+    """Who acts and when: the coordination, today."""
+    return {"actor": world.coordination, "at": at}
+
+
+@pytest.fixture
+def here(world: SimpleNamespace, by: dict[str, Any]) -> dict[str, Any]:
+    """The same, and where."""
+    return {"jurisdiction": world.jurisdiction, **by}
 
 
 @pytest.fixture

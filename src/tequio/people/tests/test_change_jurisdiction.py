@@ -41,7 +41,6 @@ def test_the_day_is_that_of_the_place(world: SimpleNamespace) -> None:
     assert world.jurisdiction.day_of(late) == date(2023, 6, 30)
 
 
-@pytest.mark.slow
 def test_a_stranger_of_the_place_changes_nothing(other: SimpleNamespace, world: SimpleNamespace, at: datetime) -> None:
     for actor in (world.liaison, other.coordination):
         with pytest.raises(Denied):

@@ -92,7 +92,6 @@ def test_what_is_not_one_post_is_refused(world: SimpleNamespace, at: datetime) -
             actions.merge_posts(kept=kept, merged=merged, actor=world.coordination, at=at)
 
 
-@pytest.mark.slow
 def test_only_coordination_touches_posts_and_contacts(
     world: SimpleNamespace, other: SimpleNamespace, at: datetime
 ) -> None:

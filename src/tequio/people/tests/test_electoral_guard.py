@@ -27,7 +27,6 @@ def test_holds_from_midnight_to_midnight_of_the_place(world: SimpleNamespace, at
     assert [bool(can_go_out(item(world), one)) for one in edges] == [True, False, False, True]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("channel", "audience", "goes", "cost"),
     [

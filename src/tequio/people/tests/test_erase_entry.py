@@ -97,7 +97,6 @@ def test_the_installation_may_too(world: SimpleNamespace, at: datetime) -> None:
     assert left(row) == {}
 
 
-@pytest.mark.slow
 def test_nobody_else_may_and_each_hears_why(
     world: SimpleNamespace, other: SimpleNamespace, at: datetime, copies: dict[str, str]
 ) -> None:

@@ -137,7 +137,6 @@ def test_the_same_subject_of_another_provider_is_another_person(
     assert client.session["_auth_user_id"] == str(world.other_liaison.user.pk)
 
 
-@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_known_subject_enters_whatever_became_of_its_address(world: SimpleNamespace, provider: Provider) -> None:
     enter(provider)
@@ -214,7 +213,6 @@ def _link_as_before(user: User, email: str) -> None:
 # What providers say
 
 
-@pytest.mark.slow
 def test_the_address_may_come_from_userinfo(world: SimpleNamespace, provider: Provider) -> None:
     """As Login.gov does: its token says only who, and its state and nonce are long."""
     provider.claims = {"email": None, "email_verified": None, "sub": "8b2ae317-9c7a-4e07-9e2d-3b9be0a7e1d1"}
@@ -353,3 +351,13 @@ def test_a_browser_follows_to_a_page_on_another_host(
     page.goto(f"{live_server.url}/cuenta/login/")
     page.click(f"form[action='{START}'] button")
     assert axe(page) == []
+
+
+def test_each_claim_of_a_token_must_hold_and_the_account_be_in_use(world: SimpleNamespace, provider: Provider) -> None:
+    for claims in ({"iss": "otro"}, {"aud": "otra"}, {"azp": "otra"}, {"exp": None}, {"email_verified": "false"}):
+        provider.claims = claims
+        assert "_auth_user_id" not in enter(provider).session, claims
+    provider.claims = {"exp": int(time.time()) - 30, "email_verified": None, "xms_edov": True}
+    for is_active in (False, True):
+        User.objects.update(is_active=is_active)
+        assert ("_auth_user_id" in enter(provider).session) is SocialAccount.objects.exists() is is_active

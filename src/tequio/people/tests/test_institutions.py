@@ -32,7 +32,6 @@ def test_an_institution_is_found_by_any_of_its_names(world: SimpleNamespace, at:
     assert record.feed(type="people.institution-added").count() == 6
 
 
-@pytest.mark.slow
 def test_no_two_institutions_share_a_name(world: SimpleNamespace, other: SimpleNamespace, at: datetime) -> None:
     for field, name in (("name", "secretaria de cultura"), ("short_name", "Secretaría de Cultura")):
         with pytest.raises(Refused) as refusal:
@@ -89,7 +88,6 @@ def test_an_alias_is_noted_without_a_public_fact(world: SimpleNamespace, at: dat
         )
 
 
-@pytest.mark.slow
 def test_only_its_coordination_keeps_a_directory(world: SimpleNamespace, other: SimpleNamespace, at: datetime) -> None:
     for actor in (world.liaison, world.monitoring, other.coordination, world.citizen):
         with pytest.raises(Denied):

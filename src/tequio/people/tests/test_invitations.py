@@ -165,7 +165,6 @@ def test_what_cannot_be_offered_is_refused(
     assert refusal.value.field == field
 
 
-@pytest.mark.slow
 def test_only_its_coordination_invites(world: SimpleNamespace, other: SimpleNamespace, at: datetime) -> None:
     invitation = invite(world, at)
     for actor in (world.liaison, world.monitoring, other.coordination, world.citizen, worlds.STRANGER):

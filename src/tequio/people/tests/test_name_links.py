@@ -36,12 +36,12 @@ def test_stays_words_where_there_is_no_public_page(at: datetime) -> None:
     assert [name_link(one) for one in (culture, "<Vecinas>", None)] == ["Secretaría de Cultura", "&lt;Vecinas&gt;", ""]
 
 
-@pytest.mark.slow
 @pytest.mark.postgres
 def test_costs_no_query_in_its_own_place_and_names_its_own_place_in_another(
     at: datetime, django_assert_num_queries: Any
 ) -> None:
-    here, there = worlds.nuevo_leon(at), worlds.mexico(at)
+    here = worlds.two_places(at)
+    there = here.other
     own, other = (Institution.objects.listed().get(pk=one.institutions.culture.pk) for one in (here, there))
     place_at_hand.set(here.jurisdiction)
 

@@ -71,7 +71,6 @@ def test_what_cannot_be_granted_is_refused(
     assert refusal.value.field == field
 
 
-@pytest.mark.slow
 def test_only_its_coordination_grants_or_ends(world: SimpleNamespace, other: SimpleNamespace, at: datetime) -> None:
     for actor in (world.liaison, world.civil_society, other.coordination, world.citizen):
         with pytest.raises(Denied):

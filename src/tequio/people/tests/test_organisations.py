@@ -203,7 +203,6 @@ def test_nobody_buries_an_address_in_letters_from_many_networks(
     assert answers == [302] * 10 + [429]
 
 
-@pytest.mark.slow
 def test_a_lost_link_goes_to_the_address_that_is_known(
     world: SimpleNamespace, client_of: Callable[[Any], Client], at: datetime
 ) -> None:

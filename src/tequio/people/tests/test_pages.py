@@ -80,7 +80,6 @@ def test_ones_account_asks_who_one_is(address: str, world: SimpleNamespace, clie
     assert world.liaison.office.title in client_of(world.liaison).get(address).content.decode()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("address", [address for address in PRIVATE if "{" in address])
 def test_the_same_address_in_another_place_shows_nothing(
     address: str, world: SimpleNamespace, other: SimpleNamespace, client_of: Enter
@@ -286,7 +285,6 @@ def test_posts_and_contacts_are_kept_in_the_browser(world: SimpleNamespace, clie
     assert "segunda@nl.example" not in client.get(posts).content.decode()
 
 
-@pytest.mark.slow
 def test_a_contact_of_one_place_is_not_touched_from_another(
     world: SimpleNamespace, other: SimpleNamespace, client_of: Enter
 ) -> None:

@@ -14,7 +14,7 @@ from django.test import Client
 from tequio.kit import part
 from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied, Refused
-from tequio.people import actions
+from tequio.people import actions, policies
 from tequio.people.models import Jurisdiction
 from tequio.people.tests import worlds
 from tequio.record import queries as record
@@ -40,7 +40,6 @@ def test_the_coordination_chooses_in_public_and_only_what_changes_is_a_fact(
     assert json.loads(bytes(entry.entry))["data"] == {"unused_parts": ["allies", "leaders"]}
 
 
-@pytest.mark.slow
 def test_nobody_else_chooses(other: SimpleNamespace, world: SimpleNamespace, at: datetime) -> None:
     for actor in (world.liaison, other.coordination):
         with pytest.raises(Denied):
@@ -86,7 +85,7 @@ def test_the_page_switches_off_and_on_again_and_nothing_is_lost(
 
 
 def test_programs_go_on_reading_what_was_published(world: SimpleNamespace, at: datetime) -> None:
-    use(world, at, ())
+    assert "aliados" not in str(policies.access_matrix(use(world, at, ())))
     stranger = Client()
 
     assert stranger.get("/nl/aliados.json").status_code == 200

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from itertools import product
 from types import SimpleNamespace
 from typing import Any
 
@@ -20,6 +21,13 @@ TABLE: dict[str, set[str]] = {
     "can_change_jurisdiction": {"system", "coordination"},
     "can_manage_institutions": {"system", "coordination"},
     "can_see_people": {"system", "coordination"},
+    "can_keep_allies": {"system", "coordination"},
+    "can_keep_networks": {"system", "coordination"},
+    "can_keep_populations": {"system", "coordination"},
+    "can_moderate_organisations": {"system", "coordination"},
+    "can_open_leaders": {"coordination"},
+    "can_act_in": {"coordination", "liaison", "civil_society", "monitoring"},
+    "can_list_institution": {"system", "coordination", "liaison", "civil_society", "monitoring"},
     "can_grant_office": {"system", "coordination"},
 }
 
@@ -30,12 +38,10 @@ def who(world: SimpleNamespace, other: SimpleNamespace) -> dict[str, Any]:
     return {name: actors.get(name) or getattr(world, name) for name in WHO}
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("question", TABLE)
-def test_a_place_belongs_to_its_coordination(question: str, who: dict[str, Any], world: SimpleNamespace) -> None:
-    for name, actor in who.items():
+def test_a_place_belongs_to_its_coordination(who: dict[str, Any], world: SimpleNamespace) -> None:
+    for question, (name, actor) in product(TABLE, who.items()):
         answer = getattr(policies, question)(actor, world.jurisdiction)
-        assert bool(answer) is (name in TABLE[question]), name
+        assert bool(answer) is (name in TABLE[question]), (question, name)
         assert bool(answer.reason) is not bool(answer), "a no has its reason, a yes needs none"
 
 
@@ -46,7 +52,6 @@ def test_an_office_ends_by_its_coordination_or_its_holder(who: dict[str, Any], w
         assert bool(policies.can_end_office(actor, tenure)) is (name in {"system", "coordination", "liaison"}), name
 
 
-@pytest.mark.slow
 def test_an_account_is_its_owners(who: dict[str, Any], world: SimpleNamespace, at: datetime) -> None:
     tenure = Tenure.objects.select_related("office__institution__jurisdiction", "user").get(user=world.liaison.user)
     for name, actor in who.items():
@@ -94,5 +99,7 @@ def test_the_list_of_an_unfinished_place_closes_when_its_coordination_arrives(
     )
     assert policies.can_see_people(world.coordination, city)
     body = actions.add_institution(jurisdiction=city, name="Alcaldía", sector="government", actor=SYSTEM, at=at)
+    worlds.officer(body, "liaison", "enlace@example.org", at)
+    assert [bool(policies.can_see_people(one, city)) for one in (world.coordination, world.liaison)] == [True, False]
     worlds.officer(body, "coordination", "c@mty.example", at)
     assert not policies.can_see_people(world.coordination, city)

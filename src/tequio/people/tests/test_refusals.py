@@ -22,16 +22,6 @@ from tequio.people.vocab import MESSAGE_LENGTH, MOST_MUNICIPALITIES, Trait
 from tests.refusals import denied, refused
 
 
-@pytest.fixture
-def by(world, at):
-    return {"actor": world.coordination, "at": at}
-
-
-@pytest.fixture
-def here(world, by):
-    return {"jurisdiction": world.jurisdiction, **by}
-
-
 def test_an_invitation_does_not_take_over_an_account(world, at):
     with refused("already an account", "email"):
         actions.open_invited_account(

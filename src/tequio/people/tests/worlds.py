@@ -48,6 +48,14 @@ def mexico(at: datetime) -> SimpleNamespace:
     return place(at, slug="mexico", name="México", level=Level.COUNTRY, time_zone="America/Mexico_City")
 
 
+@kept
+def two_places(at: datetime) -> SimpleNamespace:
+    """Nuevo León, with México as its `other`."""
+    world = nuevo_leon(at)
+    world.other = mexico(at)
+    return world
+
+
 def place(
     at: datetime, *, slug: str, name: str, level: str, time_zone: str, parent: Jurisdiction | None = None
 ) -> SimpleNamespace:
