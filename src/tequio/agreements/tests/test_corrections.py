@@ -16,6 +16,7 @@ from tequio.agreements.tests import worlds
 from tequio.kit.policy import Denied, Refused
 from tequio.people import actions as people
 from tequio.people.tests import worlds as places
+from tequio.people.tests.kept import kept
 from tequio.record import queries as record
 
 AT = datetime(2024, 6, 24, 18, 0, tzinfo=UTC)
@@ -25,11 +26,16 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def world() -> SimpleNamespace:
-    world = places.nuevo_leon(AT)
-    world.pledge = worlds.published(world, AT, practices=[AGENDA, "Gasto 2023", "Obras"])
+    return _with_reports(AT)
+
+
+@kept
+def _with_reports(at: datetime) -> SimpleNamespace:
+    world = places.nuevo_leon(at)
+    world.pledge = worlds.published(world, at, practices=[AGENDA, "Gasto 2023", "Obras"])
     for number in (1, 2):
         report = {"progress": "published", "url": ADDRESS}
-        actions.report_practice(pledge=world.pledge, number=number, **report, actor=world.liaison, at=AT)
+        actions.report_practice(pledge=world.pledge, number=number, **report, actor=world.liaison, at=at)
     return world
 
 
@@ -62,7 +68,6 @@ def count_facts(pledge: Pledge) -> int:
     return record.feed().filter(subject=pledge.urn).count()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("practices", "published"),
     [
@@ -79,10 +84,10 @@ def test_only_a_practice_with_the_same_words_stays_published(
 ) -> None:
     correct(world, practices=practices)
 
-    kept = world.pledge.practices.all()
-    assert [one.title for one in kept] == practices
-    assert [one.title for one in kept if one.progress == "published"] == published
-    assert [one.title for one in kept if one.url or one.reported_on] == published
+    rows = world.pledge.practices.all()
+    assert [one.title for one in rows] == practices
+    assert [one.title for one in rows if one.progress == "published"] == published
+    assert [one.title for one in rows if one.url or one.reported_on] == published
 
 
 @pytest.mark.postgres

@@ -33,8 +33,7 @@ def test_a_dataset_is_linked_to_its_pledge_while_that_stands(client: Client, at:
     assert pledge.get_absolute_url() not in Client().get(dataset.get_absolute_url()).text
 
 
-def test_only_an_address_of_this_site_borrows_the_title_of_a_dataset(at: datetime) -> None:
-    dataset = catalogue.published(places.nuevo_leon(at), at)
+def test_only_an_address_of_this_site_borrows_the_title_of_a_dataset(dataset) -> None:
     ours, theirs = write_address(dataset), f"https://otro.example{dataset.get_absolute_url()}"
 
     assert name_addresses(dataset.jurisdiction, [ours, theirs, ""]) == {ours: dataset.title}

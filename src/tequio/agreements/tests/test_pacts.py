@@ -31,6 +31,7 @@ from tequio.notices.tasks.reminders import remind
 from tequio.people import actions as people
 from tequio.people.queries import duties_of, uses_of
 from tequio.people.tests import worlds as places
+from tequio.people.tests.rows import clone
 from tequio.record import queries as record
 
 pytestmark = pytest.mark.django_db
@@ -116,7 +117,7 @@ def test_what_cannot_be_agreed_is_refused_beside_its_field(world: SimpleNamespac
     terms = worlds.terms(pact, at, title="Otro")
     for save, right, field, value in (
         (actions.save_party, party, "who", world.institutions.culture),
-        (actions.save_party, party, "who", places.mexico(at).institutions.monitoring),
+        (actions.save_party, party, "who", clone(party["who"], jurisdiction=clone(world.jurisdiction, slug="sonora"))),
         (actions.save_party, party, "office", world.liaison.office),
         (actions.save_promise, terms, "title", " VISITAS"),
         (actions.save_promise, terms, "title", "x" * 251),
