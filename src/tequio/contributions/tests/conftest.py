@@ -10,9 +10,10 @@ import pytest
 from django.test import Client
 
 from tequio.contributions import queries
-from tequio.contributions.tests import worlds
+from tequio.contributions.tests import worlds, worlds_matrix
 from tequio.kit import clock
 from tequio.people import queries as people
+from tequio.people.tests.rows import clone
 from tequio.record import queries as record
 
 
@@ -44,3 +45,19 @@ def client_of() -> Callable[[Any], Client]:
         return client
 
     return enter
+
+
+@pytest.fixture
+def world(db: None, that_day: datetime, monkeypatch: pytest.MonkeyPatch) -> Any:
+    """A promise under review of which nobody has spoken; `foreign` coordinates the place `elsewhere`."""
+    made = worlds_matrix.in_review(that_day, monkeypatch)
+    made.elsewhere = clone(made.jurisdiction, slug="sonora")
+    body = clone(made.institutions.coordination, jurisdiction=made.elsewhere)
+    made.foreign = people.Officer(made.citizen.user, clone(made.coordination.office, institution=body))
+    return made
+
+
+@pytest.fixture
+def by(world: Any, at: datetime) -> dict[str, Any]:
+    """Who acts and when: the coordination, today."""
+    return {"actor": world.coordination, "at": at}

@@ -19,13 +19,7 @@ from tequio.contributions.tests import worlds
 from tequio.contributions.tests import worlds_matrix as matrix
 from tequio.jobs import worker
 from tequio.kit.policy import Denied, Refused
-from tequio.people.tests import worlds as people
 from tequio.record import queries as record
-
-
-@pytest.fixture
-def world(db: None, that_day: datetime, monkeypatch: pytest.MonkeyPatch) -> SimpleNamespace:
-    return matrix.in_review(that_day, monkeypatch)
 
 
 def count_facts(world: SimpleNamespace, name: str) -> int:
@@ -71,7 +65,7 @@ def test_what_cannot_be_assigned_says_why(world: SimpleNamespace, at: datetime) 
     elsewhere = worlds.ask(world, world.leaf, at)[0].points.get()
     cases: list[tuple[Any, dict[str, Any], str]] = [
         (point, {"due_on": at.date() - timedelta(days=2)}, "ya pasó"),
-        (point, {"institution": people.mexico(at).institutions.culture}, "de este lugar"),
+        (point, {"institution": world.foreign.office.institution}, "de este lugar"),
         (own, {}, own.key),
         (hidden, {}, hidden.key),
         (elsewhere, {}, "léelo de nuevo"),
@@ -84,6 +78,7 @@ def test_what_cannot_be_assigned_says_why(world: SimpleNamespace, at: datetime) 
     assert not matrix.read_rows(world, at, world.other_liaison, mine=True)
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_many_points_are_one_mail_and_one_line_of_the_desk(
     world: SimpleNamespace, at: datetime, mailoutbox: list[Any]

@@ -85,7 +85,6 @@ def test_it_stays_when_its_thing_takes_no_comments_and_goes_with_it(world: Simpl
     assert Client().get(world.url).status_code == 404
 
 
-@pytest.mark.slow
 @pytest.mark.postgres
 def test_each_filter_search_and_order_finds_its_points(world: SimpleNamespace, at: datetime) -> None:
     cases = {
@@ -161,7 +160,6 @@ def test_a_large_matrix_costs_the_queries_of_a_small_one(world: SimpleNamespace,
     assert (last.count('<tr id="p-'), f"p-{points[-1].key}" in last) == (4, True)
 
 
-@pytest.mark.slow
 def test_an_office_answers_and_goes_on_within_its_filter(
     world: SimpleNamespace, at: datetime, client_of: Entering
 ) -> None:

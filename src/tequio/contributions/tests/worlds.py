@@ -22,6 +22,7 @@ from tequio.contributions import actions
 from tequio.contributions.models import Answer, Contribution
 from tequio.kit import ids
 from tequio.people.tests import worlds as people
+from tequio.people.tests.rows import clone
 from tequio.record import queries as record
 
 STRANGER = people.STRANGER
@@ -105,4 +106,12 @@ def _promised(world: SimpleNamespace, kind: str, title: str, of: Thing | None = 
         is_open=True,
     )
     BEHIND[made.urn] = frozenset({world.institutions.culture.pk, world.institutions.civil_society.pk})
+    return made
+
+
+def like(contribution: Contribution, **values: Any) -> Contribution:
+    """Add another like it, with its points and without a fact."""
+    made = clone(contribution, fact=None, **values)
+    for point in contribution.points.all():
+        clone(point, contribution=made)
     return made
