@@ -325,7 +325,8 @@ def _select_disputes(subjects: list[str]) -> QuerySet[Point, tuple[Any, ...]]:
         contribution__state=State.SHOWN,
     ).exclude(ruling__in=VERDICTS)
     columns = ("thread__subject", "thread__thing", "public_id", "answered_at")
-    return standing.order_by("contribution").values_list(*(f"contribution__{one}" for one in columns))
+    oldest_first = standing.order_by("contribution__submitted_at", "contribution_id")
+    return oldest_first.values_list(*(f"contribution__{one}" for one in columns))
 
 
 def count_open_points(thread: Thread) -> int:
