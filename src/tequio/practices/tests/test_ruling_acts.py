@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from functools import partial
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
@@ -60,6 +62,28 @@ def judged(at: datetime) -> SimpleNamespace:
 @pytest.fixture
 def world(at: datetime) -> SimpleNamespace:
     return judged(at)
+
+
+@partial(kept, with_files=True)
+def signed(at: datetime) -> SimpleNamespace:
+    """The same, with an act that both jurors signed."""
+    world = judged(at)
+    world.ruling = sign(frozen(world, world.call, at), at)
+    return world
+
+
+@partial(kept, with_files=True)
+def concluded(at: datetime) -> SimpleNamespace:
+    """The same, published."""
+    world = signed(at)
+    world.ruling = actions.publish_ruling(ruling=world.ruling, actor=world.coordination, at=at)
+    return world
+
+
+@pytest.fixture
+def results(at: datetime, settings: Any, tmp_path: Path) -> SimpleNamespace:
+    settings.FILES_ROOT = tmp_path
+    return concluded(at)
 
 
 def find_lacking(pdf: bytes, *words: str) -> list[str]:
@@ -200,16 +224,16 @@ def test_every_applicant_gets_reasons_by_mail_and_on_their_page(world: SimpleNam
     assert sum("Teatro" in one.body for one in mail.outbox) == 5
 
 
-def test_anybody_verifies_a_diploma_and_only_its_holder_reads_her_name(world: SimpleNamespace, at: datetime) -> None:
-    ruling, address = ruled(world, world.call, at), f"/nl/diplomas/{world.applications[0].public_id}"
+def test_anybody_verifies_a_diploma_and_only_its_holder_reads_her_name(results: SimpleNamespace, at: datetime) -> None:
+    ruling, address = results.ruling, f"/nl/diplomas/{results.applications[0].public_id}"
     said = {"ceremony": "III Cumbre", "ceremony_on": at.date(), "venue": "Teatro"}
-    browse(world.coordination).post(f"{ruling.get_absolute_url()}entrega/", said)
+    browse(results.coordination).post(f"{ruling.get_absolute_url()}entrega/", said)
     words = (PERSON, "Primer lugar", "Práctica 1", "III Cumbre", "Teatro", address)
 
-    assert find_lacking(browse(world.applicants[0]).get(f"{address}.pdf").content, *words) == []
+    assert find_lacking(browse(results.applicants[0]).get(f"{address}.pdf").content, *words) == []
     assert find_lacking(Client().get(f"{address}.pdf").content, *words) == [PERSON]
     assert "Primer lugar: Práctica 1" in read(f"{address}/")
-    assert Client().get(f"/nl/diplomas/{world.applications[5].public_id}/").status_code == 404
+    assert Client().get(f"/nl/diplomas/{results.applications[5].public_id}/").status_code == 404
 
 
 @pytest.mark.slow
@@ -235,14 +259,13 @@ def test_results_changed_in_the_database_are_neither_published_nor_shown(world: 
 
 @pytest.mark.postgres
 def test_a_sheet_leaves_the_bank_if_its_applicant_wants_or_its_words_are_erased(
-    world: SimpleNamespace, at: datetime
+    results: SimpleNamespace, at: datetime
 ) -> None:
-    ruled(world, world.call, at)
-    own, erased = (PracticeSheet.objects.get(application=one) for one in world.applications[4:6])
-    assert browse(world.applicants[0]).post(own.address("withdraw")).status_code == 403
+    own, erased = (PracticeSheet.objects.get(application=one) for one in results.applications[4:6])
+    assert browse(results.applicants[0]).post(own.address("withdraw")).status_code == 403
 
-    browse(world.applicants[4]).post(own.address("withdraw"))
-    applying.erase_copies(application=world.applications[5], names=["text"], actor=world.coordination, at=at)
+    browse(results.applicants[4]).post(own.address("withdraw"))
+    applying.erase_copies(application=results.applications[5], names=["text"], actor=results.coordination, at=at)
 
     assert len(read_rows()) == 4
     left = str(PracticeSheet.objects.values().get(pk=erased.pk))
