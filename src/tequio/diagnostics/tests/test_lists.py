@@ -15,7 +15,6 @@ CLEAN = [Listed("Secretaría de Movilidad, Agua y Obras", "ut@nl.example"), List
 NAME = CLEAN[0].name
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "pasted",
     [

@@ -56,7 +56,6 @@ def pack(*files: bytes) -> bytes:
     return packed.getvalue()
 
 
-@pytest.mark.slow
 def test_reads_alike_in_every_shape_and_counts_once(world: SimpleNamespace, at: datetime) -> None:
     found = json.dumps({"solicitudes": [dict(zip(OF_SEARCH, row, strict=False)) for row in ROWS]}, ensure_ascii=False)
     timed = [[f"0{folio}", "2023-03-15 10:04:00.0", f"{to.upper()} (SC)", *rest] for folio, _day, to, *rest in ROWS]
