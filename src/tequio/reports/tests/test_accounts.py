@@ -292,6 +292,7 @@ def test_more_commitments_cost_no_more_queries_and_drafts_are_not_told(world: Si
     assert "reservado" not in told
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_each_kind_is_published_and_printed_in_spanish(world: SimpleNamespace, at: datetime) -> None:
     area = diagnostics.asking(world, at)

@@ -205,6 +205,7 @@ def test_tell_nothing_of_a_part_that_the_place_does_without(world: Any, at: date
     assert not any(one in told for one in ("Momento 0", "recommendation 0", "Cartas compromiso", "/aprendizajes"))
 
 
+@pytest.mark.slow
 def test_tell_a_diagnosis_once_the_commitment_cites_its_page(world: Any, at: datetime) -> None:
     area = diagnostics.asking(world, at)
     diagnostics.answer(area.recipients.first(), at)

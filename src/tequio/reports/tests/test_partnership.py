@@ -278,6 +278,7 @@ def test_the_importer_reads_each_template_back(world: SimpleNamespace, language:
         assert draft.vision is None
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_the_workbook_keeps_the_partnerships_names_of_the_columns(world: SimpleNamespace) -> None:
     Commitment.objects.filter(pk=world.lab.pk).update(text="=1+1")

@@ -180,6 +180,11 @@ def count_photos(report: Report) -> int:
     return sum(type(one).__name__ == "Photo" for one in exports.lay_paper(report, find_edition(report).document).blocks)
 
 
+def test_shows_no_photograph_that_was_made_private(pictured: Report) -> None:
+    File.objects.update(is_private=True)
+    assert count_photos(pictured) == 0
+
+
 def test_cannot_swap_a_photograph(pictured: Report, client: Client) -> None:
     first, second = File.objects.order_by("pk")
     assert count_photos(pictured) == 2
