@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from datetime import datetime
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from django.test import Client
+from django.utils import translation
 
 from tequio.kit import clock
+from tequio.tracking.tests.worlds_under_way import under_way
 
 
 @pytest.fixture
@@ -30,3 +33,11 @@ def client_of() -> Callable[[Any], Client]:
         return client
 
     return enter
+
+
+@pytest.fixture
+def story(db: None, that_day: datetime) -> Iterator[SimpleNamespace]:
+    """The plan of `worlds_under_way.py`, read in English."""
+    world = under_way(that_day)
+    with translation.override("en"):
+        yield world

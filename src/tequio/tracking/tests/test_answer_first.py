@@ -13,19 +13,25 @@ from lxml import html
 from tequio.contributions import actions as contributions
 from tequio.contributions.tests import worlds as talk
 from tequio.people.models import Jurisdiction
+from tequio.people.tests.kept import kept
 from tequio.plans.models import Milestone, Party
 from tequio.tracking import actions
 from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds
 
 
-@pytest.fixture
-def world(db: None, that_day: datetime) -> SimpleNamespace:
+@kept
+def kept_and_stuck(that_day: datetime) -> SimpleNamespace:
     made = worlds.nuevo_leon(that_day)
     made.kept, made.stuck = worlds.milestone(made.lab, "Reglas"), worlds.milestone(made.lab, "Inventario")
     worlds.finish(made.kept, made.liaison, made.coordination, that_day)
     worlds.report(made.stuck, "stuck", made.liaison, that_day, note="Falta <b>gente</b>.")
     return made
+
+
+@pytest.fixture
+def world(db: None, that_day: datetime) -> SimpleNamespace:
+    return kept_and_stuck(that_day)
 
 
 def read(thing: Any, language: str = "es-mx") -> html.HtmlElement:
@@ -120,6 +126,7 @@ def test_a_disagreement_marks_the_step_and_the_piece_that_it_disputes_and_no_oth
     assert not read(world.stuck).find_class("disputed")
 
 
+@pytest.mark.slow
 def test_a_disagreement_stands_beside_the_answer_of_every_page(world: SimpleNamespace, that_day: datetime) -> None:
     Jurisdiction.objects.create(name="Guanajuato", slug="gto", level="state")  # one place alone has no cloth
     disagree(world, world.kept, that_day)

@@ -78,6 +78,7 @@ def test_it_is_complete_only_when_all_its_parties_comply(joint: SimpleNamespace,
     assert shares.joint_of(joint.lab).is_complete
 
 
+@pytest.mark.slow
 def test_one_page_shows_each_party_and_the_commitment_leads_to_it(
     joint: SimpleNamespace, at: datetime, client: Client
 ) -> None:

@@ -6,15 +6,21 @@ import hashlib
 import json
 from datetime import date, datetime
 from decimal import Decimal
+from functools import partial
 from types import SimpleNamespace
 
 import pytest
 
+from tequio.catalogue.tests import worlds as catalogue
 from tequio.files.models import File
 from tequio.kit.policy import Denied, Refused
 from tequio.record import queries as record
+from tequio.tracking.links.queries import links_of
 from tequio.tracking.models import Evidence
+from tequio.tracking.queries.citing import cite_dataset
 from tequio.tracking.tests import worlds
+from tequio.tracking.tests.reading import change, sha256
+from tests.refusals import refused
 
 
 @pytest.fixture
@@ -143,3 +149,21 @@ def test_nobody_hands_in_evidence_of_a_draft(db: None, at: datetime) -> None:
 
     with pytest.raises(Denied):
         worlds.hand_in(worlds.milestone(world.lab, "Convenios"), world.liaison, at)
+
+
+def test_a_published_version_of_a_dataset_is_cited_by_its_rows_and_its_address(world, leaf, at) -> None:
+    dataset = catalogue.published(world, at)
+    cite = partial(worlds.hand_in, leaf, world.liaison, at, version=dataset.versions.get(), licence="")
+    with refused("only one of them", "version"):
+        cite()
+    piece = cite(url="")
+    assert (piece.licence, [one.sha256 for one in piece.proofs]) == (
+        dataset.licence,
+        [piece.cited.sha256, sha256(piece.url)],
+    )
+    assert cite_dataset(dataset) == []
+    change(piece, state="accepted")
+    assert (len(cite_dataset(dataset)), links_of(world.plan)) == (1, [])
+    change(dataset, state="withdrawn")
+    with refused("stands published", "version"):
+        cite(url="")

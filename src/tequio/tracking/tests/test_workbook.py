@@ -259,7 +259,11 @@ def bomb() -> bytes:
     return held.getvalue()
 
 
-@pytest.mark.parametrize("data", [b"", b"hola", b"PK\x03\x04", bomb], ids=["empty", "text", "torn", "bomb"])
+@pytest.mark.parametrize(
+    "data",
+    [b"", b"hola", b"PK\x03\x04", pytest.param(bomb, marks=pytest.mark.slow)],
+    ids=["empty", "text", "torn", "bomb"],
+)
 def test_a_hostile_file_is_refused_with_a_reason(data) -> None:
     with pytest.raises(Refused):
         imports.read_workbook(data() if callable(data) else data)

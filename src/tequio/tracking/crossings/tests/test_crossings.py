@@ -185,6 +185,7 @@ def test_x10_the_roadmap_is_numbered_as_an_outline_and_lies_in_its_time(world: S
     assert (first.left, first.width, second.left) == ("0.0", "25.8", "25.8")
 
 
+@pytest.mark.slow
 def test_anybody_reads_the_roadmap_and_the_deliverables_of_a_commitment(
     world: SimpleNamespace, client_of: Callable[[Any], Client], that_day: datetime
 ) -> None:

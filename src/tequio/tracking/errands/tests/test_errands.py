@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import date, datetime
+from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
@@ -13,10 +14,15 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from tequio.kit.policy import Denied, Refused
+from tequio.people.models import Institution
 from tequio.people.queries import duties_of
-from tequio.tracking.errands import actions, queries
+from tequio.tracking.errands import actions, policies, queries
+from tequio.tracking.errands.forms import ErrandForm
 from tequio.tracking.errands.models import Errand
 from tequio.tracking.tests import worlds
+from tequio.tracking.tests.reading import allowed, assert_has, change, last_trace
+from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tests.refusals import refused
 
 
 @pytest.fixture
@@ -114,3 +120,42 @@ def test_its_page_costs_the_same_with_many_tasks(
             milestone=world.leaf, text=f"Tarea {number}", institutions=bodies, actor=world.liaison, at=that_day
         )
     assert cost() == few
+
+
+def test_a_task_is_asked_of_its_institutions_until_it_closes_with_its_note(story, at):
+    assert last_trace(story.counted, "errand-asked")["institutions"] == [story.participation.urn]
+    assert [(one.due, one.is_awaited) for one in queries.errand_duties(story.other_liaison, at)] == [(TODAY, True)]
+    assert queries.errand_duties(story.liaison, at) == []
+    assert allowed(story, policies.can_finish_errand, story.errand) == {"coordination", "liaison", "other_liaison"}
+    assert allowed(story, policies.can_withdraw_errand, story.errand) == {"coordination", "liaison"}
+    assert not policies.can_see_errands(story.abroad.liaison, story.counted)
+    done = actions.finish_errand(errand=story.errand, note="Va.", actor=story.other_liaison, at=at)
+    assert_has(done, note="Va.", closed_by=story.other_liaison.office, is_withdrawn=False)
+    assert queries.errand_duties(story.other_liaison, at) == []
+    assert not policies.can_withdraw_errand(story.liaison, done)
+    ask = partial(
+        actions.ask_errand,
+        milestone=story.counted,
+        text="x" * 300,
+        institutions=[story.culture] * 12,
+        **story.by_liaison,
+    )
+    with refused("one sentence", "text"):
+        ask(text="x" * 301)
+    with refused("between 1 and 12", "institutions"):
+        ask(institutions=[story.culture] * 13)
+    own = ask()
+    assert [list(queries.errands_of(one)) for one in (story.counted, story.kept)] == [[own, done], []]
+    assert_has(actions.withdraw_errand(errand=own, **story.by), is_withdrawn=True)
+    assert last_trace(story.counted, "errand-closed") == {"errand": own.urn, "is_withdrawn": True}
+
+
+def test_it_is_shared_with_institutions_of_the_place_that_somebody_acts_for(story):
+    change(story.institutions.monitoring, ended_on=TODAY - DAY)
+    change(story.institutions.civil_society, merged_into=story.culture)
+    Institution.objects.create(jurisdiction=story.jurisdiction, name="Vacía", sector="government")
+    assert list(ErrandForm(place=story.jurisdiction).fields["institutions"].queryset) == [
+        story.culture,
+        story.institutions.coordination,
+        story.participation,
+    ]

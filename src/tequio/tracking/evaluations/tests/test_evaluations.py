@@ -18,6 +18,7 @@ from django.urls import reverse
 from tequio.kit.canonical import canonical
 from tequio.kit.policy import Denied, Refused
 from tequio.people.queries import duties_of
+from tequio.people.tests.kept import kept
 from tequio.record import queries as record
 from tequio.tracking.evaluations import actions, policies, queries
 from tequio.tracking.evaluations.models import Evaluation
@@ -33,14 +34,19 @@ VALUES = {
 CRITERIA = [{"name": "Utilidad", "explanation": "Sirve a quien la usa."}, {"name": "Apertura"}]
 
 
-@pytest.fixture
-def world(db: None, that_day: datetime) -> SimpleNamespace:
+@kept
+def with_evaluation(that_day: datetime) -> SimpleNamespace:
     """A published commitment of Culture, which does not score it, with an open evaluation of two criteria."""
     made = worlds.nuevo_leon(that_day)
     made.facilitation = worlds.also(made, "facilitation", made.institutions.coordination, that_day)
     made.draft_evaluation = drafted(made, that_day)
     made.evaluation = actions.open_evaluation(evaluation=made.draft_evaluation, actor=made.coordination, at=that_day)
     return made
+
+
+@pytest.fixture
+def world(db: None, that_day: datetime) -> SimpleNamespace:
+    return with_evaluation(that_day)
 
 
 def drafted(world: SimpleNamespace, at: datetime) -> Evaluation:

@@ -20,7 +20,10 @@ from tequio.kit.policy import Denied, Refused
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
 from tequio.tracking.evaluations import actions, queries
+from tequio.tracking.evaluations.models import EvaluationRules
 from tequio.tracking.tests import worlds
+from tequio.tracking.tests.reading import assert_has, change, read_api
+from tequio.tracking.tests.worlds_under_way import DAY, TODAY
 
 
 @pytest.fixture
@@ -201,3 +204,53 @@ def test_a_draft_that_is_linked_is_deleted_once_it_is_not(world: SimpleNamespace
     gatherings.delete_gathering(gathering=session, **by)
 
     assert not Gathering.objects.filter(public_id=session.public_id).exists()
+
+
+def test_only_its_own_reported_accountability_session_counts_and_the_last_day_is_in_time(story, at):
+    def since(commitment, at):
+        day, alerts = (
+            queries.session_overdue(commitment, at),
+            queries.owed_alerts(Commitment.objects.filter(pk=commitment.pk), at),
+        )
+        assert [one.ends_on for one in alerts if one.alert == "no-session"] == ([day] if day else [])
+        assert queries.accountability_aspect(commitment, story.citizen, at).is_urgent is bool(day)
+        return day
+
+    EvaluationRules.objects.create(jurisdiction=story.jurisdiction, session_months=1)
+    assert [since(story.lab, at), since(story.lab, at + DAY), since(story.sheet, at)] == [
+        None,
+        TODAY,
+        date(2020, 1, 10),
+    ]
+    for kind, state in (("meeting", "reported"), ("accountability", "announced")):
+        change(story.session, kind=kind, state=state)
+        assert since(story.lab, at) == date(2023, 2, 1)
+    for end in (None, date(2023, 2, 1)):
+        assert queries.session_due(Commitment(start=date(2023, 1, 31), end=end), [], 1) == date(2023, 2, 28)
+
+
+def test_attendance_is_added_up_and_open_recommendations_stand_by_their_day(story, at):
+    undated, due, settled, _free = story.session.lessons.filter(kind="recommendation")
+    change(undated, owner=story.culture)
+    change(due, owner=story.culture, due_on=TODAY)
+    change(settled, owner=story.culture, settled_on=TODAY)
+    second = told(story, at)
+    found = queries.accountability_of(story.lab, story.citizen, at)
+    assert_has(found, people=20, reported_count=2, tasks=[(due, False), (undated, False)])
+    assert ([one.total for one in found.sectors], found.totals["women"]) == ([16, 4], 14)
+    change(second, state="draft")
+    assert queries.accountability_of(story.lab, story.coordination, at).people == 10
+    assert queries.accountability_aspect(story.lab, story.citizen, at).sentence == "1 gathering."
+    assert [(one["gathering"], one["on"]) for one in read_api("occasions")] == [(story.session.urn, "2023-05-12")]
+    change(second, state="cancelled")
+    assert [list(queries.gatherings_to_link(one, story.coordination)) for one in (story.lab, story.sheet)] == [
+        [],
+        [story.session],
+    ]
+    actions.link_gathering(commitment=story.sheet, gathering=story.session, **story.by)
+    actions.unlink_gathering(commitment=story.lab, gathering=story.session, **story.by)
+    assert [list(queries.gatherings_about(one, story.coordination)) for one in (story.lab, story.sheet)] == [
+        [second],
+        [story.session],
+    ]
+    assert [title for title, _url in queries.commitments_of_gathering(second, story.citizen)] == [story.lab.title]

@@ -1,5 +1,5 @@
 """The tests of this subject's pages start from what those of its room start from."""
 
-from tequio.tracking.tests.conftest import client_of, that_day
+from tequio.tracking.tests.conftest import client_of, story, that_day
 
-__all__ = ["client_of", "that_day"]
+__all__ = ["client_of", "story", "that_day"]

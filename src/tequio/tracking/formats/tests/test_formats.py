@@ -21,6 +21,7 @@ from tequio.contributions.models import Contribution
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.models import Institution
+from tequio.people.tests.kept import kept
 from tequio.people.tests.worlds_oversight import line as state_line
 from tequio.questionnaires import actions as questionnaires
 from tequio.questionnaires import queries as asked
@@ -32,15 +33,22 @@ from tequio.tracking.tests import worlds
 AFTER = timedelta(days=15)
 
 
+@kept
+def with_draft(at: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(at)
+    made.format = actions.open_format(plan=made.plan, actor=made.coordination, at=at)
+    return made
+
+
 @pytest.fixture
 def world(db: None, at: datetime) -> SimpleNamespace:
     """A published plan with two axes, each of an institution of its own."""
-    return worlds.nuevo_leon(at)
+    return with_draft(at)
 
 
 @pytest.fixture
-def format(world: SimpleNamespace, at: datetime) -> IndicatorFormat:
-    return actions.open_format(plan=world.plan, actor=world.coordination, at=at)
+def format(world: SimpleNamespace) -> IndicatorFormat:
+    return world.format
 
 
 def propose(world: SimpleNamespace, format: IndicatorFormat, at: datetime, **more: Any) -> Any:
@@ -226,6 +234,7 @@ def test_what_is_in_force_does_not_change(world: SimpleNamespace, format: Indica
 
 
 @pytest.mark.postgres
+@pytest.mark.slow
 def test_evidence_of_an_indicator_needs_somebody_of_another_institution(
     world: SimpleNamespace, format: IndicatorFormat, at: datetime
 ) -> None:
