@@ -21,17 +21,23 @@ from tequio.observatory.country.queries.ties import resolve_ties
 from tequio.observatory.country.tasks import count_observatories
 from tequio.observatory.models import ObservedCommitment, ObservedPlace, ObservedSite, ObservedTie
 from tequio.people.tests import worlds
+from tequio.people.tests.kept import kept
 from tequio.plans.actions import load_reference
 
 HERE = "/nl/observatorio/"
 
 
-@pytest.fixture
-def world(site, at):
+@kept
+def with_terms(at):
     made = worlds.nuevo_leon(at)
     load_reference(actor=SYSTEM, at=at)
     made.at = at
     return made
+
+
+@pytest.fixture
+def world(db, at):
+    return with_terms(at)
 
 
 def add_place(world, name, standing="sound", **more):

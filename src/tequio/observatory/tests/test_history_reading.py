@@ -9,6 +9,7 @@ from random import Random
 
 import pytest
 
+from tequio.observatory.history import vocab
 from tequio.observatory.history.imports import cells
 from tequio.observatory.history.imports.mapping import Layout
 from tequio.observatory.history.imports.opening import open_book
@@ -17,6 +18,8 @@ from tequio.observatory.history.vocab import Holds
 from tequio.observatory.models import ObservedCommitment
 from tequio.observatory.tests.standing_history import TABLE
 from tequio.plans.models import Term
+from tequio.tables.reading.raw import BROKEN
+from tequio.tracking.tests.reading import assert_has
 
 
 def harvest(data, **answers):
@@ -27,7 +30,6 @@ def column(read, name):
     return [one.values[name] for one in read.found]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "within", "key"),
     [
@@ -153,3 +155,77 @@ def test_no_address_goes_to_two_commitments_or_to_a_stranger():
         assert len(set(pairs.values())) == len(pairs)
         assert all(pairs[key] == key for key in old & new)
         assert all(set(enumerate(now.split("."))) & set(enumerate(was.split("."))) for now, was in pairs.items())
+
+
+def lay(*rows, others=(), **answers):
+    return Layout({"": [(number, row.split("|")) for number, row in enumerate(rows, start=1)]}, answers, others)
+
+
+def test_a_commitment_gathers_the_values_of_its_rows(db):
+    (found,) = Harvest(
+        lay(
+            "Compromiso|Estado|Plan|Resumen|Dependencia|Enlace|ODS|Hito|Avance|Plazo|Gender",
+            "Abrir|Jalisco|Plan 2019|Datos a@example.org|Cultura|https://example.org/a|16, 18|a|Cumplido|2021|no",
+            "||||Salud||0, 5|b|Cancelado|2020|sí",
+        )
+    ).found
+    assert found.place.key == "14"
+    assert_has(
+        found.values, plan="Plan 2019", year=2019, summary="Datos […]", lead="Cultura", url="https://example.org/a"
+    )
+    assert_has(found.values, goals=[5, 16], areas=["Gender"], fate="failed", promised_on=date(2021, 12, 31))
+    assert [(one["status"], one["ends_on"]) for one in found.values["steps"]] == [
+        ("finished", "2021-12-31"),
+        ("incomplete", "2020-12-31"),
+    ]
+
+
+def test_each_flaw_is_told_with_its_row(db):
+    head = "Compromiso|Pais|Year|Enlace|ODS|Plazo"
+    rows = [
+        "Abrir||2020",
+        head,
+        "Medir|Chile|ayer|aquí|99|pronto",
+        "MEDIR|Chile",
+        "Medir|Chile|2020",
+        f"{'x' * 400}|Chile|{BROKEN}",
+        f"{'x' * 401}|Chile",
+    ]
+    read = Harvest(lay(head, *rows))
+    assert sorted(one[:2] for one in read.remarks) == [
+        (2, "no-place"),
+        (3, "no-data"),
+        (4, "day"),
+        (4, "goals"),
+        (4, "url"),
+        (4, "year"),
+        (5, "repeated"),
+        (7, "broken"),
+        (8, "long"),
+    ]
+    assert (read.skipped, column(read, "title")) == (2, ["Medir", "Medir", "x" * 400, "x" * 399 + "…"])
+
+
+def test_limits_take_in_their_last(db, monkeypatch):
+    layout = lay("Compromiso|Pais|Hito|Avance", "Abrir|Chile|a|Cumplido", "||b|Atrasado", "Medir|Peru|c|")
+    for most in (1, 2):
+        for name in ("MOST_PLACES", "MOST_WORDS"):
+            with monkeypatch.context() as limits:
+                limits.setattr(vocab, name, most)
+                assert bool(layout.find_obstacle()) is (most == 1)
+        monkeypatch.setattr(vocab, "MOST_STEPS", most)
+        read = Harvest(layout)
+        assert (len(column(read, "steps")[0]), len(read.remarks), column(read, "fate")[0]) == (most, 2 - most, "late")
+
+
+def test_headings_are_the_first_wide_row_and_are_recalled_from_a_source_that_knows_most(db):
+    rows = ("Compromiso|x", "a|b|c|d|e", "1|2|3|4|5")
+    assert (lay(*rows).header[0], lay(*rows, top=1).header[0]) == (2, 1)
+    for known, asked in (("abcd", "e"), ("abc", "abcde")):
+        columns = lay(*rows, others=[{"columns": dict.fromkeys(known, "")}]).columns
+        assert "".join(one.key for one in columns if one.is_new) == asked
+    assert pair_keys(["a.1.x", "b.2.y", "c..z", "d..w"], ["a.2.k", "e.2.l", "f..z", "g..m"]) == {
+        "a.2.k": "a.1.x",
+        "e.2.l": "b.2.y",
+        "f..z": "c..z",
+    }

@@ -37,7 +37,6 @@ def world(db, at, settings, tmp_path):
     return made
 
 
-@pytest.mark.slow
 def test_a_source_is_not_published_without_its_name_its_credit_and_its_places(world, at) -> None:
     about, table = {"name": "Matriz", "credit": "Red, CC BY"}, BytesIO(b"Clave,Compromiso\nA1,Abrir\nA2,Medir\n")
     with refused("which column holds the place", ""):

@@ -263,7 +263,6 @@ def test_a_rollback_is_told_until_it_is_mended(row, other, client):
     assert (look(row).conduct, row.proof) == ("sound", "")
 
 
-@pytest.mark.slow
 def test_new_keys_of_a_log_are_followed_and_wash_nothing(row, other):
     other.show(Log(other.log.entries).grow(1))
     assert (look(row).log_keys, row.memory.size) == ([str(other.log.vkey)], 6)
@@ -284,7 +283,6 @@ def test_new_keys_of_a_witness_are_named_and_flood_nothing(row, other):
     assert record.partners().get().key == str(other.key.verifier)
 
 
-@pytest.mark.slow
 def test_an_older_database_cosigns_no_fork(row, other, client):
     assert submit(client, row, asks(other.log.grow(2), 5, 7)).status_code == 200
     row.save()
