@@ -6,15 +6,18 @@ from datetime import date, datetime, timedelta
 from types import SimpleNamespace
 
 import pytest
+from django.db.models import Q
 
 from tequio.evidence import policies, queries
 from tequio.evidence.tests.exhibits import Exhibit, hand_in
 from tequio.evidence.vocab import EvidenceState
+from tequio.files.tests import makers
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.people import actions as people
 from tequio.people.models import Institution, Jurisdiction, Tenure
 from tequio.people.queries import Officer
 from tequio.people.tests import worlds
+from tequio.people.tests.worlds_oversight import line
 
 EVERYBODY = ["coordination", "civil-society", "monitoring-body"]
 ROLES = ("coordination", "liaison", "other_liaison", "civil_society", "monitoring")
@@ -118,3 +121,60 @@ def test_finds_everything_in_one_queue_the_oldest_first(
     assert len(queries.pieces_to_review(world.coordination, world.jurisdiction)) == 2
     assert queries.pieces_to_review(world.coordination, worlds.mexico(at).jurisdiction) == []
     assert queries.pieces_to_review(world.liaison) == queries.pieces_to_review(worlds.STRANGER) == []
+
+
+def test_has_a_role_that_the_place_names_and_only_civil_society_may_be_of_elsewhere(world, at) -> None:
+    usual, chief = (
+        hand_in(world.jurisdiction, by, at - timedelta(hours=n), url=f"https://{n}.example/").pk
+        for n, by in enumerate((world.liaison, world.coordination))
+    )
+    assert [
+        bool(policies.can_review_work_of(one, world.jurisdiction)) for one in (world.coordination, world.citizen)
+    ] == [True, False]
+    for actor, expected in ((world.coordination, {usual}), (world.monitoring, {chief}), (world.citizen, set())):
+        assert let(actor) == listed(actor) == expected
+    Jurisdiction.objects.update(
+        reviewers=["liaison", "civil-society", "monitoring-body"], reviewers_of_coordination=["civil-society"]
+    )
+    for actor, expected in ((world.coordination, set()), (world.monitoring, {usual}), (world.other_liaison, set())):
+        assert let(actor) == listed(actor) == expected
+    assert [one.pk for one in queries.reviewable_pieces(Exhibit.objects.all(), world.civil_society, "place")] == [
+        chief,
+        usual,
+    ]
+    Exhibit.objects.update(place=Jurisdiction.objects.create(slug="otra", name="Otra"))
+    for actor, expected in ((world.monitoring, set()), (world.civil_society, {chief})):
+        assert let(actor) == listed(actor) == expected
+
+
+def test_is_a_second_person_and_decides_on_its_file_while_the_piece_stands(world, at) -> None:
+    piece = hand_in(world.jurisdiction, world.liaison, at, upload=makers.upload("acta.txt", b"Se firma.\n"))
+    judge, files = world.coordination, {piece.file_id}
+    worlds.officer(
+        world.institutions.culture,
+        "liaison",
+        "",
+        at,
+        user=judge.user,
+        starts_on=date(2020, 1, 1),
+        ends_on=date(2023, 6, 11),
+    )
+
+    def originals(actor, among=files, held=None):
+        return queries.original_files(Exhibit.objects.all(), actor, "place", among, held)
+
+    assert [originals(one) for one in (world.liaison, world.monitoring, world.citizen)] == [files, set(), set()]
+    assert originals(judge, []) == originals(world.liaison, []) == set()
+    assert originals(world.other_liaison, held=Q(pk=piece.pk)) == files
+    for changed, reviews, decides in (
+        ({}, True, True),
+        ({"state": "accepted"}, False, True),
+        ({"state": "returned"}, False, False),
+        ({"submitted_by": judge.user}, False, False),
+        ({"submitted_on": date(2023, 6, 11)}, False, False),
+    ):
+        Exhibit.objects.update(**changed)
+        assert (bool(let(judge)), bool(listed(judge)), bool(originals(judge))) == (reviews, reviews, decides), changed
+        piece.save()
+    line(world.institutions.coordination, "belongs-to", world.institutions.culture, at)
+    assert let(judge) == listed(judge) == set()
