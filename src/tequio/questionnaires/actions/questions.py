@@ -8,6 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Max, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
@@ -27,7 +28,7 @@ def save_section(
     version = lock_version(version)
     require(policies.can_edit_version(actor, version))
     if section is None:
-        section = Section(version=version, order=version.sections.count() + 1)
+        section = Section(version=version, order=_next_order(version.sections.all()))
     else:
         section = Section.objects.get(pk=section.pk, version=version)
     section.version = version
@@ -68,7 +69,7 @@ def save_question(
     require(policies.can_edit_version(actor, version))
     before = None
     if question is None:
-        question = Question(version=version, order=section.questions.count() + 1)
+        question = Question(version=version, order=_next_order(section.questions.all()))
     else:
         question = Question.objects.get(pk=question.pk, version=version)
         before = copy(question)
@@ -108,6 +109,11 @@ def lock_version(version: Version) -> Version:
         of=("self", "questionnaire")
     )
     return related.get(pk=version.pk)
+
+
+def _next_order(rows: QuerySet[Any]) -> int:
+    """Return the order after the last one: what was removed leaves gaps."""
+    return int(rows.aggregate(last=Max("order"))["last"] or 0) + 1
 
 
 def _move_row(rows: Sequence[Any], moved: Section | Question, place: int) -> None:

@@ -138,3 +138,18 @@ def test_the_next_version_can_be_deleted_and_the_one_in_force_stays(
     assert url not in browser.get(editor).content.decode()
     assert browser.get(url).status_code == 403
     assert actions.draft_version(questionnaire=made, **by).number == 2
+
+
+def test_what_is_added_after_a_removal_stands_at_the_end(
+    made: Questionnaire, world: SimpleNamespace, at: datetime
+) -> None:
+    version, by = made.versions.get(), {"actor": world.coordination, "at": at}
+    *gone, last = version.sections.all()
+    for section, question in zip(gone, last.questions.all(), strict=False):
+        actions.remove_section(section=section, **by)
+        actions.remove_question(question=question, **by)
+
+    section = actions.save_section(version=version, values={"title": "Nueva"}, **by)
+    question = actions.save_question(section=last, values={"text": "Nueva", "kind": "short"}, **by)
+
+    assert (version.sections.last(), last.questions.last()) == (section, question)
