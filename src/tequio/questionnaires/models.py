@@ -375,7 +375,8 @@ class Answer(models.Model):
             return self.text.replace(" ", ", ")
         if self.number is not None:
             sign = "$" if question.kind == Kind.MONEY else ""
-            return f"{sign}{self.number:,.{question.decimals}f} {question.unit}".strip()
+            decimals = max(question.decimals, 2) if sign and self.number % 1 else question.decimals  # cents are shown
+            return f"{sign}{self.number:,.{decimals}f} {question.unit}".strip()
         if self.flag is not None:
             return str(_("Yes") if self.flag else _("No"))
         if self.on:

@@ -200,3 +200,9 @@ def test_what_coordination_writes_stays_text(world: SimpleNamespace, that_day: d
 
     assert "<i>%" not in page
     assert page.partition("<main")[2].count("&lt;i&gt;%(n)s") == 14
+
+
+def test_an_amount_is_said_with_the_cents_that_it_has() -> None:
+    asked = Question(kind="money")
+    said = [checks.read(asked, Given(typed)).as_answer(asked).answer_text for typed in ("1250", "1250.5")]
+    assert said == ["$1,250", "$1,250.50"]
