@@ -12,6 +12,7 @@ from django.test import Client
 
 from tequio.kit import clock
 from tequio.people.tests import worlds as people
+from tequio.questionnaires.tests.worlds_places import two_places
 
 
 @pytest.fixture
@@ -38,3 +39,9 @@ def client_of() -> Callable[[Any], Client]:
         return client
 
     return enter
+
+
+@pytest.fixture
+def here(db: None, that_day: datetime) -> SimpleNamespace:
+    """A place with its people, and another as `far`."""
+    return two_places(that_day)

@@ -240,6 +240,7 @@ def test_the_groups_tables_and_languages_of_kobo_come_in(world: Any, at: datetim
     assert list(told) == [("survey", 15)]
 
 
+@pytest.mark.slow
 def test_no_jumble_of_cells_breaks_the_reader_or_gives_an_unsound_form(world: Any, at: datetime) -> None:
     chance, opened = dice(4), 0
     types = ["text", "integer", "decimal", "range", "note", "date", "", "select_one fruit", "select_one yn", "rank yn"]
