@@ -57,3 +57,9 @@ def browser(actor: Any) -> Client:
     client = Client()
     client.force_login(actor.user)
     return client
+
+
+def enlist(seating: Seating, count: int = 1, **columns: Any) -> list[Registration]:
+    """Write people who are alike straight into the list."""
+    said = {"name": "Vecina", "email": "vecina@example.org", "standing": "placed"} | columns
+    return Registration.objects.bulk_create(Registration(seating=seating, **said) for _one in range(count))
