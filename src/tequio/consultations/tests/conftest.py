@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from django.test import Client
 
+from tequio.gatherings.tests.worlds_places import two_places
 from tequio.kit import clock
 from tequio.people.tests import worlds as people
 
@@ -44,3 +45,9 @@ def client_of() -> Callable[[Any], Client]:
 def by(world: SimpleNamespace, at: datetime) -> dict[str, Any]:
     """The coordination, acting on that day."""
     return {"actor": world.coordination, "at": at}
+
+
+@pytest.fixture
+def here(db: None, that_day: datetime) -> SimpleNamespace:
+    """A place with its people, and another as `far`."""
+    return two_places(that_day)

@@ -43,6 +43,7 @@ def test_its_days_bind_its_questionnaire_in_the_time_of_the_place(world, at):
     assert worlds.answer(world, call, after_last, channel="paper").is_submitted
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_an_extension_is_a_public_fact_and_opens_it_again(world, at, client):
     call = worlds.asking(world, at)

@@ -55,6 +55,7 @@ def test_a_liaison_turns_the_agreed_wording_into_a_private_draft(world: Any, cli
     assert not Origin.objects.exists()
 
 
+@pytest.mark.slow
 def test_a_public_commitment_shows_where_it_comes_from_until_that_is_taken_back(world: Any, client: Client) -> None:
     url, staff = world.lab.get_absolute_url(), browser(world.coordination)
     tags = [client.get(url)["ETag"]]
@@ -89,6 +90,7 @@ def test_only_what_is_public_is_cited_and_what_is_cited_stays(world: Any, at: da
         tables.remove_table(table=private, **world.by)
 
 
+@pytest.mark.slow
 def test_a_gathering_and_its_consultation_lead_to_each_other_once_public(
     world: Any, client: Client, at: datetime
 ) -> None:
