@@ -27,7 +27,7 @@ NEEDS = [
 ]
 
 
-def test_a_topic_is_told_and_copied_with_its_scores_and_sources(here: Any, at: datetime, monkeypatch: Any) -> None:
+def test_a_topic_is_told_and_copied_with_its_sources(here: Any, at: datetime, monkeypatch: Any) -> None:
     monkeypatch.setattr(actions, "MOST_DATASETS", 1)
     call, ranking = open_call(here, at), worlds.ranking(here, at, {"Aire": (1, 1, 1)}, demand=2)
     cited, spare = (put(catalogue.draft(here, at, title=title), state="published") for title in ("Pozos", "Rutas"))
