@@ -141,7 +141,6 @@ def test_no_huge_key_is_opened_nor_key_after_key(world, at, client, monkeypatch)
     assert "poco tiempo" in send(10)["__all__"][0]
 
 
-@pytest.mark.slow
 def test_a_short_key_signs_nothing(at) -> None:
     key = sheets.make_key("PERSONA UNO", 1024).private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption())
     certificate = sheets._issue(sheets._name("PERSONA UNO"), sheets.make_key("PERSONA UNO", 1024), (2020, 2080))

@@ -15,6 +15,7 @@ import page
 import pytest
 from asn1crypto import keys, x509
 from cryptography.hazmat.primitives import serialization as codes
+from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization.pkcs12 import serialize_key_and_certificates
 from cryptography.x509 import load_der_x509_certificate
 from django.utils import translation
@@ -30,6 +31,8 @@ from tequio.formalities.signing import signer
 from tequio.formalities.signing.signer.pades import run_apart
 from tequio.formalities.tests.worlds_signing import (
     PASSWORD,
+    _issue,
+    _name,
     lock_key,
     make_authority,
     make_certificate,
@@ -68,12 +71,21 @@ def refusal(work: Callable[[], Any]) -> str:
     return f"{found.value.field}: {found.value}"
 
 
-def sign_elsewhere(pdf: bytes, change: Callable[[Any], Any] | None = None, box: Any = None, **told: Any) -> bytes:
+def elliptic() -> signer.Credential:
+    """A key on a curve, which opens far faster than one of RSA."""
+    key = ec.generate_private_key(ec.SECP256R1())
+    return signer.Credential(_issue(_name(ONE), key, (2020, 2080)), key)
+
+
+def sign_elsewhere(
+    pdf: bytes, change: Callable[[Any], Any] | None = None, box: Any = None, by: Any = elliptic, **told: Any
+) -> bytes:
     """Sign as another program does: with pyHanko's own defaults, and a drawing if there is a box."""
+    own = by()
     key = keys.PrivateKeyInfo.load(
-        make_key(ONE).private_bytes(codes.Encoding.DER, codes.PrivateFormat.PKCS8, codes.NoEncryption())
+        own.key.private_bytes(codes.Encoding.DER, codes.PrivateFormat.PKCS8, codes.NoEncryption())
     )
-    who = signers.SimpleSigner(x509.Certificate.load(make_certificate()), key, SimpleCertificateStore())
+    who = signers.SimpleSigner(x509.Certificate.load(own.certificate), key, SimpleCertificateStore())
     writer = IncrementalPdfFileWriter(BytesIO(pdf))
     if change:
         change(writer)
@@ -81,7 +93,6 @@ def sign_elsewhere(pdf: bytes, change: Callable[[Any], Any] | None = None, box: 
     return run_apart(lambda: signers.sign_pdf(writer, said, who, new_field_spec=spec).getvalue())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "brought",
     [
@@ -178,12 +189,27 @@ def test_a_changed_byte_is_detected() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("box", [None, (100, 150, 300, 200)])
 def test_a_pdf_signed_elsewhere_is_taken_and_can_be_signed_on(box: Any) -> None:
-    theirs = sign_elsewhere(make_pdf(), box=box)
+    theirs = sign_elsewhere(make_pdf(), box=box, by=credential)
     ours = signer.add_signature(theirs, credential(OTHER), number=2, title="Secretaría")
 
     assert signer.check_signature(make_pdf(), theirs, at=AT).holder == ONE
     assert signer.check_signature(theirs, ours, at=AT).holder == OTHER
     assert verify_all(ours) == [True, True]
+
+
+def test_a_signature_tells_its_certificate_and_whether_the_site_trusts_it(settings: Any, tmp_path: Path) -> None:
+    settings.TRUST_ROOT, theirs = tmp_path, sign_elsewhere(make_pdf(), box=(100, 150, 300, 200))
+    told = signer.check_signature(make_pdf(), theirs, at=AT)
+    assert (told.holder, told.issuer, told.serial, told.is_trusted) == (
+        ONE,
+        "AC DE PRUEBA",
+        "30001000000300000001",
+        False,
+    )
+    (tmp_path / "authority.cer").write_bytes(make_authority())
+    ours = signer.add_signature(theirs, elliptic(), number=2, title="Secretaría")
+    assert signer.check_signature(theirs, ours, at=AT).is_trusted
+    assert "expired" in refusal(lambda: signer.check_signature(theirs, ours, at=AT.replace(year=2081)))
 
 
 def redraw(writer: Any) -> None:
@@ -200,7 +226,6 @@ def open_elsewhere(writer: Any) -> None:
     writer.update_root()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sent", "said"),
     [
@@ -214,7 +239,7 @@ def open_elsewhere(writer: Any) -> None:
         (lambda pdf: sign_elsewhere(pdf, certify=True), "locks the PDF"),
         (lambda pdf: sign_elsewhere(pdf, md_algorithm="sha1"), "no longer safe"),
         (lambda pdf: sign_elsewhere(pdf) + b"\n% more", "added after the signature"),
-        (lambda pdf: signer.add_signature(sign_elsewhere(pdf), credential(), number=1, title="A"), "exactly one"),
+        (lambda pdf: signer.add_signature(sign_elsewhere(pdf), elliptic(), number=1, title="A"), "exactly one"),
         (lambda pdf: pdf + b" " * 3_000_000, "More was added"),
     ],
 )
