@@ -41,10 +41,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def board() -> SimpleNamespace:
-    world = worlds.nuevo_leon(AT)
-    board = worlds.secretariat(world, AT)
-    board.world = world
-    return board
+    return worlds.governed(AT)
 
 
 @pytest.fixture

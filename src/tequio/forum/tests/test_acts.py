@@ -33,13 +33,13 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def world() -> SimpleNamespace:
-    return worlds.nuevo_leon(AT)
+def world(board: SimpleNamespace) -> SimpleNamespace:
+    return board.world
 
 
 @pytest.fixture
-def board(world: SimpleNamespace) -> SimpleNamespace:
-    return worlds.secretariat(world, AT)
+def board() -> SimpleNamespace:
+    return worlds.governed(AT)
 
 
 def later(minutes: int) -> datetime:

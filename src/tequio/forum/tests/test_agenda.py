@@ -21,6 +21,7 @@ from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.kit.ordinal import write_alphabetic, write_roman
 from tequio.kit.policy import Denied, Refused
+from tequio.people.tests.kept import kept
 from tests.chance import tries
 
 AT = datetime(2020, 1, 9, 18, tzinfo=UTC)
@@ -33,10 +34,16 @@ SHAPES = (
 )
 
 
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(at)
+    made.board = worlds.secretariat(made, at)
+    return made
+
+
 @pytest.fixture
 def world(db: None) -> SimpleNamespace:
-    made = worlds.nuevo_leon(AT)
-    made.board = worlds.secretariat(made, AT)
+    made = _build(AT)
     made.who = {"actor": made.coordination, "at": AT}
     made.session = worlds_calling.drafted(made.board, AT)
     return made

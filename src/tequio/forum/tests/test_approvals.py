@@ -22,6 +22,7 @@ from tequio.gatherings.tests import worlds as gatherings
 from tequio.gatherings.tests import worlds_forum
 from tequio.kit import clock
 from tequio.kit.approval import find_approval
+from tequio.people.tests.kept import kept
 from tequio.plans import actions as plans
 from tequio.plans.tests import worlds as plan_worlds
 from tequio.tracking.formats import actions as formats
@@ -32,10 +33,16 @@ AT = datetime(2024, 1, 20, 18, tzinfo=UTC)  # a Saturday, as in S04
 DAY = timedelta(days=1)
 
 
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    made = plan_worlds.nuevo_leon(at)
+    made.board = worlds.secretariat(made, at)
+    return made
+
+
 @pytest.fixture
 def world(db: None) -> SimpleNamespace:
-    made = plan_worlds.nuevo_leon(AT)
-    made.board = worlds.secretariat(made, AT)
+    made = _build(AT)
     made.who = {"actor": made.coordination, "at": AT}
     return made
 

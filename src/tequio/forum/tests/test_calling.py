@@ -35,6 +35,7 @@ from tequio.notices.actions import open_calendar
 from tequio.paper.pdf import read_pages
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import duties_of
+from tequio.people.tests.kept import kept
 from tequio.replay.papers import read_letters
 from tests.chance import tries
 
@@ -44,10 +45,16 @@ DAY = timedelta(days=1)
 VIDEO = "https://video.example/sala-secreta"
 
 
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(at)
+    made.board = worlds.secretariat(made, at)
+    return made
+
+
 @pytest.fixture
 def world(db: None) -> SimpleNamespace:
-    made = worlds.nuevo_leon(AT)
-    made.board = worlds.secretariat(made, AT)
+    made = _build(AT)
     made.who = {"actor": made.coordination, "at": AT}
     said = {"capacity": "substitute", "title": "Suplente", "email": "suplente@nl.example", "since": AT - DAY}
     Holder.objects.create(seat=made.board.seats[4], **said)
@@ -157,6 +164,7 @@ def test_short_notice_needs_a_reason_that_is_published(world: SimpleNamespace) -
     assert "Vence el plazo &lt;b&gt;federal" in Client().get(session.get_absolute_url()).text
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_move_raises_the_sequence_and_cancelled_stays_cancelled(world: SimpleNamespace) -> None:
     session = worlds_calling.convened(world.board, AT, objective="Revisión; año, ñandú\n" * 20)
@@ -198,6 +206,7 @@ def test_changes_of_an_agenda_reach_the_seats_in_one_mail(world: SimpleNamespace
     assert list(deliver(AT)) == ["nueva@nl.example"]
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_second_call_keeps_ordinal_agenda_and_papers(world: SimpleNamespace) -> None:
     first = worlds_calling.drafted(world.board, AT, starts_at=SATURDAY, number=18)

@@ -7,6 +7,7 @@ import random
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
 from io import BytesIO
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -31,16 +32,23 @@ from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.paper.pdf import read_pages
+from tequio.people.tests.kept import kept
 from tequio.record import queries as record
 
 AT = datetime(2024, 3, 11, 18, 0, tzinfo=UTC)
 pytestmark = pytest.mark.django_db
 
 
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(at)
+    made.board, made.by = worlds.secretariat(made, at, seats=4), {"actor": made.coordination, "at": at}
+    return made
+
+
 @pytest.fixture
 def world() -> Iterator[Any]:
-    made = worlds.nuevo_leon(AT)
-    made.board, made.by = worlds.secretariat(made, AT, seats=4), {"actor": made.coordination, "at": AT}
+    made = _build(AT)
     with clock.frozen(AT):
         yield made
 

@@ -22,18 +22,23 @@ from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Session
 from tequio.forum.tests import worlds, worlds_floor
 from tequio.kit import clock, ids
+from tequio.people.tests.kept import kept
 
 pytestmark = pytest.mark.django_db
 AT = datetime(2023, 6, 12, 16, 0, tzinfo=UTC)
+
+
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    world = worlds.nuevo_leon(at)
+    return SimpleNamespace(**vars(worlds.secretariat(world, at, tie="casting")), world=world)
 
 
 @pytest.fixture
 def board(client: Client) -> Iterator[SimpleNamespace]:
     """A secretariat whose keeper is signed in."""
     with clock.frozen(AT):
-        world = worlds.nuevo_leon(AT)
-        made = worlds.secretariat(world, AT, tie="casting")
-        made.world = world
+        made = _build(AT)
         client.force_login(made.keeper.user)
         yield made
 

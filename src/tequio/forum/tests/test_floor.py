@@ -18,6 +18,7 @@ from tequio.forum.tests import worlds, worlds_bodies
 from tequio.forum.tests.worlds_floor import agreed, held, noting, opened, voted
 from tequio.kit import ordinal
 from tequio.kit.policy import Denied, Refused
+from tequio.people.tests.kept import kept
 from tests.waiting import HANG
 
 pytestmark = pytest.mark.postgres
@@ -29,8 +30,13 @@ def floor_of(session):
 
 @pytest.fixture
 def room(db, at):
-    world = worlds.nuevo_leon(at)
-    board = worlds.secretariat(world, at)
+    return _build(at)
+
+
+@kept
+def _build(at):
+    board = worlds.governed(at)
+    world = board.world
     session = opened(board, at)
     return SimpleNamespace(world=world, board=board, session=session, by=noting(board, session, at))
 
@@ -44,7 +50,7 @@ def test_ordinals_are_written_as_acts_write_them():
 
 @pytest.mark.slow
 def test_four_of_nine_are_no_quorum_whoever_else_came_and_a_second_call_needs_three(db, at):
-    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    board = worlds.governed(at)
     session = worlds.called(board, at)
     by = noting(board, session, at)
     for holder in board.titulars[:4]:
@@ -58,8 +64,8 @@ def test_four_of_nine_are_no_quorum_whoever_else_came_and_a_second_call_needs_th
 
 
 def test_nothing_is_noted_before_the_day_nor_by_who_does_not_keep_the_body(db, at):
-    world = worlds.nuevo_leon(at)
-    board = worlds.secretariat(world, at)
+    board = worlds.governed(at)
+    world = board.world
     session = worlds.called(board, at, starts_at=at + timedelta(days=30))
     with pytest.raises(Refused):
         actions.note_arrival(holder=board.titulars[0], **noting(board, session, at))
@@ -219,7 +225,7 @@ def test_a_session_is_closed_at_its_true_hour_but_never_before_what_happened_in_
 
 @pytest.mark.slow
 def test_once_its_act_is_frozen_nothing_of_a_session_changes(db, at):
-    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    board = worlds.governed(at)
     session = held(board, at)
     Session.objects.filter(pk=session.pk).update(sealed_at=at)
     floor, by = floor_of(session), noting(board, session, at)
@@ -231,7 +237,7 @@ def test_once_its_act_is_frozen_nothing_of_a_session_changes(db, at):
 
 @pytest.mark.skipif(connection.vendor == "sqlite", reason="SQLite in memory has one connection: nobody can race")
 def test_two_secretaries_at_once_lose_nothing_and_count_a_vote_once(transactional_db, at):
-    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    board = worlds.governed(at)
     session = opened(board, at)
     by, ready, outcomes = noting(board, session, at), threading.Barrier(2), []
     vote = actions.open_vote(question="¿Se aprueba?", method="totals", **by).vote

@@ -21,8 +21,8 @@ DAY = timedelta(days=1)
 
 @pytest.fixture
 def owed(db, at):
-    world = worlds.nuevo_leon(at)
-    board = worlds.secretariat(world, at)
+    board = worlds.governed(at)
+    world = board.world
     agreement = held(board, at, responsible=world.institutions.culture, due_on=at.date() + 30 * DAY).agreements.get()
     return SimpleNamespace(world=world, board=board, agreement=agreement, by={"agreement": agreement, "at": at})
 
@@ -97,7 +97,7 @@ def test_striking_the_decision_that_closed_it_opens_it_again(owed, at, client, k
 @pytest.mark.slow
 @pytest.mark.postgres
 def test_its_page_leads_to_the_addenda_of_its_act(db, at, client):
-    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    board = worlds.governed(at)
     act = worlds_acts.frozen(board, at)
     address = act.session.agreements.get().get_absolute_url()
     before = client.get(address)
@@ -110,8 +110,8 @@ def test_its_page_leads_to_the_addenda_of_its_act(db, at, client):
 
 
 def test_an_observation_after_the_period_is_kept_and_marked_and_the_matter_enters_the_next_agenda(db, at):
-    world = worlds.nuevo_leon(at)
-    board = worlds.secretariat(world, at)
+    board = worlds.governed(at)
+    world = board.world
     agreement = held(board, at, observations_until=at.date() + 13 * DAY).agreements.get()
     assert desk(world.liaison, at) == [("observe", at.date() + 13 * DAY)]
     said = {"agreement": agreement, "seat": board.seats[1], "text": "Falta una columna.", "actor": world.liaison}
@@ -126,7 +126,7 @@ def test_an_observation_after_the_period_is_kept_and_marked_and_the_matter_enter
 
 @pytest.mark.slow
 def test_an_agenda_quotes_whole_words_of_a_long_agreement(db, at):
-    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    board = worlds.governed(at)
     held(board, at, text="Se revisará el presupuesto.\n" * 20, observations_until=at.date())
     assert slots.list_open_matters(board.body, at + DAY)[0].text.endswith(" presupuesto. Se…»")
 

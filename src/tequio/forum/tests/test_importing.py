@@ -6,6 +6,7 @@ import os
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -31,6 +32,7 @@ from tequio.forum.tests import worlds
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.people.queries import duties_of
+from tequio.people.tests.kept import kept
 from tequio.planreader.tests.documents import ACTS
 from tequio.planreader.tests.test_acts import KINDS, make_scan
 
@@ -39,10 +41,16 @@ pytestmark = pytest.mark.django_db
 ACT = ACTS["secretariado"]
 
 
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(at)
+    made.board = worlds.secretariat(made, at - timedelta(days=1500), seats=6)
+    return made
+
+
 @pytest.fixture
 def world() -> Iterator[Any]:
-    made = worlds.nuevo_leon(AT)
-    made.board = worlds.secretariat(made, AT - timedelta(days=1500), seats=6)
+    made = _build(AT)
     made.body, made.client = made.board.body, browser(made.coordination)
     made.board.seats[5].label = "Universidad del Valle"
     made.board.seats[5].save()
@@ -239,6 +247,7 @@ def test_a_letter_of_the_register_is_linked_as_it_is(world: Any) -> None:
     assert import_act(world, **OWED).papers.get().letter == known == Letter.objects.get()
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_private_letter_that_she_may_not_read_is_not_linked_by_its_number(world: Any) -> None:
     private = worlds_letters.registered(world, AT, number="UV/015/2021", dated_on=None)

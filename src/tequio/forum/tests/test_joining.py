@@ -20,19 +20,26 @@ from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Refused
 from tequio.people.tests import worlds as people
+from tequio.people.tests.kept import kept
 from tequio.record import queries as record
 
 SENT = {"applicant": "Colectivo del Río", "signatories": 12, "email": "rio@grupo.example", "message": "Queremos ir"}
 
 
-@pytest.fixture
-def world(db: None, at: datetime) -> Iterator[SimpleNamespace]:
+@kept
+def _build(at: datetime) -> SimpleNamespace:
     world = people.nuevo_leon(at)
     world.board, world.who = worlds.secretariat(world, at, seats=3), {"actor": world.coordination, "at": at}
     said = {"title": "Súmate", "text": "Buscamos grupos.", "closes_on": at.date()}
     draft = actions.draft_appeal(body=world.board.body, values=said, **world.who)
     world.appeal = actions.publish_appeal(appeal=draft, **world.who)
     world.form = f"{world.appeal.get_absolute_url()}participar/"
+    return world
+
+
+@pytest.fixture
+def world(db: None, at: datetime) -> Iterator[SimpleNamespace]:
+    world = _build(at)
     with clock.frozen(at):
         yield world
 

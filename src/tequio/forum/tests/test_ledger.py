@@ -24,6 +24,7 @@ from tequio.forum.tests import worlds, worlds_bodies, worlds_floor
 from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Refused
+from tequio.people.tests.kept import kept
 from tests.programs import find_reference
 
 AT = datetime(2024, 6, 24, 18, tzinfo=UTC)
@@ -32,10 +33,16 @@ pytestmark = pytest.mark.django_db
 CLASSES = ("organization", "post", "person", "membership", "event", "motion", "vote_event", "speech")
 
 
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(at)
+    made.board = worlds_bodies.coalition(made, at, most_absences=2, after_absences="Se pide otra designación.")
+    return made
+
+
 @pytest.fixture
 def world() -> Iterator[SimpleNamespace]:
-    made = worlds.nuevo_leon(AT)
-    made.board = worlds_bodies.coalition(made, AT, most_absences=2, after_absences="Se pide otra designación.")
+    made = _build(AT)
     made.seat, made.who = made.board.seats[2], {"actor": made.coordination, "at": AT}
     with clock.frozen(AT + 20 * DAY):
         yield made

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
 from itertools import pairwise
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -26,15 +27,22 @@ from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.queries import duties_of
+from tequio.people.tests.kept import kept
 
 AT = datetime(2023, 3, 10, 18, 0, tzinfo=UTC)
 pytestmark = pytest.mark.django_db
 
 
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(at)
+    made.board = worlds.secretariat(made, at, seats=4)
+    return made
+
+
 @pytest.fixture
 def world() -> Iterator[Any]:
-    made = worlds.nuevo_leon(AT)
-    made.board = worlds.secretariat(made, AT, seats=4)
+    made = _build(AT)
     with clock.frozen(AT):
         yield made
 

@@ -23,6 +23,7 @@ from tequio.gatherings.tests import worlds as gatherings
 from tequio.kit import clock
 from tequio.kit.requirement import Light, Requirement, Standing, standings
 from tequio.people.actions import choose_parts
+from tequio.people.tests.kept import kept
 from tests.chance import tries
 
 AT = datetime(2024, 1, 10, 18, tzinfo=UTC)
@@ -30,11 +31,16 @@ TODAY = date(2024, 3, 1)
 PAGE = "/nl/requisitos-minimos/"
 
 
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    world = worlds.nuevo_leon(at)
+    world.board = worlds.secretariat(world, at, seats=5)  # the fourth seat is of civil society
+    return world
+
+
 @pytest.fixture
 def world(db: None) -> SimpleNamespace:
-    world = worlds.nuevo_leon(AT)
-    world.board = worlds.secretariat(world, AT, seats=5)  # the fourth seat is of civil society
-    return world
+    return _build(AT)
 
 
 def hold(board: Any, at: datetime, *, present: int = 4, **values: Any) -> Any:

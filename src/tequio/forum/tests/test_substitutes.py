@@ -15,6 +15,7 @@ from tequio.forum.tests import worlds_bodies as worlds
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.tests import worlds as places
+from tequio.people.tests.kept import kept
 from tests.chance import dice
 
 AT = datetime(2024, 6, 24, 18, tzinfo=UTC)
@@ -22,10 +23,16 @@ DAY = timedelta(days=1)
 pytestmark = pytest.mark.django_db
 
 
+@kept
+def _build(at: datetime) -> SimpleNamespace:
+    made = places.nuevo_leon(at)
+    made.board = worlds.coalition(made, at)
+    return made
+
+
 @pytest.fixture
 def world() -> SimpleNamespace:
-    made = places.nuevo_leon(AT)
-    made.board = worlds.coalition(made, AT)
+    made = _build(AT)
     made.seat, made.who = made.board.seats[1], {"actor": made.coordination, "at": AT}
     said = {"capacity": "substitute", "title": "Anterior", "since": AT - 20 * DAY, "letter_number": "USAIL058/2019"}
     made.earlier = actions.seat_holder(seat=made.seat, values=said, **made.who)

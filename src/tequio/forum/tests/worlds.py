@@ -14,6 +14,7 @@ from tequio.forum import actions
 from tequio.forum.sessions import actions as sessions
 from tequio.forum.sessions.models import Session
 from tequio.people.tests import worlds as people
+from tequio.people.tests.kept import kept
 
 STRANGER = people.STRANGER
 nuevo_leon = people.nuevo_leon
@@ -45,3 +46,10 @@ def called(board: SimpleNamespace, at: datetime, *, is_retold: bool = False, **v
     if is_retold:
         return sessions.retell_session(session=session, actor=board.keeper, at=at)
     return sessions.call_session(session=session, **who)
+
+
+@kept
+def governed(at: datetime) -> SimpleNamespace:
+    """A secretariat of nine seats, with its place as `.world`."""
+    world = nuevo_leon(at)
+    return SimpleNamespace(**vars(secretariat(world, at)), world=world)
