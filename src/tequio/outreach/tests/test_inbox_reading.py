@@ -154,3 +154,47 @@ def test_dates_in_both_orders_are_refused(tmp_path: Path) -> None:
     (path := tmp_path / "a").write_text("Fecha,Mensaje\n13/03/2024,Hola\n03/14/2024,Hola\n")
     with pytest.raises(Refused, match=r"13/03/2024.*03/14/2024"):
         MessageTable(ZONE, AT, "x").read_file(path)
+
+
+def test_other_signs_of_an_automatic_reply_count_too() -> None:
+    for header in ("Precedence: auto_reply", "X-Autoreply: yes", "Subject: Respuesta automática: Hola"):
+        assert read_mail(HEAD + f"{header}\r\n\r\nEstoy fuera".encode(), AT) == []
+
+
+def test_a_mail_came_neither_in_the_future_nor_ninety_days_before_it_was_forwarded() -> None:
+    inner, outer = write_mail(), write_mail("Urge", "RV: Duda")
+    inner.replace_header("Date", CAME - timedelta(days=91))
+    outer.add_attachment(inner)
+    (one,) = read_mail(bytes(outer), AT)
+    assert (one.received_at, one.text) == (CAME - timedelta(days=90), "Duda\n\n¿Y la guía?\n\n—\nUrge")
+    outer.replace_header("Subject", "Queja")
+    (one,) = read_mail(bytes(outer), early := CAME - timedelta(hours=1))
+    assert (one.received_at, one.text.split()[:2]) == (early, ["Queja", "Urge"])
+
+
+def test_only_the_words_of_a_mail_are_read_in_the_charset_that_it_names() -> None:
+    mail = write_mail("De: 500 €", charset="iso-8859-15")
+    mail.add_alternative("<p>Oculto</p>", subtype="html")
+    mail.add_attachment("Oculto", filename="a.txt")
+    (one,) = read_mail(bytes(mail), AT)
+    assert ("500 €" in one.text, "Oculto" in one.text, one.author) == (True, False, "Señora <vecina@example.org>")
+    assert one.known_as != read_mail(bytes(write_mail()), AT)[0].known_as
+    for raw in (b"Hola", HEAD + b"\n" * 200_000, HEAD + b"\r\n" + b"content-type" * 201):
+        with pytest.raises(Refused):
+            read_mail(raw, AT)
+
+
+def test_every_column_of_a_table_reaches_its_message(tmp_path: Path) -> None:
+    head = "Fecha (UTC);Mensaje;Usuario;Liga;Tema;Red;Respuesta;Fecha de respuesta"
+    rows = [
+        "2024-06-13 16:00;'=Hola;Ana;x.com/a;Agua;;Sí;2024-06-14",
+        head,
+        "2024-06-13 16:00;Dos;;-;n/a;Radio;Pendiente;-",
+    ]
+    (path := tmp_path / "a").write_text("\n".join([head, *rows]), "utf-8")
+    assert MessageTable(ZONE, AT, "mail").read_file(path) == [
+        Arrival("x", CAME, "=Hola", "Ana", "https://x.com/a", "Agua", "Sí", AT, line=2),
+        Arrival("other", CAME, "Dos", line=4),
+    ]
+    with pytest.raises(Refused):
+        read_moment("junio de 2024", ZONE)

@@ -144,14 +144,13 @@ def test_a_sheet_saved_again_keeps_its_sum_and_doubts_its_dates() -> None:
     assert list_doubts(worked) == {("order", "01/03/2024", "01/03/2024")}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("data", "field"),
     [
         pytest.param(daily("Views", 4), "network", id="no network"),
         pytest.param(b"X\nImpressions\tLikes\n700\t5\n300\t3", "uploads", id="days without their dates"),
         pytest.param(b"Hola", "uploads", id="no figure"),
-        pytest.param(b"Clics en X: 1\n" * (MOST_ROWS + 1), "uploads", id="too long"),
+        pytest.param(b"Clics en X: 1\n" * (MOST_ROWS + 1), "uploads", id="too long", marks=pytest.mark.slow),
         *((one, "uploads") for one in (b"\x89PNG", b"%PDF-1.7", b"PK\x03\x04", b"\xd0\xcf\x11\xe0")),
     ],
 )
@@ -174,3 +173,17 @@ def test_a_table_of_several_networks_gives_each_its_own(table: str, chosen: str)
     worked = work(table, network=chosen)
     assert [pick(worked, one)["impressions"] for one in ("facebook", "instagram")] == ["300", "50"]
     assert all(one["network"] for one in worked["doubts"])
+
+
+def test_one_date_shows_the_order_of_all_and_only_a_row_too_long_is_unreadable() -> None:
+    worked = work(
+        "Fecha,Clics %,Clics\n03/12/2024,9,1\n03/13/2024,9,2\n03/13/2024,9,-\n03/13/2024,9\n03/13/2024,9,4,000",
+        network="x",
+    )
+    assert (pick(worked, "x"), list_doubts(worked)) == ({"clicks": "3"}, {("unreadable", "", "1")})
+
+
+def test_each_table_of_a_file_has_its_own_title_and_the_followers_of_a_post_are_new_ones() -> None:
+    tables = "sep=,\nVisitas\nFecha,Primary\n2024-03-01,5\n\nClics\nFecha,Primary\n2024-03-01,7\n"
+    worked = work(tables, "Fecha,Texto,Seguidores\n2024-03-01,Hola,2\n", network="x")
+    assert pick(worked, "x") == {"visits": "5", "clicks": "7", "follows": "2", "posts": "1"}

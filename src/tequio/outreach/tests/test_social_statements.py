@@ -55,7 +55,6 @@ def pairs(text: str) -> dict[str, str]:
     return dict(one.split("=") for one in text.split())
 
 
-@pytest.mark.slow
 def test_every_total_of_the_annual_report_is_read(annual: dict[str, Any]) -> None:
     assert annual["readings"][0].period == ["2019-01-01", "2019-12-31"]
     assert pick(annual, "facebook") == pairs(
@@ -81,7 +80,6 @@ def test_a_figure_keeps_the_name_that_its_source_gives_it(annual: dict[str, Any]
     assert ("Facebook" in called["impressions"], "325,531.58" in written["impressions"]) == (False, True)
 
 
-@pytest.mark.slow
 def test_every_sum_of_the_annual_report_is_checked(annual: dict[str, Any]) -> None:
     assert {one["found"] for one in annual["sums"]} == {
         "177 + 65 + 4 + 267 = 513",
@@ -96,7 +94,6 @@ def test_every_sum_of_the_annual_report_is_checked(annual: dict[str, Any]) -> No
     }
 
 
-@pytest.mark.slow
 def test_every_doubt_of_the_annual_report_is_raised(annual: dict[str, Any]) -> None:
     assert list_doubts(annual) == {
         ("twice", "52k", "61,961"),
@@ -110,7 +107,6 @@ def test_every_doubt_of_the_annual_report_is_raised(annual: dict[str, Any]) -> N
     assert set(re.findall("@.", json.dumps(annual["posts"], ensure_ascii=False))) == {"@…"}
 
 
-@pytest.mark.slow
 def test_a_change_from_zero_is_none_and_a_huge_one_tells_its_base(annual: dict[str, Any]) -> None:
     changes = pick(annual, "facebook", field="change")
     assert {name: one for name, one in changes.items() if one != "no-base"} == pairs(
@@ -206,7 +202,15 @@ def test_a_title_gives_the_period_and_a_number_may_stand_before_its_name() -> No
     assert pick(worked, "instagram") == {"followers": "3400", "likes": "35"}
 
 
-@pytest.mark.slow
 def test_the_chart_of_cities_says_that_the_smallest_are_left_out(annual: dict[str, Any]) -> None:
     facebook = next(describe_networks(SocialReport(figures=annual["figures"])))
     assert "menos de 5 personas" in facebook["charts"][0]["note"]
+
+
+def test_genders_and_cities_are_read_without_their_total() -> None:
+    worked = work(
+        "Facebook\nMe gusta de la página: 90\nSexo\nMujeres\t60\nOtros\t30\nCiudades\nLeón\t70\nOtros\t20\nTotal\t90"
+    )
+    assert [pick(worked, "facebook", part) for part in ("whole", "gender", "city")] == [
+        pairs(one) for one in ("followers=90", "women=60 unknown=30", "León=70 Otros=20")
+    ]
