@@ -76,6 +76,7 @@ def test_the_winner_opens_a_pilot_and_another_topic_needs_a_public_reason():
     assert "Avisos de cortes" in read(ranking)
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_it_is_late_by_its_days_and_stops_with_a_reason():
     world = pilots.with_pilot(AT)
@@ -274,6 +275,7 @@ def test_it_becomes_a_commitment_on_every_form_and_a_deleted_draft_is_begun_agai
     assert world.pilot.title in read(made)
 
 
+@pytest.mark.slow
 def test_it_joins_only_a_milestone_of_its_institution_and_no_page_stays_stale():
     world = pilots.with_offer(AT)
     offer, leaf, anybody = reply(world), planned.milestone(world.lab, "Informe"), worlds.browse()
