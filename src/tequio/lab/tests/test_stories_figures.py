@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 
@@ -190,3 +191,12 @@ def test_words_stay_text_and_each_mention_has_its_anchor():
     )
     assert (html.count("href"), "<i>" in html, shown["minutes"], shown["is_outdated"]) == (1, False, 1, False)
     assert not read_script("\n" * 999).mistakes + read_script("a|" * 12 + "\n" + "-|" * 12).mistakes
+
+
+def test_a_renewed_map_cites_the_hash_of_its_new_version(monkeypatch):
+    version, newer = (SimpleNamespace(public_id=one * 10, sha256=one * 64) for one in "ab")
+    monkeypatch.setattr("tequio.lab.stories.queries.rerunning.find_newer", lambda _version: newer)
+    layers = [{"version": version.public_id, "sha256": version.sha256}]
+    drawn = Story(text="[mapa 1]\n\n[mapa 1]: /a#copia=a", maps={"a": layers})
+    renewed = renew_story(drawn, [Live(drawn.script.pins["mapa 1"], "", [version], url="/a")])
+    assert renewed.read_layers(renewed.script.pins["mapa 1"]) == [{"version": newer.public_id, "sha256": newer.sha256}]

@@ -42,7 +42,9 @@ def renew_story(story: Story, figures: Iterable[Live]) -> Story:
                 pins += [pin.move_to(one.number or 0) for one in newer.values()]
         elif newer:
             layers = [
-                one | {"version": newer[one["version"]].public_id} if one.get("version") in newer else one
+                one | {"version": new.public_id, "sha256": new.sha256}
+                if (new := newer.get(one.get("version", "")))
+                else one
                 for one in story.read_layers(pin)
             ]
             renewed.maps = renewed.maps | {name_copy(layers): layers}
