@@ -91,9 +91,11 @@ def merge_institutions(*, kept: Institution, merged: Institution, actor: Actor, 
         raise Refused("merged", _("That one is public: keep it, and merge the other into it."))
     gained = [name for name in merged.names if fold(name) not in {fold(known) for known in kept.names}]
     kept.aliases = [*kept.aliases, *gained]
-    kept.is_obliged = kept.is_obliged or merged.is_obliged
+    became_obliged = merged.is_obliged and not kept.is_obliged
+    kept.is_obliged |= became_obliged
     kept.save()
-    moved = {"names": gained, "posts": _move_posts(kept, merged), "bodies": [one.pk for one in merged.merged.all()]}
+    bodies = [one.pk for one in merged.merged.all()]
+    moved = {"names": gained, "posts": _move_posts(kept, merged), "bodies": bodies, "obliged": became_obliged}
     Institution.objects.with_unlisted().filter(merged_into=merged).update(merged_into=kept)
     Institution.objects.with_unlisted().filter(pk=merged.pk).update(merged_into=kept)
     if circle := Chart(place.pk).find_circle(kept.pk):
@@ -132,6 +134,8 @@ def part_institutions(*, merge: Merge, actor: Actor, at: datetime) -> Institutio
         merged_into=merged
     )
     kept.aliases = [name for name in kept.aliases if name not in merge.moved["names"]]
+    if merge.moved.get("obliged"):
+        kept.is_obliged = kept.merged.filter(is_obliged=True).exclude(pk=merged.pk).exists()
     kept.save()
     merged.merged_into, merge.undone_at = None, at
     merged.save()

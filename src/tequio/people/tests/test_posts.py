@@ -156,7 +156,7 @@ def test_a_removal_takes_its_own_posts_and_is_stated_only_of_what_was_public(wor
 
 
 def test_parting_gives_back_only_what_the_merge_moved(world, other, by, at):
-    kept = put(world.institutions.culture, aliases=["Artes"])
+    kept = put(world.institutions.culture, aliases=["Artes"], is_obliged=False)
     merged = clone(kept, name="Casa", aliases=["ARTES"], is_obliged=True)
     post = clone(world.post, institution=merged)
     follower = clone(post, title="Unido", merged_into=post)
@@ -174,6 +174,7 @@ def test_parting_gives_back_only_what_the_merge_moved(world, other, by, at):
         post,
     )
     assert list(post.contacts.values_list("kind", "is_public", "ends_on")) == [("phone", True, day())]
+    assert saved(kept, "is_obliged") is False
     assert stated("people.institutions-parted", "kept", "merged") == [(kept.urn, merged.urn)]
     assert not queries.merges_of(world.jurisdiction)
 
