@@ -164,7 +164,7 @@ def plans(request: HttpRequest, response: HttpResponse, asked: Query[Plans]) -> 
     """List the published plans."""
     found = filter_rows(plans_visible_to(SYSTEM), asked, jurisdiction="jurisdiction__public_id")
     if asked.on:
-        found = found.filter(start__lte=asked.on, end__gte=asked.on)
+        found = found.filter(start__lte=asked.on, pk__in=ActionPlan.objects.not_ended(asked.on))
     return page_by_id(request, response, found, asked, lambda rows: _describe_plans(request, rows))
 
 

@@ -114,7 +114,7 @@ def _find_workshops(place: Jurisdiction) -> Iterator[Matter]:
 def _find_mechanisms(place: Jurisdiction, at: datetime) -> Iterator[Matter]:
     """Yield those of each running plan, unless the document of a workshop holds them."""
     axes = Commitment.objects.filter(plan__jurisdiction=place, state=State.PUBLISHED, plan__state=State.PUBLISHED)
-    axes = axes.filter(plan__end__gte=place.day_of(at)).exclude(mechanisms=None)
+    axes = axes.filter(plan__in=place.plans.not_ended(place.day_of(at))).exclude(mechanisms=None)
     axes = axes.exclude(gathering_origins__gathering__kind=Kind.FUTURE).select_related("plan__jurisdiction")
     for plan in dict.fromkeys(one.plan for one in axes):
         text = _("Approval of the monitoring mechanisms of “%(title)s”") % {"title": plan.name}

@@ -19,6 +19,16 @@ from tequio.record import queries as record
 PRECISIONS = [(one.value, one.value) for one in month.Precision]
 
 
+class PlanQuerySet(models.QuerySet["ActionPlan"]):
+    def not_ended(self, on: date) -> PlanQuerySet:
+        """Keep the plans whose last day is not past: an end given as a month or a year lasts all of it."""
+        return self.filter(
+            models.Q(end__gte=on)
+            | models.Q(precision=month.Precision.MONTH, end__gte=on.replace(day=1))
+            | models.Q(precision=month.Precision.YEAR, end__gte=on.replace(month=1, day=1))
+        )
+
+
 class ActionPlan(models.Model):
     """A local or national action plan (R001)."""
 
@@ -38,6 +48,8 @@ class ActionPlan(models.Model):
     )
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     revision = models.PositiveIntegerField(default=0)
+
+    objects = PlanQuerySet.as_manager()
 
     class Meta:
         ordering = ["-start", "name"]

@@ -81,7 +81,7 @@ def places() -> list[tuple[Jurisdiction, ActionPlan | None]]:
 def plans_in_force(jurisdiction: Jurisdiction, on: date) -> list[ActionPlan]:
     """Return the published plans that run on a day; where none does, the newest."""
     public = jurisdiction.plans.filter(state=State.PUBLISHED)
-    running = list(public.filter(start__lte=on, end__gte=on).order_by("-start", "-pk")[:PLANS])
+    running = list(public.not_ended(on).filter(start__lte=on).order_by("-start", "-pk")[:PLANS])
     return running or list(public.order_by("-start", "-pk")[:1])
 
 

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from functools import partial
 from types import SimpleNamespace
 
+import pytest
 from django.http import HttpResponse
 
 from tequio.drafting.models import Document
@@ -39,6 +40,16 @@ def test_the_plans_in_force_are_the_public_ones_of_that_day_or_else_the_newest(c
         [second],
     ]
     assert dict(front.places())[here] == second
+
+
+@pytest.mark.parametrize(("precision", "last"), [("day", (1, 1)), ("month", (1, 31)), ("year", (12, 31))])
+def test_a_plan_runs_through_the_month_or_year_of_its_end(country, client, precision, last):
+    here, day = country.jurisdiction, date(2030, *last)
+    plan = put(country.plan, end=date(2030, 1, 1), precision=precision)
+    later = here.plans.create(name="Siguiente", state="published", start=date(2032, 1, 1), end=date(2033, 1, 1))
+
+    assert [front.plans_in_force(here, on) for on in (day, day + DAY)] == [[plan], [later]]
+    assert [plan.urn in client.get("/api/v1/plans", {"on": on}).text for on in (day, day + DAY)] == [True, False]
 
 
 def test_reviews_are_offered_in_their_place_from_their_first_day_to_their_last(country, at):

@@ -176,7 +176,7 @@ def suggested_periods(plan: ActionPlan, at: datetime | None = None, *, months: i
     """
     rules, earliest = rules_of(plan.jurisdiction), earliest_deadline(plan, at or clock.now())
     taken = [(one.starts_on, one.ends_on) for one in periods_of(plan)]
-    last = month.last_day(plan.end.year, plan.end.month) if plan.precision != month.Precision.DAY else plan.end
+    last = plan.ends_on
     found, start, length = [], plan.start, max(1, months or rules.period_months)
     while start <= last:
         turn = (start.month - 1) // length * length + length  # its last month, counted from January

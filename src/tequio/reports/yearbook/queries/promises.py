@@ -224,4 +224,4 @@ def find_beginning(verdict: Verdict) -> date | None:
 
 def _find_last_day(verdict: Verdict) -> date:
     ends = [one.last for one in (verdict.promised, *(step.end for step in verdict.parts)) if one]
-    return max(ends, default=verdict.commitment.plan.end or date.max)
+    return max(ends, default=verdict.commitment.plan.ends_on)
