@@ -23,7 +23,9 @@ quoting_tables: Slot[[], Iterable[str]] = Slot("catalogue.quoting_tables")
 
 def find_twins(version: Version) -> list[Version]:
     """Return the public versions, of any dataset, that have the rows of one or were made of the same file."""
-    same = Q(pk__in=with_same_rows(version).values("pk")) | Q(source_sha256=version.source_sha256)
+    same = Q(pk__in=with_same_rows(version).values("pk"))
+    if version.source_sha256:  # none is kept of a file that held more than was published
+        same |= Q(source_sha256=version.source_sha256)
     found = public_versions().filter(same).exclude(pk=version.pk).exclude(standing=Standing.ERASED)
     return list(found.order_by("dataset", "number"))
 
@@ -35,8 +37,8 @@ def find_siblings(version: Version) -> list[Version]:
 
 
 def list_hashes(version: Version) -> set[str]:
-    """Return the hashes of all files of a version, and that of the file which it was made of."""
-    return {version.sha256, version.source_sha256, *version.distributions.values_list("sha256", flat=True)}
+    """Return the hashes of all files of a version, and that of the file which it was made of, if it is kept."""
+    return {version.sha256, version.source_sha256, *version.distributions.values_list("sha256", flat=True)} - {""}
 
 
 def is_kept_elsewhere(version: Version) -> bool:

@@ -22,6 +22,7 @@ from tequio.catalogue.ckan import names
 from tequio.catalogue.ckan.vocab import TABLE
 from tequio.catalogue.erasure import reactions, tasks
 from tequio.catalogue.erasure.actions import erase_version, repeat_erasure
+from tequio.catalogue.erasure.queries import find_twins
 from tequio.catalogue.erasure.tasks import Sweeper
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries import copies
@@ -272,3 +273,14 @@ def test_a_backup_from_before_it_was_published_loses_the_file_too(
         repeat_erasure(**named, actor=SYSTEM, at=at)
 
     assert (find_planted(tmp_path), list(storage.stored_hashes())) == (set(), [])
+
+
+def test_a_version_that_keeps_no_hash_of_its_file_has_no_twins_by_that_and_is_erased_whole(
+    world: SimpleNamespace, at: datetime, erase: Callable[..., str]
+) -> None:
+    leak, other = (worlds.published(world, at, one).current for one in (worlds.REQUESTS, worlds.PARKS))
+    Version.objects.update(source_sha256="")  # as where columns were left out, or the rows came in an ark
+    leak.refresh_from_db()
+    assert find_twins(leak) == []
+    assert "Se borró 1 versión" in erase(leak)
+    assert set(storage.stored_hashes()) == set(other.distributions.values_list("sha256", flat=True))
