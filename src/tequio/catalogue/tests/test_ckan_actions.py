@@ -178,6 +178,7 @@ def test_a_search_narrows_and_sorts_in_as_many_queries_whatever_it_shows(world: 
     assert Client().get("/catalog.ttl?fq=groups:salud").text.count("dcat:Dataset") == 1
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_datasets_are_counted_by_groups_and_a_wrong_search_is_refused(world: SimpleNamespace) -> None:
     other = publish_three(world)
@@ -216,7 +217,6 @@ def test_datasets_are_counted_by_groups_and_a_wrong_search_is_refused(world: Sim
     assert len(find(fq=own)) == call("organization_show", id=other.public_id)["package_count"] == 3
 
 
-@pytest.mark.slow
 def test_records_are_the_rows_with_their_types(world: SimpleNamespace) -> None:
     dataset = worlds.published(world, now(), WORKS)
     words = {"monto": {"title": "Monto", "unit": "pesos"}}
@@ -279,7 +279,7 @@ def test_a_table_from_another_ckan_keeps_its_own_numbers(world: SimpleNamespace)
 @pytest.mark.postgres
 def test_only_what_is_public_leaves_and_only_while_it_is(world: SimpleNamespace) -> None:
     draft, dataset = worlds.draft(world, now(), keywords=["secreto"]), worlds.published(world, now(), rows("Cine"))
-    worlds.keep(world, draft, now(), rows("Danza"))
+    worlds.keep(world, draft, now())
     table, place = table_of(dataset), Jurisdiction.objects.filter(slug="nl")
     Jurisdiction.objects.create(slug="son", name="Sonora", level="state")
     Institution.objects.create(jurisdiction=dataset.jurisdiction, name="Oculta", is_listed=False, public_id="a" * 10)

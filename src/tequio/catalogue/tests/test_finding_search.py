@@ -80,6 +80,7 @@ def test_what_is_no_search_asks_for_nothing(world: SimpleNamespace) -> None:
     assert find(q="a" * 5000) == []
 
 
+@pytest.mark.slow
 def test_facets_count_with_what_the_others_have_chosen(world: SimpleNamespace) -> None:
     counts = count_facets(theme="envi")
 
@@ -178,7 +179,6 @@ def test_other_pages_lead_to_datasets(world: SimpleNamespace, client: Client) ->
     assert (SCHOOLS in body, "reservada" in body) == (True, False)
 
 
-@pytest.mark.slow
 def test_the_bits_find_what_reading_every_dataset_finds() -> None:
     chance = dice(17)
     known = ["salud", "saludable", "escuela", "escuelas", "gasto", "gas", *(f"clave{one}" for one in range(400))]

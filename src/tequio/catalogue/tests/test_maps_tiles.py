@@ -57,7 +57,6 @@ def read_tile(client, address):
     return mapbox_vector_tile.decode(answer.getvalue())["datos"]["features"] if answer.status_code == 200 else []
 
 
-@pytest.mark.slow
 def test_a_tile_has_the_ids_of_the_geojson_and_typed_cells(client, layer) -> None:
     whole = json.loads(client.get(reverse("catalogue:geojson", args=layer.address)).getvalue())["features"]
 

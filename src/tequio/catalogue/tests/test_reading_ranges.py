@@ -50,7 +50,6 @@ def get(version: Version, ending: str = "csv", **headers: str) -> Any:
     return Client().get(f"{version.get_absolute_url()}datos.{ending}", headers=headers)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("header", "part"),
     [

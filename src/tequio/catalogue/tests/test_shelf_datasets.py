@@ -154,7 +154,6 @@ def test_a_public_dataset_is_corrected_with_a_reason_and_never_unseen(world: Sim
     assert corrected.stated.data["text"] == sha256(text).hexdigest()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("frequency", "published_on", "due_on"),
     [

@@ -82,7 +82,6 @@ def drop() -> None:
     raise ConnectionResetError
 
 
-@pytest.mark.slow
 @pytest.mark.postgres
 def test_pieces_become_the_file_and_leave_nothing_behind(world, django_capture_on_commit_callbacks) -> None:
     named = "filename " + base64.b64encode("../año\0.csv".encode()).decode() + ",secret"
@@ -170,7 +169,6 @@ def test_ten_gigabytes_are_refused_unread(world) -> None:
     assert announce(world, MB).status_code == 201
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("then", [drop, bytes])
 def test_of_a_cut_piece_what_came_is_kept_and_of_a_cut_file_nothing(world, then: Any) -> None:
     url = announce(world)["Location"]
