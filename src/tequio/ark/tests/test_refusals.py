@@ -94,7 +94,6 @@ def test_is_not_offered_if_it_does_not_verify_or_its_zip_is_lost(world, client, 
     assert (failed.stage, names.POLICY in failed.trouble) == ("failed", True)
 
 
-@pytest.mark.slow
 def test_is_not_trusted_with_another_format_history_proof_or_an_endless_policy(world, tmp_path, monkeypatch) -> None:
     """The faults add up: each is found before the one above it."""
     log.settle()

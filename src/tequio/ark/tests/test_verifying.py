@@ -216,3 +216,29 @@ def test_any_name_becomes_one_that_every_disk_and_manifest_takes(called: str) ->
     assert all(len(one) <= 80 and one == one.lower() for one in listed)
     with suppress(Malformed):
         assert all(".." not in one.split("/") for one in names.read_manifest(f"{'a' * 64}  {called}".encode()))
+
+
+def test_new_manifests_hide_no_change_from_the_seal(ark: Path) -> None:
+    for name, fault in (
+        (names.FRONT, None),
+        ("bag-info.txt", None),
+        (names.OMITTED, ("manifest-unsealed", names.MANIFEST)),
+    ):
+        flip(ark / name)
+        rewrite_manifests(ark)
+        assert faults(ark) == [fault or ("file-changed", name)]
+        flip(ark / name)
+
+
+def test_it_holds_by_the_readers_own_key_and_witnesses_only(zipped: Path, tmp_path: Path) -> None:
+    (policy := tmp_path / "policy").write_text(
+        f"witness w {Witness.make(tmp_path / 'w', 'w.example').vkey}\nquorum w\n"
+    )
+    with open_bag(zipped) as bag:
+        old, key = map(str, Policy.parse(bag.read(names.POLICY).decode()).keys)
+        assert [verify_ark(bag, read_trust(*one))[1] for one in ((old, None), (key, policy))] == [None, None]
+        report, verified = verify_ark(bag, read_trust(key, None))
+    sizes = [bag.sizes[name] for name in verified.manifest]
+    assert "log-own" not in {one.code for one in report.findings}
+    assert (verified.seal.data["files"], verified.seal.data["size"], len(verified.logs)) == (len(sizes), sum(sizes), 2)
+    assert (verified.about["base_url"], verified.about["place"]["slug"]) == ("http://testserver", "nl")
