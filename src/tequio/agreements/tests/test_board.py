@@ -11,7 +11,8 @@ from tequio.agreements.pacts.models import Pact
 from tequio.agreements.pacts.queries import reading
 from tequio.agreements.tests import worlds
 from tequio.kit.canonical import hash_text
-from tequio.people.tests.rows import clone, day, listed, put, reread, stated, stored
+from tequio.people.tests.facts import stated
+from tequio.people.tests.rows import clone, day, listed, put, reread, stored
 from tequio.plans.tests import worlds as plans
 from tests.refusals import refused
 

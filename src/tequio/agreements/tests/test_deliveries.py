@@ -15,7 +15,8 @@ from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import frozen
 from tequio.notices.queries import rule_of
 from tequio.people.models import Ally
-from tequio.people.tests.rows import clone, day, listed, put, saved, stated, stored
+from tequio.people.tests.facts import stated
+from tequio.people.tests.rows import clone, day, listed, put, saved, stored
 from tests.refusals import denied, refused
 
 

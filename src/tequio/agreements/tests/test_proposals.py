@@ -15,7 +15,8 @@ from tequio.agreements.pacts.queries import owing, reading, telling
 from tequio.agreements.tests import worlds_pacts as worlds
 from tequio.gatherings.models import Gathering
 from tequio.kit.actor import SYSTEM
-from tequio.people.tests.rows import clone, day, put, reread, saved, stated, stored
+from tequio.people.tests.facts import stated
+from tequio.people.tests.rows import clone, day, put, reread, saved, stored
 from tests.refusals import denied, refused
 
 

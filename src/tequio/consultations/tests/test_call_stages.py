@@ -20,12 +20,13 @@ from tequio.consultations.tests.worlds_proposals import (
 )
 from tequio.consultations.views import reading
 from tequio.contributions.actions import submit_contribution
-from tequio.gatherings.tests.worlds_places import last_fact, put, stored
 from tequio.kit.canonical import hash_text
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import DAY, put, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tests.refusals import denied, refused
 
-DAY, TODAY = timedelta(days=1), date(2023, 6, 12)
+TODAY = date(2023, 6, 12)
 NIGHT = timedelta(hours=12)  # the same day in the place, and the next in UTC
 
 
@@ -72,7 +73,7 @@ def test_a_draft_changes_up_to_its_limits_and_is_published_once_on_its_last_day(
     )
     assert form.is_valid()
     call = change(**form.arguments)
-    assert stored(call, "title reason revision") == ("Otra", "Errata.", 2)
+    assert read_columns(call, "title reason revision") == ("Otra", "Errata.", 2)
     assert last_fact(call) == ("call-corrected", {"text": queries.write_text(call)[1], "why": hash_text("Errata.")})
 
 
@@ -80,7 +81,7 @@ def test_closing_and_extending_move_its_last_day_in_public_and_its_questionnaire
     here: Any, at: datetime
 ) -> None:
     call = close(here, worlds.asking(here, at, opens_on=TODAY + DAY, directions=""), at + NIGHT)
-    assert stored(call, "state opens_on closes_on") == ("closed", TODAY, TODAY)
+    assert read_columns(call, "state opens_on closes_on") == ("closed", TODAY, TODAY)
     assert last_fact(call) == ("call-closed", {"text": queries.write_text(call)[1]})
     assert queries.find_owner(put(call.questionnaire, state="closed")).refusal
     extend = partial(actions.extend_consultation, consultation=call, reason="Faltan.", **here.by)
@@ -90,7 +91,7 @@ def test_closing_and_extending_move_its_last_day_in_public_and_its_questionnaire
 
     extend(closes_on=TODAY + DAY, at=at + DAY)
 
-    assert stored(call, "state questionnaire__state") == ("public", "open")
+    assert read_columns(call, "state questionnaire__state") == ("public", "open")
     call.refresh_from_db()
     assert last_fact(call)[1] == {
         "closed_on": "2023-06-12",
@@ -103,7 +104,7 @@ def test_closing_and_extending_move_its_last_day_in_public_and_its_questionnaire
         extend(closes_on=TODAY + 2 * DAY, reason=" ")
     assert reading._tell_call(call, at)["days_left"] == 1
     assert [bool(reading._tell_ways(call, at + n * DAY)["version"]) for n in (1, 2)] == [True, False]
-    assert stored(call, "moves") == [
+    assert read_columns(call, "moves") == [
         {"on": "2023-06-12", "before": "2023-07-12", "after": "2023-06-12", "reason": "Ya hay bastantes."},
         {"on": "2023-06-13", "before": "2023-06-12", "after": "2023-06-13", "reason": "Faltan."},
     ]

@@ -22,7 +22,9 @@ from tequio.consultations.tests.worlds_proposals import (
     type_in,
 )
 from tequio.contributions.actions import erase_contribution
-from tequio.gatherings.tests.worlds_places import last_fact, put, row_of
+from tequio.gatherings.tests.worlds_places import row_of
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import put
 from tequio.people.tests.worlds import STRANGER
 from tests.refusals import denied, refused
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from functools import partial
 from typing import Any
 
@@ -13,14 +13,13 @@ from tequio.consultations import actions, checks, forms, lists, queries
 from tequio.consultations.models import Consultation
 from tequio.consultations.tests import worlds
 from tequio.gatherings.tests.worlds_forum import browser
-from tequio.gatherings.tests.worlds_places import last_fact, put, stored
 from tequio.kit.actor import SYSTEM
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import DAY, put, read_columns
 from tequio.questionnaires.actions import draft_version
 from tequio.questionnaires.models import Rules
 from tequio.questionnaires.tests.worlds_results import crowd
 from tests.refusals import denied, refused
-
-DAY = timedelta(days=1)
 
 
 @pytest.fixture
@@ -41,7 +40,7 @@ def test_only_the_answers_that_are_named_are_read_and_each_can_be_found_again(
     heard = actions.save_need(title="Agua", mechanism="gathering", stated=1, **here.on)
     with refused("how many people", "stated"):
         actions.save_need(title="Agua", need=heard, stated=0, **here.on)
-    assert stored(actions.save_need(title="AGUA", need=heard, stated=2, **here.on), "title stated mechanism") == (
+    assert read_columns(actions.save_need(title="AGUA", need=heard, stated=2, **here.on), "title stated mechanism") == (
         "AGUA",
         2,
         "gathering",
@@ -108,7 +107,7 @@ def test_results_withhold_small_counts_and_a_correction_counts_anew_but_keeps_th
 
     actions.code_answers(found=dict.fromkeys(found, ()), dropped=found, **here.on)
     assert publish(reason="Errata.", at=at + 40 * DAY).results["needs"][1]["title"] == "Transporte"
-    assert stored(call, "concluded_on questionnaire__state") == (date(2023, 7, 13), "closed")
+    assert read_columns(call, "concluded_on questionnaire__state") == (date(2023, 7, 13), "closed")
     call.quotations.create(answer_id=min(found), text="Rutas", is_public=True)
     assert publish(reason="Nada cambia.").results["reason"] == "Errata."
     Rules.objects.create(jurisdiction=here.jurisdiction, least=21)

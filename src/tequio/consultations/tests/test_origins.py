@@ -18,8 +18,9 @@ from tequio.consultations.tests.worlds_proposals import (
 )
 from tequio.gatherings.tests.worlds import session
 from tequio.gatherings.tests.worlds_forum import forum, table
-from tequio.gatherings.tests.worlds_places import last_trace, put, stored
 from tequio.kit.policy import Denied
+from tequio.people.tests.facts import last_trace
+from tequio.people.tests.rows import put, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tequio.plans.models import Template
 from tequio.plans.tests import worlds as planned
@@ -44,7 +45,7 @@ def test_a_draft_begins_with_the_wording_of_its_table_and_is_linked_in_private(
     draft = actions.draft_from_table(table=water, **form.arguments, actor=world.liaison, at=at)
 
     origin, said = draft.gathering_origins.get(), {"gathering": met.urn, "table": water.urn}
-    assert stored(draft, "text origin author") == ("Medir.", met.title, world.institutions.culture.pk)
+    assert read_columns(draft, "text origin author") == ("Medir.", met.title, world.institutions.culture.pk)
     assert last_trace(draft) == ("origin-drafted", said | {"is_linked": True})
     assert [slots.tell_table_outcome(one, world.liaison).told["origins"] for one in (water, works)] == [[origin], []]
     assert slots.tell_gathering_outcome(met, STRANGER, at) is slots.origin_aspect(world.lab, STRANGER, at) is None
@@ -93,7 +94,7 @@ def test_what_a_proposal_became_is_stated_when_it_changes(world: Any, at: dateti
     for ruling in ("partly", "covered"):
         answer(ruling=ruling, commitment=world.lab)
     assert count_proposals(call)["committed"] == 1
-    assert stored(answer(ruling="not-viable"), "commitment") is None
+    assert read_columns(answer(ruling="not-viable"), "commitment") is None
     assert [one["commitment"] for one in worlds.read_facts("proposal-linked")] == [None, world.lab.urn]
     assert public_commitments(world.jurisdiction.pk + 1) == []
 

@@ -18,18 +18,19 @@ from tequio.consultations.deliveries.lists import PROGRAMMES
 from tequio.consultations.tests import worlds
 from tequio.consultations.tests.worlds_sums import YES, confirmed_programme, rated_survey
 from tequio.gatherings.tests.worlds_forum import browser
-from tequio.gatherings.tests.worlds_places import put, row_of, stored
+from tequio.gatherings.tests.worlds_places import row_of
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
 from tequio.kit.bounds import Bounds
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied
+from tequio.people.tests.rows import DAY, put, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tequio.questionnaires.models import Rules
 from tequio.record import queries as record
 from tests.refusals import denied, refused
 
-DAY, TODAY = timedelta(days=1), date(2023, 6, 12)
+TODAY = date(2023, 6, 12)
 
 
 def test_a_survey_is_stated_when_it_changes_and_given_only_to_whom_one_acts_for(here: Any, at: datetime) -> None:
@@ -54,7 +55,10 @@ def test_a_survey_is_stated_when_it_changes_and_given_only_to_whom_one_acts_for(
         clarity.rate_clarity(survey=survey, ratings=YES, actor=STRANGER, at=at)
     with pytest.raises(Denied):
         publish(survey=survey, institution=other)
-    assert stored(publish(survey=survey, institution=other, **here.by), "institution address") == (other.pk, address)
+    assert read_columns(publish(survey=survey, institution=other, **here.by), "institution address") == (
+        other.pk,
+        address,
+    )
 
 
 def test_a_rating_counts_in_the_quarter_of_its_place_and_shows_with_a_whole_step(here: Any, at: datetime) -> None:
@@ -62,7 +66,7 @@ def test_a_rating_counts_in_the_quarter_of_its_place_and_shows_with_a_whole_step
     survey, july = rated_survey(here, at, readers=4), datetime(2023, 7, 1, 6, tzinfo=UTC)
     rate = partial(clarity.rate_clarity, survey=survey, actor=STRANGER)
     rate(ratings=YES | {"direct": "partly"}, at=july - timedelta(seconds=1))
-    assert stored(survey, "told") == {}
+    assert read_columns(survey, "told") == {}
     for _twice in range(2):
         rate(ratings=YES, at=july)
     told = {
@@ -73,7 +77,7 @@ def test_a_rating_counts_in_the_quarter_of_its_place_and_shows_with_a_whole_step
         "quarter:2023-3": 1,
         "plain:2023-3": 1,
     }
-    assert stored(survey, "told").items() >= told.items()
+    assert read_columns(survey, "told").items() >= told.items()
 
 
 def test_a_quarter_or_an_answer_of_few_readers_is_not_told() -> None:
@@ -123,7 +127,7 @@ def test_a_programme_is_corrected_also_late_but_keeps_folios_no_longer_than_prom
     with refused("only be shortened", "kept_days"):
         change(kept_days=101)
     change(kept_days=100, institution=other, closes_on=TODAY + DAY, actor=here.coordination)
-    assert stored(made, "kept_days institution closes_on") == (100, other.pk, TODAY + DAY)
+    assert read_columns(made, "kept_days institution closes_on") == (100, other.pk, TODAY + DAY)
     assert browser(here.liaison).get(made.url_of("delivery_codes")).status_code == 403
     added = [
         actions.state_deliveries(programme=made, folios=some, **here.by)
@@ -161,7 +165,7 @@ def test_the_sums_of_deliveries_follow_the_smallest_group_of_their_place(here: A
     assert queries.bound_rate(queries.all_programmes().get()) is None
     for delivery, then in zip(made.deliveries.all(), (({}, 9), ({"none": 2}, 0)), strict=True):
         actions.confirm_delivery(delivery=delivery, outcome="none", actor=STRANGER, at=at)
-        assert stored(made, "told untold") == then
+        assert read_columns(made, "told untold") == then
 
     row, told = row_of(PROGRAMMES, put(made, told={"whole": 20, "none": 9})), queries.all_programmes().get()
     assert [row[one] for one in ("deliveries", "answered", "whole", "none")] == [100, 20, 20, None]

@@ -22,9 +22,11 @@ from tequio.consultations.tests.worlds_proposals import (
     type_in,
 )
 from tequio.gatherings.tests.worlds_forum import forum
-from tequio.gatherings.tests.worlds_places import last_fact, last_trace, put, row_of, stored
+from tequio.gatherings.tests.worlds_places import row_of
 from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied
+from tequio.people.tests.facts import last_fact, last_trace
+from tequio.people.tests.rows import put, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tequio.questionnaires.models import Rules
 from tequio.record import queries as record
@@ -54,7 +56,7 @@ def test_support_follows_a_chain_of_mergings_and_comes_back_when_it_is_undone(he
     assert last_fact(call) == ("proposal-separated", {"proposal": middle.urn})
     put(middle.words, state="hidden")
     actions.support_proposal(proposal=middle, supporter=["browser a", "browser c"], is_given=False, **here.by)
-    assert (stored(middle, "supports"), queries.is_supported(top, ["browser a"])) == (1, True)
+    assert (read_columns(middle, "supports"), queries.is_supported(top, ["browser a"])) == (1, True)
     assert queries.count_participants(call)["counts"]["sex"] == {"men": 1}
     assert (last_trace(call)[1], ":visitor:" in record.trail_of(call.urn)[0].actor) == ({"is_given": False}, True)
 
@@ -127,7 +129,7 @@ def test_a_proposal_keeps_who_made_it_and_where_in_this_place(here: Any, at: dat
         type_in(here, call, at, origin="gathering", gathering=met, **said),
     ):
         row = row_of(lists.PROPOSALS, made)
-        assert (row["text"], row["proposed_on"], stored(made.words, "name email")) == (
+        assert (row["text"], row["proposed_on"], read_columns(made.words, "name email")) == (
             said["text"],
             at.date(),
             ("Ana", said["email"]),

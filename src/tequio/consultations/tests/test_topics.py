@@ -15,8 +15,9 @@ from tequio.consultations.tests.worlds_proposals import (
     open_call,
     propose,
 )
-from tequio.gatherings.tests.worlds_places import last_fact, put, stored
 from tequio.kit.canonical import hash_text
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import put, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tests.refusals import denied, refused
 
@@ -40,7 +41,7 @@ def test_a_topic_is_told_and_copied_with_its_sources(here: Any, at: datetime, mo
     with refused("at most 1", "datasets"):
         save(datasets=[cited, spare])
     topic = put(save(), need="a")
-    assert stored(save(topic=topic, scores={}), "scores reasons") == ({}, {})
+    assert read_columns(save(topic=topic, scores={}), "scores reasons") == ({}, {})
     assert (
         forms.TopicForm(ranking=ranking, topic=save(topic=topic)).initial
         == {"title": "Agua", "datasets": [cited.pk]} | SCORES | reasons
@@ -107,7 +108,7 @@ def test_a_need_or_a_proposal_of_its_place_is_brought_once(here: Any, at: dateti
 
     [topic] = bring(needs=["a", "b"])
 
-    assert stored(put(topic, title="LUZ"), "need consultation") == ("a", call.pk)
+    assert read_columns(put(topic, title="LUZ"), "need consultation") == ("a", call.pk)
     assert forms.NeedsForm(ranking=ranking).initial == {"needs": ["b", "c"]}
     with refused("not a topic here yet", "needs"):
         bring(needs=["a", "c"])

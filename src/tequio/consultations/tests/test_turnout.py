@@ -13,8 +13,8 @@ from tequio.consultations import lists, queries
 from tequio.consultations.models import Consultation
 from tequio.consultations.queries.turnout import bound_rate
 from tequio.consultations.tests import worlds
-from tequio.gatherings.tests.worlds_places import put
 from tequio.kit.bounds import Bounds
+from tequio.people.tests.rows import put
 from tequio.questionnaires.models import Rules
 from tequio.questionnaires.tests.worlds_results import crowd
 

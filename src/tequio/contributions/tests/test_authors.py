@@ -17,7 +17,8 @@ from tequio.contributions.voices import queries as voices
 from tequio.contributions.voices.actions import _letters, mail_answers
 from tequio.contributions.voices.reactions import tell_voice, tell_voices
 from tequio.kit.actor import SYSTEM
-from tequio.people.tests.rows import clone, put, saved, traced
+from tequio.people.tests.facts import traced
+from tequio.people.tests.rows import clone, put, saved
 
 MAIL = "vecina@example.org"
 

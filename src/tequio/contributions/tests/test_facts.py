@@ -17,7 +17,8 @@ from tequio.contributions.tests.worlds_matrix import group, read_rows, rule, say
 from tequio.files.tests import makers
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
-from tequio.people.tests.rows import clone, day, put, reread, saved, stated, stored, traced
+from tequio.people.tests.facts import stated, traced
+from tequio.people.tests.rows import clone, day, put, reread, saved, stored
 from tequio.people.tests.worlds_oversight import line
 from tequio.record import queries as record
 from tests.refusals import denied, refused

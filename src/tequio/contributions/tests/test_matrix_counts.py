@@ -15,7 +15,8 @@ from tequio.contributions.models import Contribution, Group, Point
 from tequio.contributions.tests.worlds import ask, like
 from tequio.contributions.tests.worlds_matrix import assign, crowd, group, read_rows, rule
 from tequio.kit.canonical import hash_text
-from tequio.people.tests.rows import clone, day, put, reread, saved, stated
+from tequio.people.tests.facts import stated
+from tequio.people.tests.rows import clone, day, put, reread, saved
 from tequio.record import queries as record
 from tests.refusals import refused
 

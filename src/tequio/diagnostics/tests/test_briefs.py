@@ -24,10 +24,11 @@ from tequio.diagnostics.needs.verdict import Signal, cross_signals, weigh_signal
 from tequio.diagnostics.needs.vocab import DEFAULT_WEIGHTS
 from tequio.diagnostics.queries import briefs as finding
 from tequio.diagnostics.tests import worlds, worlds_briefs
-from tequio.diagnostics.tests.supposing import elsewhere, last_fact, pick, stored, supposing
 from tequio.diagnostics.tests.test_crossed_needs import want
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import elsewhere, pick, read_fields, supposing
 from tequio.record.queries import entries_of
 from tests.refusals import refused
 
@@ -82,7 +83,7 @@ def test_a_brief_is_listed_from_its_publication_until_its_withdrawal(world: Simp
         actions.save_index(values={"publisher": "Colegio"}, reason="Faltaba.", **by)
     assert (seen(), last_fact(index)[1]) == (
         [1] * 5,
-        {"kind": "index", "text": write_line_text(stored(index))[1], "why": hash_text("Faltaba.")},
+        {"kind": "index", "text": write_line_text(read_fields(index))[1], "why": hash_text("Faltaba.")},
     )
     for _twice in range(2):
         briefs.withdraw_brief(reason="Sobra.", **by)
@@ -151,7 +152,7 @@ def test_an_edition_keeps_its_place_and_follows_the_scale_of_its_index(world: Si
         )
     }
     actions.save_edition(number=1, values=said | {"name": "C"} | {"pasted": "Colima; 2"}, **by)
-    index = stored(actions.save_index(values={"scale": "rank"}, **by))
+    index = read_fields(actions.save_index(values={"scale": "rank"}, **by))
     assert said.items() < index.editions[0].items()
     assert [(one["earlier"], one["unit"]) for one in index.comparisons] == [("C", "places")]
     with refused("does not fit", "pasted"):
@@ -221,7 +222,7 @@ def test_a_diagnosis_lists_the_confirmed_public_needs_the_heaviest_first(world: 
         briefs.publish_brief(brief=worlds_briefs.candidate(world, at, word, diagnosis=study), **world.by)
         for word in ("baches", "agua")
     )
-    listed = partial(queries.list_candidates, stored(study))
+    listed = partial(queries.list_candidates, read_fields(study))
     assert (listed(), list(queries.judged_needs(world.jurisdiction))) == ([heavy, light], [heavy, light])
     assert ([(one["label"], one["count"]) for one in light.sources], light.judged_on) == ([("", None)], at.date())
     assert needs.judge_need(brief=light, values={}, **world.by).revision == 1

@@ -15,9 +15,10 @@ from tequio.diagnostics.models import Recipient
 from tequio.diagnostics.needs.queries import read_signals
 from tequio.diagnostics.queries.laying import chart_figure, lay_figure
 from tequio.diagnostics.tests import worlds
-from tequio.diagnostics.tests.supposing import elsewhere, last_fact, stored, supposing, varying
 from tequio.diagnostics.tests.test_recipients import asked
 from tequio.kit.canonical import hash_text
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import elsewhere, read_fields, supposing, varying
 from tequio.record.queries import entries_of
 from tests.refusals import denied, refused
 
@@ -56,7 +57,7 @@ def test_is_found_once_it_is_public(world: SimpleNamespace, at: datetime) -> Non
         1,
     ]
     assert not queries.diagnoses_for(world.coordination, elsewhere())
-    assert [queries.find_owner(stored(one).questionnaire).url for one in (world.study, world.draft)] == [
+    assert [queries.find_owner(read_fields(one).questionnaire).url for one in (world.study, world.draft)] == [
         world.study.get_absolute_url(),
         "",
     ]
@@ -65,7 +66,7 @@ def test_is_found_once_it_is_public(world: SimpleNamespace, at: datetime) -> Non
         actions.open_diagnosis(diagnosis=world.draft, **world.by)
     assert (
         entries_of(world.draft.urn).get().stated.data["recipients"],
-        stored(world.draft, "questionnaire.is_public"),
+        read_fields(world.draft, "questionnaire.is_public"),
     ) == (1, False)
 
 
@@ -80,7 +81,7 @@ def test_needs_a_reason_only_where_the_public_reads_something_else(world: Simple
         with refused("", "reason"):
             act()
         act(reason="Cambió.")
-    assert stored(world.study, "theory reminder_days closes_on revision reason") == (
+    assert read_fields(world.study, "theory reminder_days closes_on revision reason") == (
         "Otra.",
         3,
         date(2023, 8, 1),
@@ -114,7 +115,7 @@ def test_is_corrected_once_published_but_for_its_asking(world: SimpleNamespace, 
         for one in lists.DIAGNOSES.columns
         if one.name in ("asked", "answered")
     ] == [4, 1]
-    assert (stored(study, "questionnaire.is_open"), others.get().email) == (False, "otra@example.org")
+    assert (read_fields(study, "questionnaire.is_open"), others.get().email) == (False, "otra@example.org")
     with denied("is published"):
         actions.remove_part(part=world.town, reason="Sobra.", **world.by)
     note, key = (
@@ -133,8 +134,8 @@ def test_is_corrected_once_published_but_for_its_asking(world: SimpleNamespace, 
         before = last_fact(study)
         act(diagnosis=study, reason="Errata.", **world.by)
         assert last_fact(study) != before
-    told = queries.describe_diagnosis(stored(study))
-    assert stored(study, "closes_on topics_code reasons_code") == (world.study.closes_on, "temas", "razones")
+    told = queries.describe_diagnosis(read_fields(study))
+    assert read_fields(study, "closes_on topics_code reasons_code") == (world.study.closes_on, "temas", "razones")
     assert (told["notes"][1], told["recommendations"]) == (
         note,
         [worlds.ADVICE | {"state": "fulfilled", "institution": world.institutions.culture.urn}],
@@ -181,10 +182,10 @@ def test_is_worked_on_in_the_pages_of_its_coordination(world: SimpleNamespace, c
     client.post(
         reverse("diagnostics:topics", args=["nl", study.public_id]), {queries.list_wordings(study)[0].key: "Pagos"}
     )
-    assert [one.name for one in queries.list_wordings(stored(study))] == ["Pagos"]
+    assert [one.name for one in queries.list_wordings(read_fields(study))] == ["Pagos"]
     change, remove = (reverse(f"diagnostics:{one}", args=["nl", "notas", note.public_id]) for one in ("part", "remove"))
     client.post(change, {"kind": "finding", "title": "Falta"})
-    assert stored(note, "kind title") == ("finding", "Falta")
+    assert read_fields(note, "kind title") == ("finding", "Falta")
     assert supposing(study, partial(client.get, change), jurisdiction=elsewhere()).status_code == 404
     client.post(remove)
     assert not study.notes.exists()

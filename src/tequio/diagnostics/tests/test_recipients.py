@@ -17,11 +17,12 @@ from tequio.diagnostics.imports import read_list
 from tequio.diagnostics.models import Recipient
 from tequio.diagnostics.queries.laying import lay_areas
 from tequio.diagnostics.tests import worlds
-from tequio.diagnostics.tests.supposing import DAY, elsewhere, last_fact, pick, stored, supposing, varying
 from tequio.kit import clock
 from tequio.people.models import Contact, Institution
 from tequio.people.tests import worlds as people
+from tequio.people.tests.facts import last_fact
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY, elsewhere, pick, read_fields, supposing, varying
 from tequio.questionnaires.actions import Given
 from tests.refusals import denied, refused
 
@@ -68,7 +69,7 @@ def test_are_added_once_and_mailed_where_the_form_is_active(world: SimpleNamespa
         pasted="Parque, villa@example.org\nSecretaría de Cultura",
         institutions=[world.institutions.participation],
     ) == (2, 1)
-    assert (world.mailed, stored(world.water).email) == (
+    assert (world.mailed, read_fields(world.water).email) == (
         ["museo@example.org", "parque@example.org"],
         "agua@example.org",
     )
@@ -115,17 +116,17 @@ def test_lose_their_link_when_it_went_to_a_wrong_address(world: SimpleNamespace)
         ("dos@example.org", True, False, 3),
         ("", False, True, 3),
     ):
-        token = worlds.token_of(stored(world.park))
+        token = worlds.token_of(read_fields(world.park))
         actions.change_recipient(recipient=world.park, name="Jardín", email=email, is_renewed=is_renewed, **world.by)
         assert (bool(queries.recipient_by_token(token)), len(world.mailed)) == (still_opens, mails)
-        assert stored(world.park, "name email") == ("Jardín", email.lower())
+        assert read_fields(world.park, "name email") == ("Jardín", email.lower())
 
 
 def test_answer_for_themselves_until_the_last_day(world: SimpleNamespace, at: datetime) -> None:
     token = worlds.token_of(world.park)
 
     def may(one: Any = world.park, when: Any = at) -> Any:
-        return bool(policies.can_answer(world.liaison, stored(one), when, token))
+        return bool(policies.can_answer(world.liaison, read_fields(one), when, token))
 
     assert [may(when=at + n * DAY) for n in (30, 31)] == [True, False]
     assert not any(
@@ -165,7 +166,7 @@ def test_are_kept_by_their_comptroller_while_the_diagnosis_asks(world: SimpleNam
             act(actor=world.monitoring, at=at)
     assert varying(
         world.study,
-        lambda: bool(policies.can_keep_recipients(world.liaison, stored(world.area))),
+        lambda: bool(policies.can_keep_recipients(world.liaison, read_fields(world.area))),
         "state",
         "draft",
         "asking",
@@ -182,7 +183,7 @@ def test_are_kept_by_their_comptroller_while_the_diagnosis_asks(world: SimpleNam
     for letter in ("Oficio 7", "Oficio 8"):
         actions.activate_area(area=world.town, letter=letter, activated_on=at.date() - DAY, **world.by)
     urn = world.institutions.monitoring.urn
-    assert queries.describe_diagnosis(stored(world.study))["areas"][1] == {
+    assert queries.describe_diagnosis(read_fields(world.study))["areas"][1] == {
         "name": "Villa",
         "comptroller": urn,
         "activated_on": "2023-06-11",
@@ -207,7 +208,7 @@ def test_are_reminded_on_working_days_after_a_pause_and_on_the_last_day(world: S
     assert supposing(world.study, remind, reminder_days=1) == ["agua@example.org", "oficina@example.org"]
     Institution.objects.with_unlisted().filter(pk=world.office.institution_id).update(ended_on=at.date())
     assert [n for n in (4, 7, 8, 19, 28, 29, 30, 31) if remind(n)] == [7, 28, 30]
-    assert [stored(one).reminders for one in (world.water, world.office, world.archive)] == [3, 0, 0]
+    assert [read_fields(one).reminders for one in (world.water, world.office, world.archive)] == [3, 0, 0]
 
 
 def test_count_once_with_their_newest_answer(world: SimpleNamespace, at: datetime) -> None:
@@ -220,7 +221,7 @@ def test_count_once_with_their_newest_answer(world: SimpleNamespace, at: datetim
             actor=world.liaison,
             at=at + 31 * DAY,
         )
-    assert stored(last.response, "channel institution") == ("paper", world.institutions.participation)
+    assert read_fields(last.response, "channel institution") == ("paper", world.institutions.participation)
     assert type(last.response).objects.filter(merged_into=last.response).count() == 1
     with refused("of this list", "kept"):
         join(recipient=world.office, kept=world.town.recipients.get())
@@ -231,13 +232,13 @@ def test_count_once_with_their_newest_answer(world: SimpleNamespace, at: datetim
     }
     Recipient.objects.filter(pk=world.office.pk).update(written_on=at.date() + DAY)
     join(recipient=join(recipient=world.office, kept=world.archive), kept=world.park)
-    assert stored(world.park, "response answered_on channel duplicates") == (
+    assert read_fields(world.park, "response answered_on channel duplicates") == (
         last.response,
         at.date() + 31 * DAY,
         "paper",
         2,
     )
-    assert stored(world.park, "institution email written_on") == (
+    assert read_fields(world.park, "institution email written_on") == (
         last.institution,
         "archivo@example.org",
         at.date() + DAY,

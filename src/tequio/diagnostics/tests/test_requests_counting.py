@@ -27,7 +27,6 @@ from tequio.diagnostics.requests.models import (
 )
 from tequio.diagnostics.requests.queries import counting, reports
 from tequio.diagnostics.requests.words import Sieve
-from tequio.diagnostics.tests.supposing import DAY, SECOND, elsewhere, last_fact, pick, stored, supposing, varying
 from tequio.diagnostics.tests.worlds_requests import (
     CULTURE,
     HEADER,
@@ -41,6 +40,8 @@ from tequio.diagnostics.tests.worlds_requests import (
 from tequio.jobs.worker import drain
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import DAY, SECOND, elsewhere, pick, read_fields, supposing, varying
 from tequio.plans.tests import worlds as plans
 from tequio.record.queries import entries_of
 from tests.refusals import denied, refused
@@ -79,7 +80,7 @@ def test_the_newest_import_counts_until_it_is_undone(
     first = bring(world, at, rows)
     second = bring(world, at, [[*row[:3], "", "Museos"] for row in rows] + make_rows(1, "Becas", to="Archivo") * 3)
     terms = counting.standing_requests(place).order_by("pk").values_list("terms", flat=True)
-    assert stored(second, "read taken known new personal unsorted skipped") == (
+    assert read_fields(second, "read taken known new personal unsorted skipped") == (
         5,
         3,
         2,
@@ -117,7 +118,7 @@ def test_a_sealed_file_is_read_by_the_worker_and_then_gone(
     )
     with django_capture_on_commit_callbacks(execute=True):
         drain()
-    assert (stored(batch, "stage taken sealed salt"), list(tmp_path.rglob(f"*{batch.sealed[-20:]}*"))) == (
+    assert (read_fields(batch, "stage taken sealed salt"), list(tmp_path.rglob(f"*{batch.sealed[-20:]}*"))) == (
         ("done", 2, "", ""),
         [],
     )
@@ -137,11 +138,11 @@ def test_an_import_that_nobody_works_on_is_ended_with_its_folder(
     def sweep() -> Any:
         folder.mkdir(exist_ok=True)
         tasks.sweep_imports.call()
-        return stored(batch).failure, folder.exists()
+        return read_fields(batch).failure, folder.exists()
 
     wait, silence = timedelta(hours=12), timedelta(minutes=30)
     assert varying(batch, sweep, "moved_at", at - wait, at - wait - SECOND) == [("", False), ("interrupted", False)]
-    assert stored(actions.begin_reading(batch=batch, actor=SYSTEM, at=at + SECOND)).moved_at == at + SECOND
+    assert read_fields(actions.begin_reading(batch=batch, actor=SYSTEM, at=at + SECOND)).moved_at == at + SECOND
     assert varying(batch, sweep, "moved_at", at - silence, at - silence - SECOND) == [
         ("", True),
         ("interrupted", False),
@@ -167,7 +168,7 @@ def test_a_period_counts_each_request_once_for_each_of_its_topics(
     report = actions.save_report(
         jurisdiction=world.jurisdiction, title="Marzo", caveat=" Pocas. ", counted=count(), **world.by
     )
-    assert stored(report, "starts_on.day ends_on.day caveat") == (15, 16, "Pocas.")
+    assert read_fields(report, "starts_on.day ends_on.day caveat") == (15, 16, "Pocas.")
     assert [
         (one["received"], one["personal"], one["without_topic"]) for one in lists.list_records("carga", report)
     ] == [(11, 3, 1), (6, 3, 1)]
@@ -208,8 +209,8 @@ def test_a_name_is_decided_by_its_own_place(world: SimpleNamespace, at: datetime
     for said, kept_as in (("out", (None, True, True)), ("", (None, False, False)), ("total", (None, True, False))):
         actions.decide_addressees(jurisdiction=world.jurisdiction, decisions={name.pk: said}, **world.by)
         actions.decide_addressees(jurisdiction=elsewhere(), decisions={name.pk: ""}, actor=SYSTEM, at=at)
-        assert stored(name, "institution is_decided is_left_out") == kept_as
-        assert forms.AddresseesForm(None, world.jurisdiction, [stored(name)])[f"n{name.pk}"].initial == said
+        assert read_fields(name, "institution is_decided is_left_out") == kept_as
+        assert forms.AddresseesForm(None, world.jurisdiction, [read_fields(name)])[f"n{name.pk}"].initial == said
 
 
 def test_a_public_report_cites_each_change_and_a_draft_is_found_nowhere(world: SimpleNamespace, at: datetime) -> None:
@@ -221,7 +222,7 @@ def test_a_public_report_cites_each_change_and_a_draft_is_found_nowhere(world: S
         actions.save_report(jurisdiction=place, title=report.title, counted=None, **by)
         actions.set_staff(staff={culture.pk: Decimal(4)}, reason="Faltaba.", **by)
     text, digest = reports.write_text(report)
-    assert (entries_of(*both).count(), stored(report).reason, last_fact(report)[1]) == (
+    assert (entries_of(*both).count(), read_fields(report).reason, last_fact(report)[1]) == (
         2,
         "Faltaba.",
         {"text": digest, "why": hash_text("Faltaba.")},

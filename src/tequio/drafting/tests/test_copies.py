@@ -17,10 +17,11 @@ from tequio.drafting.exchange.forms import ReviewForm
 from tequio.drafting.exchange.queries import Label, find_brought, read_label, write_label
 from tequio.drafting.tests import worlds
 from tequio.drafting.tests.worlds_margins import ANSWER, SAID, comment, take_in
-from tequio.drafting.tests.worlds_reviews import put, traced
 from tequio.drafting.vocab import Line
 from tequio.paper.manuscripts.parts import TITLE, Comment, Copy, Edit, Part
 from tequio.paper.writing import Heading, Items, Paragraph, Table
+from tequio.people.tests.facts import trace_row
+from tequio.people.tests.rows import rewrite
 
 
 def copy_of(draft, **more):
@@ -115,7 +116,7 @@ def test_each_comment_comes_once_in_turns_and_with_its_writers_voice(reviews, mo
     bring = partial(bring_copy, draft=reviews.draft, said=review.said, channel="table", source="Mesa", **reviews.by)
     first, second, third = bring()
     assert first.voice == third.voice != second.voice
-    assert (first.channel, first.source, traced(guide).data) == ("table", "Mesa", {"number": 1, "contributions": 3})
+    assert (first.channel, first.source, trace_row(guide).data) == ("table", "Mesa", {"number": 1, "contributions": 3})
     assert (bring(), find_brought(reviews.other), review.warnings[0][-2:]) == ([], set(), " 1")
     rest = imports.read_review(guide, copy)
     assert ([one.voice for one in rest.said], [one[:2] for one in rest.warnings]) == ([4], ["3 "])
@@ -132,7 +133,7 @@ def test_each_comment_comes_once_in_turns_and_with_its_writers_voice(reviews, mo
 
 def test_a_file_has_the_comments_that_are_asked_for_with_their_newest_answers(reviews, at, write, monkeypatch):
     draft, said = reviews.draft, comment(reviews.guide, at, quote="un tema", name="Vecina")
-    put(comment(reviews.guide, at, "", text="En general."), source="Mesa", channel="table")
+    rewrite(comment(reviews.guide, at, "", text="En general."), source="Mesa", channel="table")
     take_in(reviews, said, at)
     monkeypatch.setattr(exports, "MOST_IN_FILE", 2)
     manuscript = write(draft, "docx")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 from hashlib import sha256
 
@@ -14,15 +14,14 @@ from tequio.drafting.lists import DOCUMENTS
 from tequio.drafting.margins.policies import can_comment_passage, can_enter_comment
 from tequio.drafting.marks import read_marks
 from tequio.drafting.tests import worlds
-from tequio.drafting.tests.worlds_reviews import put, stated, traced
 from tequio.drafting.views.standing import Standing
 from tequio.drafting.vocab import LONGEST_CHANGES, LONGEST_TITLE
+from tequio.people.tests.facts import fact_data, trace_row
+from tequio.people.tests.rows import DAY, rewrite
 from tequio.people.tests.worlds import STRANGER
 from tequio.plans.models import ActionPlan, Commitment, ReviewRules
 from tequio.record import queries as record
 from tests.refusals import denied, refused
-
-DAY = timedelta(days=1)
 
 
 def test_details_are_kept_and_only_a_change_of_public_ones_is_a_fact(reviews):
@@ -30,21 +29,24 @@ def test_details_are_kept_and_only_a_change_of_public_ones_is_a_fact(reviews):
     values = {"title": "Manual", "summary": "Breve", "kind": "other", "aliases": ["a" * LONGEST_TITLE], "print_run": 3}
     change = partial(actions.change_details, reason="Errata.", **reviews.by)
     change(document=guide, values={"title": "Guía"})
-    assert (worlds.again(guide).reason, "why" in stated(guide)) == ("", False)
+    assert (worlds.again(guide).reason, "why" in fact_data(guide)) == ("", False)
     change(document=guide, values=values | {"authors": [bodies.monitoring]})
     told = values | {"isbn": "", "commitment": None, "authors": [bodies.monitoring.urn]}
     assert queries.describe_document(worlds.again(guide)) == told
-    assert stated(guide)["why"].endswith(sha256(b"Errata.").hexdigest())
+    assert fact_data(guide)["why"].endswith(sha256(b"Errata.").hexdigest())
     change(document=reviews.private, values=values)
-    assert (traced(reviews.private).after, record.entries_of(reviews.private.urn).count()) == ({"title": "Manual"}, 0)
+    assert (trace_row(reviews.private).after, record.entries_of(reviews.private.urn).count()) == (
+        {"title": "Manual"},
+        0,
+    )
     actions.delete_document(document=reviews.private, **reviews.by)
-    assert traced(reviews.private).before == {"title": "Manual"}
+    assert trace_row(reviews.private).before == {"title": "Manual"}
 
 
 def test_authors_and_commitment_are_of_its_own_place(reviews, at):
     bodies = reviews.institutions
-    foreign = put(bodies.monitoring, jurisdiction=reviews.elsewhere)
-    put(bodies.civil_society, merged_into=bodies.culture)
+    foreign = rewrite(bodies.monitoring, jurisdiction=reviews.elsewhere)
+    rewrite(bodies.civil_society, merged_into=bodies.culture)
     with refused("of this place", "authors"):
         worlds.begun(reviews, at, authors=[bodies.culture, foreign])
     for place, state in ((reviews.elsewhere, "published"), (reviews.jurisdiction, "draft")):
@@ -54,7 +56,7 @@ def test_authors_and_commitment_are_of_its_own_place(reviews, at):
             )
     form = partial(DetailsForm, jurisdiction=reviews.jurisdiction)
     assert set(form().fields["authors"].queryset) == {bodies.coordination, bodies.culture, bodies.participation}
-    assert list(form(document=put(reviews.guide, phase="final")).fields) == [
+    assert list(form(document=rewrite(reviews.guide, phase="final")).fields) == [
         "aliases",
         "isbn",
         "print_run",
@@ -89,13 +91,13 @@ def test_a_text_may_reach_each_limit_and_no_more(reviews, monkeypatch):
         with refused("divide it", "text"):
             save(lines=read_marks(text))
     save(lines=read_marks("aaaa\nb\nc"))
-    assert traced(reviews.private).data == {"revision": 2, "paragraphs": 3}
+    assert trace_row(reviews.private).data == {"revision": 2, "paragraphs": 3}
     assert actions.discard_changes(document=reviews.guide, **reviews.by).revision == 1
 
 
 def test_a_last_day_lies_between_the_promised_one_and_a_year_from_today(reviews, at):
     document, today = actions.issue_draft(document=reviews.private, **reviews.by).document, at.date()
-    assert (stated(document)["phase"], stated(document)["number"]) == ("draft", 1)
+    assert (fact_data(document)["phase"], fact_data(document)["number"]) == ("draft", 1)
     move = partial(actions.change_phase, document=document, phase="review", **reviews.by)
     ReviewRules.objects.create(jurisdiction=reviews.jurisdiction, days=20)
     assert move(phase="focus-group", closes_on=today).closes_on == today
@@ -107,8 +109,8 @@ def test_a_last_day_lies_between_the_promised_one_and_a_year_from_today(reviews,
         with refused(words, "closes_on"):
             move(closes_on=today + days * DAY)
     move(closes_on=today + 366 * DAY)
-    assert stated(document) == {"phase": "review", "closes_on": "2024-06-12", "number": 1}
-    put(document, phase="focus-group")
+    assert fact_data(document) == {"phase": "review", "closes_on": "2024-06-12", "number": 1}
+    rewrite(document, phase="focus-group")
     assert move().closes_on == queries.thread_of(document).deadline == date(2024, 6, 12)
     for phase in ("draft", "final"):
         with refused("cannot go"):
@@ -132,7 +134,7 @@ def test_the_final_version_keeps_its_approval_and_closes_its_thread(reviews, at)
     said |= {"approved_on": "2023-06-12", "number": 2, "title": "Guía", "is_final": True, "document": guide.urn}
     assert said.items() <= json.loads(text).items()
     assert json.loads(text)["paragraphs"][0] == {"id": reviews.anchors[0], "style": "heading", "text": "Agua"}
-    assert stated(guide) == {
+    assert fact_data(guide) == {
         "draft": final.urn,
         "number": 2,
         "text": digest,
@@ -146,7 +148,7 @@ def test_documents_are_found_by_author_place_and_phase(reviews, at):
     assert {one: one.issued for one in queries.public_documents()} == {guide: 1, other: 1}
     assert not queries.documents_for(STRANGER, reviews.elsewhere)
     assert not queries.documents_under_review(reviews.elsewhere.pk)
-    put(other, phase="focus-group", closes_on=None)
+    rewrite(other, phase="focus-group", closes_on=None)
     assert list(queries.documents_under_review(place.pk)) == [guide]
     found = queries.resolve_urns(
         [guide.urn, other.urn, private.urn, reviews.draft.urn, queries.working_copy(guide).urn]
@@ -161,11 +163,11 @@ def test_documents_are_found_by_author_place_and_phase(reviews, at):
             f"{private.urn}:write"
         } | more
     source = queries.findable_documents()
-    put(guide, aliases=["Manual"], isbn="123")
+    rewrite(guide, aliases=["Manual"], isbn="123")
     assert list(source.every()) == [other.urn, guide.urn]
     assert (source.under(guide.urn), source.under(place.urn)) == ([guide.urn], [])
     assert [one.text.split("\n")[:4] for one in source.read([guide.urn])] == [["Manual", guide.summary, "123", "Agua"]]
-    put(reviews.institutions.culture, ended_on=at.date())
+    rewrite(reviews.institutions.culture, ended_on=at.date())
     guide.authorships.update(heir=reviews.institutions.monitoring, heir_of=reviews.institutions.culture)
     assert queries.find_authors([guide.urn]) == {guide.urn: {reviews.institutions.monitoring.pk}}
 
@@ -173,8 +175,8 @@ def test_documents_are_found_by_author_place_and_phase(reviews, at):
 def test_plain_is_a_newest_draft_at_the_average_grade(reviews, at, client):
     second = worlds.reissue(reviews, reviews.guide, at, "Otro texto.")
     for first, newest, counted in ((55, 54.9, [2, 0]), (55, 55, [2, 1]), (54.9, 55, [2, 1, 1])):
-        put(reviews.draft, ease=first)
-        put(second, ease=newest)
+        rewrite(reviews.draft, ease=first)
+        rewrite(second, ease=newest)
         assert [figure for figure, _words in DOCUMENTS.figures(reviews.jurisdiction)] == counted
     assert queries.count_plain_documents(reviews.elsewhere)["public"] == 0
     shown = client.get(reviews.guide.address("draft_clarity", 2)).context

@@ -14,12 +14,13 @@ from tequio.drafting import queries as documents
 from tequio.drafting.exercises import actions, exports, queries
 from tequio.drafting.exercises.models import Solution
 from tequio.drafting.tests import worlds
-from tequio.drafting.tests.worlds_reviews import put, traced
 from tequio.kit.policy import Refused
 from tequio.paper.pdf import read_pages
 from tequio.paper.writing import Heading, Paragraph
 from tequio.people.tests import worlds as places
+from tequio.people.tests.facts import trace_row
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import rewrite
 
 AT = datetime(2024, 3, 4, 18, 0, tzinfo=UTC)
 FIRST, SECOND = "Escribe las tres preguntas que más recibes.", "Di dónde vas a publicar la respuesta."
@@ -148,7 +149,7 @@ def test_answers_are_counted_and_laid_out_by_guide_and_institution(reviews, at):
     save(draft=other, answers={queries.exercises_of(other)[0].anchor: "Ajena"})
     assert [save(answers={one: "a" * 6000, two: "Portal"}) for _ in range(2)] == [2, 0]
     assert save(answers={one: "Becas", two: "Portal"}, at=at + timedelta(hours=36)) == 1
-    assert (traced(guide).before, traced(guide).after) == ({one: "a" * 6000}, {one: "Becas"})
+    assert (trace_row(guide).before, trace_row(guide).after) == ({one: "a" * 6000}, {one: "Becas"})
     asked = queries.exercises_of(reviews.draft)[:1]
     assert queries.list_efforts(guide, asked) == [queries.Effort(culture, 1, date(2023, 6, 13))]
     assert [tuple(row.values()) for row in exports.read_solutions(guide, asked, queries.solutions_in(guide))] == [
@@ -165,7 +166,7 @@ def test_answers_are_counted_and_laid_out_by_guide_and_institution(reviews, at):
 def test_the_exercises_on_offer_are_those_of_the_newest_public_drafts_of_a_place(reviews, at, client):
     worlds.reissue(reviews, reviews.guide, at, "Lee.\n? Suma.\n? Resta.")
     worlds.rewrite(reviews, reviews.guide, at, "? Secreto.")
-    put(reviews.other, jurisdiction=reviews.elsewhere)
+    rewrite(reviews.other, jurisdiction=reviews.elsewhere)
     assert [(one.guide, one.text) for one in queries.offer_exercises([reviews.jurisdiction.pk])] == [
         ("Guía", "Suma."),
         ("Guía", "Resta."),

@@ -22,11 +22,12 @@ from tequio.drafting.margins.actions import enter_comment
 from tequio.drafting.models import Document
 from tequio.drafting.tests import worlds
 from tequio.drafting.tests.worlds_margins import ANSWER, SAID, anchor_of, browser_of, comment, group, take_in
-from tequio.drafting.tests.worlds_reviews import put, stated
 from tequio.gatherings.tests.worlds import session
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.tests import worlds as people
+from tequio.people.tests.facts import fact_data
+from tequio.people.tests.rows import rewrite
 from tequio.people.tests.worlds import STRANGER
 from tequio.record import queries as record
 from tests.refusals import denied, refused
@@ -143,7 +144,7 @@ def test_only_authors_record_a_group_of_a_public_document(
 
 
 def test_a_group_keeps_its_counts_and_a_public_focus_group_of_its_place(reviews, at):
-    guide, met = reviews.guide, put(session(reviews, at, kind="focus-group"), state="announced")
+    guide, met = reviews.guide, rewrite(session(reviews, at, kind="focus-group"), state="announced")
     assert [len(lead_to_groups(guide, one)) for one in (STRANGER, reviews.liaison)] == [0, 1]
     for pair in (("", 1), ("a" * 81, 1), ("a", 1000)):
         with refused("a short name"):
@@ -152,25 +153,25 @@ def test_a_group_keeps_its_counts_and_a_public_focus_group_of_its_place(reviews,
     group(reviews, guide, at, **said)
     made, count = FocusGroup.objects.get(), record.entries_of(guide.urn).count()
     assert (made.participants, made.notes, made.gathering) == ([["a" * 80, 999], ["c", 1]], "Bien.", met)
-    assert stated(guide) == {"number": 1, "held_on": "2023-06-12", "participants": 1000}
+    assert fact_data(guide) == {"number": 1, "held_on": "2023-06-12", "participants": 1000}
     form = GroupForm(None, document=guide, group=made)
     assert [form[name].value() for name in ("notes", "gathering", "count_1")] == ["Bien.", met.pk, 999]
     group(reviews, guide, at, group=made, **said)
     assert record.entries_of(guide.urn).count() == count
     for kind, place in (("forum", reviews.jurisdiction), ("focus-group", reviews.elsewhere)):
-        put(met, kind=kind, jurisdiction=place)
+        rewrite(met, kind=kind, jurisdiction=place)
         assert not queries.gatherings_to_choose(guide)
     for act in (actions.remove_group, actions.write_group_link):
         with denied("that write this document"):
             act(group=made, actor=reviews.other_liaison, at=at)
     group(reviews, guide, at)
     actions.remove_group(group=made, **reviews.by)
-    assert stated(guide) == {"number": 1}
+    assert fact_data(guide) == {"number": 1}
     assert group(reviews, guide, at).number == 3
 
 
 def test_an_invitation_and_a_report_are_of_one_group_of_one_document(reviews, at, client):
-    guide, other = (put(one, phase="focus-group") for one in (reviews.guide, reviews.other))
+    guide, other = (rewrite(one, phase="focus-group") for one in (reviews.guide, reviews.other))
     _first, second = group(reviews, guide, at), group(reviews, guide, at)
     old, new = (actions.write_group_link(group=second, **reviews.by) for _ in range(2))
     assert (queries.group_by_token(old), queries.group_by_token(new)) == (None, second)
@@ -182,10 +183,10 @@ def test_an_invitation_and_a_report_are_of_one_group_of_one_document(reviews, at
         False,
     ]
     said = [comment(guide, at, invitation=key) for _ in range(3)]
-    put(said[0], answered_at=at)
-    put(reviews.foreign, channel="focus-group", source=second.name)
+    rewrite(said[0], answered_at=at)
+    rewrite(reviews.foreign, channel="focus-group", source=second.name)
     assert [(one.comments, one.answered) for one in queries.reports_of(guide)] == [(0, 0), (3, 1)]
-    put(said[0], state="hidden")
-    put(said[1], channel="letter")
+    rewrite(said[0], state="hidden")
+    rewrite(said[1], channel="letter")
     assert queries.reports_of(guide)[1] == queries.Report(second, [said[0].pk, said[2].pk], 1, 0)
-    assert not queries.is_invited(put(guide, phase="closed").urn, key)
+    assert not queries.is_invited(rewrite(guide, phase="closed").urn, key)

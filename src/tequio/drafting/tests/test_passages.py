@@ -9,7 +9,9 @@ from tequio.drafting.margins.actions import enter_comment
 from tequio.drafting.margins.views.asked import Reader
 from tequio.drafting.tests import worlds
 from tequio.drafting.tests.worlds_margins import SAID, comment
-from tequio.drafting.tests.worlds_reviews import LINES, SECOND, put, traced
+from tequio.drafting.tests.worlds_reviews import LINES, SECOND
+from tequio.people.tests.facts import trace_row
+from tequio.people.tests.rows import rewrite
 from tequio.record import queries as record
 from tests.refusals import refused
 
@@ -22,7 +24,7 @@ def test_a_comment_keeps_all_that_was_said_with_it(reviews, at):
     guide, anchor = reviews.guide, reviews.anchors[1]
     said = {"text": SAID, "kind": "question", "name": "Vecina", "email": "vecina@example.org", "quote": "un tema"}
     first = comment(guide, at, **said)
-    assert traced(guide).data == {"contribution": first.urn, "number": 1}
+    assert trace_row(guide).data == {"contribution": first.urn, "number": 1}
     assert comment(guide, at, voice=first.voice).voice == first.voice
     late = reviews.by | {"at": worlds.after_review(guide)}
     entered, _token = enter_comment(document=guide, **said, anchor=anchor, channel="letter", said_on=at.date(), **late)
@@ -39,8 +41,8 @@ def test_comments_are_placed_counted_and_sorted_in_the_next_draft(reviews, at, c
     stays, edited = (comment(guide, at, quote=quote) for quote in ("elige", "tema y"))
     orphan, whole = comment(guide, at, "Habla"), comment(guide, at, "")
     second = worlds.reissue(reviews, guide, at, SECOND)
-    hidden = put(comment(guide, at, quote="elige"), state="hidden", answered_at=at)
-    put(stays, answered_at=at)
+    hidden = rewrite(comment(guide, at, quote="elige"), state="hidden", answered_at=at)
+    rewrite(stays, answered_at=at)
     found = read(second)
     assert [
         (one.contribution, one.fate, one.quote, one.number, one.position)
@@ -58,7 +60,7 @@ def test_comments_are_placed_counted_and_sorted_in_the_next_draft(reviews, at, c
     assert list(margins.tell_fates(guide.urn, [edited.pk, whole.pk, hidden.pk])) == [edited.pk]
     spots = [spot for block in margins.lay_out(guide, found.lines, found.counts) for spot in block.spots]
     assert [(one.number, one.comments) for one in spots] == [(1, 0), (2, 2), (3, 0), (4, 0)]
-    put(hidden, answered_at=None)
+    rewrite(hidden, answered_at=None)
     shown = client.get(guide.address("comments"), {"ver": "sin-respuesta"}).context
     assert [one.contribution for one in shown["rows"]] == [edited, orphan, whole]
     assert [words[-2] for words, _url in shown["tabs"]] == list("53111")

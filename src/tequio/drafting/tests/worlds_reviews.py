@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-
 from tequio.drafting import queries
 from tequio.drafting.tests import worlds
 from tequio.drafting.tests.worlds_margins import comment
@@ -11,7 +9,6 @@ from tequio.kit.actor import SYSTEM
 from tequio.people.actions import create_jurisdiction
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
-from tequio.record import queries as record
 
 LINES = (
     "# Agua",
@@ -37,20 +34,3 @@ def two_reviews(at):
     world.anchors = [one.anchor for one in queries.lines_of(world.draft)]
     world.by = {"actor": world.coordination, "at": at}
     return world
-
-
-def put(row, **values):
-    """Write values straight into a row, and return it as the database has it."""
-    rows = type(row)._base_manager.filter(pk=row.pk)
-    rows.update(**values)
-    return rows.get()
-
-
-def stated(document):
-    """Return what the newest public fact of a document says."""
-    return json.loads(bytes(record.entries_of(document.urn)[0].entry))["data"]
-
-
-def traced(document):
-    """Return its newest private trace."""
-    return record.trail_of(document.urn)[0]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 from collections.abc import Mapping
 from contextlib import contextmanager
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from operator import attrgetter
 from types import SimpleNamespace
 from unittest.mock import patch
@@ -15,31 +15,11 @@ from django.http import Http404, HttpResponse
 from django.test import RequestFactory
 
 from tequio.kit.policy import Denied
+from tequio.people.tests.rows import put, reread
 from tequio.record import queries as record
 
 AT = datetime(2023, 6, 12, 15, tzinfo=UTC)  # nine on a Monday morning in Monterrey
-TODAY, DAY, HOUR, SECOND = AT.date(), timedelta(days=1), timedelta(hours=1), timedelta(seconds=1)
-
-
-def reread(row):
-    """Return a row as the database has it now."""
-    return type(row)._base_manager.get(pk=row.pk)
-
-
-def put(row, **values):
-    """Change a row, here and in the database, without any action."""
-    type(row)._base_manager.filter(pk=row.pk).update(**values)
-    for name, value in values.items():
-        setattr(row, name, value)
-    return row
-
-
-def twin(row, **values):
-    """Add a row that is like another but for some values."""
-    same = {
-        one.attname: getattr(row, one.attname) for one in row._meta.fields if not (one.unique or one.name in values)
-    }
-    return type(row)._base_manager.create(**same, **values)
+TODAY = AT.date()
 
 
 def what_if(ask, row, /, **values):

@@ -6,11 +6,12 @@ import pytest
 from django.utils import translation
 
 from tequio.formalities.tests import worlds_letters
-from tequio.formalities.tests.checks import AT, DAY, TODAY, put
+from tequio.formalities.tests.checks import AT, TODAY
 from tequio.formalities.tests.worlds_letters import registered
 from tequio.kit import clock
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY, put
 
 
 @kept

@@ -15,28 +15,24 @@ from tequio.formalities.correspondence.views import reading
 from tequio.formalities.tests import desks, worlds_letters
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
-    HOUR,
     TODAY,
     deny_all,
     each,
     holds,
     in_silence,
     offered,
-    put,
-    reread,
     rows_of,
     saved,
     shown,
     stated,
     traced,
-    twin,
     unless,
 )
 from tequio.formalities.tests.worlds_letters import registered
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
+from tequio.people.tests.rows import DAY, HOUR, clone, put, reread
 from tests.refusals import denied, refused
 
 w = desks.office
@@ -77,7 +73,7 @@ def test_a_letter_is_read_by_its_institution_the_filing_office_and_whom_it_was_r
         lambda one: policies.can_settle_routing(one, routing),
     ):
         assert who(ask) == "xxxx..."
-    assert not policies.can_route_letter(w.other_liaison, twin(w.letter))
+    assert not policies.can_route_letter(w.other_liaison, clone(w.letter))
     with denied("keeps this letter"):
         actions.route_letter(values={}, corrects=routing, **w.by | {"actor": w.other_liaison})
     assert queries.letters_of_files([file.pk])[file.pk].title == "SC/1"
@@ -88,7 +84,7 @@ def test_a_letter_is_read_by_its_institution_the_filing_office_and_whom_it_was_r
         "routing": routing,
         "file": file,
     }
-    for letter in (put(w.letter, is_public=False), twin(w.letter, unit=w.unit, state="draft")):
+    for letter in (put(w.letter, is_public=False), clone(w.letter, unit=w.unit, state="draft")):
         deny_all(actions, w.far.coordination, letter=letter, template=queries.list_templates(w.place)[0], **things)
 
 
@@ -122,7 +118,7 @@ def test_a_routing_waits_until_it_is_seen_to_answered_or_corrected(w):
     saved(turn(w, **said), pk=routing.pk, time=time(9, 5), post=w.other_liaison.office.full_title)
     holds(*desk(), due=TODAY + DAY, about="Contestar", kind="Letter turned to you")
     unless(desk, w.letter, state="voided")
-    unless(desk, twin(w.letter, answers=w.letter, state="draft"), state="filed")
+    unless(desk, clone(w.letter, answers=w.letter, state="draft"), state="filed")
     assert list(lists.REGISTER.find(w.place, reader=w.coordination, waiting="yes")) == [w.letter]
     assert not lists.REGISTER.find(w.place, reader=w.monitoring)
     for outcome in ("Hecho.", "Otra vez."):
@@ -195,11 +191,11 @@ def test_a_number_is_found_however_it_is_spelled_and_a_letter_without_one_by_its
     made = actions.register_letter(jurisdiction=w.place, values=said, is_other=True, **w.who)
     saved(made, **said, office=w.coordination.office)
     traced(made, "letter-filed")
-    reply = twin(made, answers=w.letter, cited_in=None, number_key="")
+    reply = clone(made, answers=w.letter, cited_in=None, number_key="")
     page = shown(reading.show_letter, w.coordination, w.place, w.letter.public_id)
     holds(page, cited=[made], replies=[reply], alike=[made], answered=None, citing=None)
     holds(shown(reading.show_letter, w.liaison, w.place, w.letter.public_id), cited=[], replies=[], alike=[])
-    alike = partial(queries.find_duplicates, twin(reply), w.coordination)
+    alike = partial(queries.find_duplicates, clone(reply), w.coordination)
     unless(alike, reply, subject="Otro", sender="Otra", dated_on=TODAY, state="voided")
     assert not queries.find_by_number(w.place, "s/n")
     put(w.letter, is_public=True, text=MAIL)

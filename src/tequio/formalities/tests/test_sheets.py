@@ -15,28 +15,24 @@ from tequio.formalities.signing.signer import keys
 from tequio.formalities.tests import desks, worlds_signing
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
-    SECOND,
     TODAY,
     deny_all,
     each,
     holds,
     in_silence,
-    put,
     request_of,
-    reread,
     rows_of,
     saved,
     shown,
     stated,
     traced,
-    twin,
     unless,
     what_if,
 )
 from tequio.formalities.tests.worlds_signing import make_pdf
 from tequio.kit.actor import SYSTEM
 from tequio.people.models import Tenure
+from tequio.people.tests.rows import DAY, SECOND, clone, put, reread
 from tequio.record import queries as record
 from tests.refusals import denied, refused
 
@@ -165,7 +161,7 @@ def test_a_line_waits_on_its_desk_and_on_the_keepers_once_its_institution_ended(
     assert orders() == [[1], [2], [], [], []]
     assert what_if(orders, w.institutions.culture, ended_on=TODAY) == [[1, 2], [2], [2], [], []]
     holds(*slots.list_duties(w.liaison, AT), url=w.paper.address("sign", 2))
-    twin(w.lines[0], instrument=twin(w.paper))
+    clone(w.lines[0], instrument=clone(w.paper))
     put(w.lines[0], state="declined")
     put(w.lines[2], account=w.citizen.user)
     Tenure.objects.create(office=w.liaison.office, user=w.monitoring.user, starts_on=TODAY + DAY)

@@ -8,22 +8,8 @@ from tequio.formalities.correspondence import actions, papers, queries, slots
 from tequio.formalities.correspondence.views import issuing
 from tequio.formalities.signing.queries import read_pdf
 from tequio.formalities.tests import desks, worlds_letters
-from tequio.formalities.tests.checks import (
-    AT,
-    DAY,
-    HOUR,
-    TODAY,
-    holds,
-    in_silence,
-    offered,
-    put,
-    saved,
-    shown,
-    traced,
-    twin,
-    unless,
-    what_if,
-)
+from tequio.formalities.tests.checks import AT, TODAY, holds, in_silence, offered, saved, shown, traced, unless, what_if
+from tequio.people.tests.rows import DAY, HOUR, clone, put
 from tests.refusals import denied, refused
 
 w = desks.office
@@ -56,9 +42,9 @@ def test_a_template_is_of_its_place_and_what_is_written_beside_it_prevails(w):
             actions.change_letter(letter=draft, values={field: ""}, **w.who)
     actions.delete_template(template=template, **w.who)
     assert not w.place.letter_templates.exists()
-    twin(draft, sender="F")
-    twin(draft, sender="G", unit=None)
-    twin(draft, sender="H", office=w.liaison.office)
+    clone(draft, sender="F")
+    clone(draft, sender="G", unit=None)
+    clone(draft, sender="H", office=w.liaison.office)
     form = shown(issuing.draft_letter, w.coordination, w.place, path=f"/?responde={w.letter.public_id}").form
     holds(form.initial, sender="F", answers=w.letter, addressee=w.letter.sender)
     assert (offered(form, "answers"), offered(form, "unit")) == ({w.letter}, {w.unit})

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tequio.formalities.tests.checks import AT, DAY, TODAY, each, put
+from tequio.formalities.tests.checks import AT, TODAY, each
 from tequio.forum.charter import actions as charters
 from tequio.forum.joining import actions as joining
 from tequio.forum.tests import worlds_acts
@@ -15,6 +15,7 @@ from tequio.forum.tests.worlds_governance import begin_reform, enact_rules, name
 from tequio.kit import clock
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY, put
 
 CALL = {"title": "Súmate", "text": "Buscamos grupos."}
 GROUP = {"applicant": "Colectivo del Río", "signatories": 12, "email": "rio@example.org"}

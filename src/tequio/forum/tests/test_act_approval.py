@@ -13,19 +13,14 @@ from tequio.files.actions import keep_file
 from tequio.files.vocab import Licence
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
-    SECOND,
     TODAY,
     each,
     holds,
     in_silence,
-    put,
-    reread,
     rows_of,
     saved,
     stated,
     traced,
-    twin,
     unless,
     what_if,
 )
@@ -39,6 +34,7 @@ from tequio.forum.tests import halls, worlds_acts
 from tequio.forum.tests.worlds_acts import read_draft, read_words, upload
 from tequio.forum.tests.worlds_bodies import letter
 from tequio.kit.canonical import encode_document
+from tequio.people.tests.rows import DAY, SECOND, clone, put, reread
 from tests.refusals import refused
 
 hall = halls.ended
@@ -59,7 +55,7 @@ def standing(w):
 
 def test_whatever_of_substance_follows_the_vote_undoes_it(w):
     ask, vote = partial(standing, w), w.voting.vote
-    later = twin(w.voting, number=90, key="a", kind="departure", vote=None)
+    later = clone(w.voting, number=90, key="a", kind="departure", vote=None)
     for kind in ("recusal", "intervention", "result", "agreement", "accreditation", "correction"):
         assert what_if(ask, later, kind=kind) == "changed"
     assert what_if(ask, later, kind="strike", strikes=w.session.log.first()) == "changed"
@@ -109,11 +105,11 @@ def test_an_act_waits_for_a_later_session_of_its_body_whose_newest_vote_counts(w
     assert waits() == []
     put(w.voting.vote, result="rejected")
     unless(waits, w.session, state="not-held", sealed_at=AT, starts_at=AT + SECOND)
-    older = twin(w.session, starts_at=AT - DAY)
+    older = clone(w.session, starts_at=AT - DAY)
     assert each(waits(), "urn") == [queries.find_act(older).urn, act.urn]
-    later = twin(w.session, number=2, starts_at=AT + DAY)
-    item = twin(w.points["specific"], session=later, matter=act.urn)
-    twin(w.voting, session=later, vote=twin(w.voting.vote, session=later, item=item, result="approved"))
+    later = clone(w.session, number=2, starts_at=AT + DAY)
+    item = clone(w.points["specific"], session=later, matter=act.urn)
+    clone(w.voting, session=later, vote=clone(w.voting.vote, session=later, item=item, result="approved"))
     unless(lambda: standing(w) == "approved", later, body=w.far.body)
     unless(lambda: standing(w) == "approved", item, matter="")
     assert queries.find_approval(queries.find_act(later)).standing == "unvoted"
@@ -131,16 +127,16 @@ def test_who_spoke_for_a_seat_signs_unless_the_keeper_says_otherwise(w):
     def signs():
         return "a" in sheet.find_usual_signers(read_floor(w.session))
 
-    titular, named = w.came[1].steps.get(), twin(w.holder, capacity="substitute")
-    came = twin(w.came[1], key="a", holder=named, capacity="substitute", title="Suplente")
-    arrival = twin(titular, number=90, key="a", attendee=came)
+    titular, named = w.came[1].steps.get(), clone(w.holder, capacity="substitute")
+    came = clone(w.came[1], key="a", holder=named, capacity="substitute", title="Suplente")
+    arrival = clone(titular, number=90, key="a", attendee=came)
     assert not signs()
     assert what_if(signs, arrival, frozen={"by": {w.ids[1]: "a"}})
     put(titular, is_struck=True)
     unless(signs, arrival, is_accredited=False)
     put(arrival, is_accredited=False)
-    twin(arrival, number=91, key="b", kind="accreditation", holder=named)
-    twin(arrival, number=0, key="g", attendee=twin(came, key="g", holder=None, seat="", title="Testigo"))
+    clone(arrival, number=91, key="b", kind="accreditation", holder=named)
+    clone(arrival, number=0, key="g", attendee=clone(came, key="g", holder=None, seat="", title="Testigo"))
     for signers in ([], ["a", "nadie"]):
         with refused("those who came", "signers"):
             actions.adjust_sheet(signers=signers, **w.by)

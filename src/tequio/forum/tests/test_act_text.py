@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tequio.formalities.tests.checks import AT, DAY, HOUR, TODAY, each, holds, put, saved, twin
+from tequio.formalities.tests.checks import AT, TODAY, each, holds, saved
 from tequio.forum.acts import actions
 from tequio.forum.acts.papers import votes
 from tequio.forum.floor import actions as floor
@@ -12,6 +12,7 @@ from tequio.forum.tests.worlds_acts import read_draft, read_words
 from tequio.forum.tests.worlds_bodies import nominate
 from tequio.forum.tests.worlds_calling import lettered
 from tequio.forum.tests.worlds_floor import agreed
+from tequio.people.tests.rows import DAY, HOUR, clone, put
 
 w = halls.sitting
 
@@ -34,7 +35,7 @@ def test_each_point_is_told_with_its_votes_agreements_and_accreditations(w):
     floor.take_item(item=w.points["general"], **w.by)
     floor.keep_intervention(attendee=put(w.came[0], name="Persona Uno"), text="Pido.", about="eje", item=item, **w.by)
     second = floor.take_agreement(values={"text": "Se informa.\n\nY más."}, cites=[first], **w.by).agreement
-    second.cites.add(twin(w.far.agreement, key="a", is_struck=True))
+    second.cites.add(clone(w.far.agreement, key="a", is_struck=True))
     floor.note_arrival(capacity="guest", title="Vecina", **w.by)
     actions.write_act(words={"closing": "Gracias.", w.points["agenda"].public_id: "Se leyó."}, **w.by)
     told = read_draft(worlds_acts.close(w, w.session, AT + HOUR))

@@ -6,19 +6,14 @@ from functools import partial
 
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
-    HOUR,
-    SECOND,
     TODAY,
     each,
     holds,
     offered,
-    put,
     rows_of,
     saved,
     shown,
     stated,
-    twin,
     unless,
     what_if,
 )
@@ -28,6 +23,7 @@ from tequio.forum.followup import actions, forms, lists, policies, queries, slot
 from tequio.forum.followup.vocab import AgreementState
 from tequio.forum.tests import halls
 from tequio.kit.canonical import hash_text
+from tequio.people.tests.rows import DAY, HOUR, SECOND, clone, put
 from tests.refusals import refused
 
 w = halls.ended
@@ -42,15 +38,15 @@ def say(action, w, **said):
 
 
 def decide_later(w):
-    session = twin(w.session, starts_at=AT + DAY, number=2)
-    return twin(w.agreement, session=session, responsible=None, due_on=None, observations_until=None)
+    session = clone(w.session, starts_at=AT + DAY, number=2)
+    return clone(w.agreement, session=session, responsible=None, due_on=None, observations_until=None)
 
 
 def test_the_desk_follows_the_next_milestone_and_then_asks_the_keepers_to_close(w):
     late, soon = (say(actions.set_milestone, w, on=TODAY + n * DAY, actor=w.other_liaison) for n in (9, 5))
     stated(w.session, "agreement-followed", note=soon.urn, kind="milestone", state="pending", on="2023-06-17", proof="")
     saved(soon, office=w.other_liaison.office, at=AT)
-    twin(soon, agreement=w.far.agreement, on=TODAY)
+    clone(soon, agreement=w.far.agreement, on=TODAY)
     say(actions.observe_agreement, w, seat=w.seat)
     progress = say(actions.report_agreement, w, kind="progress", ends=soon)
     assert desk(w.other_liaison) == {"fulfil": soon.on}
@@ -92,7 +88,7 @@ def test_a_seat_is_asked_for_observations_until_the_last_day_or_its_own_answer(w
     saved(kept, on=TODAY, is_late=False, seat=w.seat)
     say(actions.observe_agreement, w, seat=w.seat, on=TODAY, at=last + DAY, actor=w.other_liaison)
     stated(w.session, "agreement-followed", on="2023-06-23", is_late=True, seat=w.seat.urn)
-    twin(kept, seat=seat, agreement=w.far.agreement)
+    clone(kept, seat=seat, agreement=w.far.agreement)
     assert what_if(asked, w.titulars[2], office=None)
     put(seat, institution=w.institutions.monitoring)
     unless(asked, w.titulars[2], office=None, since=None, ended_at=AT)
@@ -149,8 +145,8 @@ def test_what_is_open_returns_to_later_agendas_and_is_counted(w):
         unless(ask, w.agreement, is_struck=True)
     assert queries.state_of(decide_later(w)) == "on-record"
     put(w.agreement, due_on=TODAY, observations_until=None)
-    earlier = twin(w.session, starts_at=AT - DAY)
-    others = [twin(w.agreement, session=earlier, key=str(n), number=n, due_on=TODAY - DAY) for n in range(1, 6)]
+    earlier = clone(w.session, starts_at=AT - DAY)
+    others = [clone(w.agreement, session=earlier, key=str(n), number=n, due_on=TODAY - DAY) for n in range(1, 6)]
     for one, kind in zip(others, ("progress", "reported", "fulfilled", "fulfilled", "dropped"), strict=True):
         one.notes.create(kind=kind, text="Así va.", at=AT)
     assert each(waits(), "urn") == each([*others[:2], w.agreement], "urn")

@@ -6,24 +6,12 @@ from fractions import Fraction
 from functools import partial
 from types import SimpleNamespace
 
-from tequio.formalities.tests.checks import (
-    AT,
-    DAY,
-    HOUR,
-    TODAY,
-    each,
-    holds,
-    in_silence,
-    put,
-    stated,
-    twin,
-    unless,
-    what_if,
-)
+from tequio.formalities.tests.checks import AT, TODAY, each, holds, in_silence, stated, unless, what_if
 from tequio.forum.ledger import actions, exports, lists, queries, reactions
 from tequio.forum.tests import halls
 from tequio.kit.canonical import hash_text
 from tequio.people.models import Tenure
+from tequio.people.tests.rows import DAY, HOUR, clone, put
 from tests.refusals import refused
 
 w = halls.ended
@@ -31,7 +19,7 @@ w = halls.ended
 
 def miss(w, days):
     """Add a session to which nobody came."""
-    return twin(w.session, starts_at=AT + days * DAY, number=days + 1)
+    return clone(w.session, starts_at=AT + days * DAY, number=days + 1)
 
 
 def marks(w):
@@ -40,15 +28,15 @@ def marks(w):
 
 def test_a_seat_attends_by_whoever_was_accredited_and_only_in_its_time(w):
     arrival, ask = w.came[1].steps.get(), partial(marks, w)
-    named = twin(w.holder, capacity="substitute")
-    second = twin(arrival, number=90, key="a", attendee=twin(w.came[1], holder=named, key="a"))
+    named = clone(w.holder, capacity="substitute")
+    second = clone(arrival, number=90, key="a", attendee=clone(w.came[1], holder=named, key="a"))
     assert ask() == ["titular"]
     assert what_if(ask, w.session, state="open") == what_if(ask, w.seat, starts_on=TODAY + DAY) == []
     put(arrival, is_struck=True)
     holds(queries.read_roll(w.seat), attended=1, run=[])
     put(second, is_accredited=False)
     assert ask() == ["absent"]
-    twin(second, number=91, key="b", kind="accreditation", holder=named, attendee=None)
+    clone(second, number=91, key="b", kind="accreditation", holder=named, attendee=None)
     assert ask() == ["substitute"]
 
 
@@ -108,9 +96,9 @@ def test_popolo_tells_days_roles_and_sessions_and_nothing_private(w):
     put(w.holder, sex="women", term_ends_on=TODAY + 5 * DAY)
     put(w.titulars[0], ended_at=AT)
     put(w.titulars[2], since=None)
-    twin(w.holder, since=None, capacity="substitute")
+    clone(w.holder, since=None, capacity="substitute")
     put(w.session, starts_at=AT - HOUR, closed_at=AT + HOUR)
-    twin(w.came[1].steps.get(), number=90, key="a", kind="intervention", is_struck=True)
+    clone(w.came[1].steps.get(), number=90, key="a", kind="intervention", is_struck=True)
     for state in ("draft", "not-held", "cancelled"):
         put(miss(w, 1), state=state)
     told, nine = exports.write_popolo(w.body, str), "2023-06-12T15:00:00Z"

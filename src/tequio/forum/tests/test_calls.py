@@ -11,22 +11,16 @@ import pytest
 from tequio.files.models import File
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
-    HOUR,
-    SECOND,
     TODAY,
     each,
     holds,
     in_silence,
-    put,
     request_of,
-    reread,
     rows_of,
     saved,
     shown,
     stated,
     traced,
-    twin,
     unless,
     what_if,
 )
@@ -40,6 +34,7 @@ from tequio.forum.tests.worlds_calling import drafted, lettered
 from tequio.jobs.models import SuspendedAddress
 from tequio.jobs.queries import hash_address
 from tequio.people.models import Jurisdiction, Tenure
+from tequio.people.tests.rows import DAY, HOUR, SECOND, clone, put, reread
 from tests.refusals import denied, refused
 
 hall = halls.idle
@@ -72,10 +67,10 @@ def test_notice_counts_the_day_of_the_session_and_not_that_of_the_call(said, is_
 
 def test_a_number_is_used_once_by_body_kind_and_year(w):
     draft = partial(actions.draft_session, body=w.body, with_skeleton=False, **w.who)
-    twin(w.session, number=40, starts_at=AT - 365 * DAY)
-    twin(w.session, number=30, state="cancelled")
-    twin(w.session, number=20, kind="extraordinary")
-    twin(w.session, number=5, starts_at=AT)
+    clone(w.session, number=40, starts_at=AT - 365 * DAY)
+    clone(w.session, number=30, state="cancelled")
+    clone(w.session, number=20, kind="extraordinary")
+    clone(w.session, number=5, starts_at=AT)
     assert queries.offer_number(w.body, "ordinary") == 6
     for number in (2, 20, 30, 40, 999):
         assert not draft(values={"starts_at": AT, "number": number}).items.exists()
@@ -140,7 +135,7 @@ def test_a_call_reaches_who_sits_or_waits_on_its_day_at_an_address_that_works(w)
     unless(reached, Tenure.objects.get(user=w.other_liaison.user), starts_on=TODAY + DAY)
     SuspendedAddress.objects.create(pk=hash_address(w.liaison.user.email), since=AT)
     put(w.seats[2], ends_on=TODAY)
-    twin(w.holder, since=None, capacity="substitute")
+    clone(w.holder, since=None, capacity="substitute")
     put(w.session, state="called")
     assert [actions.send_call(**w.by | {"at": at}) for at in (w.session.starts_at + 2 * HOUR, AT, AT)] == [0, 2, 0]
     traced(w.session, "call-sent", data={"holders": 2})
@@ -217,8 +212,8 @@ def test_the_paper_of_a_call_says_only_what_holds_and_is_public(w):
 
 
 def test_what_waits_enters_a_coming_agenda_once_and_late_as_a_general_matter(w):
-    matter = twin(
-        w.far.agreement, session=twin(w.far.session, body=w.body, sealed_at=AT), responsible=w.seat.institution
+    matter = clone(
+        w.far.agreement, session=clone(w.far.session, body=w.body, sealed_at=AT), responsible=w.seat.institution
     )
     for starts_at, count in ((AT, 0), (AT + SECOND, 1)):
         assert drafted(w, AT, starts_at=starts_at).items.filter(parent__kind="specific").count() == count

@@ -4,20 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from tequio.formalities.tests.checks import (
-    AT,
-    DAY,
-    HOUR,
-    SECOND,
-    TODAY,
-    each,
-    holds,
-    in_silence,
-    put,
-    twin,
-    unless,
-    what_if,
-)
+from tequio.formalities.tests.checks import AT, TODAY, each, holds, in_silence, unless, what_if
 from tequio.forum.console import forms, queries, slots
 from tequio.forum.console.answering import noting, showing
 from tequio.forum.console.queries import offering
@@ -25,6 +12,7 @@ from tequio.forum.floor.vocab import Ballot
 from tequio.forum.sessions.queries import sessions_at_hand
 from tequio.forum.tests import halls
 from tequio.kit import ids
+from tequio.people.tests.rows import DAY, HOUR, SECOND, clone, put
 from tequio.record import queries as record
 
 w = halls.sitting
@@ -68,8 +56,8 @@ def test_the_board_offers_what_each_state_allows(w):
 
 
 def test_a_point_that_names_a_substitute_is_voted_and_then_accredits_her(w):
-    named = twin(w.holder, capacity="substitute", since=None, title="Suplente")
-    twin(w.holder, ended_at=AT)
+    named = clone(w.holder, capacity="substitute", since=None, title="Suplente")
+    clone(w.holder, ended_at=AT)
     note(w, "item", item=w.points["agenda"].public_id)
     holds(note(w, "unanimity").vote, purpose="agenda")
     note(w, "item", item=put(w.points["specific"], matter=named.urn).public_id)
@@ -180,4 +168,4 @@ def test_everybody_follows_a_public_session_from_its_day_on(w):
     again = partial(showing.address_second_call, put(w.session, state="not-held"))
     unless(again, w.session, state="closed", first_call=w.far.session)
     assert again() == w.session.address("second_call")
-    assert twin(w.session, first_call=w.session).get_absolute_url() == again()
+    assert clone(w.session, first_call=w.session).get_absolute_url() == again()

@@ -12,20 +12,15 @@ from tequio.formalities.correspondence import actions as letters
 from tequio.formalities.tests import worlds_letters
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
-    HOUR,
     TODAY,
     each,
     holds,
     in_silence,
-    put,
-    reread,
     rows_of,
     saved,
     shown,
     stated,
     traced,
-    twin,
     unless,
     what_if,
 )
@@ -33,6 +28,7 @@ from tequio.forum.joining import actions, lists, policies, queries, reactions, s
 from tequio.forum.tests import halls
 from tequio.forum.tests.worlds_bodies import letter
 from tequio.kit.policy import Refused
+from tequio.people.tests.rows import DAY, HOUR, clone, put, reread
 from tequio.record import queries as record
 from tests.refusals import denied
 
@@ -41,8 +37,8 @@ hall = halls.ended
 
 @pytest.fixture
 def w(hall):
-    hall.appeal = twin(hall.far.appeal, body=hall.body, closes_on=TODAY)
-    hall.interest = twin(hall.far.interest, appeal=hall.appeal, contact="Persona Uno", message="Hola")
+    hall.appeal = clone(hall.far.appeal, body=hall.body, closes_on=TODAY)
+    hall.interest = clone(hall.far.interest, appeal=hall.appeal, contact="Persona Uno", message="Hola")
     return hall
 
 
@@ -103,7 +99,7 @@ def test_it_is_listed_waits_for_notice_and_then_for_its_answer(w):
     holds(json.loads(text), **line, dated_on="2023-06-12")
     stated(w.interest, "interest-listed", text=digest)
     saved(actions.list_interest(interest=w.interest, values=halls.GROUP, **w.who), **line)
-    older = twin(w.interest, dated_on=TODAY - DAY, is_listed=True)
+    older = clone(w.interest, dated_on=TODAY - DAY, is_listed=True)
     assert (desk(), each(waits(), "urn"), waits()[0].under) == ([], [older.urn, w.interest.urn], "general")
     put(w.agreement.item, matter=w.interest.urn)
     assert (desk(), each(waits(), "urn")) == (["answer"], [older.urn])
@@ -137,8 +133,8 @@ def test_one_that_came_by_letter_has_its_day_its_first_stamp_and_notice_as_an_an
         appeal=w.appeal, letter=asked, values=halls.GROUP | {"legal_basis": "8"}, **w.who
     )
     wrong = asked.stamps.create(on=TODAY - 5 * DAY, noted_at=AT)
-    twin(wrong, on=TODAY)
-    twin(wrong, on=TODAY - DAY, corrects=wrong)
+    clone(wrong, on=TODAY)
+    clone(wrong, on=TODAY - DAY, corrects=wrong)
     holds(read(w), dated_on=asked.dated_on, legal_basis="8", stamped_on=TODAY - DAY, noticed=None, is_listed=True)
     unless(lambda: read(w).stamped_on, asked, is_public=False)
     w.agreement.papers.add(w.session.papers.create(title="Oficio", letter=asked))
@@ -149,7 +145,7 @@ def test_a_contact_is_erased_whole_and_only_a_listed_line_leaves_in_public(w):
     actions.erase_contact(interest=w.interest, **w.who)
     saved(w.interest, contact="", email="", message="")
     unless(lambda: w.interest in queries.find_expired(AT + 181 * DAY), w.interest, is_listed=True)
-    listed = twin(w.interest, is_listed=True)
+    listed = clone(w.interest, is_listed=True)
     for one in (w.interest, listed):
         actions.remove_interest(interest=one, **w.who)
     stated(listed, "interest-removed")

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 
 from django.utils import translation
 
-from tequio.formalities.tests.checks import AT, DAY, HOUR, TODAY, each, holds, put, twin, unless, what_if
+from tequio.formalities.tests.checks import AT, TODAY, each, holds, unless, what_if
 from tequio.forum.standards import queries, slots, vocab
 from tequio.forum.standards.queries import meetings
 from tequio.forum.standards.verdict import judge_pace
@@ -18,6 +18,7 @@ from tequio.gatherings.models import Attendance
 from tequio.gatherings.tests import worlds as gatherings
 from tequio.kit.approval import find_approval
 from tequio.kit.requirement import Light, Standing, standings
+from tequio.people.tests.rows import DAY, HOUR, clone, put
 from tequio.record import queries as record
 
 w = halls.ended
@@ -50,7 +51,7 @@ def test_a_session_counts_if_it_was_held_in_public_with_both_sides(w):
     put(w.titulars[2], since=AT)
     unless(found, w.seats[2], sector="academia")
     unless(lambda: found()[0].is_of_space, put(w.body, dissolved_on=TODAY + DAY), kind="jury", dissolved_on=TODAY)
-    unless(lambda: found()[0].has_rules, twin(w.far.rules, body=w.body), in_force_on=TODAY + DAY)
+    unless(lambda: found()[0].has_rules, clone(w.far.rules, body=w.body), in_force_on=TODAY + DAY)
     w.body.seats.filter(sector="government").update(sector="academia")
     put(w.session, on_implementation=False)
     holds(*found(), is_of_space=False, on_implementation=False)
@@ -83,10 +84,10 @@ def test_a_forum_needs_rules_both_sides_and_a_session_called_ahead_within_a_year
     def lights(today=TODAY):
         return " ".join(one.light for key, one in read(w, today).items() if key != "implementation")
 
-    twin(w.body, name="Antes")
+    clone(w.body, name="Antes")
     assert lights() == "met unmet unmet met met"  # space, rules, forum, stakeholders, informed
     assert read(w)["forum"].requirement.step == vocab.RULES.step
-    twin(w.far.rules, body=w.body)
+    clone(w.far.rules, body=w.body)
     assert [lights(date(2024, 6, day)) for day in (12, 13)] == ["unmet met met met met", "unmet met unmet met unmet"]
     assert what_if(lights, w.seats[2], ends_on=TODAY - DAY) == "met met met unmet met"
     assert what_if(lights, w.session, called_at=AT - HOUR) == "met met met met unmet"

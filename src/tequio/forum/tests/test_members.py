@@ -6,32 +6,20 @@ from functools import partial
 
 from django.utils import translation
 
-from tequio.formalities.tests.checks import (
-    AT,
-    DAY,
-    SECOND,
-    TODAY,
-    each,
-    holds,
-    offered,
-    put,
-    rows_of,
-    shown,
-    twin,
-    unless,
-)
+from tequio.formalities.tests.checks import AT, TODAY, each, holds, offered, rows_of, shown, unless
 from tequio.forum import forms, lists, policies, queries, slots
 from tequio.forum.models import Body, Seat
 from tequio.forum.queries import findable, members, procedure
 from tequio.forum.tests import halls
 from tequio.forum.views import bodies as views
+from tequio.people.tests.rows import DAY, SECOND, clone, put
 
 w = halls.idle
 
 
 def test_the_secretary_and_whoever_presides_today_keep_a_body_and_its_commissions(w):
     chair = put(w.titulars[0], since=AT, term_ends_on=TODAY, ended_at=AT + SECOND)
-    keeps = partial(queries.keeps, w.liaison, twin(w.body, parent=w.body))
+    keeps = partial(queries.keeps, w.liaison, clone(w.body, parent=w.body))
     unless(keeps, chair, since=AT + SECOND, ended_at=AT, term_ends_on=TODAY - DAY, office=None)
     others = (w.other_liaison, w.far.coordination, w.far.liaison, w.citizen)
     assert not any(queries.keeps(one, w.body) or policies.can_found_body(one, w.place) for one in others)
@@ -76,7 +64,7 @@ def test_a_term_is_on_the_desk_from_sixty_days_before_its_end(w):
 
 
 def test_an_inherited_seat_is_on_the_desks_until_somebody_fills_it(w):
-    heir = twin(w.seat, institution=w.institutions.monitoring, ends_on=TODAY)
+    heir = clone(w.seat, institution=w.institutions.monitoring, ends_on=TODAY)
     put(w.seat, passed_to=heir)
     put(w.body, secretary=w.liaison.office)
     desks = (w.coordination, w.monitoring, w.liaison, w.civil_society, w.far.coordination)
@@ -89,8 +77,8 @@ def test_an_inherited_seat_is_on_the_desks_until_somebody_fills_it(w):
 
 
 def test_pages_and_files_tell_apart_who_sits_waits_left_or_ran_out(w):
-    sits = twin(w.holder, capacity="substitute", sex="men")
-    gone, withdrawn, waits = twin(w.holder, ended_at=AT), twin(sits, since=None, ended_at=AT), twin(sits, since=None)
+    sits = clone(w.holder, capacity="substitute", sex="men")
+    gone, withdrawn, waits = clone(w.holder, ended_at=AT), clone(sits, since=None, ended_at=AT), clone(sits, since=None)
     put(w.holder, term_ends_on=TODAY - DAY)
     put(w.titulars[0], sex="women")
     holds(members.read_bench(w.seat, AT), titular=None, substitute=sits, waiting=waits, lapsed=[w.holder])
@@ -99,7 +87,7 @@ def test_pages_and_files_tell_apart_who_sits_waits_left_or_ran_out(w):
     assert states == each((sits, gone, withdrawn, waits), "state") == ["accredited", "ended", "withdrawn", "waiting"]
     rows = {one["member"]: one for one in rows_of(lists.MEMBERS, w.place)}
     holds(rows[gone.urn], since_on=TODAY - 30 * DAY, ended_on=TODAY, seat=w.seat.label, sector="government")
-    public, _draft = (twin(w.body, parent=w.body, is_public=one) for one in (True, False))
+    public, _draft = (clone(w.body, parent=w.body, is_public=one) for one in (True, False))
     page = shown(views.show_body, w.citizen, w.place, w.body.public_id, "", path=w.body.get_absolute_url())
     holds(page, quorum="2 of 3", commissions=[public], joined=[])
     counts = [each(one, "count") for one in (page.by_sector, page.titulars_by_sex, page.substitutes_by_sex)]
@@ -107,7 +95,7 @@ def test_pages_and_files_tell_apart_who_sits_waits_left_or_ran_out(w):
     terms = shown(views.show_terms, w.citizen, w.place, w.body.public_id).terms
     assert each(terms, "holder") == [w.holder, w.titulars[0], sits, w.titulars[2]]
     assert [list(one.find(w.place)) for one in (lists.BODIES, lists.COMMISSIONS)] == [[w.body], [public]]
-    earlier = twin(waits, seat=w.seats[0], named_on=TODAY - DAY)
+    earlier = clone(waits, seat=w.seats[0], named_on=TODAY - DAY)
     put(waits, named_on=TODAY)
     assert list(queries.waiting_holders(w.body)) == [earlier, waits]
 

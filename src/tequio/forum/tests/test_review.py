@@ -6,7 +6,7 @@ from datetime import date, time
 from functools import cache, partial
 from types import SimpleNamespace
 
-from tequio.formalities.tests.checks import AT, DAY, HOUR, TODAY, each, holds, put, reread, saved, twin, unless
+from tequio.formalities.tests.checks import AT, TODAY, each, holds, saved, unless
 from tequio.forum.importing import actions, forms, policies, queries, vocab
 from tequio.forum.importing.actions import _naming as naming
 from tequio.forum.importing.queries import proposal
@@ -14,6 +14,7 @@ from tequio.forum.importing.queries.seating import Seating, is_same_name
 from tequio.forum.sessions.models import Session
 from tequio.forum.tests import halls
 from tequio.forum.tests.worlds_bodies import letter, nominate
+from tequio.people.tests.rows import DAY, HOUR, clone, put, reread
 from tequio.planreader.acts.reading import read_act
 from tequio.planreader.tests.documents import ACTS
 from tests.refusals import denied, refused
@@ -69,7 +70,7 @@ def test_somebody_is_placed_by_name_then_post_then_institution_and_never_by_a_ti
     def place(title, name=""):
         return Seating(w.body).find_place(SimpleNamespace(title=title, name=name), TODAY).replace(w.seat.public_id, "")
 
-    twin(w.holder, capacity="substitute", name="Persona Dos Ejemplo", title="Secretaría de Cultura")
+    clone(w.holder, capacity="substitute", name="Persona Dos Ejemplo", title="Secretaría de Cultura")
     put(w.seat, facilitates=True, starts_on=TODAY, ends_on=TODAY)
     assert place("Titular 1", "Persona Dos") == place("Secretaría de Cultura") == ":substitute"
     assert (place("Suplente, Secretaría de Participación"), place("Facilitadora")) == (":substitute", ":titular")
@@ -80,7 +81,7 @@ def test_somebody_is_placed_by_name_then_post_then_institution_and_never_by_a_ti
         False,
         False,
     ]
-    places = [f"{one.public_id}:titular" for one in (w.seat, w.seat, twin(w.seat, counts=False))]
+    places = [f"{one.public_id}:titular" for one in (w.seat, w.seat, clone(w.seat, counts=False))]
     assert Seating(w.body).count_quorum(places, TODAY) == {"present": 1, "seats": 3, "needed": 2}
 
 
@@ -136,8 +137,8 @@ def review_whole(w):
 
 def test_an_import_writes_all_that_was_reviewed_and_forgets_the_draft(w):
     brought = actions.bring_act(body=w.body, data=ACT, name="vieja.doc", **w.who)
-    twin(brought, body=w.far.body)
-    twin(brought, sha256="a", session=w.far.session)
+    clone(brought, body=w.far.body)
+    clone(brought, sha256="a", session=w.far.session)
     assert actions.bring_act(body=w.body, data=ACT, name="otra", **w.who) == brought
     actions.save_review(brought=brought, typed={"venue": "Sala"}, **w.who)
     holds(*queries.waiting_acts(w.body), name="vieja.txt", typed={"venue": "Sala"})
@@ -165,7 +166,7 @@ def test_an_import_writes_all_that_was_reviewed_and_forgets_the_draft(w):
     with denied("imported already"):
         actions.discard_act(brought=brought, **w.who)
     with refused("at that hour already", "on"):
-        actions.import_act(brought=twin(brought, sha256=""), **form.arguments, **w.who)
+        actions.import_act(brought=clone(brought, sha256=""), **form.arguments, **w.who)
     unless(partial(queries.find_twin, w.body, eve, time(10)), session, state="cancelled", starts_at=AT)
 
 

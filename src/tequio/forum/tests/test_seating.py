@@ -6,22 +6,7 @@ from datetime import date
 from functools import partial
 from types import SimpleNamespace
 
-from tequio.formalities.tests.checks import (
-    AT,
-    DAY,
-    HOUR,
-    TODAY,
-    each,
-    holds,
-    in_silence,
-    put,
-    reread,
-    saved,
-    stated,
-    traced,
-    twin,
-    what_if,
-)
+from tequio.formalities.tests.checks import AT, TODAY, each, holds, in_silence, saved, stated, traced, what_if
 from tequio.forum import actions
 from tequio.forum.actions._seating import end_term
 from tequio.forum.queries import members
@@ -31,6 +16,7 @@ from tequio.forum.tests import halls
 from tequio.forum.tests.worlds_bodies import draft_body, nominate
 from tequio.forum.tests.worlds_governance import rotate
 from tequio.people.queries import Bequest
+from tequio.people.tests.rows import DAY, HOUR, clone, put, reread
 from tests.refusals import denied, refused
 
 w = halls.idle
@@ -54,7 +40,7 @@ def test_a_public_body_changes_with_its_reason_and_a_new_revision(w):
     saved(commission, quorum="all", parent=w.body, is_public=False)
     traced(commission, "body-drafted")
     with refused("has this name", "name"):
-        actions.change_body(body=twin(w.body, name="Mesa"), values={"name": w.body.name}, **w.who)
+        actions.change_body(body=clone(w.body, name="Mesa"), values={"name": w.body.name}, **w.who)
     with refused("a body of this place", "parent"):
         draft_body(SimpleNamespace(jurisdiction=w.far.jurisdiction, coordination=w.keeper), AT, parent=w.body)
 
@@ -69,7 +55,7 @@ def test_only_a_national_space_joins_others_and_never_itself(w):
     assert join(values={"joined": [w.far.body]}).revision == 1
     join(values={"purpose": "Coordinar"})
     assert describe_body(w.body)["joined"] == [w.far.body.urn]
-    w.body.joined.set([twin(w.body, name="Mesa")])
+    w.body.joined.set([clone(w.body, name="Mesa")])
     with refused("an office of this place", "secretary"):
         join(values={"secretary": w.far.liaison.office})
     with refused("an institution of this place", "institution"):
@@ -77,12 +63,12 @@ def test_only_a_national_space_joins_others_and_never_itself(w):
 
 
 def test_dissolving_ends_its_own_seats_and_holders_and_frees_its_name(w):
-    commission, eve = twin(w.body, parent=w.body, name="Comisión"), TODAY - DAY
+    commission, eve = clone(w.body, parent=w.body, name="Comisión"), TODAY - DAY
     put(w.seats[0], ends_on=eve - DAY)
     put(w.seats[1], ends_on=TODAY)
     put(w.titulars[0], ended_at=AT - DAY)
-    twin(w.far.coming, body=w.body, state="draft")
-    twin(w.far.session, body=w.body)
+    clone(w.far.coming, body=w.body, state="draft")
+    clone(w.far.session, body=w.body)
     dissolve = partial(actions.dissolve_body, body=w.body, reason="Terminó.", on=eve, **w.who)
     with refused("end first: Comisión."):
         dissolve()
@@ -112,7 +98,7 @@ def test_a_seat_begins_today_and_shares_its_name_only_with_one_of_other_days(w):
         with refused("has this name", "label"):
             what_if(add, w.seat, **days)
     put(w.seat, ends_on=TODAY - DAY)
-    twin(w.seat, starts_on=TODAY + DAY, ends_on=None)
+    clone(w.seat, starts_on=TODAY + DAY, ends_on=None)
     seat = add(reason="Vuelve.")
     saved(seat, order=4, starts_on=TODAY, label=w.seat.label, sector="government")
     holds(reread(w.body).changes[-1], of=seat.label, reason="Vuelve.")
@@ -138,7 +124,7 @@ def test_a_seat_does_not_outlast_its_institution(w):
 
 
 def test_holders_leave_at_the_midnight_after_the_last_day_of_their_seat(w):
-    former = twin(w.holder, ended_at=AT - 9 * DAY)
+    former = clone(w.holder, ended_at=AT - 9 * DAY)
     end = partial(actions.change_seat, seat=w.seat, values={"ends_on": TODAY - DAY}, reason="Se va.", **w.who)
     with refused("after that day", "ends_on"):
         what_if(end, w.holder, since=MIDNIGHT)
@@ -180,7 +166,7 @@ def test_a_holder_leaves_once_and_never_before_coming(w):
         leave(on=TODAY - 31 * DAY)
     saved(leave(on=TODAY - 30 * DAY), ended_at=w.holder.since, end_reason="Renunció.")
     stated(w.body, "holder-left", holder=w.holder.urn)
-    for holder in (w.holder, twin(w.holder, since=None)):
+    for holder in (w.holder, clone(w.holder, since=None)):
         with refused("does not hold the seat now"):
             leave(holder=holder)
 
@@ -225,9 +211,9 @@ def test_a_seat_and_what_is_left_of_its_turns_pass_to_a_successor(w):
     successor, rotation = w.institutions.monitoring, rotate(w, AT)
     by = w.who | {"bequest": Bequest(w.seat.institution, successor, w.place.urn, TODAY)}
     put(w.seat, facilitates=True, has_vote=False, ends_on=date(2030, 1, 1))
-    twin(w.seats[2], institution=successor, label=successor.name, ends_on=TODAY - DAY)
-    second, former = twin(w.seat, label="Otro", starts_on=TODAY - DAY), twin(w.holder, ended_at=AT - DAY)
-    twin(w.far.coming, body=w.body)
+    clone(w.seats[2], institution=successor, label=successor.name, ends_on=TODAY - DAY)
+    second, former = clone(w.seat, label="Otro", starts_on=TODAY - DAY), clone(w.holder, ended_at=AT - DAY)
+    clone(w.far.coming, body=w.body)
     seat = actions.pass_on_seat(seat=w.seat, **by)
     heir = reread(seat).passed_to
     holds(heir, label=successor.name, sector="academia", order=2, facilitates=True, has_vote=False)

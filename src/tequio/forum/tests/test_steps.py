@@ -12,20 +12,14 @@ import pytest
 
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
-    HOUR,
-    SECOND,
     TODAY,
     each,
     holds,
     in_silence,
-    put,
-    reread,
     rows_of,
     saved,
     stated,
     traced,
-    twin,
     unless,
     what_if,
 )
@@ -41,6 +35,7 @@ from tequio.forum.tests.worlds_floor import voted
 from tequio.kit import ids
 from tequio.kit.canonical import hash_text
 from tequio.people.queries import Bequest
+from tequio.people.tests.rows import DAY, HOUR, SECOND, clone, put, reread
 from tequio.record import queries as record
 from tests.refusals import refused
 
@@ -95,8 +90,8 @@ def test_the_course_of_a_session_is_stated_and_struck_out_backwards(w):
 
 def test_a_second_call_has_its_own_quorum_and_waits_for_its_hour(w):
     strike(w, actions.open_session(**w.by))
-    twin(w.seat, counts=False)
-    twin(w.seat, ends_on=TODAY - DAY)
+    clone(w.seat, counts=False)
+    clone(w.seat, ends_on=TODAY - DAY)
     put(w.body, majority="simple", remote_counts=False)
     for one in w.came[1:]:
         actions.note_departure(attendee=one, **w.by)
@@ -220,7 +215,7 @@ def test_an_accreditation_seats_the_substitute_until_it_is_struck_out(w):
     actions.note_departure(attendee=w.came[1], **w.by)
     actions.note_arrival(holder=named, **w.by)
     assert read_floor(w.session).quorum.present == 2
-    for other in (w.far.nominee, twin(named, ended_at=AT)):
+    for other in (w.far.nominee, clone(named, ended_at=AT)):
         with refused("does not wait", "holder"):
             actions.accredit_substitute(holder=other, vote=vote, **w.by)
     step = once(actions.accredit_substitute, w, holder=named, vote=vote, when=AT, at=AT + HOUR)
@@ -240,7 +235,7 @@ def test_a_vote_on_an_act_that_was_published_since_stays(w):
     with refused("published since", "step"):
         what_if(partial(strike, w, on_act), w.far.session, sealed_at=AT)
     assert what_if(partial(strike, w, other), w.far.session, sealed_at=AT).strikes == other
-    twin(w.session, sealed_at=AT)
+    clone(w.session, sealed_at=AT)
     assert strike(w, on_act).strikes == on_act
 
 

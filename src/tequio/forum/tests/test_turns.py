@@ -7,19 +7,15 @@ from functools import partial
 
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
     TODAY,
     each,
     holds,
     in_silence,
     offered,
-    put,
-    reread,
     saved,
     shown,
     stated,
     traced,
-    twin,
     unless,
     what_if,
 )
@@ -29,6 +25,7 @@ from tequio.forum.rotation.actions import _cut_turns
 from tequio.forum.tests import halls
 from tequio.forum.tests.worlds_governance import rotate
 from tequio.kit.canonical import encode_document
+from tequio.people.tests.rows import DAY, clone, put, reread
 from tests.refusals import refused
 
 w = halls.idle
@@ -128,7 +125,7 @@ def test_a_contact_point_is_for_members_unless_it_is_public_and_serves(w):
         return list(exports.list_contacts(member for member, _may in page.members))
 
     said = {"role": "Enlace", "channel": "phone", "value": "000 0000", "starts_on": TODAY, "ends_on": TODAY}
-    save = partial(actions.save_contact_point, seat=twin(w.seat, label="Otro"), **w.who)
+    save = partial(actions.save_contact_point, seat=clone(w.seat, label="Otro"), **w.who)
     with refused("seven digits", "value"):
         save(values=said | {"value": "000 000"})
     point = save(values=said)

@@ -6,19 +6,15 @@ from functools import partial
 
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
     TODAY,
     each,
     holds,
     in_silence,
     offered,
-    put,
-    reread,
     rows_of,
     saved,
     stated,
     traced,
-    twin,
     unless,
 )
 from tequio.formalities.tests.worlds_signing import make_pdf
@@ -32,6 +28,7 @@ from tequio.forum.tests import halls
 from tequio.forum.tests.worlds_governance import begin_reform, draft_rules, enact_rules, propose_rules
 from tequio.gatherings.tests import worlds as gatherings
 from tequio.kit.canonical import encode_document
+from tequio.people.tests.rows import DAY, clone, put, reread
 from tests.refusals import refused
 
 w = halls.ended
@@ -51,7 +48,7 @@ def test_each_state_of_a_version_allows_its_own_steps(w):
 def test_one_version_at_a_time_is_written_proposed_and_withdrawn(w):
     with refused("of this body", "reform"):
         draft_rules(w, AT, reform=w.far.reform)
-    said = {"title": "Reglas", "clauses": "Una.", "changes": "Todo.", "reform": twin(w.far.reform, body=w.body)}
+    said = {"title": "Reglas", "clauses": "Una.", "changes": "Todo.", "reform": clone(w.far.reform, body=w.body)}
     charter = draft_rules(w, AT - DAY, **said)
     with in_silence():
         actions.change_charter(charter=charter, values=said | {"revision": 0}, actor=w.keeper, at=AT - DAY)
@@ -110,8 +107,8 @@ def test_versions_come_into_force_in_their_order_even_on_one_day(w):
 
 def test_the_titulars_of_today_sign_and_all_of_them_must(w, monkeypatch):
     monkeypatch.setattr(exports, "write_rules", lambda *_said: make_pdf())
-    twin(w.holder, capacity="substitute")
-    twin(w.holder, ended_at=AT)
+    clone(w.holder, capacity="substitute")
+    clone(w.holder, ended_at=AT)
     put(w.seats[2], ends_on=TODAY - DAY)
     put(w.holder, name="Persona Dos")
     charter = actions.ask_signatures(charter=propose_rules(w, AT), **w.who)
@@ -129,7 +126,7 @@ def test_the_titulars_of_today_sign_and_all_of_them_must(w, monkeypatch):
 
 
 def test_no_draft_is_listed_named_or_printed(w):
-    charter, reform = twin(w.far.proposal, body=w.body), twin(w.far.reform, body=w.body)
+    charter, reform = clone(w.far.proposal, body=w.body), clone(w.far.reform, body=w.body)
 
     def panel(name):
         return slots.tell_rules(w.body, w.citizen, AT).told[name]

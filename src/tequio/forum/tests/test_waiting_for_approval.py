@@ -8,7 +8,7 @@ from functools import partial
 import pytest
 
 from tequio.consultations.cocreation.actions import link_origin
-from tequio.formalities.tests.checks import AT, DAY, SECOND, TODAY, each, offered, put, reread, saved, unless, what_if
+from tequio.formalities.tests.checks import AT, TODAY, each, offered, saved, unless, what_if
 from tequio.forum.approvals import queries
 from tequio.forum.forms import BodyForm
 from tequio.forum.tests.worlds_bodies import coalition, draft_body
@@ -18,6 +18,7 @@ from tequio.gatherings.tests import worlds_forum
 from tequio.kit.approval import find_approval
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY, SECOND, put, reread
 from tequio.plans import actions as plans
 from tequio.plans.models import PublicReview
 from tequio.plans.tests import worlds as plan_worlds

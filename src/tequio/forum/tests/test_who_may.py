@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 from django.http import Http404
 
-from tequio.formalities.tests.checks import AT, TODAY, deny_all, put, request_of
+from tequio.formalities.tests.checks import AT, TODAY, deny_all, request_of
 from tequio.forum import actions, queries
 from tequio.forum.acts import actions as acts
 from tequio.forum.acts.models import Act
@@ -32,6 +32,7 @@ from tequio.forum.sessions.queries import find_session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.forum.tests import halls
 from tequio.people.queries import Bequest
+from tequio.people.tests.rows import put
 
 w = halls.ended
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from functools import partial
 from typing import Any
 from unittest.mock import Mock
@@ -15,15 +15,16 @@ from tequio.gatherings.models import Gathering, Lesson
 from tequio.gatherings.queries.findable import findable_gatherings
 from tequio.gatherings.tests import worlds
 from tequio.gatherings.tests.worlds_forum import browser, forum
-from tequio.gatherings.tests.worlds_places import last_fact, last_trace, put, stored
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
 from tequio.people.tests import worlds as people
+from tequio.people.tests.facts import last_fact, last_trace
+from tequio.people.tests.rows import DAY, put, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tequio.record import queries as record
 from tests.refusals import denied, refused
 
-DAY, TODAY = timedelta(days=1), date(2023, 6, 12)
+TODAY = date(2023, 6, 12)
 SAID = {"kind": "forum", "title": "Foro", "hours": "10 a 12", "venue": "Kiosco", "url": "https://example.org/sala"}
 SAID |= {"accessibility": "Rampa", "purpose": "Oír", "presence": "both", "region": "Sur"}
 FLAGS = {"on_implementation": True, "is_for_servants": True}
@@ -70,11 +71,11 @@ def test_a_public_one_changes_with_a_reason_and_a_reason_alone_changes_nothing(w
 
     met = change(values={"kind": "meeting", "on": TODAY + 3 * DAY}, reason="Llueve.")
 
-    assert stored(met, "kind reason revision changed_at") == ("meeting", "Llueve.", 1, at + DAY)
+    assert read_columns(met, "kind reason revision changed_at") == ("meeting", "Llueve.", 1, at + DAY)
     said = {"on": "2023-06-15", "text": queries.write_text(met)[1], "why": hash_text("Llueve.")}
     assert last_fact(met) == ("gathering-corrected", said)
     actions.cancel_gathering(gathering=met, reason="No hay sala.", actor=world.coordination, at=at + 2 * DAY)
-    assert stored(met, "state changed_at") == ("cancelled", at + 2 * DAY)
+    assert read_columns(met, "state changed_at") == ("cancelled", at + 2 * DAY)
     assert last_fact(met) == ("gathering-cancelled", {"on": "2023-06-15", "why": hash_text("No hay sala.")})
 
 

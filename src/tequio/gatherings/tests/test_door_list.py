@@ -17,11 +17,11 @@ from tequio.gatherings.registration import actions, exports, forms, queries, tas
 from tequio.gatherings.registration.models import Seating
 from tequio.gatherings.registration.views import door
 from tequio.gatherings.tests.worlds_forum import browser, enlist, forum, offer, register, table, walk_in
-from tequio.gatherings.tests.worlds_places import last_trace, put, stored
 from tequio.kit import clock
+from tequio.people.tests.facts import last_trace
+from tequio.people.tests.rows import DAY, put, read_columns
 from tests.refusals import denied, refused
 
-DAY = timedelta(days=1)
 PERSONAL = "name plain_name email language needs code other_institution"
 
 
@@ -96,7 +96,7 @@ def test_an_arrival_is_noted_once_with_its_table_and_can_be_undone(world: Any, a
     with refused("table of this gathering", "table"):
         arrive(table=met.tables.create(number=2, theme="Reservada"))
 
-    assert (arrive(table=water), arrive(table=None), stored(ana, "has_arrived table")) == (
+    assert (arrive(table=water), arrive(table=None), read_columns(ana, "has_arrived table")) == (
         True,
         False,
         (True, water.pk),
@@ -117,7 +117,7 @@ def test_an_arrival_is_noted_once_with_its_table_and_can_be_undone(world: Any, a
         with denied("opens on the day"):
             act(actor=world.coordination, at=at - DAY)
     actions.undo_check_in(registration=ana, **world.by)
-    assert (stored(ana, "has_arrived"), last_trace(met)[1]["has_arrived"]) == (False, False)
+    assert (read_columns(ana, "has_arrived"), last_trace(met)[1]["has_arrived"]) == (False, False)
     undone = {"key": "a" * 10, "code": "abc123", "is_undone": True}
     assert actions.take_notes(seating=seating, notes=[undone], **world.by) == []
     assert forms.NotesForm({"notes": json.dumps([undone] * 200)}).is_valid()
@@ -151,12 +151,12 @@ def test_whoever_came_and_leaves_the_list_stays_counted_without_a_name(world: An
     own, late = (put(register(seating, at, n, needs="Rampa")[0], has_arrived=True) for n in range(2))
     with patch.object(queries.erasers, "ask") as erase:
         actions.cancel_registration(registration=own, has_link=True, **world.by)
-    assert (list(erase.call_args.args[0]), stored(late, "name")) == ([own], "Vecina 1")
+    assert (list(erase.call_args.args[0]), read_columns(late, "name")) == ([own], "Vecina 1")
     put(seating.gathering, state="reported")
     actions.cancel_registration(registration=late, **world.by)
 
     for one in (own, late):
-        assert (set(stored(one, PERSONAL)), one.links.count()) == ({""}, 0)
+        assert (set(read_columns(one, PERSONAL)), one.links.count()) == ({""}, 0)
     with refused("cancelled or erased"):
         actions.cancel_registration(registration=own, **world.by)
 
@@ -180,6 +180,10 @@ def test_names_go_after_their_last_day_with_all_that_the_absent_said(world: Any,
         tasks.erase_expired_names.call()
 
     assert (list(each.call_args.args[0]), whole.call_count) == ([came, absent], 1)
-    assert (set(stored(came, PERSONAL)), stored(came, "sex table")) == ({""}, ("women", said["table"].pk))
-    assert (stored(absent, "name sex institution table"), absent.links.count()) == (("", "", None, None), 0)
-    assert (stored(other, "name"), other.links.count(), queries.find_expired(at + 31 * DAY)) == ("Vecina 2", 1, [])
+    assert (set(read_columns(came, PERSONAL)), read_columns(came, "sex table")) == ({""}, ("women", said["table"].pk))
+    assert (read_columns(absent, "name sex institution table"), absent.links.count()) == (("", "", None, None), 0)
+    assert (read_columns(other, "name"), other.links.count(), queries.find_expired(at + 31 * DAY)) == (
+        "Vecina 2",
+        1,
+        [],
+    )

@@ -18,13 +18,14 @@ from tequio.gatherings.registration import actions, exports, forms, policies, qu
 from tequio.gatherings.registration.actions import _letters, places
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.tests.worlds_forum import enlist, forum, offer, register
-from tequio.gatherings.tests.worlds_places import last_fact, last_trace, put, stored
 from tequio.kit import clock
+from tequio.people.tests.facts import last_fact, last_trace
+from tequio.people.tests.rows import DAY, put, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tequio.record import queries as record
 from tests.refusals import denied, refused
 
-DAY, TODAY = timedelta(days=1), date(2023, 6, 12)
+TODAY = date(2023, 6, 12)
 
 
 @pytest.fixture
@@ -48,17 +49,17 @@ def test_terms_reach_their_limits_and_only_the_reminder_changes_in_private(world
         with refused("Write a number", field):
             terms(**{field: wrong})
     seating = terms(remind_days=30)
-    assert stored(seating, "places closes_on keep_days remind_days") == (10_000, TODAY, 365, 30)
+    assert read_columns(seating, "places closes_on keep_days remind_days") == (10_000, TODAY, 365, 30)
     assert last_fact(met) == ("registration-offered", {"places": 10_000, "closes_on": "2023-06-12", "keep_days": 365})
 
     terms(remind_days=0)
-    assert (stored(terms(), "remind_days"), last_trace(met)) == (0, ("reminder-set", {"days": 0}))
+    assert (read_columns(terms(), "remind_days"), last_trace(met)) == (0, ("reminder-set", {"days": 0}))
     assert record.count_entries("gatherings.registration-offered") == 1
-    assert stored(terms(keep_days=1), "keep_days") == 1
+    assert read_columns(terms(keep_days=1), "keep_days") == 1
     enlist(terms(), 5)
     enlist(seating, standing="walk-in")
-    assert stored(terms(closes_on=TODAY - DAY), "closes_on") == TODAY - DAY
-    assert stored(terms(places=5), "places") == 5
+    assert read_columns(terms(closes_on=TODAY - DAY), "closes_on") == TODAY - DAY
+    assert read_columns(terms(places=5), "places") == 5
     assert forms.TermsForm(gathering=met).initial == {
         "places": 5,
         "closes_on": TODAY,
@@ -94,7 +95,7 @@ def test_a_free_place_goes_to_the_first_who_still_waits(world: Any, at: datetime
 
     put(met, state="announced")
     register(seating, at, 5)
-    assert stored(third, "standing") == "placed"
+    assert read_columns(third, "standing") == "placed"
 
 
 def test_the_public_is_invited_while_anybody_may_register(world: Any, at: datetime) -> None:
@@ -147,7 +148,7 @@ def test_the_reminder_leaves_once_for_each_day_from_nine_on(world: Any, at: date
     tasks.remind_of_gatherings.call()
     actions.remind_registered(seating=seating, **world.by)
 
-    assert (mails, stored(seating, "reminded_of")) == ([(placed.pk, "reminder")], met.on)
+    assert (mails, read_columns(seating, "reminded_of")) == ([(placed.pk, "reminder")], met.on)
     put(met, on=TODAY + DAY)
     assert queries.find_unreminded(at) == [seating]
     put(met, state="cancelled")

@@ -16,13 +16,15 @@ from tequio.gatherings.models import Gathering, Lesson
 from tequio.gatherings.queries import laying
 from tequio.gatherings.queries.findable import findable_gatherings
 from tequio.gatherings.tests import worlds
-from tequio.gatherings.tests.worlds_places import last_fact, put, row_of, stored
+from tequio.gatherings.tests.worlds_places import row_of
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import DAY, put, read_columns
 from tequio.record import queries as record
 from tests.refusals import denied, refused
 
-DAY, TODAY = timedelta(days=1), date(2023, 6, 12)
+TODAY = date(2023, 6, 12)
 NIGHT = timedelta(hours=12)  # the same day in the place, and the next in UTC
 MEDIA = {"sector": "media", "women": 1, "men": 2, "other": 4, "unsaid": 8}
 UNSORTED = {"sector": "unsorted", "women": 100_000, "men": 0, "other": 0, "unsaid": 0}
@@ -105,7 +107,7 @@ def test_a_correction_keeps_its_tasks_and_drops_the_lessons_that_it_leaves_out(
     correct(lessons=lessons[1:])
 
     assert list(met.lessons.values_list("pk", "order", "owner")) == [(lessons[1]["pk"], 1, met.convener_id)]
-    assert (stored(met, "reason revision"), last_fact(met)[0]) == (("Sobra.", 2), "gathering-corrected")
+    assert (read_columns(met, "reason revision"), last_fact(met)[0]) == (("Sobra.", 2), "gathering-corrected")
     with refused("saved this meanwhile"):
         correct(lessons=lessons)
     assert (
@@ -162,7 +164,7 @@ def test_a_recommendation_is_given_settled_and_opened_again(world: Any, at: date
     lesson = actions.add_lesson(jurisdiction=place, values=said, **night)
     assign = partial(actions.assign_recommendation, lesson=lesson, owner=culture, due_on=TODAY, **night)
     settle = partial(actions.settle_recommendation, lesson=lesson, outcome=" Hecho. ", **night)
-    assert stored(lesson, "addressee source said_on") == ("Todos", "Informe", TODAY)
+    assert read_columns(lesson, "addressee source said_on") == ("Todos", "Informe", TODAY)
     assert last_fact(place) == (
         "lesson-added",
         {"lesson": lesson.urn, "kind": "recommendation", "text": hash_text("Escuchar")},
@@ -176,11 +178,11 @@ def test_a_recommendation_is_given_settled_and_opened_again(world: Any, at: date
     assert [assign().is_late(day) for day in (TODAY, TODAY + DAY)] == [False, True]
     assert record.count_entries("gatherings.recommendation-assigned") == 1
     assert not settle().is_late(TODAY + DAY)
-    assert stored(lesson, "outcome settled_on") == ("Hecho.", TODAY)
+    assert read_columns(lesson, "outcome settled_on") == ("Hecho.", TODAY)
     assert last_fact(place) == ("recommendation-settled", {"lesson": lesson.urn, "text": hash_text("Hecho.")})
     with denied("Nobody is waiting"):
         settle()
-    assert stored(assign(), "outcome settled_on") == ("", None)
+    assert read_columns(assign(), "outcome settled_on") == ("", None)
 
 
 def test_only_a_public_recommendation_is_owed_and_by_whoever_answers_for_its_owner(

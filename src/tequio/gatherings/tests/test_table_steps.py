@@ -16,8 +16,9 @@ from tequio.gatherings.tables import actions, policies, queries
 from tequio.gatherings.tables.forms import TableForm
 from tequio.gatherings.tables.lists import TABLES
 from tequio.gatherings.tests.worlds_forum import enlist, forum, offer, table
-from tequio.gatherings.tests.worlds_places import last_fact, last_trace, put
 from tequio.kit.actor import SYSTEM
+from tequio.people.tests.facts import last_fact, last_trace
+from tequio.people.tests.rows import put
 from tequio.people.tests.worlds import STRANGER
 from tequio.record import queries as record
 from tests.refusals import denied, refused

@@ -8,7 +8,6 @@ from typing import Any
 
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
-from tequio.record import queries as record
 
 
 @kept
@@ -17,31 +16,6 @@ def two_places(at: datetime) -> SimpleNamespace:
     world = people.nuevo_leon(at)
     world.far, world.by = people.mexico(at), {"actor": world.coordination, "at": at}
     return world
-
-
-def stored(row: Any, names: str) -> Any:
-    """Read some columns of a row from the database."""
-    return type(row).objects.values_list(*names.split(), flat=" " not in names).get(pk=row.pk)
-
-
-def put(row: Any, **columns: Any) -> Any:
-    """Change a row behind the back of the actions."""
-    type(row).objects.filter(pk=row.pk).update(**columns)
-    for name, value in columns.items():
-        setattr(row, name, value)
-    return row
-
-
-def last_fact(subject: Any) -> tuple[str, Any]:
-    """Return the name and the data of the newest public fact about something."""
-    entry = record.feed().filter(subject=subject.urn)[0]
-    return entry.type.partition(".")[2], entry.stated.data
-
-
-def last_trace(subject: Any) -> tuple[str, Any]:
-    """Return the name and the data of the newest private trace about something."""
-    trace = record.trail_of(subject.urn)[0]
-    return trace.type.partition(".")[2], trace.data
 
 
 def row_of(listing: Any, thing: Any) -> dict[str, Any]:

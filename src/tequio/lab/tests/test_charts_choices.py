@@ -23,14 +23,8 @@ from tequio.lab.questions.queries.headings import head_sql
 from tequio.lab.questions.queries.starting import list_examples
 from tequio.lab.questions.queries.teaching import explain_mistake
 from tequio.lab.tests import worlds
-from tequio.lab.tests.worlds_running import (
-    DAY,
-    alter,
-    asking,
-    context_of,
-    place_work,
-    running,
-)
+from tequio.lab.tests.worlds_running import asking, context_of, place_work, running
+from tequio.people.tests.rows import DAY, alter
 from tequio.people.tests.worlds import STRANGER
 from tequio.tables.query.refused import Refused as Mistaken
 

@@ -28,17 +28,9 @@ from tequio.lab.stories.models import Story
 from tequio.lab.stories.queries.figures import answer_stories
 from tequio.lab.stories.queries.pinning import pin_addresses
 from tequio.lab.tests import worlds_maps
-from tequio.lab.tests.worlds_running import (
-    DAY,
-    SECOND,
-    alter,
-    asking,
-    manage,
-    place_work,
-    running,
-    stored,
-)
+from tequio.lab.tests.worlds_running import asking, manage, place_work, running
 from tequio.lab.tests.worlds_servers import WELLS, collect
+from tequio.people.tests.rows import DAY, SECOND, alter, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tests.refusals import refused
 
@@ -59,7 +51,7 @@ def test_each_author_has_one_reading_that_waits_and_few_private_copies(world, at
     theirs, _replaced, reading = ask(work=other), ask(work=work), ask(work=work)
     for copied in (Copied({"protocol": "WFS"}, b"{}"), Copied({"trouble": "large"})):
         manage(world, actions.keep_reading, reading=reading, copied=copied, actor=SYSTEM, at=at + DAY)
-    assert stored(reading, "name box trouble at blob") == ("pozos", [1, 2, 3, 4], "", at + DAY, hash_text("{}"))
+    assert read_columns(reading, "name box trouble at blob") == ("pozos", [1, 2, 3, 4], "", at + DAY, hash_text("{}"))
     assert list(readings_of(work)) == list(Reading.objects.usable()) == [reading]
     with refused("1 unpublished copies"):
         ask(work=work)

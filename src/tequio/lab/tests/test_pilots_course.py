@@ -18,18 +18,9 @@ from tequio.lab.pilots.queries import telling
 from tequio.lab.pilots.queries.course import Course, follow_promise
 from tequio.lab.programme.models import Team
 from tequio.lab.tests import worlds_pilots
-from tequio.lab.tests.worlds_running import (
-    DAY,
-    addressees,
-    alter,
-    asking,
-    facts,
-    manage,
-    offered,
-    place_work,
-    running,
-    stored,
-)
+from tequio.lab.tests.worlds_running import addressees, asking, manage, offered, place_work, running
+from tequio.people.tests.facts import facts
+from tequio.people.tests.rows import DAY, alter, read_columns
 from tequio.people.tests.worlds import STRANGER, officer
 from tequio.plans.models import Template
 from tequio.plans.tests import worlds as planned
@@ -94,17 +85,17 @@ def test_it_is_in_the_stage_after_the_last_that_was_done_unless_it_is_stopped(wo
     assert [addressees(reactions.tell_team, one, at) for one in (made, pilot)] == [["ciudadania"], []]
     assert [telling.describe_proof(made)[one] for one in ("kind", "credit")] == ["prototype", pilot.team.title]
     stopped = manage(world, actions.stop_pilot, pilot=pilot, reason="Sin datos.")
-    assert (stands(99), stored(pilot, "stopped_on why_stopped revision")) == (
+    assert (stands(99), read_columns(pilot, "stopped_on why_stopped revision")) == (
         (None, 0),
         (at.date(), "Sin datos.", pilot.revision + 1),
     )
-    assert facts("pilot-stopped") == [{"text": stopped.write_text()[1]}] != [{"text": pilot.write_text()[1]}]
+    assert facts("lab.pilot-stopped") == [{"text": stopped.write_text()[1]}] != [{"text": pilot.write_text()[1]}]
     with denied("not under way"):
         actions.evaluate_pilot(pilot=pilot, commitment=world.lab, criteria=["Sirve"], ends_on=at.date(), **world.by)
     assert not policies.can_stop_pilot(world.coordination, stopped)
     for _twice in range(2):
         manage(world, actions.resume_pilot, pilot=pilot)
-    assert facts("pilot-resumed") == [{"text": pilot.write_text()[1]}]
+    assert facts("lab.pilot-resumed") == [{"text": pilot.write_text()[1]}]
 
 
 def test_one_with_results_gets_one_evaluation_and_a_withdrawn_one_gets_nothing(world, at):
@@ -114,8 +105,8 @@ def test_one_with_results_gets_one_evaluation_and_a_withdrawn_one_gets_nothing(w
     pilot = manage(
         world, actions.evaluate_pilot, pilot=pilot, commitment=world.lab, criteria=["Sirve"], ends_on=at.date() + DAY
     )
-    assert stored(pilot.evaluation, "thing starts_on ends_on") == (pilot.title, at.date(), at.date() + DAY)
-    assert [one["evaluation"] for one in facts("pilot-put-to-evaluation")] == [pilot.evaluation.urn]
+    assert read_columns(pilot.evaluation, "thing starts_on ends_on") == (pilot.title, at.date(), at.date() + DAY)
+    assert [one["evaluation"] for one in facts("lab.pilot-put-to-evaluation")] == [pilot.evaluation.urn]
     assert not any(
         (
             policies.can_evaluate_pilot(world.coordination, pilot),
@@ -187,8 +178,8 @@ def test_an_offer_is_answered_by_its_institution_and_goes_to_one_at_a_time(later
         reply(later, revision=0)
     for reason, days in (("No.", 0), ("Sin personal.", 1), ("Sin personal.", 1)):
         offer = reply(later, "declined", reason, at=at + days * DAY)
-    assert stored(offer, "answer reply answered_on") == ("declined", "Sin personal.", at.date())
-    assert facts("handover-answered")[1:] == [{"text": offer.write_text()[1], "is_accepted": False}]
+    assert read_columns(offer, "answer reply answered_on") == ("declined", "Sin personal.", at.date())
+    assert facts("lab.handover-answered")[1:] == [{"text": offer.write_text()[1], "is_accepted": False}]
     assert not any(
         (
             owed(later.liaison, at),
@@ -234,20 +225,23 @@ def test_what_was_adopted_is_owed_until_it_is_a_public_promise(later, at):
         {},
         1,
     )
-    assert stored(draft.milestones.get(), "start end") == (at.date(), at.date() + DAY)
+    assert read_columns(draft.milestones.get(), "start end") == (at.date(), at.date() + DAY)
     assert bodies_of_milestone(draft.milestones.get()) == {later.institutions.culture.pk}
     assert list(forms.NewMilestoneForm(None, handover=offer, actor=later.liaison).fields["commitment"].queryset) == [
         draft
     ]
     assert plan(actions.adopt_as_milestone, commitment=draft, title="Medir", ends_on=at.date()).promise.title == "Medir"
-    assert stored(reply(later, "declined"), "became commitment milestone") == ("", None, None)
+    assert read_columns(reply(later, "declined"), "became commitment milestone") == ("", None, None)
     reply(later)
     leaf = planned.milestone(later.lab, "Informe")
     with refused("unfinished milestone", "milestone"):
         plan(actions.adopt_in_milestone, milestone=later.sheet.milestones.first())
     for actor in (later.liaison, later.coordination):
         offer = plan(actions.adopt_in_milestone, milestone=leaf, actor=actor)
-    assert (facts("handover-planned")[2:], offer.public_data["became"]) == ([{"text": offer.write_text()[1]}], leaf.urn)
+    assert (facts("lab.handover-planned")[2:], offer.public_data["became"]) == (
+        [{"text": offer.write_text()[1]}],
+        leaf.urn,
+    )
     assert (follow_promise(offer, at)["promise"], owed(later.liaison, at)) == (leaf, [])
     assert {one.commitment for one in telling.milestones_to_join(offer)} == {later.lab}
     assert not policies.can_plan_handover(later.liaison, offer)

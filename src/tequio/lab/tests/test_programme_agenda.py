@@ -16,19 +16,10 @@ from tequio.lab.programme.models import Booking, Space
 from tequio.lab.programme.queries.agenda import read_week
 from tequio.lab.programme.views import bookings as views
 from tequio.lab.tests.worlds_programme import LINK
-from tequio.lab.tests.worlds_running import (
-    DAY,
-    SECOND,
-    alter,
-    asking,
-    context_of,
-    manage,
-    place_work,
-    running,
-    stored,
-    traces,
-)
+from tequio.lab.tests.worlds_running import asking, context_of, manage, place_work, running
 from tequio.people.models import Jurisdiction
+from tequio.people.tests.facts import traces
+from tequio.people.tests.rows import DAY, SECOND, alter, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tests.refusals import refused
 
@@ -119,8 +110,8 @@ def test_a_booking_is_private_and_follows_its_space(world, at, monkeypatch):
     for state, is_cancelled in (("published", False), ("withdrawn", True)):
         alter(space, state=state, reason="Obras")
         reactions.tell_of_space(SimpleNamespace(subject=space.urn, at=at))
-        assert stored(own, "is_cancelled reason") == (is_cancelled, "Obras")
-    assert [stored(one, "revision reason needs") for one in (own, plain, foreign)] == [
+        assert read_columns(own, "is_cancelled reason") == (is_cancelled, "Obras")
+    assert [read_columns(one, "revision reason needs") for one in (own, plain, foreign)] == [
         (3, "Obras", ""),
         (1, "", ""),
         (0, "", "Rampa"),
@@ -130,7 +121,7 @@ def test_a_booking_is_private_and_follows_its_space(world, at, monkeypatch):
         one in mail.outbox[0].alternatives[-1].content
         for one in ("DTSTART:20230613T160000Z", "DTEND:20230613T170000Z", "LOCATION:Calle Uno")
     )
-    assert len(traces(space, "bookings-changed")) == 7
+    assert len(traces(space, "lab.bookings-changed")) == 7
     assert not any(
         policies.can_book_space(*one)
         for one in ((world.citizen, space), (world.citizen, Space(state="published")), (STRANGER, foreign.space))

@@ -17,18 +17,9 @@ from tequio.lab.programme.models import Challenge, Member, Mentor, Programme, Sp
 from tequio.lab.programme.views.teams import show_roster
 from tequio.lab.queries import describe_outgoing, waiting_works
 from tequio.lab.tests.worlds_programme import join
-from tequio.lab.tests.worlds_running import (
-    DAY,
-    SECOND,
-    alter,
-    asking,
-    context_of,
-    facts,
-    manage,
-    place_work,
-    running,
-    stored,
-)
+from tequio.lab.tests.worlds_running import asking, context_of, manage, place_work, running
+from tequio.people.tests.facts import facts
+from tequio.people.tests.rows import DAY, SECOND, alter, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tequio.record.queries import feed
 from tests.refusals import denied, refused
@@ -63,7 +54,7 @@ def test_a_name_is_public_once_its_member_is_admitted_and_that_very_name_was_rea
     def named():
         return queries.list_credits(team), waiting_works(world.jurisdiction).count()
 
-    assert stored(member, "name presence note saved_at") == ("Ana Luz", "remote", "Mapas", at + DAY)
+    assert read_columns(member, "name presence note saved_at") == ("Ana Luz", "remote", "Mapas", at + DAY)
     assert (news(), named(), queries.is_of_team(who, team)) == (["ciudadania asked"], ([], 0), False)
     assert "members" not in context_of(show_roster, asking(world, who), team.public_id)
     shown = context_of(show_roster, asking(world, world.citizen), team.public_id)
@@ -113,7 +104,7 @@ def test_only_taking_a_member_out_ends_the_invitation(world, at, news, monkeypat
 
     def remove(whom, actor):
         manage(world, actions.remove_member, team=team, account=whom.user.pk, actor=actor)
-        return news(), *stored(team, "invited_at")
+        return news(), read_columns(team, "invited_at")
 
     assert remove(world.other_liaison, world.liaison) == (["otro.enlace declined"], at)
     assert remove(world.other_liaison, world.liaison) == remove(world.citizen, world.citizen) == ([], at)
@@ -121,7 +112,7 @@ def test_only_taking_a_member_out_ends_the_invitation(world, at, news, monkeypat
     assert not policies.is_invited(
         actions.renew_invitation(team=team, actor=world.coordination, at=at + DAY), secret, at
     )
-    assert stored(actions.renew_invitation(team=team, is_open=False, **world.by), "invited_at") == (None,)
+    assert read_columns(actions.renew_invitation(team=team, is_open=False, **world.by), "invited_at") is None
 
 
 def test_a_programme_offers_its_own_mentors_and_its_open_calls(world, at, news):
@@ -168,7 +159,7 @@ def test_a_programme_offers_its_own_mentors_and_its_open_calls(world, at, news):
         [],
     )
     slots.forget_member(world.liaison.user, SYSTEM, at)
-    assert (team.mentors.count(), len(facts("credits-renewed"))) == (0, 2)
+    assert (team.mentors.count(), len(facts("lab.credits-renewed"))) == (0, 2)
 
 
 def test_requests_last_sixty_days_and_members_who_are_not_named_two_years(world, at):

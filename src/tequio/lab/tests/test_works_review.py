@@ -20,19 +20,9 @@ from tequio.lab.questions.models import Asking
 from tequio.lab.stories.models import Story
 from tequio.lab.tests import worlds
 from tequio.lab.tests.worlds import INITIATIVE
-from tequio.lab.tests.worlds_running import (
-    DAY,
-    addressees,
-    alter,
-    asking,
-    context_of,
-    facts,
-    manage,
-    place_work,
-    running,
-    stored,
-    traces,
-)
+from tequio.lab.tests.worlds_running import addressees, asking, context_of, manage, place_work, running
+from tequio.people.tests.facts import facts, traces
+from tequio.people.tests.rows import DAY, alter, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tests.refusals import denied, refused
 
@@ -71,7 +61,7 @@ def test_a_draft_is_seen_by_the_coordination_only_while_it_waits(world, at):
             action(work=work, **by)
     for when in (at, at + DAY):
         manage(world, actions.send_work, work=work, actor=world.citizen, at=when)
-    assert (readers(), stored(work, "sent_at sender"), len(traces(work, "work-sent"))) == (
+    assert (readers(), read_columns(work, "sent_at sender"), len(traces(work, "lab.work-sent"))) == (
         [world.citizen, world.coordination],
         (at, world.citizen.user.pk),
         1,
@@ -88,16 +78,16 @@ def test_a_draft_is_seen_by_the_coordination_only_while_it_waits(world, at):
     with denied("Only those who made"):
         actions.recall_work(work=work, **world.by)
     manage(world, actions.return_work, work=work, reason="Falta.")
-    assert (readers(), stored(work, "objection")) == ([world.citizen], ("Falta.",))
+    assert (readers(), read_columns(work, "objection")) == ([world.citizen], "Falta.")
     assert actions.send_work(work=work, **world.own).objection == ""
     actions.recall_work(work=work, **world.own)
     actions.delete_work(work=work, **world.own)
-    assert [len(traces(work, f"work-{one}")) for one in ("drafted", "returned", "recalled", "deleted")] == [1] * 4
+    assert [len(traces(work, f"lab.work-{one}")) for one in ("drafted", "returned", "recalled", "deleted")] == [1] * 4
 
 
 def test_a_correction_gathers_its_changes_and_is_published_whole(world, at):
     work = worlds.publish(world, at, Initiative, world.citizen, **INITIATIVE, credit="Ana.", outcome="Uno\nDos")
-    assert facts("work-published")[-1] == {"text": work.write_text()[1]}
+    assert facts("lab.work-published")[-1] == {"text": work.write_text()[1]}
     assert queries.cite_work(work).startswith("Ana. (2023). Alerta de fugas [")
     assert actions.send_work(work=work, **world.own).sent_at is None
     propose = partial(actions.change_work, work=work, reason="Errata.", **world.own)
@@ -105,7 +95,7 @@ def test_a_correction_gathers_its_changes_and_is_published_whole(world, at):
     assert propose(values={"title": work.title}).proposal == {}
     propose(values={"outcome": "Uno\nTres"})
     proposed = propose(values={"credit": "Eva"}, at=at + DAY)
-    assert (stored(work, "credit outcome sent_at"), [one[1:] for one in queries.list_differences(proposed)]) == (
+    assert (read_columns(work, "credit outcome sent_at"), [one[1:] for one in queries.list_differences(proposed)]) == (
         ("Ana.", "Uno\nDos", at),
         [("Ana.", "Eva"), ("Dos", "Tres")],
     )
@@ -120,7 +110,7 @@ def test_a_correction_gathers_its_changes_and_is_published_whole(world, at):
         propose(values={"title": "Otra"}, revision=proposed.revision)
     for _twice in range(2):
         work = manage(world, actions.publish_work, work=work, at=at + DAY)
-    assert stored(work, "credit outcome licence reason published_at sent_at proposal") == (
+    assert read_columns(work, "credit outcome licence reason published_at sent_at proposal") == (
         "Eva",
         "Uno\nTres",
         "MIT",
@@ -129,12 +119,12 @@ def test_a_correction_gathers_its_changes_and_is_published_whole(world, at):
         None,
         {},
     )
-    assert facts("work-corrected")[1:] == [{"text": work.write_text()[1], "why": hash_text("Errata.")}]
+    assert facts("lab.work-corrected")[1:] == [{"text": work.write_text()[1], "why": hash_text("Errata.")}]
     propose(values={"title": "Otra"})
     with denied("It was public"):
         actions.delete_work(work=work, **world.own)
     manage(world, actions.withdraw_work, work=work, reason="Sobra.")
-    assert (stored(work, "reason credit sent_at proposal"), facts("work-withdrawn")) == (
+    assert (read_columns(work, "reason credit sent_at proposal"), facts("lab.work-withdrawn")) == (
         ("Sobra.", "", None, {}),
         [{"why": hash_text("Sobra.")}],
     )
@@ -152,11 +142,11 @@ def test_a_credit_goes_at_once_from_a_work_and_from_its_correction(world, at):
     ):
         for _twice in range(2):
             manage(world, actions.erase_credit, work=work, **world.own)
-        assert (stored(work, "credit revision sent_at"), "Eva" in str(stored(work, "proposal"))) == (
+        assert (read_columns(work, "credit revision sent_at"), "Eva" in str(read_columns(work, "proposal"))) == (
             ("", 1, sent),
             False,
         )
-    assert len(facts("credit-erased")) == 1
+    assert len(facts("lab.credit-erased")) == 1
     other = make(author=world.liaison.user)
     slots.erase_credit_again("lab.work-published", {"subject": other.urn, "at": at.isoformat()})
     slots.erase_credit_again("lab.credit-erased", {"subject": work.urn, "at": at.isoformat()})
@@ -164,7 +154,7 @@ def test_a_credit_goes_at_once_from_a_work_and_from_its_correction(world, at):
     teams = place_work(world, Prototype, pilot=world.pilot, author=world.citizen.user, state="draft")
     assert not policies.is_author(STRANGER, Work())
     slots.forget_author(world.citizen.user, world.citizen, at)
-    assert (Work.objects.get(state="draft").pk, stored(other, "credit")) == (teams.pk, ("Ana",))
+    assert (Work.objects.get(state="draft").pk, read_columns(other, "credit")) == (teams.pk, "Ana")
 
 
 def test_drafts_are_few_and_only_what_stands_is_forked_and_counted(world, at, monkeypatch):
@@ -172,7 +162,7 @@ def test_drafts_are_few_and_only_what_stands_is_forked_and_counted(world, at, mo
     first, place = place_work(world, Map, summary="Pozos", credit="Ana"), world.jurisdiction
     fork = partial(actions.draft_work, kind=Map, jurisdiction=place, values={"title": "Mío"}, origin=first)
     made = [fork(**by) for by in (world.by, world.by, world.own)]
-    assert stored(made[2], "title summary credit origin") == ("Mío", "Pozos", "", first.pk)
+    assert read_columns(made[2], "title summary credit origin") == ("Mío", "Pozos", "", first.pk)
     assert made[2].public_data["origin"] == first.urn
     with refused("1 drafts already"):
         fork(**world.own)
@@ -230,21 +220,23 @@ def test_an_erasure_withdraws_what_is_left_empty_and_corrects_the_rest(world, at
     version.standing = "erased"
     manage(world, actions.clear_work, work=drawn, version=version, is_repeated=True)
     slots.forget_version(version, False, world.coordination, at)
-    assert [stored(one, "state wish credit sent_at proposal revision") for one in (chart, draft, moving, clean)] == [
+    assert [
+        read_columns(one, "state wish credit sent_at proposal revision") for one in (chart, draft, moving, clean)
+    ] == [
         ("withdrawn", "", "", None, {}, 1),
         ("draft", "", "Ana", None, {}, 1),
         ("published", "tema=Luz", "Ana", None, {}, 1),
         ("published", "", "Ana", None, {}, 0),
     ]
     left = [layers[0] | {"style": "one", "column": "", "label": ""}, layers[1]]
-    assert stored(story, "state text maps objection proposal") == (
+    assert read_columns(story, "state text maps objection proposal") == (
         "published",
         f"[cifra 1]: {bare}{foot}",
         {"a": left},
         "",
         {"summary": f"Ve ({bare})."},
     )
-    assert stored(drawn, "layers") == (left,)
-    assert [one["why"] for one in facts("work-withdrawn") + facts("work-corrected")] == [
-        hash_text(*stored(story, "reason"))
+    assert read_columns(drawn, "layers") == left
+    assert [one["why"] for one in facts("lab.work-withdrawn") + facts("lab.work-corrected")] == [
+        hash_text(read_columns(story, "reason"))
     ] * 2

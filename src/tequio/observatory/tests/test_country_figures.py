@@ -13,7 +13,7 @@ from tequio.observatory.country.tasks import count_observatories
 from tequio.observatory.country.vocab import Origin
 from tequio.observatory.tests.test_country import add_place, country, promise, world
 from tequio.people.models import Jurisdiction
-from tequio.tracking.tests.reading import assert_has, change
+from tequio.people.tests.rows import assert_has, put
 
 __all__ = ["country", "world"]
 
@@ -60,7 +60,7 @@ def test_each_commitment_adds_to_its_own_sums(country, here):
     assert [[one.total for one in sums] for sums in (whole.goals, whole.delays)] == [[1, 2, 2], [1, 1]]
     assert [standing for standing, _sites in scope.list_troubles(here)] == ["silent"]
     assert "Pozos mudos" in [one.name for one in whole.areas]
-    change(country.silent, is_counted=False)
+    put(country.silent, is_counted=False)
     assert "Pozos mudos" not in [one.name for one in whole.areas]
     assert whole.sum_places(tallies["sitios00"]["places"]) == []
     assert [scope.Sum("", [kept, 0, 1, 1, 0, 0, 1], "").dye for kept in (0, 1)] == ["unjudged", "none-late"]
@@ -90,7 +90,7 @@ def test_repeats_and_ties_are_those_that_still_hold_here(country, here):
     (group,) = repeated.group_repeats(here)
     assert repeated.read_repeats([group]) == [repeated.Repeat([*reversed(rows), country.late], 3)]
     assert repeated.read_repeats([group[:1]]) == []
-    change(rows[0], fate="kept")
+    put(rows[0], fate="kept")
     assert repeated.read_repeats([group]) == []
     told = [
         SimpleNamespace(fate="failed", source=year, source_url="", place_id=1, plan="", year=year)

@@ -17,9 +17,9 @@ from tequio.observatory.history.imports.rows import Harvest, pair_keys
 from tequio.observatory.history.vocab import Holds
 from tequio.observatory.models import ObservedCommitment
 from tequio.observatory.tests.standing_history import TABLE
+from tequio.people.tests.rows import assert_has
 from tequio.plans.models import Term
 from tequio.tables.reading.raw import BROKEN
-from tequio.tracking.tests.reading import assert_has
 
 
 def harvest(data, **answers):

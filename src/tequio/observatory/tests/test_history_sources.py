@@ -15,8 +15,8 @@ from tequio.observatory.history.imports.rows import Harvest
 from tequio.observatory.models import Observatory
 from tequio.people.models import Jurisdiction
 from tequio.people.tests import worlds
+from tequio.people.tests.rows import assert_has
 from tequio.record import queries as record
-from tequio.tracking.tests.reading import assert_has
 from tests.refusals import denied, refused
 
 __all__ = ["folder"]

@@ -21,12 +21,12 @@ from tequio.observatory.sites.states import locate_places
 from tequio.observatory.tests.standing_sites import URL, write_copy
 from tequio.people.models import Jurisdiction
 from tequio.people.tests import worlds
+from tequio.people.tests.rows import DAY, HOUR, assert_has, put
 from tequio.record import queries as record
 from tequio.replay.survey import Survey, report_trouble
-from tequio.tracking.tests.reading import assert_has, change
 from tests.refusals import denied, refused
 
-MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
+MINUTE = timedelta(minutes=1)
 FALSE = {"code": "a", "is_false": True, "is_daily": False, "thing": "paso", "url": ""}
 DAILY, UNREAD = FALSE | {"is_daily": True, "thing": "acta"}, FALSE | {"code": "b", "is_false": False}
 
@@ -106,7 +106,7 @@ def test_one_miss_is_forgiven_unless_it_accuses_and_two_whole_ones_stay_told(wor
     assert_has(
         keep(site, missed, later), standing="sound", misses=1, next_at=later + 10 * MINUTE, whole_at=None, since=at
     )
-    change(site, began_at=later - MINUTE)
+    put(site, began_at=later - MINUTE)
     keep(site, report_trouble("silent"), later)
     assert_has(site, standing="silent", since=later, next_at=later + 59 * MINUTE, began_at=None)
     assert_has(site, copied_at=at, policy="log", checkpoint="12")
@@ -153,7 +153,7 @@ def test_each_decision_leaves_its_mark_and_calls_off_a_look(world, at):
     choosing.describe_site(site=site, name="Jalisco", state_key="14", **world.by)
     choosing.ask_for_look(site=site, **world.by)
     assert_has(site, name="Jalisco", state_key="14", next_at=at + 10 * MINUTE, whole_at=None, standing="otherwise")
-    change(site, began_at=at)
+    put(site, began_at=at)
     choosing.trust_anew(**decide)
     assert_has(
         keep(site, Survey(), at),
@@ -177,7 +177,7 @@ def test_each_decision_leaves_its_mark_and_calls_off_a_look(world, at):
     assert [one.data["step"] for one in steps] == ["erase", "retire", "trust", "look", "describe", "add"]
     assert ([count for count, _words in queries.count_standings(world.jurisdiction)], revisions()) == ([1], [2, 9])
     for known in ({}, {"beginnings": 1, "found_in": URL}):
-        change(site, **known)
+        put(site, **known)
         choosing.erase_copy(**decide)
     assert list(queries.ranked_sites()) == [world.twin, site]
 
@@ -194,7 +194,7 @@ def test_each_place_has_its_own_days_and_lists_which_are_read_hourly(world, at, 
     theirs, ours = SharedList.objects.order_by("pk")
     assert [queries.read_still_days(one) for one in (world.elsewhere, world.jurisdiction)] == [90, 30]
     assert [keep(world.site, Survey(), at + days * DAY).standing for days in (30, 31)] == ["sound", "still"]
-    change(world.elsewhere, unused_parts=["observatory"])
+    put(world.elsewhere, unused_parts=["observatory"])
     monkeypatch.setattr(choosing, "MOST_SITES", 3)
     monkeypatch.setattr(
         tasks, "_fetch_list", fetch := Mock(return_value=([Named(URL), Named("https://b.example")], [4], ""))
@@ -211,7 +211,7 @@ def test_each_place_has_its_own_days_and_lists_which_are_read_hourly(world, at, 
 
 def test_a_round_begins_what_is_due_and_keeps_what_ended(world, at, monkeypatch, tmp_path):
     monkeypatch.setattr(keeper, "_run_look", lambda *_: None)
-    change(world.elsewhere, unused_parts=["observatory"])
+    put(world.elsewhere, unused_parts=["observatory"])
     site, due = world.site, at + HOUR
     assert [keeper.tend_looks(due + minutes * MINUTE) for minutes in (-1, 0, 1)] == [0, 1, 1]
     site.refresh_from_db()
@@ -222,7 +222,7 @@ def test_a_round_begins_what_is_due_and_keeps_what_ended(world, at, monkeypatch,
     (folder / keeper._name_result(site)).write_text('{"checkpoint": "13"}')
     keeper.sweep_memories()
     assert (keeper.tend_looks(due + MINUTE), old.exists(), list(folder.iterdir())) == (0, False, [])
-    change(world.twin, next_at=None)
+    put(world.twin, next_at=None)
     keeper.call_all(due)
     assert_has(site, checkpoint="13", next_at=due)
     assert_has(world.twin, next_at=None)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from functools import partial
 from unittest.mock import Mock
 
@@ -14,15 +13,15 @@ from tequio.observatory.witnessing.actions import agreeing
 from tequio.observatory.witnessing.document import Card
 from tequio.observatory.witnessing.models import Partnership, name_witness_at
 from tequio.people.models import Jurisdiction
+from tequio.people.tests.rows import HOUR, assert_has, put
 from tequio.record import queries as record
 from tequio.tlog.note import COSIGNATURE, SigningKey
 from tequio.tlog.tests.witnessed import Log, asks
-from tequio.tracking.tests.reading import assert_has, change
 from tests.refusals import denied, refused
 
 __all__ = ["world"]
 
-FAR, HOUR = "https://lejos.example", timedelta(hours=1)
+FAR = "https://lejos.example"
 
 
 def make_card(stage, log=None):
@@ -86,7 +85,7 @@ def test_two_histories_are_proven_for_good_and_nothing_is_signed_outside_a_partn
         ).status
 
     assert submit(log, 0) == 404
-    change(row, stage="accepted")
+    put(row, stage="accepted")
     assert [submit(log, 0), submit(log, 5, 1), submit(log.split(3, 2), 5, 2), submit(log, 5, 3)] == [200, 200, 422, 422]
     for sighting, hours in (
         (imports.Sighting("shrank", proof="menos"), 4),
@@ -113,7 +112,7 @@ def test_a_partner_that_lags_is_called_and_soon_visited_again(db, monkeypatch):
     monkeypatch.setattr(tasks, "imports", other := Mock(fetch_card=lambda _row: make_card("invited")))
     monkeypatch.setattr(tasks, "visit_partner", queue := Mock())
     for stage, retries in (("accepted", 2), ("accepted", 0), ("invited", 2)):
-        change(row, stage=stage)
+        put(row, stage=stage)
         visit(row.code, retries)
     assert other.call_partner.call_count == 2
     queue.using().enqueue.assert_called_once_with(row.code, 1)

@@ -16,10 +16,12 @@ from tequio.outreach.campaigns import actions, forms, imports, queries, reaction
 from tequio.outreach.campaigns.lists import judge_bulletins
 from tequio.outreach.campaigns.models import Bulletin, Campaign, Handout, Launch
 from tequio.outreach.tests.worlds_campaigns import draft, published
-from tequio.outreach.tests.worlds_neighbours import DAY, alter, manage, neighbours, stored, traces
+from tequio.outreach.tests.worlds_neighbours import manage, neighbours
 from tequio.people.electoral.queries import held_items
 from tequio.people.models import Tenure
 from tequio.people.tests import worlds_electoral as electoral
+from tequio.people.tests.facts import traces
+from tequio.people.tests.rows import DAY, alter, read_columns
 from tests.refusals import denied, refused
 
 
@@ -34,7 +36,7 @@ def test_only_what_is_scheduled_leaves_by_itself_and_only_what_is_for_everybody_
     post = draft(world, Bulletin, at, channel="internal")
     assert actions.release_bulletin(bulletin=post, actor=SYSTEM, at=at).released_on is None
     manage(world, actions.schedule_bulletin, bulletin=post)
-    assert traces(post, "bulletin-scheduled") == [{"is_scheduled": True}]
+    assert traces(post, "outreach.bulletin-scheduled") == [{"is_scheduled": True}]
     desks = (
         (world.coordination, at),
         (world.coordination, at + DAY),
@@ -45,8 +47,8 @@ def test_only_what_is_scheduled_leaves_by_itself_and_only_what_is_for_everybody_
     with clock.frozen(datetime(2023, 6, 14, 5, 59, tzinfo=UTC)):
         tasks.release_due_bulletins.call()
     manage(world, actions.release_bulletin, bulletin=post)
-    assert stored(post, "state is_scheduled released_on") == ("draft", False, at.date() + DAY)
-    assert len(traces(post, "bulletin-released")) == 1
+    assert read_columns(post, "state is_scheduled released_on") == ("draft", False, at.date() + DAY)
+    assert len(traces(post, "outreach.bulletin-released")) == 1
     with denied("went out already"):
         actions.schedule_bulletin(bulletin=post, **world.by)
     with refused("went out already", "audience"):
@@ -77,7 +79,7 @@ def test_a_period_holds_from_its_first_day_to_its_last(world, at):
     alter(posts[2], is_scheduled=True)
     with clock.frozen(at + 2 * DAY):
         tasks.release_due_bulletins.call()
-    assert (held_items().count(), stored(posts[2], "released_on")) == (2, (None,))
+    assert (held_items().count(), read_columns(posts[2], "released_on")) == (2, None)
     assert queries.foresee_stops([alter(posts[3], released_on=today)], today) == {}
     assert alter(posts[4], released_on=today) in queries.guarded_bulletins(world.jurisdiction, today)
     make = partial(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime
 from io import BytesIO
 
 import pytest
@@ -16,11 +16,11 @@ from tequio.outreach.inbox.cli import deliver_mail
 from tequio.outreach.inbox.lists import MESSAGES, REPLIES, say_wait
 from tequio.outreach.inbox.models import Message, MessageBatch, ReplyTally
 from tequio.outreach.inbox.vocab import Arrival
-from tequio.outreach.tests.worlds_neighbours import DAY, alter, facts, manage, neighbours, stored, traces
+from tequio.outreach.tests.worlds_neighbours import manage, neighbours
 from tequio.people.models import Jurisdiction
+from tequio.people.tests.facts import facts, traces
+from tequio.people.tests.rows import DAY, HOUR, SECOND, alter, read_columns
 from tests.refusals import denied, refused
-
-SECOND, HOUR = timedelta(seconds=1), timedelta(hours=1)
 
 
 @pytest.fixture
@@ -48,11 +48,11 @@ def test_a_message_is_known_again_to_the_minute_and_takes_its_first_reply(world,
     one = Arrival("x", at - DAY, "Hola", "@Ana", "https://example.org/1", "a" * 80, line=2)
     assert bring(one, replace(one, author="ana", text="HOLA", received_at=one.received_at + 59 * SECOND)) == (1, 1, 0)
     message = Message.objects.get()
-    assert stored(message, "author link topic entered_at") == ("@Ana", one.link, one.topic, at)
+    assert read_columns(message, "author link topic entered_at") == ("@Ana", one.link, one.topic, at)
     late, first = replace(one, reply="Luego", answered_at=at), replace(one, reply="Ya", answered_at=at - HOUR)
     assert [bring(one), bring(one, late, first), bring(late)] == [(0, 1, 0), (0, 2, 1), (0, 1, 0)]
-    assert stored(message, "fate reply answered_at batch") == ("answered", "Ya", at - HOUR, None)
-    assert len(traces(world.jurisdiction, "messages-entered")) == 2
+    assert read_columns(message, "fate reply answered_at batch") == ("answered", "Ya", at - HOUR, None)
+    assert len(traces(world.jurisdiction, "outreach.messages-entered")) == 2
     others = [
         {"network": "mail"},
         {"author": "Luis"},
@@ -73,15 +73,15 @@ def test_undoing_deletes_the_uncounted_and_sets_the_counted_aside_until_they_ret
     (batch,) = queries.batches_of(world.jurisdiction)
     manage(world, actions.undo_batch, batch=batch)
     actions.reopen_message(message=counted, **world.by)
-    assert stored(counted, "text topic answered_at fate dismissal") == ("", "", None, "set-aside", "undone")
-    assert (stored(worked, "text topic"), Message.objects.count(), MessageBatch.objects.count()) == (
+    assert read_columns(counted, "text topic answered_at fate dismissal") == ("", "", None, "set-aside", "undone")
+    assert (read_columns(worked, "text topic"), Message.objects.count(), MessageBatch.objects.count()) == (
         ("b", "Agua"),
         3,
         1,
     )
-    assert traces(world.jurisdiction, "message-batch-undone") == [{"deleted": 1, "set_aside": 1}]
+    assert traces(world.jurisdiction, "outreach.message-batch-undone") == [{"deleted": 1, "set_aside": 1}]
     actions.arrange_inbox(team=[], answer_days=5, **world.here)
-    assert [stored(one, "due_on answer_days is_counted") for one in enter(world, "ac")] == [
+    assert [read_columns(one, "due_on answer_days is_counted") for one in enter(world, "ac")] == [
         (date(2023, 6, 15), 3, True),
         (date(2023, 6, 19), 5, False),
     ]
@@ -90,7 +90,7 @@ def test_undoing_deletes_the_uncounted_and_sets_the_counted_aside_until_they_ret
 def test_an_office_owes_its_own_and_what_is_nobodys(world, at):
     office, place = world.liaison.office, world.jurisdiction
     manage(world, actions.arrange_inbox, team=[office], answer_days=3, **world.here)
-    assert traces(place, "inbox-arranged") == [{"answer_days": 3, "team": [office.urn]}]
+    assert traces(place, "outreach.inbox-arranged") == [{"answer_days": 3, "team": [office.urn]}]
     own, chiefs, done, free = enter(world, "abcd")
     (foreign,) = enter(world.elsewhere, "a")
     handle(world, own, done, office=office)
@@ -128,7 +128,7 @@ def test_the_queue_goes_round_and_a_closed_message_returns_without_its_reply(wor
     manage(world, actions.handle_messages, chosen=[a, b, c], values={"dismissal": "spam"}, **world.here)
     assert queries.find_next(world.coordination, e) is None
     handle(world, e, topic="Agua")
-    assert [stored(one, "reply answered_at office") for one in (d, e)] == [
+    assert [read_columns(one, "reply answered_at office") for one in (d, e)] == [
         ("Sí", at, world.coordination.office.pk),
         ("", None, None),
     ]
@@ -137,8 +137,11 @@ def test_the_queue_goes_round_and_a_closed_message_returns_without_its_reply(wor
             handle(world, d, **values)
     for one in (a, d, e):
         manage(world, actions.reopen_message, message=one)
-        assert stored(one, "fate dismissal reply answered_at office") == ("waiting", "", "", None, None)
-    assert (stored(b, "fate"), len(traces(world.jurisdiction, "messages-handled"))) == (("set-aside",), 5)
+        assert read_columns(one, "fate dismissal reply answered_at office") == ("waiting", "", "", None, None)
+    assert (read_columns(b, "fate"), len(traces(world.jurisdiction, "outreach.messages-handled"))) == (
+        "set-aside",
+        5,
+    )
 
 
 def test_a_reply_is_backdated_after_an_hour_or_across_its_term(at):
@@ -184,8 +187,8 @@ def test_figures_go_by_the_days_of_the_place_and_are_published_when_they_change(
         "median_minutes": 841,
         "answer_days": 9,
     }
-    assert facts("replies-counted")[-1] == whole
-    assert stored(queries.total_of(place), " ".join(whole)) == tuple(whole.values())
+    assert facts("outreach.replies-counted")[-1] == whole
+    assert read_columns(queries.total_of(place), " ".join(whole)) == tuple(whole.values())
     assert [(one.month, one.network, one.received) for one in REPLIES.find(place)] == [
         ("2023-06", "mail", 1),
         ("2023-06", "x", 5),
@@ -194,7 +197,7 @@ def test_figures_go_by_the_days_of_the_place_and_are_published_when_they_change(
     assert "3 de 7" in slots.show_replies(place, world.citizen, at).told["way"].sentence
     assert (Message.objects.get(is_counted=False), queries.total_of(foreign.jurisdiction)) == (foreign, None)
     assert [actions.publish_response_times(**world.here | {"at": at + n * DAY}) for n in (1, 2)] == [2, 0]
-    assert (queries.inbox_of(place).counted_on, len(traces(place, "inbox-counted"))) == (today + 2 * DAY, 2)
+    assert (queries.inbox_of(place).counted_on, len(traces(place, "outreach.inbox-counted"))) == (today + 2 * DAY, 2)
     actions.publish_response_times(**world.elsewhere.here)
     assert ReplyTally.objects.count() == 6
     with denied("Messages are private"):
@@ -215,9 +218,9 @@ def test_words_are_erased_after_180_days_also_where_the_inbox_is_unused(world, a
     with clock.frozen(at + 180 * DAY):
         tasks.keep_inboxes.call()
         tasks.keep_inboxes.call()
-    assert stored(old, "author text link reply batch answered_at") == ("", "", "", "", None, at)
+    assert read_columns(old, "author text link reply batch answered_at") == ("", "", "", "", None, at)
     assert (Message.objects.get(is_erased=False), queries.total_of(foreign.jurisdiction)) == (new, None)
-    assert traces(world.jurisdiction, "messages-erased") == [{"count": 1}]
+    assert traces(world.jurisdiction, "outreach.messages-erased") == [{"count": 1}]
 
 
 def test_topics_are_heard_from_five_messages_that_were_meant(world):

@@ -23,7 +23,9 @@ from tequio.outreach.lists import link_columns
 from tequio.outreach.media.models import Appearance
 from tequio.outreach.media.slots import count_appearances
 from tequio.outreach.tests.worlds_campaigns import draft, published
-from tequio.outreach.tests.worlds_neighbours import DAY, alter, facts, manage, neighbours, stored, traces
+from tequio.outreach.tests.worlds_neighbours import manage, neighbours
+from tequio.people.tests.facts import facts, traces
+from tequio.people.tests.rows import DAY, alter, read_columns
 from tequio.record.queries import feed
 from tests.refusals import denied, refused
 
@@ -43,7 +45,7 @@ def test_a_draft_that_was_deleted_cannot_be_published(world, at):
     with refused("deleted this draft meanwhile"):
         publish_item(item=item, **world.by)
     assert (Outing.objects.count(), feed().count()) == (0, before)
-    assert traces(item, "item-deleted") == [{"item": item.title}]
+    assert traces(item, "outreach.item-deleted") == [{"item": item.title}]
 
 
 def test_each_step_is_kept_and_told_once(world, at):
@@ -55,7 +57,7 @@ def test_each_step_is_kept_and_told_once(world, at):
         values={"title": "Uno", "on": at.date(), "area": "MINA"},
     )
     manage(world, change_item, item=item, values={"title": "Dos"})
-    assert traces(item, "item-drafted") == [{"item": "Uno"}, {"item": "Dos"}]
+    assert traces(item, "outreach.item-drafted") == [{"item": "Uno"}, {"item": "Dos"}]
     assert list(queries.resolve_items([item.urn, world.campaign.urn])) == [world.campaign.urn]
     assert [
         queries.items_for(one, world.jurisdiction, Outing).count() for one in (world.coordination, world.liaison)
@@ -64,16 +66,18 @@ def test_each_step_is_kept_and_told_once(world, at):
     assert not policies.can_change_item(world.elsewhere.coordination, item)
     for _twice in range(2):
         item = manage(world, publish_item, item=item)
-    assert facts("item-published")[2:] == [{"kind": "outing", "text": item.write_text()[1]}]
+    assert facts("outreach.item-published")[2:] == [{"kind": "outing", "text": item.write_text()[1]}]
     for _twice in range(2):
         item = change_item(item=item, values={"title": "Tres"}, reason="Errata.", **world.by)
-    assert stored(item, "title area revision reason") == ("Tres", "Mina", 2, "Errata.")
-    assert facts("item-corrected") == [{"kind": "outing", "text": item.write_text()[1], "why": hash_text("Errata.")}]
+    assert read_columns(item, "title area revision reason") == ("Tres", "Mina", 2, "Errata.")
+    assert facts("outreach.item-corrected") == [
+        {"kind": "outing", "text": item.write_text()[1], "why": hash_text("Errata.")}
+    ]
     with denied("It was public"):
         delete_item(item=item, **world.by)
     manage(world, withdraw_item, item=item, reason="Sobra.")
-    assert (stored(item, "state reason"), queries.published_items(Outing).count()) == (("withdrawn", "Sobra."), 0)
-    assert facts("item-withdrawn") == [{"kind": "outing", "why": hash_text("Sobra.")}]
+    assert (read_columns(item, "state reason"), queries.published_items(Outing).count()) == (("withdrawn", "Sobra."), 0)
+    assert facts("outreach.item-withdrawn") == [{"kind": "outing", "why": hash_text("Sobra.")}]
     column, post = link_columns(Bulletin, "campaign")[0], Bulletin(campaign=world.campaign)
     assert column.read_value(post) == world.campaign.title
     world.campaign.state = "withdrawn"

@@ -16,8 +16,10 @@ from tequio.outreach.social.doubts import check_figures
 from tequio.outreach.social.merging import compare_figure, find_period
 from tequio.outreach.social.models import SocialReport
 from tequio.outreach.social.vocab import Figure, Post, Reading
-from tequio.outreach.tests.worlds_neighbours import DAY, alter, facts, manage, neighbours, stored
+from tequio.outreach.tests.worlds_neighbours import manage, neighbours
 from tequio.outreach.tests.worlds_social import list_doubts, pick
+from tequio.people.tests.facts import facts
+from tequio.people.tests.rows import DAY, alter, read_columns
 from tests.refusals import refused
 
 X = partial(Figure, "x")
@@ -185,12 +187,12 @@ def test_a_review_is_the_coordinations_and_only_public_reports_leave_their_place
         bring(),
         bring(**world.elsewhere.here),
     )
-    assert stored(report.sources.get(), "name unread unread_count unused") == ("Días", [[3, "?"]], 1, ["Otra"])
+    assert read_columns(report.sources.get(), "name unread unread_count unused") == ("Días", [[3, "?"]], 1, ["Otra"])
     review = partial(manage, world, report=report, reason="Errata.")
     with refused("ten years at most", "ends_on"):
         review(actions.choose_period, period=[FIRST, FIRST + 3660 * DAY])
     review(actions.choose_period, period=[FIRST, FIRST + 3659 * DAY])
-    review(actions.answer_doubt, id=stored(report, "doubts")[0][0]["id"], answer="Faltan días.")
+    review(actions.answer_doubt, id=read_columns(report, "doubts")[0]["id"], answer="Faltan días.")
     review(actions.correct_figure, id=make_id("x/whole//views"), value="")
     assert slots.describe_outlet().describe(report).read() == [post.text, post.url]
     review(actions.correct_post, id="a", day=LAST, text="")
@@ -202,10 +204,10 @@ def test_a_review_is_the_coordinations_and_only_public_reports_leave_their_place
         None,
     )
     review(actions.choose_period, period=[FIRST, LAST])
-    assert [one["why"] for one in facts("item-corrected")] == [hash_text("Errata.")]
+    assert [one["why"] for one in facts("outreach.item-corrected")] == [hash_text("Errata.")]
     assert slots.show_newest_report(world.jurisdiction, world.citizen, at).told["report"] == report
     assert {one["ends_on"] for one in exports.offer_figures().read(world.jurisdiction, at)} == {FIRST, LAST}
     assert exports.print_report({"public_id": private.public_id}) is None
     review(actions.add_sources, sources=[("Más", Reading([X("clicks", "1")]))])
     review(actions.remove_source, id=private.sources.get().key)
-    assert (private.sources.count(), stored(report, "figures")) == (1, ([vars(X("clicks", "1"))],))
+    assert (private.sources.count(), read_columns(report, "figures")) == (1, [vars(X("clicks", "1"))])

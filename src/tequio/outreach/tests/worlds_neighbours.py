@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable
-from datetime import datetime, timedelta
+from datetime import datetime
 from types import SimpleNamespace
 from typing import Any
 
@@ -16,9 +15,6 @@ from tequio.outreach.tests.worlds_campaigns import published
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
 from tequio.plans.tests import worlds as plans
-from tequio.record.queries import feed, trail_of
-
-DAY = timedelta(days=1)
 
 
 @kept
@@ -37,27 +33,3 @@ def manage(world: SimpleNamespace, action: Callable[..., Any], **said: Any) -> A
     with pytest.raises(Denied):
         action(**world.by | said | {"actor": world.monitoring})
     return action(**world.by | said)
-
-
-def alter(row: Any, **columns: Any) -> Any:
-    """Set some columns of a row, and return it as it is kept."""
-    type(row).objects.filter(pk=row.pk).update(**columns)
-    row.refresh_from_db()
-    return row
-
-
-def stored(row: Any, names: str) -> tuple[Any, ...]:
-    """Read some columns of a row from the database."""
-    return type(row).objects.values_list(*names.split()).get(pk=row.pk)
-
-
-def facts(name: str) -> list[dict[str, Any]]:
-    """Return what the facts of a kind say, the oldest first."""
-    return [json.loads(bytes(one.entry))["data"] for one in feed(type=f"outreach.{name}").reverse()]
-
-
-def traces(subject: Any, name: str) -> list[dict[str, Any]]:
-    """Return what the traces of a kind say of something, the oldest first."""
-    return [
-        one.data | one.before | one.after for one in trail_of(subject.urn).filter(type=f"outreach.{name}").reverse()
-    ]

@@ -14,7 +14,8 @@ from tequio.kit.actor import SYSTEM
 from tequio.people import actions, queries, sealing
 from tequio.people.models import Invitation, User
 from tequio.people.tests import worlds
-from tequio.people.tests.rows import clone, day, put, reread, traced
+from tequio.people.tests.facts import traced
+from tequio.people.tests.rows import clone, day, put, reread
 from tequio.people.vocab import Seal
 from tequio.record import queries as record
 from tests.refusals import denied

@@ -17,7 +17,8 @@ from tequio.people import events
 from tequio.people.electoral import actions, policies, queries, slots, tasks
 from tequio.people.electoral.lists import PERIODS
 from tequio.people.electoral.models import ElectoralPeriod, HeldItem
-from tequio.people.tests.rows import clone, day, listed, put, reread, saved, stated, stored, traced
+from tequio.people.tests.facts import stated, traced
+from tequio.people.tests.rows import clone, day, listed, put, reread, saved, stored
 from tequio.people.tests.worlds_electoral import item, legal, period
 from tests.refusals import denied, refused
 

@@ -17,7 +17,8 @@ from tequio.people.oversight.lists import LINES
 from tequio.people.queries.lines import Chart
 from tequio.people.queries.overseers import find_position, list_overseers
 from tequio.people.templatetags.oversight import say_closeness
-from tequio.people.tests.rows import clone, day, listed, put, saved, stated
+from tequio.people.tests.facts import stated
+from tequio.people.tests.rows import clone, day, listed, put, saved
 from tequio.people.tests.worlds_oversight import line, rule
 from tequio.people.vocab import Reach
 from tests.refusals import refused

@@ -21,7 +21,8 @@ from tequio.people.models import (
 from tequio.people.models.inheritable import Inheritable
 from tequio.people.models.publishable import Publishable
 from tequio.people.queries.heard import Share, Side
-from tequio.people.tests.rows import clone, day, put, reread, saved, stated
+from tequio.people.tests.facts import stated
+from tequio.people.tests.rows import clone, day, put, reread, saved
 from tequio.people.vocab import GUARANTOR
 from tests.refusals import refused
 

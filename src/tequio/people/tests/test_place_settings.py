@@ -10,7 +10,8 @@ from tequio.people import actions, cli, queries
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.terms.actions import set_term_day
 from tequio.people.terms.slots import has_changed_here
-from tequio.people.tests.rows import day, reread, saved, stated
+from tequio.people.tests.facts import stated
+from tequio.people.tests.rows import day, reread, saved
 from tequio.people.vocab import GUARANTOR
 from tests.refusals import refused
 

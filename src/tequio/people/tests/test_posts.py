@@ -7,7 +7,8 @@ from tequio.kit.canonical import hash_text
 from tequio.people import actions, forms, lists, names, queries
 from tequio.people.models import Merge, Post
 from tequio.people.queries.findable import findable_directory
-from tequio.people.tests.rows import clone, day, listed, put, reread, saved, stated, stored, traced
+from tequio.people.tests.facts import stated, traced
+from tequio.people.tests.rows import clone, day, listed, put, reread, saved, stored
 from tests.refusals import denied, refused
 
 

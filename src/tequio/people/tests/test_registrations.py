@@ -13,7 +13,8 @@ from tequio.people import actions, forms, lists, policies, queries, reactions, t
 from tequio.people.models import Relay
 from tequio.people.queries.findable import findable_directory
 from tequio.people.tests import worlds
-from tequio.people.tests.rows import clone, day, put, reread, saved, stated, stored, traced
+from tequio.people.tests.facts import stated, traced
+from tequio.people.tests.rows import clone, day, put, reread, saved, stored
 from tequio.people.tests.test_leaders import note
 from tests.refusals import denied, refused
 

@@ -10,7 +10,8 @@ from tequio.kit.duty import Duty
 from tequio.people import actions, events, lists, queries, reactions
 from tequio.people.models import Contact, Institution, Invitation, Office, Tenure
 from tequio.people.tests import worlds
-from tequio.people.tests.rows import clone, day, listed, put, reread, saved, stated, traced
+from tequio.people.tests.facts import stated, traced
+from tequio.people.tests.rows import clone, day, listed, put, reread, saved
 from tests.refusals import denied, refused
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 from hashlib import sha256
 
@@ -13,13 +13,14 @@ from tequio.contributions import queries as contributed
 from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied
 from tequio.people.tests import worlds as people
+from tequio.people.tests.facts import fact_data, trace_row
+from tequio.people.tests.rows import DAY, rewrite
 from tequio.plans import actions, policies, queries
 from tequio.plans.models import FormRules, ImportedDocument
-from tequio.plans.tests.worlds_full import JUNE, MARCH, put, show, stated, traced
+from tequio.plans.tests.worlds_full import JUNE, MARCH, show
 from tests.refusals import denied, refused
 
 WHY = "Se corrige."
-DAY = timedelta(days=1)
 
 
 def corrections(rich):
@@ -48,7 +49,7 @@ def corrections(rich):
 
 
 def assert_version(thing, kind, number, *, has_why=True):
-    version, fact = queries.publications_of(thing)[0], stated(thing)
+    version, fact = queries.publications_of(thing)[0], fact_data(thing)
     assert (version.kind, version.number, version.reason) == (kind, number, WHY)
     assert (fact["number"], fact["text"]) == (number, sha256(version.document.encode()).hexdigest())
     assert not has_why or fact["why"].endswith(sha256(WHY.encode()).hexdigest())
@@ -98,24 +99,24 @@ def test_each_correction_is_a_version_with_its_reason_unless_nothing_changed(ric
     for number, (section, act) in enumerate(acts, start=1):
         act(revision=full.revision + number - 1, reason=WHY, **rich.by)
         assert_version(full, "corrected", number)
-        assert stated(full)["section"] == section
+        assert fact_data(full)["section"] == section
     acts[0][1](revision=None, reason=WHY, **rich.by)
     assert full.publications.count() == len(acts)
     assert (full.means.count(), full.parties.count()) == (3, 4)
 
 
 def test_a_commitment_is_published_withdrawn_and_published_again(rich, at):
-    put(rich.plan, state="published")
-    full, by = put(rich.full, end=MARCH - DAY), rich.by | {"commitment": rich.full}
+    rewrite(rich.plan, state="published")
+    full, by = rewrite(rich.full, end=MARCH - DAY), rich.by | {"commitment": rich.full}
     with refused("ends before it starts"):
         actions.publish_commitment(**by)
     with refused("not public"):
         actions.withdraw_commitment(reason=WHY, **by)
-    put(full, end=MARCH)
+    rewrite(full, end=MARCH)
     rich.leaves[2].delete()
     loose = full.parties.create(section="other", name="vecinas por los datos")
     actions.publish_commitment(approval="Sesión 3", **by)
-    assert (stated(full)["plan"], put(loose).institution) == (rich.plan.urn, rich.institutions.civil_society)
+    assert (fact_data(full)["plan"], rewrite(loose).institution) == (rich.plan.urn, rich.institutions.civil_society)
     step = full.milestones.get(is_single_step=True)
     assert (step.title, step.order, step.start, step.end, step.key_action.label) == ("Reparar", 3, MARCH, JUNE, "4")
     with refused("", "reason"):
@@ -130,8 +131,8 @@ def test_a_commitment_is_published_withdrawn_and_published_again(rich, at):
     full.key_actions.update(title="Tapar", end=MARCH)
     actions.publish_commitment(reason=WHY, **by | {"at": at + DAY})
     assert_version(full, "published", 3, has_why=False)
-    assert (put(step).title, put(step).end) == ("Tapar", JUNE)
-    now = put(full)
+    assert (rewrite(step).title, rewrite(step).end) == ("Tapar", JUNE)
+    now = rewrite(full)
     assert (now.revision - full.revision, now.approval, queries.public_since(now)) == (4, "Sesión 3", at + DAY)
 
 
@@ -150,7 +151,7 @@ def test_a_plan_keeps_each_value_and_each_version(rich, at):
     by = rich.by | {"plan": plan}
     assert actions.change_plan(values=values, revision=0, **by).revision == 0
     actions.publish_plan(is_final=True, **by)
-    assert stated(plan)["version"] == "final"
+    assert fact_data(plan)["version"] == "final"
     with refused("", "reason"):
         actions.change_plan(values={"end": JUNE}, revision=1, **by)
     plan = actions.change_plan(values={"end": JUNE}, revision=1, reason=WHY, **by | {"at": at + DAY})
@@ -164,7 +165,7 @@ def test_a_plan_keeps_each_value_and_each_version(rich, at):
 
 def test_a_draft_keeps_what_it_is_opened_with_and_its_changes_are_traced(rich):
     said = {"title": "Luz", "number": "B", "start": MARCH, "end": MARCH, "precision": "day", "author": rich.water}
-    made = put(
+    made = rewrite(
         actions.draft_commitment(plan=rich.plan, template=rich.lab.template, **said, **rich.by),
         goal="Alumbrar",
         end=JUNE,
@@ -174,12 +175,12 @@ def test_a_draft_keeps_what_it_is_opened_with_and_its_changes_are_traced(rich):
         actions.draft_commitment(plan=rich.plan, template=made.template, **said | {"start": JUNE}, **rich.by)
     for _twice in range(2):
         actions.change_author(commitment=made, author=None, **rich.by)
-    assert (traced(made).before, traced(made).after) == ({"author": rich.water.urn}, {"author": ""})
+    assert (trace_row(made).before, trace_row(made).after) == ({"author": rich.water.urn}, {"author": ""})
     on = rich.by | {"commitment": made, "revision": None}
     said = {"title": "Censo", "purpose": "Saber", "start": JUNE, "end": JUNE, "target": 3, "stated": "stuck"}
     actions.save_milestone(values=said, **on)
     assert made.milestones.values(*said).get() == said
-    assert (traced(made).before["title"], traced(made).after["title"]) == ("", "Censo")
+    assert (trace_row(made).before["title"], trace_row(made).after["title"]) == ("", "Censo")
     (leaf,) = actions.add_goals_as_milestones(**on)
     assert (leaf.title, leaf.order, leaf.end, leaf.precision) == ("Alumbrar", 2, JUNE, "day")
     with refused("a milestone already"):
@@ -192,7 +193,7 @@ def test_a_draft_keeps_what_it_is_opened_with_and_its_changes_are_traced(rich):
         with refused("", field):
             actions.save_shares(rows=[share | {field: value}], **on)
     actions.save_shares(rows=[share], **on)
-    assert (traced(made).before, traced(made).after) == (
+    assert (trace_row(made).before, trace_row(made).after) == (
         {"shares": []},
         {"shares": [share | {"role": "party", "milestones": [leaf.urn]}]},
     )
@@ -202,12 +203,12 @@ def test_the_rules_of_a_place_are_its_own(rich):
     place, by = rich.jurisdiction, rich.by | {"jurisdiction": rich.jurisdiction}
     for said in ({"default_form": "", "is_strict": False}, {"default_form": "form-21", "is_strict": True}):
         actions.change_form_rules(**said, **by)
-        assert FormRules.objects.values(*said).get() == traced(place).after == said != traced(place).before
+        assert FormRules.objects.values(*said).get() == trace_row(place).after == said != trace_row(place).before
     for days, beyond in ((1, 0), (120, 121)):
         actions.change_review_rules(days=days, **by)
         with refused("Between", "days"):
             actions.change_review_rules(days=beyond, **by)
-    assert (traced(place).before, queries.review_days(place), queries.review_days(rich.elsewhere)) == (
+    assert (trace_row(place).before, queries.review_days(place), queries.review_days(rich.elsewhere)) == (
         {"days": 1},
         120,
         15,
@@ -224,16 +225,16 @@ def test_each_move_is_numbered_and_the_first_dates_stay(rich, at):
     )
     assert [(one.number, one.days) for one in (other, first, second)] == [(1, None), (1, 31), (2, 2)]
     assert list(queries.moves_of(full.milestones.filter(pk=leaf.pk))) == [second, first]
-    leaf = put(leaf)
+    leaf = rewrite(leaf)
     assert (leaf.first_begins_on, leaf.first_ends_on, leaf.slippage) == (MARCH, date(2023, 6, 30), 33)
     assert (activity.first_begins_on, activity.first_ends_on, activity.slippage) == (MARCH, date(2023, 6, 30), 0)
-    assert (second.office, second.reference, put(full).revision) == (
+    assert (second.office, second.reference, rewrite(full).revision) == (
         rich.coordination.office,
         "Acta",
         full.revision + 3,
     )
     assert_version(full, "corrected", 3)
-    fact = stated(full)
+    fact = fact_data(full)
     assert [fact[name] for name in ("move", "was_begins_on", "was_ends_on", "begins_on", "ends_on")] == [
         2,
         "2023-06-01",
@@ -242,7 +243,7 @@ def test_each_move_is_numbered_and_the_first_dates_stay(rich, at):
         "2023-08-02",
     ]
     assert fact["reference"].endswith(sha256(b"Acta").hexdigest())
-    put(rich.plan, state="withdrawn")
+    rewrite(rich.plan, state="withdrawn")
     with denied("Only what is public"):
         actions.accept_dates(milestone=leaf, start=None, end=JUNE, **by)
 
@@ -255,11 +256,11 @@ def test_whoever_answers_moves_a_date_alone_only_while_nobody_else_can_decide(ri
         in actions.move_milestone(milestone=leaf, start=None, end=MARCH, reason=WHY, **rich.by).reason
     )
     people.officer(rich.institutions.participation, "coordination", "otra@example.org", at)
-    assert not policies.can_move_milestone(rich.coordination, put(leaf), at)
-    put(rich.plan, movers="responsible")
-    assert policies.can_move_milestone(rich.coordination, put(leaf), at)
+    assert not policies.can_move_milestone(rich.coordination, rewrite(leaf), at)
+    rewrite(rich.plan, movers="responsible")
+    assert policies.can_move_milestone(rich.coordination, rewrite(leaf), at)
     monkeypatch.setattr(queries.awaited_dates, "_fillers", [lambda *_: True])
-    assert not policies.can_move_milestone(rich.coordination, put(leaf), at)
+    assert not policies.can_move_milestone(rich.coordination, rewrite(leaf), at)
 
 
 def test_a_review_is_open_to_its_last_day_and_another_may_follow(rich, at):
@@ -269,12 +270,12 @@ def test_a_review_is_open_to_its_last_day_and_another_may_follow(rich, at):
     with refused("a later day", "closes_on"):
         actions.extend_review(review=first, closes_on=today + DAY, reason=WHY, **later)
     actions.extend_review(review=first, closes_on=today + 2 * DAY, reason=WHY, **later)
-    assert stated(plan)["closes_on"] == str(contributed.thread_about(plan.urn, "review").deadline) == "2023-06-14"
-    second = actions.open_review(thing=put(plan, name="Nuevo"), **later | {"at": at + 3 * DAY})
-    assert stated(plan) == {"number": 2, "text": second.publication.sha256, "closes_on": "2023-06-30"}
+    assert fact_data(plan)["closes_on"] == str(contributed.thread_about(plan.urn, "review").deadline) == "2023-06-14"
+    second = actions.open_review(thing=rewrite(plan, name="Nuevo"), **later | {"at": at + 3 * DAY})
+    assert fact_data(plan) == {"number": 2, "text": second.publication.sha256, "closes_on": "2023-06-30"}
     assert (queries.review_of(plan), queries.resolve_urns([plan.urn])[plan.urn].title) == (second, "Nuevo")
     assert not queries.resolve_urns([rich.far_plan.urn])
     assert not actions.withdraw_review(review=second, reason=WHY, **later).is_open(on=second.opens_on)
     assert [queries.is_public(one.publication) for one in (first, second)] == [True, False]
-    put(plan, state="withdrawn")
+    rewrite(plan, state="withdrawn")
     assert not queries.public_reviews()

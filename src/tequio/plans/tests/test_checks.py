@@ -11,11 +11,12 @@ import pytest
 from django.test import Client
 
 from tequio.kit.policy import Refused
+from tequio.people.tests.rows import rewrite
 from tequio.plans import actions, checks, doubts, queries, sections
 from tequio.plans.models import Commitment, FormRules, LimitAcceptance, Party, Template
 from tequio.plans.queries.sheet import Part
 from tequio.plans.tests import worlds
-from tequio.plans.tests.worlds_full import JUNE, MARCH, put
+from tequio.plans.tests.worlds_full import JUNE, MARCH
 
 
 def of(commitment: Commitment, *, blocking: bool) -> list[str]:
@@ -158,7 +159,7 @@ def test_the_page_that_publishes_shows_what_deserves_a_second_look(
 
 
 def count_told(commitment, *words):
-    found = checks.check_commitment(put(commitment))
+    found = checks.check_commitment(rewrite(commitment))
     return [sum(one in check.sentence for check in found) for one in words]
 
 
@@ -176,9 +177,9 @@ def test_each_doubt_is_told_of_just_what_deserves_it(rich, monkeypatch):
         "and lists",
     )
     assert count_told(full, *words) == [1, 1, 2, 1, 1, 0, 0, 0]
-    put(first, end=date(2024, 12, 1), purpose="Tres pasos:\n- a\n- b")
-    put(second, end=date(2025, 1, 1))
-    put(full, end=None, state="published", template=Template.objects.get(code="plain"))
+    rewrite(first, end=date(2024, 12, 1), purpose="Tres pasos:\n- a\n- b")
+    rewrite(second, end=date(2025, 1, 1))
+    rewrite(full, end=None, state="published", template=Template.objects.get(code="plain"))
     assert count_told(full, *words) == [0, 0, 2, 1, 0, 1, 1, 1]
     for order, day in enumerate((JUNE, JUNE, MARCH, JUNE), start=2):
         full.key_actions.create(title="Red de", order=order, start=day, end=day)
@@ -186,7 +187,7 @@ def test_each_doubt_is_told_of_just_what_deserves_it(rich, monkeypatch):
 
 
 def test_what_a_form_lacks_only_warns_in_a_lenient_place_and_a_wrong_sum_never_does(rich):
-    put(rich.lab, state="withdrawn")
+    rewrite(rich.lab, state="withdrawn")
     rich.sheet.milestones.filter(label__startswith="1.").update(weight=30)
     sheet, full = queries.readiness_of(rich.plan)
     assert (sheet.is_ready, sheet.others, "add up to 90" in sheet.blocking[0].sentence, full.is_ready) == (
@@ -198,21 +199,21 @@ def test_what_a_form_lacks_only_warns_in_a_lenient_place_and_a_wrong_sum_never_d
     assert {(one.key, one.is_blocking) for one in full.warnings} == {
         (key, False) for key in ("policy_areas", "thematic_areas", "values", "situation")
     }
-    axis = put(rich.full, template=Template.objects.get(code="thematic-axis"))
+    axis = rewrite(rich.full, template=Template.objects.get(code="thematic-axis"))
     assert "approval" in {one.key for one in checks.find_warnings(axis)}
     assert queries.Readiness(axis, []).is_ready
     FormRules.objects.create(jurisdiction=rich.jurisdiction, is_strict=True)
-    assert [queries.Readiness(put(axis, approval=one), []).is_ready for one in ("", "Sesión")] == [False, True]
-    put(rich.plan, state="published")
+    assert [queries.Readiness(rewrite(axis, approval=one), []).is_ready for one in ("", "Sesión")] == [False, True]
+    rewrite(rich.plan, state="published")
     FormRules.objects.all().delete()
-    assert actions.publish_commitment(commitment=put(axis, approval=""), **rich.by).is_published
+    assert actions.publish_commitment(commitment=rewrite(axis, approval=""), **rich.by).is_published
 
 
 def test_a_second_axis_is_doubted_only_in_the_same_plan_and_while_it_stands(rich):
     Commitment.objects.exclude(pk=rich.sheet.pk).update(template=Template.objects.get(code="thematic-axis"))
     Party.objects.filter(section="government").update(institution=rich.water)
     for plan, state, count in ((rich.plan, "draft", 1), (rich.plan, "withdrawn", 0), (rich.far_plan, "draft", 0)):
-        put(rich.lab, plan=plan, state=state)
+        rewrite(rich.lab, plan=plan, state=state)
         assert count_told(rich.full, "has another axis") == [count]
     names = ["Salud", "Rastro", "Cultura"]
     assert doubts.find_foreign_names({"a": " ".join(names)}, "Casa de Cultura", iter(names)) == [("a", "Rastro")]

@@ -7,6 +7,7 @@ from dataclasses import replace
 from django.utils import translation
 
 from tequio.paper.writing import Heading, Items, Paragraph, Signatures, Table
+from tequio.people.tests.rows import rewrite
 from tequio.planreader import draft as reader
 from tequio.planreader.quotes import Day, Number
 from tequio.plans import actions, difference, document, queries, sections
@@ -16,7 +17,7 @@ from tequio.plans.papers import printed
 from tequio.plans.queries.contents_read import read_content
 from tequio.plans.queries.frozen import parts_of_text
 from tequio.plans.queries.unfit import find_unfit
-from tequio.plans.tests.worlds_full import DRAFT, HERE, cells, coded, figure, put, quote, show, whole
+from tequio.plans.tests.worlds_full import DRAFT, HERE, cells, coded, figure, quote, show, whole
 from tequio.plans.vocab import TEXTS
 
 EVERY = Template(
@@ -114,7 +115,7 @@ def test_the_public_text_holds_each_answer_and_list(rich):
 
 
 def test_the_public_text_holds_the_tree(rich):
-    put(rich.leaves[2], weight=100)
+    rewrite(rich.leaves[2], weight=100)
     body = document.commitment_document(rich.full)
     nodes, action = [*body["key_actions"], *body["milestones"]], rich.full.key_actions.get()
     assert [one.pop("id") for one in nodes] == [one.urn for one in (action, *rich.leaves)]

@@ -8,6 +8,8 @@ from functools import partial
 from django.urls import reverse
 
 from tequio.people.queries import InstitutionNames
+from tequio.people.tests.facts import trace_row
+from tequio.people.tests.rows import rewrite
 from tequio.planreader import recognise
 from tequio.plans import actions, document, queries
 from tequio.plans.forms import details, roadmap, tree
@@ -20,7 +22,7 @@ from tequio.plans.forms.rows import PartyRow
 from tequio.plans.forms.sections import SectionForm
 from tequio.plans.forms.shares import share_rows
 from tequio.plans.models import Commitment, Term
-from tequio.plans.tests.worlds_full import JUNE, MARCH, cells, put, show, traced
+from tequio.plans.tests.worlds_full import JUNE, MARCH, cells, show
 
 
 def shown(*forms):
@@ -149,8 +151,8 @@ def test_the_plain_form_changes_only_what_was_typed(rich, at):
     made = actions.save_plain_commitment(plan=rich.plan, author=rich.water, values={"title": "Luz"}, **rich.by)
     form = partial(PlainForm, directory=InstitutionNames(rich.jurisdiction))
     assert (made.author, form(None, commitment=made).leaves) == (rich.water, {})
-    assert form(None, commitment=put(made, state="withdrawn")).fields["end"].disabled
-    full, (first, _second, third) = put(rich.full, template=made.template), rich.leaves
+    assert form(None, commitment=rewrite(made, state="withdrawn")).fields["end"].disabled
+    full, (first, _second, third) = rewrite(rich.full, template=made.template), rich.leaves
     full.parties.create(milestone=first, section="milestone", name="Pipas", order=2)
     blank = form(None, commitment=full)
     sent = shown(blank, *blank.tables)
@@ -165,10 +167,10 @@ def test_the_plain_form_changes_only_what_was_typed(rich, at):
     }
     assert (filled := form(sent, commitment=full)).can_save()
     actions.save_plain_commitment(plan=rich.plan, commitment=full, **filled.arguments, **rich.by)
-    assert (list(full.milestones.all()), put(first).end) == ([third, first], MARCH)
+    assert (list(full.milestones.all()), rewrite(first).end) == ([third, first], MARCH)
     assert cells(first.means.values_list("text", "kind")) == ["Acta|minutes", "Foto|"]
     assert [one.name for one in first.parties.all()] == ["Agua Potable", "Pipas"]
-    assert (set(traced(full).before), traced(full).after["government"]) == ({"government", "milestones"}, "")
+    assert (set(trace_row(full).before), trace_row(full).after["government"]) == ({"government", "milestones"}, "")
 
 
 def test_plans_are_chosen_in_their_place_and_published_with_what_is_ticked(rich, client):
@@ -183,7 +185,7 @@ def test_plans_are_chosen_in_their_place_and_published_with_what_is_ticked(rich,
         reverse("plans:publish_plan", args=["nl", rich.plan.public_id]),
         {"commitments": [rich.full.public_id], "is_final_version": "on"},
     )
-    assert (put(rich.plan).version, Commitment.objects.get(state="published")) == ("final", rich.full)
+    assert (rewrite(rich.plan).version, Commitment.objects.get(state="published")) == ("final", rich.full)
 
 
 def test_one_column_is_the_title_and_other_headings_are_guessed_again():

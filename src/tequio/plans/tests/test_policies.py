@@ -10,10 +10,10 @@ import pytest
 from tequio.kit.actor import SYSTEM
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import rewrite
 from tequio.plans import actions, policies, queries
 from tequio.plans.models import ActionPlan, Commitment, ImportedDocument
 from tequio.plans.tests import worlds
-from tequio.plans.tests.worlds_full import put
 
 EVERYBODY = (
     "coordination",
@@ -61,8 +61,8 @@ def with_everybody(at: datetime) -> SimpleNamespace:
 
 def in_state(world: SimpleNamespace, plan: str, commitment: str) -> Commitment:
     """Put the plan and the lab's commitment each in a state."""
-    put(world.plan, state=plan)
-    return put(world.lab, state=commitment)
+    rewrite(world.plan, state=plan)
+    return rewrite(world.lab, state=commitment)
 
 
 def about(policy: str, commitment: Commitment) -> tuple[object, ...]:
@@ -120,10 +120,10 @@ def test_urns_name_only_what_is_public(drafts: SimpleNamespace, at: datetime) ->
 
 
 def test_a_merger_hands_on_a_draft_and_a_public_review_keeps_it_from_deletion(rich):
-    full = put(rich.full, author=rich.institutions.civil_society)
+    full = rewrite(rich.full, author=rich.institutions.civil_society)
     assert policies.can_edit_commitment(rich.liaison, full)
     assert not policies.can_delete_draft(rich.civil_society, full)
-    put(full.author, merged_into=rich.institutions.participation)
+    rewrite(full.author, merged_into=rich.institutions.participation)
     assert policies.can_edit_commitment(rich.other_liaison, full)
     assert full in queries.commitments_visible_to(rich.other_liaison)
     assert not policies.can_delete_plan(rich.liaison, rich.plan)

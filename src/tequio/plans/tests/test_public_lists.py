@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from tequio.kit.actor import SYSTEM
 from tequio.people.models import Jurisdiction
+from tequio.people.tests.rows import rewrite
 from tequio.people.tests.worlds import STRANGER
 from tequio.planreader import draft as reader
 from tequio.plans import actions, cli, policies, queries
@@ -17,7 +18,7 @@ from tequio.plans.actions._building import build_commitment
 from tequio.plans.models import Commitment, Template, Term
 from tequio.plans.papers import workbook
 from tequio.plans.queries.findable import findable_plans
-from tequio.plans.tests.worlds_full import HERE, JUNE, MARCH, cells, put, show
+from tequio.plans.tests.worlds_full import HERE, JUNE, MARCH, cells, show
 
 
 @pytest.mark.parametrize(
@@ -25,8 +26,12 @@ from tequio.plans.tests.worlds_full import HERE, JUNE, MARCH, cells, put, show
     [("published", "published", 3), ("published", "withdrawn", 1), ("withdrawn", "published", 0)],
 )
 def test_nothing_is_told_of_what_is_withdrawn_or_below_it(world, plan_state, lab_state, count):
-    put(world.sheet, state="draft")
-    plan, lab, leaf = put(world.plan, state=plan_state), put(world.lab, state=lab_state), world.lab.milestones.first()
+    rewrite(world.sheet, state="draft")
+    plan, lab, leaf = (
+        rewrite(world.plan, state=plan_state),
+        rewrite(world.lab, state=lab_state),
+        world.lab.milestones.first(),
+    )
     urns, source, is_shown = [plan.urn, lab.urn, leaf.urn], findable_plans(), count == 3
     subjects = list(zip(urns, [plan.urn, lab.urn, lab.urn], strict=True))[:count]
     assert [(one.urn, one.subject) for one in source.read(urns)] == subjects
@@ -45,7 +50,7 @@ def test_nothing_is_told_of_what_is_withdrawn_or_below_it(world, plan_state, lab
 
 def test_things_are_found_by_their_words_and_in_their_place(rich):
     full, here, far = show(rich.full), rich.jurisdiction, rich.elsewhere
-    show(put(rich.sheet, plan=rich.far_plan))
+    show(rewrite(rich.sheet, plan=rich.far_plan))
     plan, found, leaf = findable_plans().read([rich.plan.urn, full.urn, rich.leaves[2].urn])
     assert {
         "(problem)",
@@ -68,16 +73,16 @@ def test_things_are_found_by_their_words_and_in_their_place(rich):
         queries.commitment_called(*where, "agua") for where in ((None, here), (None, far), (rich.far_plan, here))
     ] == [full, None, None]
     assert not queries.list_cited_versions(far)
-    town = Jurisdiction.objects.create(name="Ures", slug="ures", level="municipality", parent=put(far, parent=here))
+    town = Jurisdiction.objects.create(name="Ures", slug="ures", level="municipality", parent=rewrite(far, parent=here))
     assert [len(queries.list_cited_versions(one)) for one in (town, town.parent)] == [2, 2]
     full.parties.filter(section="government").delete()
-    assert queries.institution_of(put(full, author=rich.water)) == "Agua Potable"
+    assert queries.institution_of(rewrite(full, author=rich.water)) == "Agua Potable"
 
 
 def test_programs_narrow_plans_commitments_and_versions(rich, client):
     review = actions.open_review(thing=rich.full, **rich.by)
     actions.publish_plan(plan=rich.plan, **rich.by)
-    full, far = show(rich.full), show(put(rich.sheet, plan=rich.far_plan))
+    full, far = show(rich.full), show(rewrite(rich.sheet, plan=rich.far_plan))
 
     def ask(what, **asked):
         return client.get(f"/api/v1/{what}", asked).json()["items"]
@@ -101,13 +106,13 @@ def test_programs_narrow_plans_commitments_and_versions(rich, client):
     assert "phases" not in client.get(f"/api/v1/commitments/{full.public_id}").json()["text"]
     for one in (rich.plan, full):
         show(full)
-        put(one, state="withdrawn")
+        rewrite(one, state="withdrawn")
         assert not queries.public_reviews()
 
 
 def test_a_desk_has_its_own_drafts_and_the_reviews_that_are_over(rich, at):
     plan, full, lab = rich.plan, rich.full, rich.lab
-    put(rich.sheet, plan=rich.far_plan).parties.update(institution=None)
+    rewrite(rich.sheet, plan=rich.far_plan).parties.update(institution=None)
     for one in (plan, full, rich.far_plan, rich.sheet):
         actions.open_review(thing=one, closes_on=at.date(), actor=SYSTEM, at=at)
 
@@ -124,7 +129,7 @@ def test_a_desk_has_its_own_drafts_and_the_reviews_that_are_over(rich, at):
 
 
 def test_terms_are_offered_while_in_force_or_chosen_and_forms_in_their_newest_version(rich):
-    term, day = put(Term.objects.in_scheme("policy-area")[0], valid_from=MARCH, valid_to=JUNE), timedelta(days=1)
+    term, day = rewrite(Term.objects.in_scheme("policy-area")[0], valid_from=MARCH, valid_to=JUNE), timedelta(days=1)
     assert [term in queries.terms_of(term.scheme, on=on) for on in (MARCH - day, MARCH, JUNE, JUNE + day)] == [
         False,
         True,
@@ -143,7 +148,7 @@ def test_terms_are_offered_while_in_force_or_chosen_and_forms_in_their_newest_ve
 def test_a_plans_workbook_and_followers_get_only_its_own_public_commitments(rich, client, monkeypatch):
     monkeypatch.setattr(workbook, "write_workbook", lambda _plan, said: " ".join(one.title for one in said))
     plan, full = rich.plan, show(rich.full)
-    far = show(put(rich.sheet, plan=rich.far_plan))
+    far = show(rewrite(rich.sheet, plan=rich.far_plan))
     assert client.get(reverse("plans:plan_xlsx", args=["nl", plan.public_id, plan.slug])).content == b"Agua"
     assert queries.urns_within([plan.urn]) == {plan.urn: [full.urn]}
     assert list(queries.resolve_urns([plan.urn])) == [plan.urn]

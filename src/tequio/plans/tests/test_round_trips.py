@@ -12,6 +12,7 @@ from openpyxl import Workbook
 from tequio.contributions import actions as contributions
 from tequio.paper import word
 from tequio.paper.writing import Paragraph, Table
+from tequio.people.tests.rows import rewrite
 from tequio.people.tests.worlds import STRANGER
 from tequio.plans import actions
 from tequio.plans.actions._rebuilding import rebuild_commitment
@@ -21,7 +22,7 @@ from tequio.plans.papers.cells import Field, Words, escape_words, unescape_words
 from tequio.plans.papers.received import read_own_file
 from tequio.plans.tests import worlds
 from tequio.plans.tests.test_papers import said_again
-from tequio.plans.tests.worlds_full import MARCH, put, whole
+from tequio.plans.tests.worlds_full import MARCH, whole
 from tests.refusals import refused
 
 
@@ -52,7 +53,7 @@ def test_a_word_form_gives_the_same_draft_and_its_comments_but_no_hidden_one(ric
         for one in ("Falta.", "Sobra.", "Insulto.")
     )
     contributions.answer_point(point=first.points.get(), ruling="viable", text="Se agrega.", **rich.by)
-    put(hidden, state="hidden")
+    rewrite(hidden, state="hidden")
     annex = comments.annex(full)
     answered, waiting = annex[2].rows
     assert (answered[4].split("\n")[0], waiting) == (

@@ -12,6 +12,8 @@ from django.urls import reverse
 
 from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied
+from tequio.people.tests.facts import trace_row
+from tequio.people.tests.rows import rewrite
 from tequio.planreader import draft as reader
 from tequio.planreader.tests.documents import HERE as DOCUMENTS
 from tequio.plans import actions, policies, queries
@@ -20,7 +22,7 @@ from tequio.plans.actions._roadmap import store_roadmap
 from tequio.plans.models import ActionPlan
 from tequio.plans.queries.contents_read import Content
 from tequio.plans.queries.preview import Doubt, ReadDraft, ReadField
-from tequio.plans.tests.worlds_full import DRAFT, HERE, put, quote, show, traced
+from tequio.plans.tests.worlds_full import DRAFT, HERE, quote, show
 from tests.refusals import denied, refused
 
 MATRIX = b"Compromiso,Fecha de termino\nDoce plazas,31/12/2023\nUn museo,31/12/2024\n"
@@ -41,18 +43,22 @@ def test_the_same_bytes_are_kept_once_in_each_place_and_imported_once_until_that
     assert queries.suggest_plan(reading) == {"name": "Action plan 2023–2024", "start": "2023", "end": "2024"}
     assert queries.summarise_drafts(replace(reading, drafts=(DRAFT,))) == [{"title": "Agua", "milestones": 3}]
     first, second = actions.confirm_document(document=kept, plan=rich.plan, **by)
-    assert (put(kept).confirmed_at, put(kept).plan, traced(rich.plan).data) == (at, rich.plan, {"commitments": 2})
-    assert (put(first).author, put(rich.full).author) == (rich.institutions.culture, None)
+    assert (rewrite(kept).confirmed_at, rewrite(kept).plan, trace_row(rich.plan).data) == (
+        at,
+        rich.plan,
+        {"commitments": 2},
+    )
+    assert (rewrite(first).author, rewrite(rich.full).author) == (rich.institutions.culture, None)
     assert not queries.documents_waiting(place, rich.liaison)
     with refused("imported before", "document"):
         keep()
-    put(second, revision=1, state="withdrawn")
+    rewrite(second, revision=1, state="withdrawn")
     assert (queries.import_of(kept).edited, queries.import_of(kept).untouched) == ([second], [first])
-    assert not policies.can_undo_import(rich.liaison, put(kept))
-    put(second, state="draft")
-    assert not policies.can_undo_import(rich.liaison, put(kept, office="otra"))
+    assert not policies.can_undo_import(rich.liaison, rewrite(kept))
+    rewrite(second, state="draft")
+    assert not policies.can_undo_import(rich.liaison, rewrite(kept, office="otra"))
     assert actions.undo_import(document=kept, **rich.by).confirmed_at is None
-    assert (rich.plan.commitments.count(), traced(place).data) == (3, {"commitments": 2})
+    assert (rich.plan.commitments.count(), trace_row(place).data) == (3, {"commitments": 2})
     with refused("is empty", "document"):
         keep(body=b" ")
     monkeypatch.setattr(documents, "MOST_LINES", 2)
@@ -94,7 +100,7 @@ def test_a_roadmap_goes_into_a_draft_that_has_neither_phases_nor_deliverables(ri
     rich.full.phases.all().delete()
     with pytest.raises(Denied):
         store(actor=rich.other_liaison)
-    assert put(store()).revision == rich.full.revision + 1
+    assert rewrite(store()).revision == rich.full.revision + 1
     assert rich.full.deliverables.values_list("milestone", "title", "url").get() == (
         rich.leaves[0].pk,
         "Lista",
@@ -118,17 +124,17 @@ def test_a_piece_is_set_aside_or_placed_and_comes_back(rich):
     lab.means.create(milestone=second, text="Acta")
     with refused("holds more"):
         actions.return_leftover(**on)
-    put(second, title="Otro")
+    rewrite(second, title="Otro")
     assert actions.return_leftover(**on)
     assert list(piece.milestones.all()) == [second]
-    put(piece, text="limpia", commitment=show(rich.full))
-    assert "milestones" not in queries.sections_for_words(put(rich.full))
+    rewrite(piece, text="limpia", commitment=show(rich.full))
+    assert "milestones" not in queries.sections_for_words(rewrite(rich.full))
     for before, after in (("Agua", "Agua limpia"), ("—", "limpia")):
-        put(rich.full, title=before)
+        rewrite(rich.full, title=before)
         actions.place_leftover(section="title", reason="Faltaba.", **on)
-        assert put(rich.full).title == after
+        assert rewrite(rich.full).title == after
         actions.return_leftover(reason="Sobraba.", **on)
-        assert put(rich.full, state="draft").title == before
+        assert rewrite(rich.full, state="draft").title == before
 
 
 def test_a_preview_asks_about_doubts_and_required_fields_but_not_about_notes():

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from datetime import date
 from decimal import Decimal
 
 from tequio.kit.actor import SYSTEM
 from tequio.people.actions import create_jurisdiction
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import rewrite
 from tequio.planreader import draft as reader
 from tequio.planreader.findings import Finding
 from tequio.planreader.quotes import Coded, Contact, Day, NotApplicable, Number, Place, Quote
@@ -16,7 +16,6 @@ from tequio.plans import actions, queries
 from tequio.plans.actions._building import build_commitment
 from tequio.plans.models import Commitment, FormRules
 from tequio.plans.tests import worlds
-from tequio.record import queries as record
 
 HERE, THERE = Place(1, 1), Place(2, 2)
 MARCH, JUNE = date(2023, 3, 1), date(2023, 6, 1)
@@ -164,32 +163,15 @@ def with_full(at):
     return world
 
 
-def put(row, **values):
-    """Write any values straight into a row, and return it as the database has it."""
-    rows = type(row)._base_manager.filter(pk=row.pk)
-    rows.update(**values)
-    return rows.get()
-
-
 def show(commitment):
     """Mark a commitment and its plan as published, with no version and no fact."""
-    put(commitment.plan, state="published")
-    return put(commitment, state="published")
+    rewrite(commitment.plan, state="published")
+    return rewrite(commitment, state="published")
 
 
 def whole(commitment):
     """Return a commitment with all that its form shows."""
     return queries.with_sheet(Commitment.objects.filter(pk=commitment.pk)).get()
-
-
-def stated(thing):
-    """Return what the newest public fact about something says."""
-    return json.loads(bytes(record.entries_of(thing.urn)[0].entry))["data"]
-
-
-def traced(thing):
-    """Return its newest private trace."""
-    return record.trail_of(thing.urn)[0]
 
 
 def cells(rows):

@@ -48,10 +48,3 @@ def five_places(at: datetime) -> SimpleNamespace:
     made.yesterday, made.today, made.oldest, made.ahead = Commitment.objects.exclude(plan=made.plan).order_by("pk")
     made.by = {"actor": made.coordination, "at": at}
     return made
-
-
-def put(row, **values):
-    """Write values straight into a row, and return it as the database has it."""
-    rows = type(row)._base_manager.filter(pk=row.pk)
-    rows.update(**values)
-    return rows.get()

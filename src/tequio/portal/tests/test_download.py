@@ -13,9 +13,9 @@ import pytest
 
 from tequio.kit.dataset import PAGE, OpenTable
 from tequio.kit.dictionary import column
+from tequio.people.tests.rows import rewrite
 from tequio.plans import actions as plans
 from tequio.portal import dataset, reactions
-from tequio.portal.tests.places import put
 from tequio.record import queries as record
 
 SITE = "https://example.org"
@@ -40,7 +40,7 @@ def fetch(country, settings, tmp_path, monkeypatch, at):
 
 
 def test_it_has_the_rows_of_each_place_but_for_parts_that_are_off(country, fetch, at):
-    leon = put(country.leon, unused_parts=["drafting"])
+    leon = rewrite(country.leon, unused_parts=["drafting"])
     files = fetch("a")
     assert (
         files["lugares.csv"].splitlines()[4]

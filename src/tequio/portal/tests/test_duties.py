@@ -13,9 +13,9 @@ from django.urls import reverse
 from tequio.kit.duty import Duty
 from tequio.notices.actions import open_calendar
 from tequio.people.models import Tenure
+from tequio.people.tests.rows import rewrite
 from tequio.portal import actions, queries
 from tequio.portal.forms import DutySearch
-from tequio.portal.tests.places import put
 from tequio.record import queries as record
 from tequio.tracking.tests import worlds
 
@@ -62,7 +62,7 @@ def test_what_is_awaited_comes_first_and_what_is_over_thirty_days_late_is_folded
 def test_a_desk_is_beginning_while_its_own_place_has_no_plan(country, at, monkeypatch):
     monkeypatch.setattr(queries.duties, "_fillers", [])
     assert not queries.desk_of(country.liaison, at).is_beginning
-    put(country.plan, jurisdiction=country.gto)
+    rewrite(country.plan, jurisdiction=country.gto)
     assert queries.desk_of(country.liaison, at).is_beginning
 
 
@@ -84,9 +84,9 @@ def test_a_calendar_has_what_is_dated_while_its_account_holds_the_office(world, 
     user = world.liaison.user
     address = reverse("portal:calendar_ics", args=[open_calendar(officer=world.liaison, actor=world.liaison, at=at)])
     assert client.get(address).text.count("BEGIN:VEVENT") == 3
-    put(user, is_active=False)
+    rewrite(user, is_active=False)
     assert client.get(address).status_code == 404
-    put(user, is_active=True)
+    rewrite(user, is_active=True)
     Tenure.objects.filter(user=user).update(user=world.citizen.user)
     Tenure.objects.filter(user=world.monitoring.user).update(user=user)
     assert client.get(address).status_code == 404

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 from types import SimpleNamespace
 
@@ -10,6 +10,7 @@ import pytest
 from django.http import HttpResponse
 
 from tequio.drafting.models import Document
+from tequio.people.tests.rows import DAY, rewrite
 from tequio.people.tests.worlds import STRANGER
 from tequio.plans import actions as plans
 from tequio.portal.middleware import RecordCacheMiddleware
@@ -17,12 +18,9 @@ from tequio.portal.picture import draw_card
 from tequio.portal.queries import cards, front, place, told
 from tequio.portal.queries.joined import find_joined
 from tequio.portal.queries.summary import summarise_commitment
-from tequio.portal.tests.places import put
 from tequio.record import queries as record
 from tequio.tracking.models import Standing
 from tequio.tracking.tests import worlds
-
-DAY = timedelta(days=1)
 
 
 def test_the_plans_in_force_are_the_public_ones_of_that_day_or_else_the_newest(country):
@@ -45,7 +43,7 @@ def test_the_plans_in_force_are_the_public_ones_of_that_day_or_else_the_newest(c
 @pytest.mark.parametrize(("precision", "last"), [("day", (1, 1)), ("month", (1, 31)), ("year", (12, 31))])
 def test_a_plan_runs_through_the_month_or_year_of_its_end(country, client, precision, last):
     here, day = country.jurisdiction, date(2030, *last)
-    plan = put(country.plan, end=date(2030, 1, 1), precision=precision)
+    plan = rewrite(country.plan, end=date(2030, 1, 1), precision=precision)
     later = here.plans.create(name="Siguiente", state="published", start=date(2032, 1, 1), end=date(2033, 1, 1))
 
     assert [front.plans_in_force(here, on) for on in (day, day + DAY)] == [[plan], [later]]
@@ -54,7 +52,7 @@ def test_a_plan_runs_through_the_month_or_year_of_its_end(country, client, preci
 
 def test_reviews_are_offered_in_their_place_from_their_first_day_to_their_last(country, at):
     here, today = country.jurisdiction, at.date()
-    plans.open_review(thing=put(country.plan, state="draft", name="Plan"), closes_on=today + DAY, **country.by)
+    plans.open_review(thing=rewrite(country.plan, state="draft", name="Plan"), closes_on=today + DAY, **country.by)
     assert not front.open_reviews(here, today - DAY)
     Document.objects.create(jurisdiction=here, title="Guía", phase="review", published_at=at, closes_on=today)
     assert [[one.title for one in front.open_reviews(here, today + n * DAY)] for n in range(3)] == [
@@ -81,7 +79,7 @@ def test_a_place_takes_part_only_in_public_commitments_of_others_and_its_pages_m
     request = SimpleNamespace(jurisdiction=here)
     assert "2023-06-12" not in told.of_institutions(request, {}).beside
     shares = [country.oldest.shares.create(jurisdiction=here), country.ahead.shares.create(institution=culture)]
-    put(country.today, state="draft").shares.create(jurisdiction=here)
+    rewrite(country.today, state="draft").shares.create(jurisdiction=here)
     guest = country.lab.shares.create(jurisdiction=country.gto, institution=culture)
     assert find_joined([here.pk, country.gto.pk]) == {here.pk: shares, country.gto.pk: [guest]}
     assert {country.ahead.urn, country.ahead.plan.urn, country.sonora.urn} < set(told.of_front(request, {}).subjects)
@@ -91,7 +89,7 @@ def test_a_place_takes_part_only_in_public_commitments_of_others_and_its_pages_m
 
 def test_a_page_moves_with_what_it_shows(country, at):
     here, request = country.jurisdiction, SimpleNamespace(jurisdiction=country.jurisdiction)
-    leaf = put(worlds.milestone(country.lab, "Reglas"), overlaps=country.sheet.milestones.first())
+    leaf = rewrite(worlds.milestone(country.lab, "Reglas"), overlaps=country.sheet.milestones.first())
     own = {here.urn, country.plan.urn, country.lab.urn}
     for view, thing, more in (
         ("commitment", country.lab, set()),
@@ -143,7 +141,7 @@ def test_a_card_is_of_something_public_in_its_place_and_counts_every_step(countr
     assert {face: int(words.split()[-1]) for face, words in card.legend} == {"unreported": 16, "not-started": 5}
     assert (calm.caption, calm.is_warning) == ("", False)
     assert draw_card(card, site="example.org").startswith(b"\x89PNG")
-    put(country.plan, state="withdrawn")
+    rewrite(country.plan, state="withdrawn")
     assert [find(here, kind, things[kind].public_id) for kind in ("compromisos", "planes")] == [None, None]
 
 
@@ -151,7 +149,7 @@ def test_a_summary_names_what_is_unproven_the_most_overdue_first_and_claims_last
     leaves = list(country.lab.milestones.all())
     for leaf, is_claim in ((leaves[0], False), (leaves[1], True)):
         Standing.objects.create(milestone=leaf, status="finished", is_claim=is_claim, is_confirmed=True)
-    put(leaves[2], end=None)
+    rewrite(leaves[2], end=None)
     found = summarise_commitment(country.lab, at=at)
     assert ([row.milestone for row in found.missing], found.more) == (leaves[3:], 2)
     assert (found.promise, found.people, len(found.groups)) == (country.lab.lede, "Personas mayores.", 1)

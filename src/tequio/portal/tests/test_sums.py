@@ -7,13 +7,14 @@ from types import SimpleNamespace
 
 from django.utils import translation
 
+from tequio.people.tests.rows import rewrite
 from tequio.plans import actions as plans
 from tequio.portal import delays, reactions, tally
 from tequio.portal.models import PlaceTally, StateTally
 from tequio.portal.queries import cloth, late
 from tequio.portal.queries.answerers import is_answering
 from tequio.portal.queries.cloth import Sums
-from tequio.portal.tests.places import found_place, put
+from tequio.portal.tests.places import found_place
 from tequio.portal.tests.test_tally import change_place, only_reading
 from tequio.tracking.models import Standing
 from tequio.tracking.tests import worlds
@@ -57,7 +58,7 @@ def test_the_late_list_is_narrowed_and_ordered(country, at):
     ):
         country.lab.parties.create(milestone=worlds.milestone(country.lab, title), section="milestone", name=name)
     stand(worlds.milestone(country.lab, "Reglas"), "finished")
-    put(country.institutions.participation, short_name="SEPA")
+    rewrite(country.institutions.participation, short_name="SEPA")
     counted = tally.catch_up(at)
     for name, value, keys in (
         ("orden", "", [oldest, sheet, lab, yesterday]),
@@ -78,7 +79,7 @@ def test_the_late_list_is_narrowed_and_ordered(country, at):
     ):
         assert list(late.find_late(counted, **{name: value})) == keys, value
     assert not is_answering("rastro\t2023-06-12", ["rastro"], at.date())
-    put(country.sheet, state="withdrawn")
+    rewrite(country.sheet, state="withdrawn")
     assert [one.days for one in late.read_late([yesterday, sheet, country.today.pk, lab], at=at)] == [1, 73]
 
 
@@ -96,7 +97,7 @@ def test_each_place_has_its_own_midnight_even_where_nothing_can_be_saved(country
 
 
 def test_a_fact_about_a_commitment_a_place_or_a_plan_is_counted(country, at):
-    put(country.leon, parent=country.jurisdiction)
+    rewrite(country.leon, parent=country.jurisdiction)
     tally.catch_up(at)
     plans.withdraw_commitment(commitment=country.sheet, reason="Se repite.", **country.by)
     with only_reading():

@@ -14,14 +14,15 @@ from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied
 from tequio.people.models import Tenure
 from tequio.people.tests import worlds as people
+from tequio.people.tests.facts import last_fact
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY, elsewhere, pick, read_fields, supposing, varying
 from tequio.practices.applications import actions, checks, events, forms, policies, queries, slots
 from tequio.practices.applications.models import Application
 from tequio.practices.juries.forms import JurySeatForm
 from tequio.practices.juries.models import Jury
 from tequio.practices.tests import worlds
-from tequio.practices.tests.hearing import hear
-from tequio.practices.tests.supposing import DAY, elsewhere, last_fact, pick, stored, supposing, varying
+from tequio.practices.tests.letters import hear
 from tequio.practices.tests.worlds_scoring import enter
 from tequio.record.queries import entries_of
 from tests.refusals import refused
@@ -44,7 +45,7 @@ def world(db: None, at: datetime) -> SimpleNamespace:
 
 def test_meets_each_point_of_the_checklist_up_to_its_very_limit(world: SimpleNamespace, at: datetime) -> None:
     def find_faults(today: Any = date.max, **said: Any) -> Any:
-        one = stored(world.draft)
+        one = read_fields(world.draft)
         vars(one).update(said)
         return {point.field for point in checks.check_application(one, today) if point.fault}
 
@@ -122,7 +123,7 @@ def test_keeps_its_folio_and_loses_its_verdict_when_it_is_sent_again(world: Simp
     assert actions.submit_application(**own).submitted_at == at
     for reason in ("No abre.", "No abre.", "Sigue igual."):
         decide(is_admitted=False, reason=reason)
-    assert (stored(sent, "state reason"), last_fact(sent)[0], entries_of(sent.urn).count()) == (
+    assert (read_fields(sent, "state reason"), last_fact(sent)[0], entries_of(sent.urn).count()) == (
         ("rejected", "Sigue igual."),
         "application-rejected",
         3,
@@ -133,7 +134,7 @@ def test_keeps_its_folio_and_loses_its_verdict_when_it_is_sent_again(world: Simp
     for _twice in range(2):
         actions.change_application(values={"title": " Otra "}, revision=0, **own)
     again = actions.submit_application(**own)
-    assert stored(sent, "number title reason revision submitted_at") == (1, "Otra", "", 1, at + DAY)
+    assert read_fields(sent, "number title reason revision submitted_at") == (1, "Otra", "", 1, at + DAY)
     assert (last_fact(sent)[1]["folio"], last_fact(sent)[1]["call"]) == ("P-0001", world.call.urn)
     assert world.liaison.handle not in {one.actor for one in entries_of(sent.urn)}
     assert [queries.find_told_in(one.fact) for one in (sent, again)] == [None, sent]
@@ -187,7 +188,7 @@ def test_is_of_the_institutions_that_its_sender_served_since_the_opening(world: 
         == [[], [culture.pk]]
     )
     world.draft.institution = ally
-    whose = partial(queries.bodies_of, world.call, [stored(world.sent), world.draft])
+    whose = partial(queries.bodies_of, world.call, [read_fields(world.sent), world.draft])
     assert list(whose().values()) == [{culture.pk}, {ally.pk}]
     assert list(supposing(culture, whose, merged_into=ally).values()) == [{ally.pk}] * 2
 
@@ -198,7 +199,7 @@ def test_is_not_admitted_unless_it_says_what_was_sealed(world: SimpleNamespace, 
         assert supposing(world.sent, ask, **lie) == [world.sent]
     world.sent.attachments.update(url="https://example.org/")
     assert [
-        queries.read_application(stored(one), world.citizen, at)["is_altered"] for one in (world.sent, world.draft)
+        queries.read_application(read_fields(one), world.citizen, at)["is_altered"] for one in (world.sent, world.draft)
     ] == [True, False]
     with refused("not the text that was sent"):
         actions.decide_admission(
@@ -231,7 +232,7 @@ def test_waits_in_the_inbox_of_its_convener_alone(world: SimpleNamespace, at: da
 def test_is_erased_but_for_what_the_jury_and_the_bank_need(world: SimpleNamespace, at: datetime) -> None:
     def erase() -> Any:
         actions.erase_application(application=world.sent, actor=SYSTEM, at=at)
-        return stored(world.sent, "account affiliations contact erased_at is_expired")
+        return read_fields(world.sent, "account affiliations contact erased_at is_expired")
 
     assert varying(world.sent, erase, "state", "admitted", "rejected") == [
         (world.liaison.user, [world.institutions.culture.pk], "", at, True),
@@ -241,9 +242,12 @@ def test_is_erased_but_for_what_the_jury_and_the_bank_need(world: SimpleNamespac
     assert supposing(Application.objects, queries.find_expired(at + 999 * DAY).count, is_expired=True) == 0
     by = {"application": world.sent, "actor": SYSTEM, "at": at}
     assert actions.erase_copies(names=["name", "reason"], **by) == ["name"]
-    assert (stored(world.sent, "applicant contact erased_at"), world.sent.attachments.count()) == (("", "", None), 1)
+    assert (read_fields(world.sent, "applicant contact erased_at"), world.sent.attachments.count()) == (
+        ("", "", None),
+        1,
+    )
     actions.erase_copies(names=["text"], **by)
-    assert (stored(world.sent, "title cost erased_at"), world.sent.attachments.count()) == (("", "", at), 0)
+    assert (read_fields(world.sent, "title cost erased_at"), world.sent.attachments.count()) == (("", "", at), 0)
 
 
 def test_and_its_jury_are_offered_the_standing_institutions_of_their_place(world: SimpleNamespace) -> None:

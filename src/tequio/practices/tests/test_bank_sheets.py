@@ -14,13 +14,14 @@ from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied
 from tequio.people.models import Jurisdiction, Relay
 from tequio.people.tests import worlds as people
+from tequio.people.tests.facts import last_fact
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY, elsewhere, read_fields, supposing, varying
 from tequio.plans.tests import worlds as plans
 from tequio.practices.bank import actions, exports, forms, lists, policies, queries, slots, views
 from tequio.practices.bank.actions import sheets
 from tequio.practices.bank.models import PracticeSheet
 from tequio.practices.tests import worlds_bank
-from tequio.practices.tests.supposing import DAY, elsewhere, last_fact, stored, supposing, varying
 from tequio.record.queries import entries_of
 from tests.refusals import denied, refused
 
@@ -49,33 +50,33 @@ def world(db: None, at: datetime) -> SimpleNamespace:
 
 def test_keeps_what_was_written_and_cites_each_change(world: SimpleNamespace, at: datetime) -> None:
     sheet = world.sheet
-    assert stored(sheet, "tags components sector scope source") == (
+    assert read_fields(sheet, "tags components sector scope source") == (
         ["equality", "gender"],
         ["innovation"],
         "government",
         "state",
         "Informe",
     )
-    assert [stored(one).contact for one in (sheet, world.draft)] == [world.liaison.user, None]
+    assert [read_fields(one).contact for one in (sheet, world.draft)] == [world.liaison.user, None]
     assert [
         link.url for _what, link, _language in queries.list_facts(queries.published_sheets().get()) if link.url
     ] == ["https://example.org/", "https://plan.example/3"]
     for _twice in range(2):
         actions.publish_sheet(sheet=sheet, **world.own)
         actions.change_sheet(sheet=sheet, values={"cost": "Mil."}, reason="Subió.", **world.own)
-    assert stored(sheet, "revision changed_on reason") == (2, at.date() + DAY, "Subió.")
+    assert read_fields(sheet, "revision changed_on reason") == (2, at.date() + DAY, "Subió.")
     assert last_fact(sheet) == (
         "sheet-corrected",
-        {"text": queries.write_text(stored(sheet))[1], "why": hash_text("Subió.")},
+        {"text": queries.write_text(read_fields(sheet))[1], "why": hash_text("Subió.")},
     )
     with refused("", "reason"):
         actions.change_sheet(sheet=sheet, values={"cost": "Cien."}, **world.own)
     PracticeSheet.objects.update(outdated={"cost": "Old."})
     for one in (sheet, sheet, world.draft):
         actions.translate_sheet(sheet=one, values={"title": "Playbill", "needs": "Unsaid."}, **world.own)
-    assert stored(sheet, "english outdated revision") == ({"title": "Playbill"}, {}, 3)
-    assert queries.read_passages(stored(sheet), "es")[0].text == sheet.title
-    assert varying(sheet, lambda: queries.is_altered(stored(sheet)), "prize", None, 1) == [False, True]
+    assert read_fields(sheet, "english outdated revision") == ({"title": "Playbill"}, {}, 3)
+    assert queries.read_passages(read_fields(sheet), "es")[0].text == sheet.title
+    assert varying(sheet, lambda: queries.is_altered(read_fields(sheet)), "prize", None, 1) == [False, True]
     assert not any((entries_of(world.draft.urn), queries.is_altered(world.draft)))
 
 
@@ -110,7 +111,7 @@ def test_leaves_with_its_copies_and_its_contact(world: SimpleNamespace, at: date
     assert [*source.every()] == [one.urn for one in source.read(both)] == both[:1]
     worlds_bank.tell_copy(sheet, at)
     gone = actions.withdraw_sheet(sheet=sheet, reason="Cerró.", **world.own)
-    assert (stored(sheet).contact, sheet.copies.count(), last_fact(sheet)) == (
+    assert (read_fields(sheet).contact, sheet.copies.count(), last_fact(sheet)) == (
         None,
         0,
         ("sheet-withdrawn", {"why": hash_text("Cerró.")}),
@@ -136,7 +137,7 @@ def test_passes_a_few_questions_on_while_somebody_receives_them(
     monkeypatch.setattr(views, "MOST_PER_HOUR", 1)
     said = {"sender": "curiosa@example.org", "text": "¿Cuánto tardaron?"}
     actions.choose_contact(sheet=world.sheet, is_contact=True, **world.by)
-    assert stored(world.sheet).contact == world.coordination.user
+    assert read_fields(world.sheet).contact == world.coordination.user
     assert [Client().post(world.sheet.address("ask"), said).status_code for _twice in range(2)] == [302, 429]
     assert Relay.objects.count() == 1
     PracticeSheet.objects.update(contact=world.citizen.user)
@@ -160,7 +161,9 @@ def test_counts_the_copies_that_a_second_person_accepted(
     owed = partial(slots.list_duties, world.monitoring, at)
     assert supposing(sheet, owed, jurisdiction=elsewhere()) == []
     for other in ({"institution": world.institutions.monitoring}, {"jurisdiction": elsewhere()}):
-        assert not supposing(sheet, lambda: policies.can_accept_copy(world.monitoring, stored(copy)) or owed(), **other)
+        assert not supposing(
+            sheet, lambda: policies.can_accept_copy(world.monitoring, read_fields(copy)) or owed(), **other
+        )
     for act, who in (
         (actions.accept_copy, world.coordination),
         (actions.accept_copy, world.other_liaison),
@@ -170,7 +173,7 @@ def test_counts_the_copies_that_a_second_person_accepted(
             act(copy=copy, actor=who, at=at)
     for _twice in range(2):
         actions.accept_copy(copy=copy, actor=world.monitoring, at=at)
-    assert (stored(copy).sender, owed()) == (None, [])
+    assert (read_fields(copy).sender, owed()) == (None, [])
     with refused("already", "organisation"):
         tell()
     waiting = tell(place="Galeana")
@@ -210,7 +213,7 @@ def test_cites_a_national_commitment_while_that_is_public(db: None, at: datetime
             cite(**wrong)
 
     def read() -> Any:
-        return queries.national_commitments().count(), stored(sheet).national.url
+        return queries.national_commitments().count(), read_fields(sheet).national.url
 
     assert read() == (2, world.lab.get_absolute_url())
     assert [supposing(one, read, state="withdrawn") for one in (world.lab, world.plan)] == [(1, ""), (0, "")]

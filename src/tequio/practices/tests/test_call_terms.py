@@ -12,11 +12,12 @@ from icalendar import Calendar
 
 from tequio.kit import clock
 from tequio.kit.canonical import encode_document
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import DAY, SECOND, elsewhere, pick, read_fields, supposing, varying
 from tequio.practices import actions, checks, events, exports, forms, policies, queries, slots
 from tequio.practices.models import Call
 from tequio.practices.tests import worlds
-from tequio.practices.tests.hearing import hear
-from tequio.practices.tests.supposing import DAY, SECOND, elsewhere, last_fact, pick, stored, supposing, varying
+from tequio.practices.tests.letters import hear
 from tequio.record.queries import entries_of, trail_of
 from tests.refusals import denied, refused
 
@@ -75,7 +76,7 @@ def test_are_the_conveners_and_the_coordinations_while_it_is_a_draft(world: Simp
             act(values={"convener": world.institutions.participation})
     for _twice in range(2):
         change(values={"winners": 1}, revision=0)
-    assert stored(draft, "winners revision changed_at changes") == (1, 1, at + DAY, [])
+    assert read_fields(draft, "winners revision changed_at changes") == (1, 1, at + DAY, [])
     assert (trail_of(draft.urn).count(), entries_of(draft.urn).count()) == (2, 0)
     with denied("delete it"):
         actions.cancel_call(call=draft, reason="Sobra.", **world.by)
@@ -104,20 +105,20 @@ def test_change_in_public_with_their_reasons(world: SimpleNamespace, at: datetim
     )
     assert form.is_valid()
     actions.extend_call(**by | form.arguments)
-    assert stored(call, "closes_at results_by") == (end + DAY, date(2023, 9, 1))
-    assert queries.find_phase(stored(call), end + DAY) == "open"
+    assert read_fields(call, "closes_at results_by") == (end + DAY, date(2023, 9, 1))
+    assert queries.find_phase(read_fields(call), end + DAY) == "open"
     actions.change_call(values={"title": "Otro"}, **by)
     actions.cancel_call(**by)
-    assert last_fact(call) == ("call-cancelled", {"text": queries.write_text(stored(call))[1]})
-    assert exports.list_changes(stored(call)) == [
+    assert last_fact(call) == ("call-cancelled", {"text": queries.write_text(read_fields(call))[1]})
+    assert exports.list_changes(read_fields(call)) == [
         "Extended on 12/06/2023; it was to close on 12/07/2023 09:00:00 (UTC-06:00): Apagón.",
         "Corrected on 12/06/2023: Apagón.",
         "Cancelled on 12/06/2023: Apagón.",
     ]
-    assert [one["status"] for one in Calendar.from_ical(exports.write_calendar(stored(call))).walk("VEVENT")] == [
+    assert [one["status"] for one in Calendar.from_ical(exports.write_calendar(read_fields(call))).walk("VEVENT")] == [
         "CANCELLED"
     ]
-    assert not policies.can_change_call(world.coordination, stored(call))
+    assert not policies.can_change_call(world.coordination, read_fields(call))
     for account in (world.citizen.user, world.citizen.user, None):
         call.applications.create(account=account)
     for event in (events.CallCorrected, events.CallExtended, events.CallCancelled):
@@ -130,7 +131,7 @@ def test_count_for_nothing_unless_they_were_signed(world: SimpleNamespace, at: d
     asked, draft = {"public_id": world.call.public_id}, worlds.draft(world, at)
     assert exports.print_call(asked).title == world.call.title
     Call.objects.update(winners=9, state="published")
-    assert (exports.print_call(asked), queries.find_phase(stored(draft), at)) == (None, "cancelled")
+    assert (exports.print_call(asked), queries.find_phase(read_fields(draft), at)) == (None, "cancelled")
     with denied("not as the public record"):
         queries.lock_call(world.call)
 

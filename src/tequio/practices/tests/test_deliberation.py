@@ -16,6 +16,8 @@ from django.utils import translation
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import DAY, pick, read_fields, supposing
 from tequio.practices.applications.actions import withdraw_application
 from tequio.practices.applications.events import ApplicationWithdrawn
 from tequio.practices.juries import actions as seating
@@ -29,8 +31,7 @@ from tequio.practices.scoring import actions, events, policies, queries, slots
 from tequio.practices.scoring.models import Scorecard
 from tequio.practices.scoring.verdict import Count, round_points
 from tequio.practices.tests import worlds, worlds_scoring
-from tequio.practices.tests.hearing import hear
-from tequio.practices.tests.supposing import DAY, last_fact, pick, stored, supposing
+from tequio.practices.tests.letters import hear
 from tequio.practices.tests.worlds_scoring import reread
 from tequio.record.queries import entries_of
 from tests.refusals import denied, refused
@@ -221,7 +222,7 @@ def test_jurors_read_their_own_data_until_a_year_has_passed(db: None, at: dateti
     with pytest.raises(Denied):
         actions.erase_jurors(jury=world.jury, actor=world.liaison, at=at)
     actions.erase_jurors(jury=expired.get(), actor=SYSTEM, at=at)
-    assert (expired.count(), stored(card, "for_jury member.explanation")) == (0, ("Nota.", "Familia."))
+    assert (expired.count(), read_fields(card, "for_jury member.explanation")) == (0, ("Nota.", "Familia."))
     for left in ({"email": "jurado@example.org"}, {"explanation": "Familia."}, {"account": world.citizen.user}):
         assert supposing(Juror.objects, expired.count, **left) == 1
     assert supposing(Scorecard.objects, expired.count, for_jury="Nota.") == 1

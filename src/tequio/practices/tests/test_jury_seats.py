@@ -12,6 +12,8 @@ from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import encode_document
 from tequio.kit.policy import Denied
 from tequio.people.models import Tenure
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import DAY, elsewhere, read_fields, supposing, varying
 from tequio.practices import policies as convening
 from tequio.practices.applications import actions as applying
 from tequio.practices.applications.models import Application
@@ -21,8 +23,7 @@ from tequio.practices.juries.actions.forming import INVITATION_DAYS
 from tequio.practices.juries.models import JuryMotion, JurySeat
 from tequio.practices.models import Call
 from tequio.practices.tests import worlds, worlds_scoring
-from tequio.practices.tests.hearing import hear
-from tequio.practices.tests.supposing import DAY, elsewhere, last_fact, stored, supposing, varying
+from tequio.practices.tests.letters import hear
 from tequio.practices.tests.worlds_scoring import enter, reread
 from tequio.record.queries import entries_of
 from tests.refusals import denied, refused
@@ -41,11 +42,11 @@ def test_are_private_until_their_list_is_published(at: datetime) -> None:
     with refused("in the jury already", "email"):
         add(institution=world.institutions.monitoring)
     token = actions.write_juror_link(seat=seat, actor=SYSTEM, at=at)
-    assert not policies.can_take_seat(guest, stored(seat), "otro", at)
+    assert not policies.can_take_seat(guest, read_fields(seat), "otro", at)
     actions.invite_juror(seat=seat, **by | {"at": at + DAY})
-    assert not policies.can_take_seat(guest, stored(seat), token, at)
+    assert not policies.can_take_seat(guest, read_fields(seat), token, at)
     worlds_scoring.accept(seat, guest, at + INVITATION_DAYS * DAY)
-    assert stored(seat, "state post designated_by member.email member.expires_at") == (
+    assert read_fields(seat, "state post designated_by member.email member.expires_at") == (
         "accepted",
         "Dirección",
         "Consejo",
@@ -67,7 +68,7 @@ def test_are_private_until_their_list_is_published(at: datetime) -> None:
     add(institution=world.institutions.monitoring, email="otra@example.org")
     for _twice in range(2):
         actions.publish_jury(jury=jury, **by)
-    assert (stored(jury, "stage published_on amendments"), entries_of(jury.urn).count()) == (
+    assert (read_fields(jury, "stage published_on amendments"), entries_of(jury.urn).count()) == (
         ("rubric", at.date(), []),
         1,
     )
@@ -113,7 +114,7 @@ def test_stay_once_they_score_and_only_their_last_day_is_put_off(at: datetime) -
         put_off(at=at + 19 * DAY)
     for _twice in range(2):
         put_off(at=at)
-    assert stored(jury, "scores_due amendments") == (
+    assert read_fields(jury, "scores_due amendments") == (
         date(2023, 7, 1),
         [{"on": "2023-06-12", "what": "rules", "reason": "Lluvia.", "institution": ""}],
     )
@@ -131,10 +132,10 @@ def test_stay_once_they_score_and_only_their_last_day_is_put_off(at: datetime) -
     )
     actions.note_absence(seat=waiting, reason="Viajo.", actor=world.jurors[0], at=at)
     assert entries_of(jury.urn)[0].actor == waiting.handle
-    assert not policies.can_note_absence(world.jurors[0], stored(waiting), at)
+    assert not policies.can_note_absence(world.jurors[0], read_fields(waiting), at)
     actions.replace_juror(seat=waiting, email="nueva@example.org", post="Vocalía", reason="Relevo.", actor=chief, at=at)
-    assert stored(waiting, "state is_absent post") == ("invited", False, "Vocalía")
-    assert stored(waiting, "member.expires_at") == at + INVITATION_DAYS * DAY
+    assert read_fields(waiting, "state is_absent post") == ("invited", False, "Vocalía")
+    assert read_fields(waiting, "member.expires_at") == at + INVITATION_DAYS * DAY
     jury.least_scores = 4
     assert policies.can_add_seat(chief, jury)
     jury.stage = "calibration"
@@ -181,12 +182,12 @@ def test_score_neither_their_own_work_nor_what_they_declared(at: datetime) -> No
         declare()
     for _twice in range(2):
         declare(explanation="La asesoré.")
-    assert (barred(), stored(seat, "member.explanation"), entries_of(jury.urn).count()) == (
+    assert (barred(), read_fields(seat, "member.explanation"), entries_of(jury.urn).count()) == (
         [1],
         "La asesoré.",
         before + 1,
     )
-    assert forms.ConflictsForm(None, stored(seat).member, found).initial["conflicts"] == [found[0].public_id]
+    assert forms.ConflictsForm(None, read_fields(seat).member, found).initial["conflicts"] == [found[0].public_id]
     assert [bool(can_read_application(juror, one)) for one in found[:2]] == [False, True]
     needed = jury.seats.all()[1]
     assert varying(needed, lambda: queries.find_underscored(reread(jury)), "is_absent", False, True) == [[], ["P-0001"]]
@@ -202,7 +203,7 @@ def test_admit_what_the_convener_sent_unless_they_have_a_conflict(at: datetime) 
     world = worlds_scoring.scoring(at)
     Application.objects.filter(number__in=(1, 2)).update(state="submitted")
     Application.objects.filter(number__in=(1, 3)).update(affiliations=[world.call.convener_id])
-    own, seats = stored(world.applications[0]), list(world.jury.seats.all())
+    own, seats = read_fields(world.applications[0]), list(world.jury.seats.all())
     assert [queries.list_to_admit(one) for one in seats[2:]] == [[own], []]
     assert [bool(can_decide_admission(who, own)) for who in (*world.jurors[2:], world.coordination)] == [
         True,

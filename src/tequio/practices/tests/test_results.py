@@ -13,6 +13,8 @@ from django.test import Client
 
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import DAY, elsewhere, pick, read_fields, supposing
 from tequio.practices.applications.actions import erase_copies
 from tequio.practices.bank.models import PracticeSheet
 from tequio.practices.bank.policies import can_enter_application
@@ -23,8 +25,7 @@ from tequio.practices.rulings import actions, events, policies, queries, slots
 from tequio.practices.scoring.models import ScoreFile
 from tequio.practices.scoring.queries import read_score_file
 from tequio.practices.tests import test_ruling_acts, worlds, worlds_rulings, worlds_scoring
-from tequio.practices.tests.hearing import hear
-from tequio.practices.tests.supposing import DAY, elsewhere, last_fact, pick, stored, supposing
+from tequio.practices.tests.letters import hear
 from tequio.practices.tests.test_deliberation import add_other_jury
 from tequio.practices.tests.worlds_scoring import reread
 from tequio.record.queries import entries_of
@@ -62,7 +63,7 @@ def test_stay_private_until_more_than_half_signed_those_very_words(at: datetime,
     ruling, chief, act = world.ruling, world.coordination, world.ruling.instrument
 
     def stands() -> Any:
-        return queries.has_ruling(world.call), bool(policies.can_publish_ruling(chief, stored(ruling)))
+        return queries.has_ruling(world.call), bool(policies.can_publish_ruling(chief, read_fields(ruling)))
 
     assert (stands(), supposing(act, stands, state="open")) == ((True, True), (True, False))
     assert supposing(act.signatories.filter(order=2), stands, state="waiting") == (False, False)
@@ -92,7 +93,7 @@ def test_stay_private_until_more_than_half_signed_those_very_words(at: datetime,
 
 def test_are_published_with_their_act_and_every_score(results: SimpleNamespace, at: datetime) -> None:
     ruling, jury, told = results.ruling, reread(results.jury), results.ruling.document
-    assert (stored(ruling, "published_on instrument.is_public"), jury.stage) == ((at.date(), True), "published")
+    assert (read_fields(ruling, "published_on instrument.is_public"), jury.stage) == ((at.date(), True), "published")
     assert last_fact(ruling)[1] == {
         "call": results.call.urn,
         "text": hash_text(ruling.text),
@@ -142,7 +143,7 @@ def test_fill_the_bank_without_the_name_of_a_person(results: SimpleNamespace, at
     for who, one in (
         (results.liaison, results.applications[0]),
         (results.coordination, results.applications[2]),
-        (results.coordination, stored(results.applications[7])),
+        (results.coordination, read_fields(results.applications[7])),
     ):
         assert not can_enter_application(who, one)
 

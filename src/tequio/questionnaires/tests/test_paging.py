@@ -9,6 +9,7 @@ from unittest.mock import patch
 import pytest
 from django.test import Client, RequestFactory
 
+from tequio.people.tests.rows import put
 from tequio.questionnaires import actions, queries
 from tequio.questionnaires.models import Answer, Question, Response, Version
 from tequio.questionnaires.tests.worlds_answering import (
@@ -17,7 +18,6 @@ from tequio.questionnaires.tests.worlds_answering import (
     read_kept,
 )
 from tequio.questionnaires.tests.worlds_kinds import LANGUAGES, rule
-from tequio.questionnaires.tests.worlds_places import put
 from tequio.questionnaires.tests.worlds_results import QUESTIONS, crowd, survey
 from tequio.questionnaires.views import guards, paging
 from tequio.questionnaires.vocab import TRAP

@@ -13,6 +13,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import put
 from tequio.people.tests.worlds import STRANGER
 from tequio.questionnaires import actions, exports, policies, queries, slots
 from tequio.questionnaires.checks import Given
@@ -22,7 +24,6 @@ from tequio.questionnaires.models import Question, Response
 from tequio.questionnaires.results.views import taking
 from tequio.questionnaires.tests import worlds
 from tequio.questionnaires.tests.worlds_kinds import options
-from tequio.questionnaires.tests.worlds_places import last_fact, put
 from tequio.questionnaires.tests.worlds_results import QUESTIONS, crowd, survey
 from tests.refusals import denied
 

@@ -12,6 +12,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from tequio.files.models import File
 from tequio.kit.actor import SYSTEM
+from tequio.people.tests.facts import last_fact, last_trace
+from tequio.people.tests.rows import DAY, put, read_columns
 from tequio.questionnaires.checks import Given
 from tequio.questionnaires.keeping import actions, policies, queries, slots, tasks
 from tequio.questionnaires.models import Answer, Response, Version
@@ -20,11 +22,10 @@ from tequio.questionnaires.tests import worlds
 from tequio.questionnaires.tests.worlds_answering import (
     address_of,
 )
-from tequio.questionnaires.tests.worlds_places import last_fact, last_trace, put, stored
 from tequio.questionnaires.tests.worlds_results import QUESTIONS, crowd, survey
 from tests.refusals import denied, refused
 
-DAY, TODAY = timedelta(days=1), date(2023, 6, 12)
+TODAY = date(2023, 6, 12)
 
 
 @pytest.fixture
@@ -75,7 +76,7 @@ def test_what_is_repeated_often_enough_is_merged_and_each_merge_is_undone_alone(
 
     client_of(here.coordination).post(address_of(version, "undo_merge"), {"merge": "1"})
     assert (last_fact(asked)[1], snapshot_of(asked).revision) == ({"count": 4, "total": 2}, 3)
-    assert stored(flood[2], "merged_into merge_number merged_at") == (None, None, None)
+    assert read_columns(flood[2], "merged_into merge_number merged_at") == (None, None, None)
     with refused("changed meanwhile"):
         actions.part_responses(responses=flood, **by)
     with refused("changed meanwhile"):
@@ -128,7 +129,7 @@ def test_after_two_weeks_of_warning_only_empty_rows_and_sums_stay(here: Any, at:
     assert [actions.erase_responses(**by, at=at + days * DAY) for days in (13, 14)] == [0, 3]
 
     assert (set(Response.objects.all()), Answer.objects.get().response) == ({sent, recent}, recent)
-    assert stored(sent, f"{personal} erased_at") == (*[""] * 8, None, at + 14 * DAY)
+    assert read_columns(sent, f"{personal} erased_at") == (*[""] * 8, None, at + 14 * DAY)
     assert (last_trace(asked)[1], results_of(asked, SYSTEM)) == ({"sent": 1, "drafts": 2}, before)
     put(asked, retention_days=31)
     assert not slots.warn_of_purges(here.coordination, at)

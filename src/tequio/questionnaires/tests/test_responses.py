@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from functools import partial
 from typing import Any
 from unittest.mock import patch
@@ -13,6 +13,8 @@ from django.urls import reverse
 
 from tequio.kit.canonical import encode_document
 from tequio.kit.policy import Denied
+from tequio.people.tests.facts import last_fact, last_trace
+from tequio.people.tests.rows import DAY, put, read_columns
 from tequio.people.tests.worlds import STRANGER
 from tequio.questionnaires import actions, policies, queries
 from tequio.questionnaires.actions._likeness import take_fingerprint
@@ -26,12 +28,11 @@ from tequio.questionnaires.tests.worlds_answering import (
     type_sheet,
 )
 from tequio.questionnaires.tests.worlds_kinds import LANGUAGES
-from tequio.questionnaires.tests.worlds_places import last_fact, last_trace, put, stored
 from tequio.questionnaires.tests.worlds_results import QUESTIONS, crowd, survey
 from tequio.record import queries as record
 from tests.refusals import denied, refused
 
-DAY, TODAY = timedelta(days=1), date(2023, 6, 12)
+TODAY = date(2023, 6, 12)
 
 
 def test_an_institution_is_asked_in_its_own_words_and_the_record_cites_them(here: Any, at: datetime) -> None:
@@ -44,7 +45,7 @@ def test_an_institution_is_asked_in_its_own_words_and_the_record_cites_them(here
     sent = actions.submit_response(response=begun, actor=here.liaison, at=at + 2 * DAY)
 
     text, question = queries.response_texts([sent.pk])[sent.pk], f"{culture.name}, 2023, {{more}}"
-    assert stored(sent, "office saved_at submitted_at fingerprint") == (
+    assert read_columns(sent, "office saved_at submitted_at fingerprint") == (
         here.liaison.office.pk,
         at + DAY,
         at + 2 * DAY,
@@ -78,7 +79,7 @@ def test_an_officer_who_answers_as_a_person_leaves_only_what_is_asked(here: Any,
     actions.save_answers(response=begun, token=token, given=give(park="no"), **about, **by)
     sent = actions.submit_response(response=begun, token=token, origin="one", **by)
 
-    assert stored(sent, "office institution name sex") == (None, None, "", "")
+    assert read_columns(sent, "office institution name sex") == (None, None, "", "")
     assert all(":visitor:" in one.actor for one in record.trail_of(asked.urn)[:3])
     assert last_trace(asked) == ("response-received", {"response": sent.urn, "answers": 1})
     assert (sent.kept_until, begun.kept_until, queries.response_by_token("otro")) == (at + 730 * DAY, None, None)
@@ -86,11 +87,17 @@ def test_an_officer_who_answers_as_a_person_leaves_only_what_is_asked(here: Any,
     enter = partial(actions.enter_response, version=version, given=give(park="no"), **about, **by)
     assert enter(origin="one").fingerprint == sent.fingerprint != ""
     put(asked, naming="optional", asks_profile=True)
-    assert stored(enter(language="en"), "institution name sex language saved_at") == (None, "Ana", "women", "en", at)
+    assert read_columns(enter(language="en"), "institution name sex language saved_at") == (
+        None,
+        "Ana",
+        "women",
+        "en",
+        at,
+    )
     with denied("Only the coordination"):
         enter(institution=here.institutions.culture)
     put(asked, audience="offices", is_public=False, naming="named")
-    assert (stored(enter(), "office name sex"), last_fact(asked)[0]) == (
+    assert (read_columns(enter(), "office name sex"), last_fact(asked)[0]) == (
         (here.liaison.office.pk, "", ""),
         "version-published",
     )
@@ -145,7 +152,7 @@ def test_a_successor_takes_over_only_what_an_institution_has_not_sent(here: Any,
     for state, whose, then in (("draft", old, new.pk), ("submitted", old, old.pk), ("draft", None, None)):
         [one] = crowd(version, at, [{}], state=state, institution=whose)
         actions.pass_on_response(response=one, successor=new, **here.by)
-        assert stored(one, "institution") == then
+        assert read_columns(one, "institution") == then
     with pytest.raises(Denied):
         actions.pass_on_response(response=one, successor=new, actor=here.liaison, at=at)
 

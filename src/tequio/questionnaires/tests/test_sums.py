@@ -11,6 +11,8 @@ from django.urls import reverse
 from django.utils import translation
 
 from tequio.kit.actor import SYSTEM
+from tequio.people.tests.facts import last_trace
+from tequio.people.tests.rows import put
 from tequio.questionnaires.models import Question, Response, Section
 from tequio.questionnaires.results import exports, queries, tasks
 from tequio.questionnaires.results.actions import keep_results
@@ -18,7 +20,6 @@ from tequio.questionnaires.results.models import Snapshot
 from tequio.questionnaires.results.queries import counting, reading
 from tequio.questionnaires.results.queries.tables import lay_tables
 from tequio.questionnaires.tests.worlds_kinds import rule
-from tequio.questionnaires.tests.worlds_places import last_trace, put
 from tequio.questionnaires.tests.worlds_results import NEEDS, QUESTIONS, crowd, survey
 
 

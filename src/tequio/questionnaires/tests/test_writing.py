@@ -8,6 +8,8 @@ from typing import Any
 
 from django.urls import reverse
 
+from tequio.people.tests.facts import last_fact, last_trace
+from tequio.people.tests.rows import read_columns
 from tequio.questionnaires import actions, languages, queries
 from tequio.questionnaires.actions import _laying, _wording
 from tequio.questionnaires.forms.editing import QuestionForm
@@ -18,7 +20,6 @@ from tequio.questionnaires.tests.worlds_answering import (
     open_survey,
 )
 from tequio.questionnaires.tests.worlds_kinds import LANGUAGES, options, rule
-from tequio.questionnaires.tests.worlds_places import last_fact, last_trace, stored
 from tequio.questionnaires.tests.worlds_results import NEEDS, QUESTIONS, crowd, survey
 from tequio.record import queries as record
 from tests.refusals import denied, refused
@@ -91,7 +92,7 @@ def test_no_step_leaves_a_condition_without_what_it_needs(here: Any, at: datetim
     actions.move_question(question=asked["topics"], place=2, **here.by)
     actions.save_section(version=version, section=use, values={"title": "Uso"}, **here.by)
     assert [one.code for one in queries.questions_of(version)] == ["used", "topics", "ease", "why"]
-    assert stored(use, "code title") == ("use", "Uso")
+    assert read_columns(use, "code title") == ("use", "Uso")
     assert save(values={"text": "Why", "kind": "short"}, **here.by).code.startswith("why-")
 
 
@@ -107,12 +108,12 @@ def test_each_step_is_stated_and_the_newest_published_version_is_in_force(
 
     def step(to: str) -> tuple[str, Any]:
         staff.post(reverse("questionnaires:change_state", args=["nl", asked.public_id, to]))
-        return stored(asked, "state"), last_fact(asked)[1]
+        return read_columns(asked, "state"), last_fact(asked)[1]
 
     step("nueva-version")
     assert step("cerrar") == ("closed", {"responses": 2})
     actions.reopen_questionnaire(questionnaire=asked, **here.by)
-    assert (stored(asked, "state"), last_fact(asked)) == ("open", ("questionnaire-reopened", {"number": 1}))
+    assert (read_columns(asked, "state"), last_fact(asked)) == ("open", ("questionnaire-reopened", {"number": 1}))
     step("publicar")
     third = actions.draft_version(questionnaire=asked, **here.by)
     assert (queries.version_in_force(asked).number, queries.version_in_draft(asked)) == (2, third)
@@ -159,10 +160,10 @@ def test_only_its_own_people_bind_it_to_what_they_were_promised(here: Any, at: d
     asked = change(values={"purpose": " Oír "})
 
     trace = record.trail_of(asked.urn)[0]
-    assert stored(asked, "is_public naming retention_days purpose") == (True, "named", 3650, "Oír")
+    assert read_columns(asked, "is_public naming retention_days purpose") == (True, "named", 3650, "Oír")
     assert (trace.before["purpose"], trace.after["purpose"]) == ("", "Oír")
     population = here.jurisdiction.populations.create(name="Todos", total=9)
-    assert stored(change(values={"population": population}), "population") == population.pk
+    assert read_columns(change(values={"population": population}), "population") == population.pk
 
 
 def test_a_language_is_translated_piece_by_piece_and_goes_with_its_words(here: Any, at: datetime) -> None:
@@ -177,13 +178,13 @@ def test_a_language_is_translated_piece_by_piece_and_goes_with_its_words(here: A
     actions.translate_version(code="en", texts=texts, **by)
     version = actions.translate_version(code="en", texts={"question.asked.text": ""}, **by)
 
-    assert stored(version, "languages") == [
+    assert read_columns(version, "languages") == [
         {"code": "nah", "name": "Náhuatl"},
         {"code": "en", "name": "Inglés", "purpose": "Hear"},
     ]
     assert (Section.objects.get().translations, Question.objects.get().translations) == ({"en": {"title": "One"}}, {})
     assert languages.count_lacking(version, queries.sections_of(version), "en") == 2
     actions.remove_language(code="en", **by)
-    assert (stored(version, "languages"), Section.objects.get().translations) == ([], {})
+    assert (read_columns(version, "languages"), Section.objects.get().translations) == ([], {})
     assert actions.add_language(code="en", name="English", **by).languages == LANGUAGES
     assert languages.choose_language(Version(languages=[{"code": "es"}, {"code": "es-MX"}]), "es-mx") == "es-MX"

@@ -10,11 +10,11 @@ from typing import Any
 
 from tequio.agreements.tests import worlds as pledges
 from tequio.agreements.tests import worlds_pacts
-from tequio.diagnostics.tests.supposing import DAY, elsewhere, supposing, varying
 from tequio.drafting.tests import worlds as drafting
 from tequio.forum.rotation.models import Rotation
 from tequio.outreach.campaigns.models import Bulletin, Campaign, Handout, Launch
 from tequio.outreach.media.models import Appearance
+from tequio.people.tests.rows import DAY, elsewhere, supposing, varying
 from tequio.reports.sections.closing import lessons, making, meeting, route, spreading
 from tequio.reports.tests import worlds_busy
 from tequio.reports.tests.test_closing import cut_parts

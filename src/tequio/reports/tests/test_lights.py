@@ -16,9 +16,9 @@ from django.http import HttpResponse
 from django.utils import translation
 
 from tequio.consultations.models import Consultation
-from tequio.diagnostics.tests.supposing import DAY, elsewhere, pick, supposing, varying
 from tequio.kit.requirement import Showing, Standing
 from tequio.people.models import Tenure
+from tequio.people.tests.rows import DAY, elsewhere, pick, supposing, varying
 from tequio.plans import actions as plans
 from tequio.plans.tests import worlds as planned
 from tequio.reports.models import Report

@@ -8,7 +8,7 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
-from tequio.diagnostics.tests.supposing import DAY, SECOND, elsewhere, stored, supposing, varying
+from tequio.people.tests.rows import DAY, SECOND, elsewhere, read_fields, supposing, varying
 from tequio.plans.tests import worlds as planned
 from tequio.reports.partnership import queries, slots
 from tequio.reports.partnership.queries import filling, process, promises
@@ -149,7 +149,7 @@ def test_a_form_counts_what_is_filled_open_and_too_long() -> None:
 
 def test_only_what_is_published_in_a_member_leads_to_them(world: SimpleNamespace) -> None:
     def leads() -> Any:
-        return bool(slots._lead_from_commitment(stored(world.lab), None, None))
+        return bool(slots._lead_from_commitment(read_fields(world.lab), None, None))
 
     assert leads()
     assert not any(

@@ -9,7 +9,7 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
-from tequio.diagnostics.tests.supposing import DAY, elsewhere, supposing, varying
+from tequio.people.tests.rows import DAY, elsewhere, supposing, varying
 from tequio.plans.tests import worlds as planned
 from tequio.reports.sections.accounts import assessment, meetings
 from tequio.reports.sections.accounts.days import look_back, read_days

@@ -11,11 +11,12 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from tequio.diagnostics.tests.supposing import DAY, elsewhere, last_fact, pick, stored, supposing
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied
 from tequio.paper.passages import Returned
+from tequio.people.tests.facts import last_fact
+from tequio.people.tests.rows import DAY, elsewhere, pick, read_fields, supposing
 from tequio.plans.tests import worlds as planned
 from tequio.reports import actions, exports, forms, policies, slots, tasks
 from tequio.reports.imports import compare_passages
@@ -49,7 +50,7 @@ def by(small: SimpleNamespace, at: datetime) -> Any:
 def test_shows_the_details_of_its_newest_version(small: SimpleNamespace, by: Any, at: datetime) -> None:
     report, size, seen = by["report"], count_facts(), documents.mark_draft(by["report"].draft)
     actions.describe_report(details={"title": "a" * 300, "credit": "Mesa", "licence": "cc-by-nc-sa-4.0"}, **by)
-    assert stored(report, "title credit licence record_size") == ("a" * 300, "Mesa", "cc-by-nc-sa-4.0", size)
+    assert read_fields(report, "title credit licence record_size") == ("a" * 300, "Mesa", "cc-by-nc-sa-4.0", size)
     with refused("changed since you read it"):
         actions.publish_report(seen=seen, **by)
     assert [
@@ -62,9 +63,9 @@ def test_shows_the_details_of_its_newest_version(small: SimpleNamespace, by: Any
     with refused("data have changed"):
         actions.publish_report(reason="Errata.", **by)
     assert [actions.renew_report(**by | {"at": at + n * DAY}) for n in (1, 2)] == [True, False]
-    assert stored(report, "title data_on") == ("a" * 300, TODAY)
+    assert read_fields(report, "title data_on") == ("a" * 300, TODAY)
     actions.publish_report(reason="Errata.", **by | {"at": at + 3 * DAY})
-    assert stored(report, "title data_on issued_on record_size") == (
+    assert read_fields(report, "title data_on issued_on record_size") == (
         "Otro",
         TODAY + DAY,
         TODAY + 3 * DAY,
@@ -77,7 +78,7 @@ def test_shows_the_details_of_its_newest_version(small: SimpleNamespace, by: Any
         "text": hash_text(text),
         "why": hash_text("Errata."),
     }
-    assert [queries.find_edition(stored(report), one).number for one in (None, 1)] == [2, 1]
+    assert [queries.find_edition(read_fields(report), one).number for one in (None, 1)] == [2, 1]
     paper = exports.lay_paper(report, json.loads(text))
     kinds = " ".join(type(one).__name__ for one in paper.blocks[:10])
     assert kinds == "Heading Passage Heading Figures Paragraph Picture Heading Heading Items Table"
@@ -121,7 +122,7 @@ def test_is_found_while_it_and_its_plan_are_public(small: SimpleNamespace, by: A
     }
     assert not any(policies.can_collect_data(who, gone) for who in (SYSTEM, small.coordination))
     for lie, differences in (({"version": 1}, 0), ({"title": "Otro"}, 1), ({"reason": "Otra."}, 1)):
-        assert len(supposing(report, lambda: read_signed(stored(report)).list_unlike(), **lie)) == differences
+        assert len(supposing(report, lambda: read_signed(read_fields(report)).list_unlike(), **lie)) == differences
 
 
 def test_is_changed_by_its_writers_alone(small: SimpleNamespace, by: Any, at: datetime) -> None:
@@ -153,12 +154,8 @@ def test_is_changed_by_its_writers_alone(small: SimpleNamespace, by: Any, at: da
         with pytest.raises(Denied):
             begin(**wrong)
     own = begin()
-    assert stored(own, "plan commitment author credit") == (
-        small.plan,
-        small.lab,
-        small.institutions.culture,
-        small.institutions.culture.name,
-    )
+    culture = small.institutions.culture
+    assert read_fields(own, "plan commitment author credit") == (small.plan, small.lab, culture, culture.name)
     assert not any(
         (
             by["report"].author,
@@ -267,15 +264,15 @@ def test_takes_from_a_file_what_was_changed_there(small: SimpleNamespace, by: An
 def test_says_how_far_its_worker_is_or_why_it_gave_up(small: SimpleNamespace, by: Any, at: datetime) -> None:
     other, draft = worlds.begin(small, at - DAY, "small", is_later=True).draft, by["report"].draft
     actions.note_progress(done=1, step="Nadie lo pidió", **by)
-    assert stored(draft).step == ""
+    assert read_fields(draft).step == ""
     actions.ask_for_data(**by)
     actions.note_progress(done=2, step="Cierre", **by)
-    assert [stored(one, "asked_at done step") for one in (draft, other)] == [(at, 2, "Cierre"), (at - DAY, 0, "")]
+    assert [read_fields(one, "asked_at done step") for one in (draft, other)] == [(at, 2, "Cierre"), (at - DAY, 0, "")]
     tasks.collect_report.call(draft.report_id)
-    assert stored(draft, "asked_at step data_on") == (None, "", TODAY)
+    assert read_fields(draft, "asked_at step data_on") == (None, "", TODAY)
     small.plan.commitments.update(state="withdrawn")
     tasks.collect_report.call(other.report_id)
-    assert (stored(other).asked_at, "ya no es" in stored(other).step) == (None, True)
+    assert (read_fields(other).asked_at, "ya no es" in read_fields(other).step) == (None, True)
 
 
 def test_is_handed_in_for_a_milestone_of_its_own_commitment(

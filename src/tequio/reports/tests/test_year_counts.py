@@ -9,8 +9,8 @@ from typing import Any
 
 from django.utils import translation
 
-from tequio.diagnostics.tests.supposing import DAY, elsewhere, pick, supposing, varying
 from tequio.kit.when import When
+from tequio.people.tests.rows import DAY, elsewhere, pick, supposing, varying
 from tequio.plans import actions as plans
 from tequio.reports.tests import worlds_busy
 from tequio.reports.tests.worlds_busy import TODAY

@@ -17,12 +17,12 @@ from tequio.catalogue.tests import worlds as catalogue
 from tequio.consultations.tests import worlds as calls
 from tequio.contributions.tests import worlds as talk
 from tequio.diagnostics.tests import worlds as diagnostics
-from tequio.diagnostics.tests.supposing import DAY
 from tequio.forum.tests import worlds as forum
 from tequio.forum.tests import worlds_floor
 from tequio.gatherings.tests import worlds as gatherings
 from tequio.paper.writing import Table
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY
 from tequio.plans import actions as plans
 from tequio.plans.tests import worlds as planned
 from tequio.reports.sections import SECTIONS

@@ -13,20 +13,16 @@ from django.urls import reverse
 
 from tequio.formalities.tests.checks import (
     AT,
-    DAY,
     TODAY,
     deny_all,
     each,
     holds,
     in_silence,
-    put,
-    reread,
     rows_of,
     saved,
     shown,
     stated,
     traced,
-    twin,
     unless,
     what_if,
 )
@@ -35,6 +31,7 @@ from tequio.kit.canonical import hash_text
 from tequio.people.models import Ally, Post, Tenure
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY, clone, put, reread
 from tequio.record import queries as record
 from tequio.succession import actions, forms, holdings, lists, policies, queries, slots, tasks, vocab
 from tequio.succession.models import Succession
@@ -186,10 +183,10 @@ def test_announcing_correcting_and_calling_off_are_stated(w):
 
 
 def test_taking_effect_ends_its_offices_and_tells_what_passed_in_public(w):
-    twin(w.post, title="Reservada", is_listed=False)
+    clone(w.post, title="Reservada", is_listed=False)
     said = {"unit": "Museos", "shares": "Visitas", "interest": "unknown", "note": "Nota"}
     ally = Ally.objects.create(institution=w.old, post=w.post, is_public=True, **said)
-    twin(ally, institution=w.other, post=None)
+    clone(ally, institution=w.other, post=None)
     put(w.made, ends_on=TODAY - DAY, choices={"allies": w.heir.public_id})
     put(w.other, is_listed=False)
     before = record.newest_number()
@@ -212,7 +209,7 @@ def test_taking_effect_ends_its_offices_and_tells_what_passed_in_public(w):
     assert list(record.feed().filter(news.covers)) == list(record.feed().filter(pk__gt=before))
     assert [*queries.sum_up_news(0, before), *queries.sum_up_news(made.until_entry, made.until_entry + 9)] == []
     put(ally, is_public=False)
-    twin(made.passed.first(), key="a", subject="", successor=w.other, kind="questions")
+    clone(made.passed.first(), key="a", subject="", successor=w.other, kind="questions")
     first, second = lists.open_passed().read(w.place, AT)
     holds(first, title=w.post.label, kind="posts", institution=w.old.urn, successor=w.heir.urn, ends_on=TODAY - DAY)
     holds(second, successor=w.other.urn, successor_name=w.other.name)
@@ -238,7 +235,7 @@ def test_what_comes_late_goes_to_whoever_answers_today(w):
 
 def test_a_day_begins_by_the_clock_of_its_place_and_a_failure_holds_back_the_later_ones(w):
     put(w.made, state="announced")
-    earlier = twin(w.made, institution=w.other, ends_on=TODAY)
+    earlier = clone(w.made, institution=w.other, ends_on=TODAY)
     with patch.object(actions, "enact_succession") as enact:
         tasks.enact_due.call()
         enact.side_effect = ValueError
@@ -251,14 +248,14 @@ def test_the_guide_goes_on_with_a_draft_by_pages_and_leaves_a_step_that_is_over(
     def page(view, thing, path="/"):
         return vars(shown(view, w.coordination, w.place, thing.public_id, path=path))
 
-    twin(w.made, state="called-off", ends_on=TODAY)
+    clone(w.made, state="called-off", ends_on=TODAY)
     assert [page(guiding.write_decree, one)["form"].initial.get("ends_on") for one in (w.old, w.heir)] == [
         TODAY + DAY,
         None,
     ]
     for view, thing in ((guiding.write_decree, w.old), (guiding.allot_holdings, w.made)):
         unless(partial(page, view, thing), w.made, state="in-effect")
-    twin(w.post, title="Jefatura")
+    clone(w.post, title="Jefatura")
     monkeypatch.setattr(guiding, "ITEMS_PER_PAGE", 1)
     first, last = (page(guiding.allot_holdings, w.made, f"/?page={n}") for n in (1, 2))
     assert (len(first["form"].rows), first["then"](None).url) == (1, "/?page=2")

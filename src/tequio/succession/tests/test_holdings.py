@@ -10,12 +10,13 @@ from unittest.mock import patch
 import pytest
 
 from tequio.contributions.tests.worlds import ask as put_question
-from tequio.formalities.tests.checks import AT, DAY, TODAY, each, holds, put, reread, saved, twin, unless, what_if
+from tequio.formalities.tests.checks import AT, TODAY, each, holds, saved, unless, what_if
 from tequio.forum.tests.worlds_bodies import coalition
 from tequio.forum.tests.worlds_floor import opened
 from tequio.forum.tests.worlds_governance import rotate
 from tequio.kit.actor import SYSTEM
 from tequio.people.models import Tenure
+from tequio.people.tests.rows import DAY, clone, put, reread
 from tequio.people.tests.worlds_oversight import line
 from tequio.succession import holdings
 from tequio.succession.holdings import catalogue, kind, others, remains, tracking
@@ -27,7 +28,9 @@ EVE, GONE = TODAY - DAY, {"state": "withdrawn"}
 @pytest.fixture
 def w(standing):
     """Two institutions that hold nothing yet, in the world that has everything."""
-    old, heir = (twin(standing.institutions.culture, name=one, short_name="") for one in ("Junta Vieja", "Junta Nueva"))
+    old, heir = (
+        clone(standing.institutions.culture, name=one, short_name="") for one in ("Junta Vieja", "Junta Nueva")
+    )
     return SimpleNamespace(old=old, heir=heir, all=standing, other=standing.institutions.culture)
 
 
@@ -86,19 +89,19 @@ def test_what_is_withdrawn_or_over_is_not_held(w):
     ruling = put(first(others.Ruling), published_on=None)
     unless(finder(w, "practice-calls"), put(ruling.call, convener=w.old), state="cancelled")
     unless(finder(w, "practice-calls"), ruling, published_on=TODAY)
-    pledge = put(first(others.Pledge), state="published", institution=twin(w.old, name="Antes", merged_into=w.old))
+    pledge = put(first(others.Pledge), state="published", institution=clone(w.old, name="Antes", merged_into=w.old))
     unless(lambda: finder(w, "pledges")()[0].is_public, pledge, state="draft")
     holds(*finder(w, "pledges")(), key=pledge.public_id, urn=pledge.urn)
     pass_on(w, "pledges")
     saved(pledge, answerer=w.heir)
     post = put(reread(w.all.post), institution=w.old, ends_on=TODAY)
-    unless(finder(w, "posts"), post, ends_on=EVE, merged_into=twin(post, institution=w.heir))
+    unless(finder(w, "posts"), post, ends_on=EVE, merged_into=clone(post, institution=w.heir))
 
 
 def test_a_dataset_passes_with_its_machines_stopped_and_an_inventory_with_what_was_asked(w):
     dataset = put(reread(w.all.dataset), institution=w.old)
     source = put(first(catalogue.Source), dataset=dataset, next_at=AT)
-    other = twin(source, dataset=type(dataset).objects.exclude(pk=dataset.pk).earliest("pk"))
+    other = clone(source, dataset=type(dataset).objects.exclude(pk=dataset.pk).earliest("pk"))
     dataset.tokens.model.objects.update(dataset=dataset)
     unless(finder(w, "datasets"), dataset, **GONE)
     unless(lambda: finder(w, "datasets")()[0].is_public, dataset, state="draft")
@@ -117,7 +120,7 @@ def test_a_dataset_passes_with_its_machines_stopped_and_an_inventory_with_what_w
     want = put(
         first(catalogue.Want, holding=None),
         institution=None,
-        office=twin(w.all.liaison.office, institution=w.old),
+        office=clone(w.all.liaison.office, institution=w.old),
         dataset=None,
     )
     unless(finder(w, "wants"), want, institution=w.other, office=None, dataset=dataset)
@@ -128,9 +131,9 @@ def test_a_dataset_passes_with_its_machines_stopped_and_an_inventory_with_what_w
 
 
 def test_a_seat_passes_with_its_turns_and_in_the_sessions_under_way(w):
-    board = coalition(w.all, AT, name="Mesa", secretary=twin(w.all.liaison.office, institution=w.old))
+    board = coalition(w.all, AT, name="Mesa", secretary=clone(w.all.liaison.office, institution=w.old))
     seat, rotation, session = put(board.seats[1], institution=w.old), rotate(board, AT), opened(board, AT)
-    paused, retold = twin(session, state="suspended"), twin(session, is_retold=True)
+    paused, retold = clone(session, state="suspended"), clone(session, is_retold=True)
     unless(finder(w, "seats"), put(seat, ends_on=TODAY), ends_on=EVE, passed_to=board.seats[0])
     for code in ("seats", "secretariats"):
         unless(finder(w, code), board.body, dissolved_on=TODAY)
@@ -146,7 +149,7 @@ def test_what_was_under_it_goes_on_under_the_successor_from_that_day(w):
     watched = put(line(w.old, "watches", w.other, AT), starts_on=EVE, ends_on=TODAY)
     line(w.old, "appointed-by", w.all.institutions.participation, AT)
     unless(finder(w, "oversight-lines"), watched, ends_on=EVE, is_withdrawn=True)
-    unit = line(twin(w.old, name="Archivo de la Junta"), "belongs-to", w.old, AT, starts_on=TODAY)
+    unit = line(clone(w.old, name="Archivo de la Junta"), "belongs-to", w.old, AT, starts_on=TODAY)
     line(w.old, "watches", w.heir, AT)
     pass_on(w, "oversight-lines")
     saved(watched, ends_on=EVE, is_withdrawn=False)
@@ -181,7 +184,7 @@ def test_what_stays_behind_is_counted_while_it_waits(w):
     find, own, desk = (
         remains._find_papers,
         {"institution": w.old},
-        {"office": twin(w.all.liaison.office, institution=w.old)},
+        {"office": clone(w.all.liaison.office, institution=w.old)},
     )
     routing, signature = remains.waiting_routings().earliest("pk"), remains.waiting_lines().first()
     counts(
@@ -204,7 +207,7 @@ def test_what_stays_behind_is_counted_while_it_waits(w):
     scored = put(first(remains.Evaluation, evaluators__isnull=False), state="open")
     counts(scored.evaluators.first(), own, (scored, {"state": "published"}))
     committee = put(remains.committees().earliest("pk"), ruling={})
-    committee.seats.add(office := twin(desk["office"], institution=w.heir, title="Vocal"))
+    committee.seats.add(office := clone(desk["office"], institution=w.heir, title="Vocal"))
     counts(office, own, (committee, {"ruling": {"text": "Listo"}}))
 
 
@@ -213,7 +216,7 @@ def test_a_role_is_missed_only_if_nobody_else_of_the_place_has_it_that_day(w):
         starts_on=TODAY + DAY, ends_on=None
     )
     for one in (w.all.coordination, w.all.liaison, w.all.monitoring):
-        Tenure.objects.create(office=twin(one.office, institution=w.old), user=one.user, starts_on=TODAY)
+        Tenure.objects.create(office=clone(one.office, institution=w.old), user=one.user, starts_on=TODAY)
     (missed,) = remains.find_remains(w.old, TODAY)
     assert (missed.count, each(missed.links, "text")) == (1, [w.all.monitoring.office.role.name])
     unless(lambda: remains._find_roles(w.old, TODAY).count, reread(w.all.monitoring.user), is_active=False)
@@ -222,7 +225,7 @@ def test_a_role_is_missed_only_if_nobody_else_of_the_place_has_it_that_day(w):
 
 def test_a_shared_task_passes_in_private_while_it_is_open(w):
     errand = put(first(tracking.Errand), closed_at=None)
-    errand.institutions.set([w.old, twin(w.old, name="Antes", merged_into=w.old)])
+    errand.institutions.set([w.old, clone(w.old, name="Antes", merged_into=w.old)])
     holds(*finder(w, "errands")(), is_public=False, thing=errand)
     unless(finder(w, "errands"), errand, closed_at=AT)
     pass_on(w, "errands")
@@ -233,7 +236,7 @@ def test_a_commitment_passes_with_its_own_evidence_and_other_evidence_by_itself(
     lab, culture = reread(w.all.lab), reread(w.other)
     pieces = tracking.held.find_held_evidence(culture)
     other = put(pieces.filter(milestone__commitment=lab).earliest("pk"), milestone=w.all.sheet.milestones.first())
-    own = twin(other, milestone=lab.milestones.first())
+    own = clone(other, milestone=lab.milestones.first())
     monkeypatch.setattr(tracking.held, "find_held_commitments", lambda *_asked: {lab: True})
     (item,), passing = kind_of("commitments").find(culture, TODAY), kind.Passing(culture, w.heir, "", TODAY, SYSTEM, AT)
     with patch.object(tracking, "plans") as plans, patch.object(tracking, "actions") as actions:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from tequio.tracking.tests.reading import assert_has, change, read_api, sha256
+from tequio.people.tests.rows import assert_has, put
+from tequio.tracking.tests.checks import read_api, sha256
 
 NOW = "2023-06-12T15:00:00Z"
 
@@ -78,13 +79,13 @@ def test_assessments_say_which_stands_and_periods_their_days(story):
         closes_on="2023-07-15",
         snapshot_url="",
     )
-    change(story.plan, state="withdrawn")
+    put(story.plan, state="withdrawn")
     assert read_api("periods") == []
 
 
 def test_each_filter_narrows_its_list(story):
-    change(story.evaluation, state="published")
-    change(story.proof, state="accepted")
+    put(story.evaluation, state="published")
+    put(story.proof, state="accepted")
     for asked, names in (
         ({"plan": story.other_plan}, "evidence changes moves assessments periods evaluations occasions formats"),
         ({"commitment": story.sheet}, "moves proposals assessments evaluations filled-formats indicator-evidence"),

@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from datetime import date
 
+from tequio.people.tests.rows import assert_has, put
 from tequio.record import queries as record
 from tequio.tracking import exports, queries, slots
-from tequio.tracking.tests.reading import assert_has, change, read_table
+from tequio.tracking.tests.checks import read_table
 
 
 def test_a_milestone_has_its_days_numbers_and_pieces(story, at):
@@ -43,8 +44,8 @@ def test_progress_has_what_each_step_adds(story):
 
 
 def test_plans_commitments_parties_and_pieces_have_theirs(story):
-    change(story.stuck, end=date(2023, 5, 1))
-    change(story.institutions.civil_society, is_listed=False)
+    put(story.stuck, end=date(2023, 5, 1))
+    put(story.institutions.civil_society, is_listed=False)
     (plan,), (lab, sheet) = read_table("planes", story), read_table("compromisos", story)
     assert_has(plan, name=story.plan.name, starts_on=date(2022, 1, 1), ends_on=date(2024, 12, 31))
     assert_has(lab, outcome="late", steps=7, steps_kept=1, steps_late=2, steps_late_unreported=1, days_late=73)
@@ -87,7 +88,7 @@ def test_changes_moves_and_sides_have_theirs(story, at):
 
 
 def test_workloads_alerts_and_the_queue_have_theirs(story, at):
-    change(story.stuck, end=date(2023, 5, 1))
+    put(story.stuck, end=date(2023, 5, 1))
     found = queries.public_leaves(story.plan)
     rows = queries.leaves(found, at=at)
     loads = queries.workloads(rows, queries.plan_progress(story.plan).commitments, queries.responsible_of(found))
@@ -110,7 +111,7 @@ def test_workloads_alerts_and_the_queue_have_theirs(story, at):
 
 
 def test_the_calendar_has_the_last_day_of_each_dated_milestone(story, at):
-    change(story.last, end=None)
+    put(story.last, end=None)
     calendar = exports.milestones_ics(story.lab, queries.leaves_of(story.lab, at=at), base_url="", at=at).decode()
     assert set(re.findall(r"DTSTART;VALUE=DATE:2023(\d+)", calendar)) == {"0228", "0331", "0630", "0731", "1231"}
     assert calendar.count(f"SEQUENCE:{record.entries_of(story.lab.urn)[0].stated.seq}") == 6
@@ -126,6 +127,6 @@ def test_the_official_form_and_the_summary_say_how_it_goes(story, at):
     *_head, figures, heading, late = slots.progress_blocks(story.lab, at)
     assert (figures.text, heading.text) == ("21 % verified · 39 % reported", "Past its date, no report:")
     assert late == slots.Items((story.silent.title,))
-    change(story.lab, state="draft")
+    put(story.lab, state="draft")
     assert slots.progress_blocks(story.lab, at) == []
     assert slots.leaf_states(words)[story.silent.pk] == "Not started"

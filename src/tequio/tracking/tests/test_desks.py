@@ -6,14 +6,15 @@ from datetime import date
 
 from tequio.people import actions as people
 from tequio.people.models import Tenure
+from tequio.people.tests.rows import DAY, put
 from tequio.plans.models import Party
 from tequio.tracking import policies, queries, slots
 from tequio.tracking.models import Evidence, Rules
 from tequio.tracking.queries import moves, unjudged
 from tequio.tracking.queries.answering import choose_leads, find_sharers, is_sharing, sharing_bodies
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import allowed, change
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.checks import allowed
+from tequio.tracking.tests.worlds_under_way import TODAY
 
 REVIEWERS = {"coordination", "civil_society", "monitoring"}
 
@@ -34,7 +35,7 @@ def test_each_verb_has_its_offices(story, at):
         (REVIEWERS | {f"foreign {one}" for one in REVIEWERS}, policies.can_open_review_queue, story.jurisdiction),
     ):
         assert allowed(story, policy, *about) == expected, policy.__name__
-    change(story.plan, state="withdrawn")
+    put(story.plan, state="withdrawn")
     piece = Evidence.objects.get(pk=story.waiting.pk)
     assert not policies.can_lay_periods(story.coordination, story.plan)
     assert not policies.can_review_evidence(story.coordination, piece)
@@ -59,8 +60,8 @@ def test_civil_society_assesses_where_no_monitoring_body_can_and_it_does_not_ans
 
 
 def test_a_liaison_owes_open_steps_and_returned_pieces_and_the_coordination_its_decisions(story, at):
-    change(story.moved, start=TODAY)
-    change(worlds.standing(story.counted), status="incomplete")
+    put(story.moved, start=TODAY)
+    put(worlds.standing(story.counted), status="incomplete")
     owed = queries.duties(story.liaison, at)
     assert [(one.kind, one.due) for one in owed] == [
         ("unreported", date(2023, 3, 31)),
@@ -78,7 +79,7 @@ def test_a_liaison_owes_open_steps_and_returned_pieces_and_the_coordination_its_
     assert {one.uid for one in reviews} == {f"{one.urn}#review" for one in (story.waiting, story.proof)}
     assert gap.what.endswith("can report on 5 milestones.")
     assert queries.duties(story.abroad.coordination, at) == []
-    change(story.lab, state="withdrawn")
+    put(story.lab, state="withdrawn")
     assert queries.duties(story.liaison, at) == queries.duties(story.coordination, at) == []
 
 
@@ -86,7 +87,7 @@ def test_nobody_decides_on_dates_that_they_or_their_institution_proposed(story, 
     assert queries.deciders_of(story.proposal, at) == [story.coordination.office]
     assert [queries.is_decision_awaited(one, at) for one in (story.last, story.moved)] == [True, False]
     for person, office in ((story.coordination, story.liaison), (story.liaison, story.coordination)):
-        change(story.proposal, person=person.user, office=office.office)
+        put(story.proposal, person=person.user, office=office.office)
         assert not moves.proposals_to_decide(story.coordination)
         assert not policies.can_decide_move(story.coordination, story.proposal)
         assert not queries.is_decision_awaited(story.last, at)
@@ -123,7 +124,7 @@ def test_evidence_that_nobody_can_review_asks_for_an_invitation(story, at):
         )
         assert [one.url for one in queries.unjudged_duties(story.coordination, at)] == [address]
     for hidden in ({"state": "withdrawn"}, {"state": "published", "plan": story.other_plan}):
-        change(story.lab, **hidden)
+        put(story.lab, **hidden)
         assert unjudged.find_unjudged(story.jurisdiction, at) == []
 
 
@@ -179,7 +180,7 @@ def test_the_rule_of_who_answers_holds_in_its_own_place_and_spares_who_supervise
     assert not queries.own_milestones(story.civil_society)
     assert queries.rules_of(story.jurisdiction).quiet_days == 90
     assert queries.find_added_answerers(rules, ["coresponsible", "milestone"]) == []
-    change(rules, jurisdiction=story.jurisdiction)
+    put(rules, jurisdiction=story.jurisdiction)
     assert [queries.own_milestones(one).count() for one in (story.civil_society, story.liaison)] == [14, 0]
 
 

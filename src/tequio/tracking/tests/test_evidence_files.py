@@ -5,13 +5,14 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 from tequio.files.tests import makers
+from tequio.people.tests.rows import assert_has, put
 from tequio.record import queries as record
 from tequio.tracking import actions, queries, reactions
 from tequio.tracking.formats import actions as formats
 from tequio.tracking.formats import queries as indicators
 from tequio.tracking.queries.evidence import photographs_of
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import assert_has, change, read_api
+from tequio.tracking.tests.checks import read_api
 from tequio.tracking.tests.worlds_under_way import TODAY
 from tests.refusals import denied
 
@@ -32,7 +33,7 @@ def test_it_is_public_once_accepted_and_its_original_never(story, at):
     ):
         files, none = {one.file_id}, set()
         assert (visible(files, story.citizen), visible(files, story.liaison), lists(files)) == (none, files, none)
-        change(one, state="accepted", kind="directory")
+        put(one, state="accepted", kind="directory")
         assert (visible(files, story.citizen), visible(none, story.citizen), lists(files)) == (files, none, files)
         assert [originals(files, who) for who in (story.liaison, story.monitoring, story.citizen)] == [
             files,
@@ -40,7 +41,7 @@ def test_it_is_public_once_accepted_and_its_original_never(story, at):
             none,
         ]
         assert [judged(files, who) for who in (story.coordination, story.liaison)] == [files, none]
-        change(one, heir=story.participation)
+        put(one, heir=story.participation)
         assert originals(files, story.other_liaison) == files
     assert not photographs_of(story.lab)
     assert queries.milestones_of_files([piece.file_id])[piece.file_id].title == story.silent.title
@@ -60,15 +61,15 @@ def test_a_picture_needs_consent_and_its_reviewers_word_and_a_new_copy_is_told_o
     assert_has(proof.file, is_private=True)
     assert not photographs_of(story.lab)
     assert read_api("evidence", milestone=story.silent)[0]["is_shown"] is False
-    change(piece.file, is_private=False)
+    put(piece.file, is_private=False)
     assert (list(photographs_of(story.lab)), list(photographs_of(story.sheet))) == ([piece], [])
     for one, other, name in ((piece, proof, "evidence-copied"), (proof, piece, "format-evidence-copied")):
-        change(one.file, is_private=False, public_copy=other.file.original)
+        put(one.file, is_private=False, public_copy=other.file.original)
         for state, count in (("submitted", 0), ("accepted", 1), ("accepted", 1)):
-            change(one, state=state)
+            put(one, state=state)
             reactions.state_copies(SimpleNamespace(subject=record.urn("file", one.file.public_id)))
             assert record.feed(type=f"tracking.{name}").count() == count
-    change(piece, state="returned")
+    put(piece, state="returned")
     assert not photographs_of(story.lab)
     with denied("Only the installation"):
         actions.state_copy(evidence=piece, **story.by)

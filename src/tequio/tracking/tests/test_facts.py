@@ -8,13 +8,14 @@ from functools import partial
 
 from django.urls import reverse
 
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.record import queries as record
 from tequio.tracking import actions, queries
 from tequio.tracking.evaluations import actions as evaluations
 from tequio.tracking.events import steps
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import assert_has, change, last_fact, read_table, sha256
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.checks import last_fact, read_table, sha256
+from tequio.tracking.tests.worlds_under_way import TODAY
 from tests.refusals import denied, refused
 
 
@@ -41,7 +42,7 @@ def test_a_withdrawn_piece_takes_its_claim_back_to_the_last_report_of_its_milest
     )
     assert queries.history_of(story.claimed)[0].cause == "withdrawal"
     assert queries.day_of_undone_end(story.claimed) == TODAY
-    change(story.partial, state="submitted")
+    put(story.partial, state="submitted")
     worlds.report(story.counted, "stuck", story.liaison, at, "Alto.", value=Decimal(70))
     worlds.report(story.counted, "finished", story.liaison, at, value=Decimal(80))
     assert Decimal(last_fact(story.lab, "status-reported")["value"]) == 80
@@ -196,7 +197,7 @@ def test_each_button_of_a_page_does_its_own(story, client_of):
         (story.coordination, "decline", "declined"),
         (story.coordination, "accept", "accepted"),
     ):
-        change(story.proposal, state="waiting")
+        put(story.proposal, state="waiting")
         post(actor, "decide_move", story.last, story.proposal.public_id, **{button: "1", "answer-reason": "Visto."})
         assert_has(story.proposal, state=state)
     post(

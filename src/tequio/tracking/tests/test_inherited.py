@@ -10,6 +10,7 @@ import pytest
 
 from tequio.kit.policy import Denied
 from tequio.people.models import Institution
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Inheritance, Party
 from tequio.record import queries as record
 from tequio.tracking import actions, exports, policies, queries
@@ -19,8 +20,8 @@ from tequio.tracking.formats.policies import can_prove_indicator
 from tequio.tracking.formats.queries.held import find_held_formats, find_held_windows
 from tequio.tracking.queries import held, inherited, periods, word, years
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import allowed, assert_has, change, last_fact, last_trace, read_table
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.checks import allowed, last_fact, last_trace, read_table
+from tequio.tracking.tests.worlds_under_way import TODAY
 
 FIRST, SECOND, THIRD = (Institution(pk=number, name=f"Instituto {number}") for number in (1, 2, 3))
 
@@ -45,9 +46,9 @@ def succeed(story, day):
     """Let Participation follow Culture in the lab."""
     steps = held.describe_held_steps(story.lab, story.culture, story.participation, story.by["at"])
     story.lab.parties.filter(institution=story.culture).update(institution=story.participation)
-    change(story.lab, is_inherited=True)
-    change(story.sheet, state="withdrawn")
-    change(story.culture, ended_on=day, successor=story.participation)
+    put(story.lab, is_inherited=True)
+    put(story.sheet, state="withdrawn")
+    put(story.culture, ended_on=day, successor=story.participation)
     story.culture.successors.add(story.participation)
     return Inheritance.objects.create(
         commitment=story.lab,
@@ -89,7 +90,7 @@ def test_the_last_of_a_line_answers_today():
 
 def test_what_was_left_late_stands_as_it_stood_and_is_owed_as_arrears(story, at):
     passed, later = succeed(story, date(2023, 7, 2)), at + 30 * DAY
-    change(worlds.standing(story.counted), status="finished", value=80, accepted_value=80, finished_at=later)
+    put(worlds.standing(story.counted), status="finished", value=80, accepted_value=80, finished_at=later)
     words = word.words_of([story.culture, story.participation], at=later)
     former, heir = words[story.culture.pk], words[story.participation.pk]
     assert [(one.days_late, one.is_silent) for one in former.late] == [(93, True), (2, False)]
@@ -136,7 +137,7 @@ def test_a_successor_need_not_tell_again_of_a_period_before_its_time(story, at):
     assert not periods.periods_due(story.participation.pk, on=july.date(), jurisdiction=story.jurisdiction.pk)
     report.reasons.filter(milestone=story.stuck).delete()
     assert owed() == [7, 1]
-    change(passed, since=story.half.ends_on)
+    put(passed, since=story.half.ends_on)
     assert owed() == [7, 7]
 
 
@@ -144,11 +145,11 @@ def test_an_institution_holds_what_is_not_settled(story, at):
     days = (date(2023, 2, 20), date(2023, 2, 21), TODAY + DAY)
     assert [held.find_settled([story.lab.pk], day) for day in days] == [set(), {story.kept.pk}, {story.kept.pk}]
     assert held.describe_held_steps(story.sheet, story.culture, story.participation, at) == []
-    change(story.sheet, author=story.culture)
+    put(story.sheet, author=story.culture)
     assert held.find_held_commitments(story.culture, TODAY) == {story.lab: True, story.sheet: False}
     assert list(held.find_held_evidence(story.culture)) == [story.waiting, story.returned]
-    change(story.waiting, supersedes=story.returned)
-    change(story.accepted, state="returned")
+    put(story.waiting, supersedes=story.returned)
+    put(story.accepted, state="returned")
     assert list(held.find_held_evidence(story.culture)) == [story.waiting]
 
 
@@ -167,7 +168,7 @@ def test_open_evidence_and_tasks_pass_to_the_successor(story, passing):
     (row,) = queries.pieces_of(story.claimed, story.other_liaison)
     assert_has(row, is_open=True, may_withdraw=True)
     assert policies.can_withdraw_evidence(story.other_liaison, row.evidence)
-    change(story.lab, state="withdrawn")
+    put(story.lab, state="withdrawn")
     actions.pass_on_evidence(evidence=story.returned, **passing)
     assert last_trace(story.lab, "work-passed-on")["thing"] == story.returned.urn
     assert [list(queries.returned_to(one)) for one in (story.liaison, story.other_liaison)] == [[], [story.returned]]
@@ -177,7 +178,7 @@ def test_open_evidence_and_tasks_pass_to_the_successor(story, passing):
         (None, story.culture, story.participation),
         (passing["at"], story.culture, story.culture),
     ):
-        change(story.errand, closed_at=closed_at)
+        put(story.errand, closed_at=closed_at)
         story.errand.institutions.set([before, other])
         pass_on_errand(errand=story.errand, **passing)
         assert set(story.errand.institutions.all()) == {after, other}
@@ -195,7 +196,7 @@ def test_an_unsent_format_passes_whole_and_of_a_sent_one_its_evidence(story, pas
     assert_has(story.filled, institution=story.culture)
     assert last_fact(story.lab, "format-passed-on")["filled"] == story.filled.urn
     assert not find_held_formats(story.culture)
-    change(story.filled.institution, ended_on=TODAY)
+    put(story.filled.institution, ended_on=TODAY)
     assert allowed(story, can_prove_indicator, story.filled) == {"liaison", "other_liaison"}
 
 
@@ -203,7 +204,7 @@ def test_an_invitation_to_observe_passes_until_its_last_day(story, passing):
     window = story.format.windows.get()
     window.invited.set([story.culture, story.institutions.monitoring])
     assert find_held_windows(story.culture, window.closes_on) == []
-    change(story.format, state="proposed")
+    put(story.format, state="proposed")
     assert [find_held_windows(story.culture, window.closes_on + n * DAY) for n in (0, 1)] == [[window], []]
     formats.pass_on_window(window=window, **passing)
     assert set(window.invited.all()) == {story.participation, story.institutions.monitoring}

@@ -14,12 +14,13 @@ import pytest
 from django.utils import translation
 
 from tequio.kit.when import When
+from tequio.people.tests.rows import DAY, assert_has
 from tequio.plans.models import Commitment
 from tequio.tracking import progress, queries, timeline
 from tequio.tracking.models import Rules
 from tequio.tracking.queries.tracks import completion_of
-from tequio.tracking.tests.reading import assert_has, make_row
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.checks import make_row
+from tequio.tracking.tests.worlds_under_way import TODAY
 from tequio.tracking.verdict import Case, Step
 from tests.refusals import refused
 

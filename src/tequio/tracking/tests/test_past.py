@@ -7,12 +7,12 @@ from decimal import Decimal
 from fractions import Fraction
 
 from tequio.contributions.tests import worlds as talk
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.tracking import actions, queries
 from tequio.tracking.models import StatusChange
 from tequio.tracking.queries import past
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import assert_has, change
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.worlds_under_way import TODAY
 
 
 def recall(story, at):
@@ -49,8 +49,8 @@ def test_what_happened_later_is_undone_and_what_happened_at_that_moment_stays(st
 def test_an_end_that_was_told_afterwards_is_a_claim_from_its_own_day_on(story):
     midnight = datetime(2023, 2, 20, 6, tzinfo=UTC)
     StatusChange.objects.filter(milestone=story.kept).update(is_claim=False)
-    change(story.half, ends_on=date(2023, 2, 20))
-    change(story.superseded, period=story.half)
+    put(story.half, ends_on=date(2023, 2, 20))
+    put(story.superseded, period=story.half)
     before, after = recall(story, midnight), recall(story, midnight + timedelta(hours=1))
     assert (before.rows[0].code, before.verdict.judged) == ("in-progress", ())
     assert_has(after.rows[0], code="claim", finished_on=date(2023, 2, 20), has_evidence=False)

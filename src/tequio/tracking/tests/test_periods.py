@@ -10,13 +10,14 @@ from functools import partial
 from django.utils import translation
 
 from tequio.people.models import Institution
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Commitment
 from tequio.tracking import actions, queries
 from tequio.tracking.models import Period, PeriodReport
 from tequio.tracking.queries import Span, past, periods
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import assert_has, change, last_fact, make_row, read_api, read_table, sha256
-from tequio.tracking.tests.worlds_under_way import DAY, HALF, TODAY
+from tequio.tracking.tests.checks import last_fact, make_row, read_api, read_table, sha256
+from tequio.tracking.tests.worlds_under_way import HALF, TODAY
 from tests.refusals import denied, refused
 
 OPENS, LAST = (datetime(2023, 7, day, 15, tzinfo=UTC) for day in (1, 15))
@@ -82,9 +83,9 @@ def test_periods_share_no_day_with_others_of_their_plan(story):
 
 
 def test_suggestions_run_to_the_last_day_of_the_plan_and_skip_what_touches_a_period(story, at):
-    change(story.plan, start=date(2022, 8, 10), end=date(2024, 4, 1), precision="day")
-    change(story.half, starts_on=date(2022, 12, 31))
-    change(story.next, ends_on=date(2024, 1, 1))
+    put(story.plan, start=date(2022, 8, 10), end=date(2024, 4, 1), precision="day")
+    put(story.half, starts_on=date(2022, 12, 31))
+    put(story.next, ends_on=date(2024, 1, 1))
     first, last = queries.suggested_periods(story.plan, at, months=3)
     assert_has(first, starts_on=date(2022, 8, 10), ends_on=date(2022, 9, 30))
     assert_has(last, starts_on=date(2024, 4, 1), ends_on=date(2024, 4, 1), closes_on=date(2024, 4, 16))
@@ -106,7 +107,7 @@ def test_the_last_report_counts_and_is_late_only_after_the_last_day(story):
     assert [len(one) for one in queries.personal_judgements(story.liaison.user).values()] == [2, 0, 1, 3]
     assert not any(queries.personal_judgements(story.other_liaison.user).values())
     for of_others in ({"period": story.next}, {"institution": story.participation}):
-        change(last, **of_others)
+        put(last, **of_others)
         assert_has(last := send(story, LAST + DAY, why="Lluvias."), period=story.half, institution=story.culture)
 
 
@@ -122,9 +123,9 @@ def test_the_desk_asks_from_the_opening_until_all_is_explained(story):
     assert (due(story.liaison, LAST), due(story.other_liaison, LAST + DAY)) == ([], asked)
     report.reasons.filter(milestone=story.stuck).delete()
     assert due(story.liaison, LAST) == asked
-    change(story.half, closed_at=LAST)
+    put(story.half, closed_at=LAST)
     assert due(story.liaison, LAST) == due(story.coordination, LAST + DAY) == []
-    change(story.plan, state="withdrawn")
+    put(story.plan, state="withdrawn")
     assert not periods.periods_to_close(story.jurisdiction.pk, on=date(2025, 1, 1))
 
 
@@ -148,7 +149,7 @@ def test_a_snapshot_holds_figures_steps_reports_and_gaps(story):
     assert [(one["summary"], one["is_late"]) for one in body["reports"]] == [("Vamos.", False)]
     assert_has(body["missing"][0], is_sent=True, unexplained=[story.stuck.public_id])
     assert_has(body["missing"][1], is_sent=False, institution=story.participation.urn)
-    change(story.sheet, state="withdrawn")
+    put(story.sheet, state="withdrawn")
     kept, silent, counted, claimed, _stuck, moved, _last = read_table("cortes", story)
     assert_has(kept, began_on="2023-01-10", finished_on="2023-02-20", evidence_accepted=1, period_ends_on=HALF.ends_on)
     assert_has(silent, is_late_unreported=True, reasons="Sin dinero.")

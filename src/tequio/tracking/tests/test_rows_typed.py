@@ -11,13 +11,14 @@ from functools import partial
 import pytest
 from openpyxl import Workbook
 
+from tequio.people.tests.rows import DAY, assert_has
 from tequio.plans.models import Milestone
 from tequio.tracking import actions, forms, imports, queries
 from tequio.tracking.imports.reading import Line
 from tequio.tracking.models import Period
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import assert_has, make_row
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.checks import make_row
+from tequio.tracking.tests.worlds_under_way import TODAY
 
 
 def read(*rows):

@@ -14,12 +14,13 @@ import pytest
 from tequio.catalogue.tests import worlds as catalogue
 from tequio.files.models import File
 from tequio.kit.policy import Denied, Refused
+from tequio.people.tests.rows import put
 from tequio.record import queries as record
 from tequio.tracking.links.queries import links_of
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.citing import cite_dataset
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import change, sha256
+from tequio.tracking.tests.checks import sha256
 from tests.refusals import refused
 
 
@@ -162,8 +163,8 @@ def test_a_published_version_of_a_dataset_is_cited_by_its_rows_and_its_address(w
         [piece.cited.sha256, sha256(piece.url)],
     )
     assert cite_dataset(dataset) == []
-    change(piece, state="accepted")
+    put(piece, state="accepted")
     assert (len(cite_dataset(dataset)), links_of(world.plan)) == (1, [])
-    change(dataset, state="withdrawn")
+    put(dataset, state="withdrawn")
     with refused("stands published", "version"):
         cite(url="")

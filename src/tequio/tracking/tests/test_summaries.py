@@ -7,12 +7,12 @@ from fractions import Fraction
 
 from tequio.contributions.tests import worlds as talk
 from tequio.kit.when import When
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.tracking import actions, queries
 from tequio.tracking.models import Rules
 from tequio.tracking.queries import counts, questions, shares, sides, word, word_page
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import assert_has, change
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.worlds_under_way import TODAY
 
 
 def verdict(story, at):
@@ -32,8 +32,8 @@ def test_a_glance_a_curve_and_each_loom_agree_with_the_steps(story, at):
     for woven in (lab, word.words_of([story.culture], at=at)[story.culture.pk], *(one[0] for one in looms)):
         marks = [(one.is_accepted, one.is_late, one.is_late_unreported, one.is_claim) for one in woven.threads[:4]]
         assert marks == [(1, 0, 0, 0), (0, 1, 1, 0), (0, 0, 0, 0), (0, 0, 0, 1)]
-    change(story.returned, submitted_at=at + DAY)
-    change(story.waiting, submitted_at=at - DAY)
+    put(story.returned, submitted_at=at + DAY)
+    put(story.waiting, submitted_at=at - DAY)
     moved = queries.last_moved(story.lab.milestones.all())
     assert (moved[story.stuck.pk], moved[story.claimed.pk]) == (at + DAY, at)
 
@@ -70,8 +70,8 @@ def test_a_transversal_one_is_kept_on_the_day_when_the_last_party_did_its_minimu
     assert verdict(story, at).code == "late"
     south.milestones.add(story.last)
     assert verdict(story, at).code == "claimed"
-    change(worlds.standing(story.claimed), is_claim=False)
-    change(worlds.standing(story.stuck), status="finished", finished_on=date(2030, 1, 1))
+    put(worlds.standing(story.claimed), is_claim=False)
+    put(worlds.standing(story.stuck), status="finished", finished_on=date(2030, 1, 1))
     assert_has(verdict(story, at), code="kept", kept_on=TODAY)
     assert shares.joint_of(story.lab).is_complete
 
@@ -81,12 +81,12 @@ def test_cards_tell_of_dates_periods_and_resources(story, at):
     assert_has(
         queries.moves_aspect(story.lab, *seen), sentence="1 date moved. Other dates are proposed.", is_urgent=True
     )
-    change(story.proposal, state="declined")
+    put(story.proposal, state="declined")
     assert_has(queries.moves_aspect(story.lab, *seen), sentence="1 date moved.", is_urgent=False)
     assert queries.moves_aspect(story.sheet, *seen) is queries.resources_aspect(story.lab, *seen) is None
     assert queries.unassured_aspect(story.plan, *seen) is None
     for assured in ("no", "partly"):
-        change(story.lab, resources_assured=assured)
+        put(story.lab, resources_assured=assured)
         assert queries.resources_aspect(story.lab, *seen).is_urgent is (assured == "no")
     for days, words in ((33, "until"), (300, "were due by")):
         assert_has(
@@ -94,7 +94,7 @@ def test_cards_tell_of_dates_periods_and_resources(story, at):
             sentence=f"2023-1: reports {words} 15/07/2023.",
             is_urgent=True,
         )
-    change(story.half, closed_at=at)
+    put(story.half, closed_at=at)
     assert_has(
         queries.periods_aspect(story.plan, story.citizen, at + 33 * DAY),
         sentence="1 period has closed.",
@@ -129,7 +129,7 @@ def test_an_institution_answers_for_its_steps_and_those_that_it_took(story, at):
     society, foreign = story.institutions.civil_society, story.abroad.institutions.culture
     story.lab.shares.create(name="Fuera", institution=foreign).milestones.add(story.kept)
     story.lab.shares.create(name="Aliada", institution=society, role="ally").milestones.add(story.kept)
-    change(story.stuck, end=date(2023, 5, 1))
+    put(story.stuck, end=date(2023, 5, 1))
     found = word.words_of([story.culture, society, foreign], at=at)
     own = found[story.culture.pk]
     assert (own.headline, own.stakes[0].is_lead) == ("It answers for 7 steps, and has kept 1.", True)
@@ -141,7 +141,7 @@ def test_an_institution_answers_for_its_steps_and_those_that_it_took(story, at):
     assert_has(found[foreign.pk], headline="It answers for one step, and kept it.", dye="accepted")
     shown = word_page.tell_word(story.culture, {"ver": "atrasados"}, at)[1]["shown"]
     assert [one.days_late for one in shown] == [73, 12]
-    change(story.participation, merged_into=story.culture)
+    put(story.participation, merged_into=story.culture)
     Rules.objects.create(jurisdiction=story.jurisdiction, answerers=["other"])
     stakes = word.words_of([story.culture], at=at)[story.culture.pk].stakes
     assert [(one.commitment, len(one.steps)) for one in stakes] == [(story.sheet, 14), (story.lab, 7)]
@@ -160,7 +160,7 @@ def test_questions_wait_for_the_institution_that_can_answer_them(story, at):
         ask(story.culture, text="¿Y cuándo?"),
     )
     talk.answer(answered, story.coordination, at)
-    change(ask(story.stuck), state="hidden")
+    put(ask(story.stuck), state="hidden")
     ask(story.lab, actor=story.liaison)
     ask(story.sheet)
     found = read()
@@ -173,8 +173,8 @@ def test_questions_wait_for_the_institution_that_can_answer_them(story, at):
         story.accepted.public_id,
         story.kept.public_id,
     }
-    change(story.accepted, state="returned")
-    change(story.culture, ended_on=TODAY)
+    put(story.accepted, state="returned")
+    put(story.culture, ended_on=TODAY)
     direct.points.update(assignee=story.institutions.monitoring)
     assert_has(read(), waiting=[], answered=[])
     assert [one.contribution for one in read(story.institutions.monitoring).waiting] == [direct]

@@ -9,6 +9,7 @@ from types import SimpleNamespace
 import pytest
 from django.http import Http404
 
+from tequio.people.tests.rows import DAY, put
 from tequio.plans.models import ActionPlan, Commitment, Milestone
 from tequio.tracking import cli, forms, queries
 from tequio.tracking.crossings.queries import crossings, holdings
@@ -21,8 +22,8 @@ from tequio.tracking.formats.forms import AskForm
 from tequio.tracking.links.queries import links_of
 from tequio.tracking.queries import moves, periods, word_page
 from tequio.tracking.queries.findable import findable_evidence
-from tequio.tracking.tests.reading import change, read_api, read_table
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.checks import read_api, read_table
+from tequio.tracking.tests.worlds_under_way import TODAY
 from tequio.tracking.views.asked import commitment_of, milestone_of, plan_of
 
 
@@ -31,8 +32,8 @@ def answered(readers):
 
 
 def test_what_is_public_ends_with_its_commitment_and_with_its_plan(story, at):
-    change(story.evaluation, state="published")
-    change(story.proof, state="accepted")
+    put(story.evaluation, state="published")
+    put(story.proof, state="accepted")
     lists = (
         "changes",
         "evidence",
@@ -72,8 +73,8 @@ def test_what_is_public_ends_with_its_commitment_and_with_its_plan(story, at):
 
 
 def test_a_plan_holds_only_its_own_published_commitments(story, at):
-    change(story.evaluation, state="published")
-    change(story.lab, resources_assured="partly")
+    put(story.evaluation, state="published")
+    put(story.lab, resources_assured="partly")
     plan, seen = story.plan, (story.plan, story.citizen, at)
     readers = {name: partial(read_table, name, story) for name in ("evidencias", "cambios", "reprogramaciones")} | {
         "steps": lambda: queries.public_leaves(plan),
@@ -106,7 +107,7 @@ def test_the_search_finds_accepted_evidence_and_published_evaluations(story):
     assert list(pieces.every()) == [story.accepted.urn, story.partial.urn]
     assert [one.title for one in pieces.read([story.accepted.urn, story.waiting.urn])] == ["Minuta de la mesa"]
     assert list(reports.read([story.evaluation.urn])) == []
-    change(story.evaluation, state="published", findings="Sirve.")
+    put(story.evaluation, state="published", findings="Sirve.")
     assert [one.text for one in reports.read([story.evaluation.urn])] == ["El laboratorio\nSirve.\nUtilidad"]
     for source, count in ((pieces, 4), (reports, 1)):
         above = (story.plan, story.lab, story.sheet, story.culture)
@@ -117,10 +118,10 @@ def test_what_is_late_is_unfinished_past_its_last_day_the_latest_first(story, at
     def listed(which):
         return list(which(at=at, jurisdiction=story.jurisdiction).filter(commitment=story.lab))
 
-    change(story.counted, end=TODAY, precision="day")
-    change(story.stuck, end=TODAY - DAY, precision="day")
-    change(story.moved, original_ends_on=TODAY)
-    change(story.last, original_ends_on=TODAY - DAY)
+    put(story.counted, end=TODAY, precision="day")
+    put(story.stuck, end=TODAY - DAY, precision="day")
+    put(story.moved, original_ends_on=TODAY)
+    put(story.last, original_ends_on=TODAY - DAY)
     assert listed(queries.late_milestones) == [story.stuck, story.silent]
     assert listed(queries.overdue_milestones) == [story.last, story.stuck, story.silent]
     assert list(queries.milestones_without_evidence())[14:] == [story.silent, story.stuck, story.moved, story.last]
@@ -128,7 +129,7 @@ def test_what_is_late_is_unfinished_past_its_last_day_the_latest_first(story, at
 
 
 def test_commitments_are_narrowed_by_lead_status_and_resources(story):
-    change(story.sheet, resources_assured="partly")
+    put(story.sheet, resources_assured="partly")
     for asked, expected in (
         ({"institution": story.culture.public_id}, [story.lab]),
         ({"status": "stuck"}, [story.lab]),
@@ -164,7 +165,7 @@ def test_milestones_alerts_and_sides_are_narrowed_as_asked(story, at):
 
 def test_a_page_finds_only_what_its_reader_sees_in_its_own_place(story, client):
     here, elsewhere = story.jurisdiction, story.abroad.jurisdiction
-    change(story.sheet, state="withdrawn")
+    put(story.sheet, state="withdrawn")
     for name in ("hitos.csv", "ogp.csv"):
         table = client.get(story.plan.get_absolute_url() + name).text
         assert (story.lab.title in table, story.sheet.title in table) == (True, False)
@@ -173,7 +174,7 @@ def test_a_page_finds_only_what_its_reader_sees_in_its_own_place(story, client):
         ("published", story.coordination, elsewhere),
         ("withdrawn", story.citizen, here),
     ):
-        change(story.plan, state=state)
+        put(story.plan, state=state)
         for find, thing in (
             (plan_of, story.plan),
             (commitment_of, story.lab),

@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from decimal import Decimal
 from functools import partial
 from types import SimpleNamespace
 
 from tequio.gatherings.tests import worlds as meetings
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY
 from tequio.plans.models import ActionPlan
 from tequio.tracking import actions, queries
 from tequio.tracking.errands import actions as errands
 from tequio.tracking.evaluations import actions as evaluations
 from tequio.tracking.tests import worlds
 
-TODAY, DAY = date(2023, 6, 12), timedelta(days=1)
+TODAY = date(2023, 6, 12)
 HALF = queries.Span("2023-1", date(2023, 1, 1), date(2023, 6, 30), date(2023, 7, 1), date(2023, 7, 15))
 NEXT = queries.Span("2023-2", date(2023, 7, 1), date(2023, 12, 31), date(2024, 1, 1), date(2024, 1, 15))
 PILOT = {"title": "Piloto", "thing": "El laboratorio", "starts_on": TODAY - DAY, "ends_on": TODAY}

@@ -12,12 +12,14 @@ from django.http import Http404
 from tequio.kit import clock
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
+from tequio.people.tests.facts import facts, traces
+from tequio.people.tests.rows import alter, read_columns
 from tequio.training import actions, forms, policies, queries, slots
 from tequio.training.models import Cycle, Workshop
 from tequio.training.queries import cycles, workshops
 from tequio.training.reporting import queries as reporting
 from tequio.training.tests import worlds
-from tequio.training.tests.worlds_school import alter, asking, facts, manage, school, stored, traces
+from tequio.training.tests.worlds_school import asking, manage, school
 from tests.refusals import denied, refused
 
 
@@ -32,20 +34,20 @@ def test_a_cycle_is_drafted_published_and_corrected_with_a_reason(world, at):
     said = {"title": "Ciclo", "year": 2025, "purpose": "Aprender", "stages": "Uno\nDos"}
     save = partial(actions.save_cycle, jurisdiction=world.jurisdiction, **world.by)
     cycle = manage(world, save, values=said)
-    assert traces(cycle, "cycle-drafted") == [{"title": "Ciclo"}]
+    assert traces(cycle, "training.cycle-drafted") == [{"title": "Ciclo"}]
     assert cycles.find_cycle(asking(world, world.coordination), cycle.public_id) == cycle
     for hidden in (cycle, worlds.cycle(world.elsewhere, at)):
         with pytest.raises(Http404):
             cycles.find_cycle(asking(world), hidden.public_id)
     for _twice in range(2):
         text, sha256 = cycles.write_cycle(save(cycle=cycle, values=said | {"publish": True}))
-    assert facts("cycle-published")[1:] == [{"text": sha256}]
+    assert facts("training.cycle-published")[1:] == [{"text": sha256}]
     assert json.loads(text).items() >= (said | {"stages": ["Uno", "Dos"], "id": cycle.urn}).items()
     with pytest.raises(Refused):
         save(cycle=cycle, values=said | {"year": 2026})
     cycle = save(cycle=cycle, values=said | {"year": 2026, "reason": "Errata", "revision": 2})
-    assert stored(cycle, "year is_public reason revision") == (2026, True, "Errata", 3)
-    assert facts("cycle-corrected") == [{"text": cycles.write_cycle(cycle)[1], "why": hash_text("Errata")}]
+    assert read_columns(cycle, "year is_public reason revision") == (2026, True, "Errata", 3)
+    assert facts("training.cycle-corrected") == [{"text": cycles.write_cycle(cycle)[1], "why": hash_text("Errata")}]
     assert list(cycles.FINDABLE.resolve_urns([cycle.urn, world.later.urn])) == [cycle.urn]
     source = cycles.FINDABLE.describe_source()
     assert [(one.title, one.text) for one in source.read([cycle.urn])] == [("Ciclo", "Aprender")]
@@ -79,7 +81,7 @@ def test_a_stage_keeps_its_workshops_when_it_is_moved_or_renamed(world, at):
     assert len(restage("\n".join(["a" * 250, *(f"Etapa {n}" for n in range(19))]))) == 20
     Workshop.objects.update(stage=None)
     manage(world, actions.delete_cycle, cycle=cycle)
-    assert (Cycle.objects.count(), traces(cycle, "cycle-deleted")) == (0, [{"title": "Ciclo"}])
+    assert (Cycle.objects.count(), traces(cycle, "training.cycle-deleted")) == (0, [{"title": "Ciclo"}])
 
 
 def test_a_change_keeps_the_hours_and_replaces_the_commitment(world, at):
@@ -87,8 +89,8 @@ def test_a_change_keeps_the_hours_and_replaces_the_commitment(world, at):
     met = made.gathering
 
     def change(**values):
-        actions.change_workshop(gathering=met, values=values, revision=stored(met, "revision")[0], **world.by)
-        return stored(met, "hours")[0], list(workshops.commitments_served(met))
+        actions.change_workshop(gathering=met, values=values, revision=read_columns(met, "revision"), **world.by)
+        return read_columns(met, "hours"), list(workshops.commitments_served(met))
 
     for minutes in (0, 12_001):
         with refused("how long it lasts", "duration"):
@@ -96,8 +98,8 @@ def test_a_change_keeps_the_hours_and_replaces_the_commitment(world, at):
     assert change(minutes=12_000, university=" UANL ") == ("10:00", [world.lab])
     assert change(starts=None, commitment=world.sheet) == ("", [world.sheet])
     assert change(hours="Por la tarde", commitment=None) == ("Por la tarde", [])
-    assert stored(made, "minutes university starts") == (12_000, "UANL", None)
-    assert len(traces(made, "workshop-written")) == 4
+    assert read_columns(made, "minutes university starts") == (12_000, "UANL", None)
+    assert len(traces(made, "training.workshop-written")) == 4
 
 
 def test_a_programme_fits_its_workshop_and_tells_the_times_that_follow(world):
@@ -121,7 +123,7 @@ def test_a_programme_fits_its_workshop_and_tells_the_times_that_follow(world):
     assert speakers.text.endswith(": Gobierno, 2.")
     annex = workshops.write_annex(made.gathering)["workshop"]
     assert (annex["starts"], annex["minutes"], annex["programme"][0]) == ("10:00", 120, first)
-    assert stored(made.gathering, "revision reason") == (2, "Ya hay")
+    assert read_columns(made.gathering, "revision reason") == (2, "Ya hay")
     with refused("The programme takes 2 hours", "duration"):
         actions.change_workshop(
             gathering=made.gathering, values={"minutes": 119}, revision=2, reason="Menos", **world.by

@@ -10,6 +10,8 @@ from tequio.files import queries as files
 from tequio.files.models import File
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
+from tequio.people.tests.facts import facts
+from tequio.people.tests.rows import alter, read_columns
 from tequio.training.cards import actions, forms, queries, slots
 from tequio.training.cards.models import Handout
 from tequio.training.cards.views.gallery import show_gallery
@@ -20,7 +22,7 @@ from tequio.training.tests.worlds_classroom import (
     show_picture,
     take_photograph,
 )
-from tequio.training.tests.worlds_school import alter, asking, context_of, facts, manage, school, stored
+from tequio.training.tests.worlds_school import asking, context_of, manage, school
 from tests.refusals import refused
 
 
@@ -56,7 +58,7 @@ def test_cards_are_dealt_published_and_hidden_with_their_version(world, at, monk
     assert (queries.cite_dataset(version.dataset), slots.show_exercise(made, world.liaison, at)) == ([], None)
     for _twice in range(2):
         manage(world, actions.publish_cards, workshop=made)
-    assert facts("cards-published") == [{"cards": [first.public_id, second.public_id]}]
+    assert facts("training.cards-published") == [{"cards": [first.public_id, second.public_id]}]
     assert [one.number for one in queries.cite_dataset(version.dataset)] == [1, 1]
     manage(
         world,
@@ -66,13 +68,13 @@ def test_cards_are_dealt_published_and_hidden_with_their_version(world, at, monk
         card=second,
         values={"topic": "Agua", "question": "¿Cuánta?", "grouped": second.grouped.position},
     )
-    assert stored(second, "topic question size is_public") == ("Agua", "¿Cuánta?", 6, False)
+    assert read_columns(second, "topic question size is_public") == ("Agua", "¿Cuánta?", 6, False)
     assert [queries.cards_of(made, one).count() for one in (world.coordination, world.liaison)] == [2, 1]
     assert queries.cite_dataset(catalogue.draft(world, at, title="Otro")) == []
-    assert stored(show_picture(world, at, team=teams[2]), "team card") == (teams[2].pk, second.pk)
+    assert read_columns(show_picture(world, at, team=teams[2]), "team card") == (teams[2].pk, second.pk)
     actions.hand_out_cards(workshop=world.later, dealt={theirs.team.public_id: apart.public_id}, **world.by)
     manage(world, actions.delete_card, card=first)
-    assert facts("card-withdrawn") == [{"card": one.public_id} for one in (second, first)]
+    assert facts("training.card-withdrawn") == [{"card": one.public_id} for one in (second, first)]
     assert queries.pictures_of(made).get().has_source
     withdraw_version(version=version, reason="Había una fuga.", **world.by)
     assert (queries.cards_of(made).count(), queries.pictures_of(made).get().has_source) == (0, False)
@@ -83,7 +85,7 @@ def test_a_picture_is_private_until_cleared_and_its_bytes_go_with_it(world, at, 
     picture = manage(world, actions.publish_picture, workshop=made, values=CAPTION | {"upload": take_photograph(901)})
     both = {picture.file_id, picture.preview_id}
     assert (len(both), "zutana" in picture.file.name.lower()) == (2, False)
-    assert facts("picture-published") == [{"picture": picture.public_id, "consent": "makers"}]
+    assert facts("training.picture-published") == [{"picture": picture.public_id, "consent": "makers"}]
     assert (queries.show_picture_files(both, world.liaison), slots.report_gallery(made)) == ({picture.file_id}, [])
     assert [slots._find_judged(both, one) for one in (world.coordination, world.liaison, world.citizen)] == [
         {picture.file_id},
@@ -98,7 +100,7 @@ def test_a_picture_is_private_until_cleared_and_its_bytes_go_with_it(world, at, 
     assert made.address("gallery") in str(slots.report_gallery(made))
     small = show_picture(world, at)
     manage(world, actions.describe_picture, picture=picture, values=CAPTION | {"credit": "Otra"})
-    assert [stored(one, "credit") for one in (picture, small)] == [("Otra",), (CAPTION["credit"],)]
+    assert [read_columns(one, "credit") for one in (picture, small)] == ["Otra", CAPTION["credit"]]
     slots.repeat_taking_down("training.picture-published", {"data": {"picture": small.public_id}, "at": at.isoformat()})
     blobs = [blob for one in (picture.file, picture.preview) for blob in (one.original, one.public_copy)]
     with django_capture_on_commit_callbacks(execute=True):
@@ -106,4 +108,4 @@ def test_a_picture_is_private_until_cleared_and_its_bytes_go_with_it(world, at, 
             manage(world, actions.erase_picture, picture=picture)
     actions.erase_picture_again(public_id=picture.public_id, **world.by)
     assert (File.objects.get(), any(map(files.holds, blobs))) == (small.preview, False)
-    assert facts("picture-erased") == [{"picture": picture.public_id}]
+    assert facts("training.picture-erased") == [{"picture": picture.public_id}]

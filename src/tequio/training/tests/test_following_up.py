@@ -13,6 +13,8 @@ from django.http import Http404
 from tequio.gatherings.registration import actions as door
 from tequio.kit import clock
 from tequio.kit.policy import Denied
+from tequio.people.tests.facts import facts, traces
+from tequio.people.tests.rows import DAY, alter, read_columns
 from tequio.record import keeper
 from tequio.training.certificates import actions, exports, queries
 from tequio.training.certificates.actions import issuing
@@ -27,7 +29,7 @@ from tequio.training.tests import worlds
 from tequio.training.tests.worlds_classroom import (
     classroom,
 )
-from tequio.training.tests.worlds_school import DAY, alter, asking, facts, manage, school, stored, traces
+from tequio.training.tests.worlds_school import asking, manage, school
 from tests.refusals import denied, refused
 
 
@@ -50,8 +52,8 @@ def test_a_certificate_is_corrected_revoked_replaced_and_erased(world, at, monke
     for _twice in range(2):
         manage(world, actions.correct_certificate, certificate=own, name="Fulana  Muñoz")
     manage(world, actions.revoke_certificate, certificate=own, ground="wrong")
-    assert stored(own, "name plain_name revoked_for") == ("Fulana Muñoz", "fulana munoz", "wrong")
-    assert facts("certificate-revoked") == [{"key": own.key, "ground": "wrong"}]
+    assert read_columns(own, "name plain_name revoked_for") == ("Fulana Muñoz", "fulana munoz", "wrong")
+    assert facts("training.certificate-revoked") == [{"key": own.key, "ground": "wrong"}]
     assert [(one.to, "Corregimos" in one.body) for one in mail.outbox] == [([person.email], n == 1) for n in range(3)]
     monkeypatch.setattr(exports, "write_diploma", lambda _sheet: b"")
     assert (
@@ -75,12 +77,12 @@ def test_a_certificate_is_corrected_revoked_replaced_and_erased(world, at, monke
     assert [queries.certificate_by_token(token, one.jurisdiction) for one in (world, world.elsewhere)] == [new, None]
     assert verify_code(new.code, world.elsewhere.jurisdiction).validity == "unknown"
     door.cancel_registration(registration=person, has_link=True, actor=worlds.STRANGER, at=at)
-    assert stored(new, "name plain_name code registration") == ("", "", "", None)
+    assert read_columns(new, "name plain_name code registration") == ("", "", "", None)
     assert (queries.certificate_by_token(token, world.jurisdiction), queries.search_certificates(made).count()) == (
         None,
         4,
     )
-    assert len(traces(made, "holders-erased")) == 1
+    assert len(traces(made, "training.holders-erased")) == 1
     with denied("erased already"):
         actions.correct_certificate(certificate=new, name="Otra", **world.by)
 
@@ -121,7 +123,7 @@ def test_a_survey_is_mailed_once_to_each_who_came_while_it_is_open(world, at, mo
     made, last = world.classroom, at + DAY
     for closes in (at, at, last):
         survey = manage(world, surveys.offer_survey, workshop=made, closes_on=closes.date(), questions={"p1": "¿Y?"})
-    assert [one["closes_on"] for one in facts("survey-offered")] == ["2023-06-12", "2023-06-13"]
+    assert [one["closes_on"] for one in facts("training.survey-offered")] == ["2023-06-12", "2023-06-13"]
     assert [surveyed.usual_questions(one.jurisdiction)["p1"] == "¿Y?" for one in (world, world.elsewhere)] == [
         True,
         False,
@@ -142,7 +144,7 @@ def test_a_survey_is_mailed_once_to_each_who_came_while_it_is_open(world, at, mo
         assert surveyed.takes_answers(surveyed.survey_of(made), at) is is_open
     send_survey.call(survey.pk, world.absent.pk)
     assert sorted(one.to for one in mail.outbox) == [[one.email] for one in world.pupils]
-    assert len(traces(made, "survey-mailed")) == 1
+    assert len(traces(made, "training.survey-mailed")) == 1
     monkeypatch.setattr(surveyed, "leads_on", lambda _url: False)
     assert not surveyed.takes_answers(survey, at)
     with denied("does without questionnaires"):

@@ -17,13 +17,15 @@ from tequio.kit.policy import Denied
 from tequio.people import actions as people
 from tequio.people.models import Contact
 from tequio.people.queries import InstitutionNames
+from tequio.people.tests.facts import traces
+from tequio.people.tests.rows import DAY, alter, read_columns
 from tequio.training.invitations import actions, exports, forms, imports, queries
 from tequio.training.invitations.actions import _letters, invitees
 from tequio.training.invitations.models import Invitee
 from tequio.training.invitations.queries import Mapped
 from tequio.training.invitations.views import show_invitees
 from tequio.training.tests import worlds
-from tequio.training.tests.worlds_school import DAY, alter, asking, context_of, manage, school, stored, traces
+from tequio.training.tests.worlds_school import asking, context_of, manage, school
 from tests.refusals import denied, refused
 
 
@@ -46,13 +48,13 @@ def test_an_address_that_is_listed_is_corrected_and_counts_once(world, monkeypat
     (first,) = invite(world, "a", institution="Agua", profile="TI")
     again = [Mapped("a@example.org", institution="Salud"), Mapped("g@example.org")]
     assert manage(world, actions.map_people, seating=world.later_list, people=again) == 1
-    assert stored(first, "name institution profile") == ("Núñez a", "Salud", "TI")
+    assert read_columns(first, "name institution profile") == ("Núñez a", "Salud", "TI")
     assert Invitee.objects.get(registration=world.guest).email == "g@example.org"
-    assert traces(world.later, "people-mapped") == [{"people": 1}, {"people": 2}]
+    assert traces(world.later, "training.people-mapped") == [{"people": 1}, {"people": 2}]
     with refused("at most 2 people"):
         invite(world, "b")
     manage(world, actions.remove_invitee, invitee=first)
-    assert (Invitee.objects.count(), traces(world.later, "invitees-erased")) == (2, [{"people": 1}])
+    assert (Invitee.objects.count(), traces(world.later, "training.invitees-erased")) == (2, [{"people": 1}])
 
 
 def test_the_silent_are_invited_once_and_reminded_once_on_a_later_day(world, at, monkeypatch):
@@ -64,8 +66,10 @@ def test_the_silent_are_invited_once_and_reminded_once_on_a_later_day(world, at,
     send = partial(actions.send_invitations, seating=world.later_list, **world.by)
     assert [manage(world, send), send(), send(is_reminder=True)] == [1, 0, 0]
     assert [send(is_reminder=True, at=at + n * DAY) for n in (1, 5)] == [1, 0]
-    assert stored(silent, "invited_on reminded_on") == (at.date(), at.date() + DAY)
-    assert traces(world.later, "invitations-sent") == [{"people": 1, "is_reminder": one} for one in (False, True)]
+    assert read_columns(silent, "invited_on reminded_on") == (at.date(), at.date() + DAY)
+    assert traces(world.later, "training.invitations-sent") == [
+        {"people": 1, "is_reminder": one} for one in (False, True)
+    ]
     with denied("Registration is closed"):
         send(at=at + 6 * DAY)
     for one, days in ((erased, 0), (registered, 0), (silent, 6)):
@@ -95,7 +99,7 @@ def test_a_newcomer_is_known_by_address_else_by_link_else_by_name_and_institutio
         ["c"],
     ]
     person, _token = register(world.later_list, at, 1, email="d@example.org")
-    assert traces(world.later, "invitee-registered") == [{"invitee": one.public_id} for one in listed]
+    assert traces(world.later, "training.invitee-registered") == [{"invitee": one.public_id} for one in listed]
     door.cancel_registration(registration=person, has_link=True, actor=worlds.STRANGER, at=at)
     assert list(Invitee.objects.filter(email="", has_declined=True)) == [listed[3]]
 
@@ -113,11 +117,11 @@ def test_a_link_fills_the_form_until_its_invitee_is_erased(world, at, client):
     client.post(f"{world.later.address('workshop')}no-voy/{token}/")
     assert queries.prefill_registration(seating, token) is None
     door.erase_names(seating=seating, actor=world.coordination, at=at + 6 * DAY)
-    assert [stored(one, "name email institution profile has_declined") for one in (first, second)] == [
+    assert [read_columns(one, "name email institution profile has_declined") for one in (first, second)] == [
         ("", "", "", "TI", True),
         ("", "", "", "TI", False),
     ]
-    assert traces(world.later, "invitees-erased") == [{"people": 1}] * 2
+    assert traces(world.later, "training.invitees-erased") == [{"people": 1}] * 2
 
 
 def test_replies_are_counted_by_profile_and_the_erased_are_only_counted(at):

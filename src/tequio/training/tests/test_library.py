@@ -13,11 +13,13 @@ from tequio.files.models import File
 from tequio.kit import clock
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
+from tequio.people.tests.facts import facts, traces
+from tequio.people.tests.rows import read_columns
 from tequio.training.library import actions, forms, queries, slots
 from tequio.training.library.models import Material
 from tequio.training.library.views import show_material
 from tequio.training.tests import worlds
-from tequio.training.tests.worlds_school import asking, context_of, facts, manage, school, stored, traces
+from tequio.training.tests.worlds_school import asking, context_of, manage, school
 from tests.refusals import denied, refused
 
 
@@ -37,7 +39,7 @@ def test_each_change_of_a_public_material_is_recorded_and_erases_the_file_before
     save = partial(actions.save_material, jurisdiction=world.jurisdiction, material=made, **world.by)
     text, sha256 = queries.write_material(made)
     assert json.loads(text).items() >= {"topic": "Datos", "sha256": hash_text("Primera")}.items()
-    assert facts("material-published") == [{"text": sha256}]
+    assert facts("training.material-published") == [{"text": sha256}]
     assert (
         manage(world, save, values=upload(b"Primera")).file == save(values={}).file == made.file == File.objects.get()
     )
@@ -46,14 +48,16 @@ def test_each_change_of_a_public_material_is_recorded_and_erases_the_file_before
     with pytest.raises(Refused):
         save(values={"title": "Sin motivo"})
     made = save(values=upload(b"Segunda") | {"reason": "Errata"})
-    assert stored(made, "revision is_public reason file__original") == (2, True, "Errata", hash_text("Segunda"))
+    assert read_columns(made, "revision is_public reason file__original") == (2, True, "Errata", hash_text("Segunda"))
     assert made.address == File.objects.get().get_absolute_url()
-    assert facts("material-corrected") == [{"text": queries.write_material(made)[1], "why": hash_text("Errata")}]
+    assert facts("training.material-corrected") == [
+        {"text": queries.write_material(made)[1], "why": hash_text("Errata")}
+    ]
     with denied("It was public"):
         actions.delete_material(material=made, **world.by)
     manage(world, actions.withdraw_material, material=made, reason="Ajeno")
-    assert (stored(made, "is_withdrawn reason"), File.objects.count()) == ((True, "Ajeno"), 0)
-    assert facts("material-withdrawn") == [{"why": hash_text("Ajeno")}]
+    assert (read_columns(made, "is_withdrawn reason"), File.objects.count()) == ((True, "Ajeno"), 0)
+    assert facts("training.material-withdrawn") == [{"why": hash_text("Ajeno")}]
     with denied("was withdrawn"):
         save(values={})
 
@@ -63,7 +67,7 @@ def test_a_draft_and_its_file_are_for_the_organisers_alone(world, at):
     shown = worlds.material(world, at, world.later, **upload(b"Dos"))
     gone = actions.withdraw_material(material=worlds.material(world, at, world.later), reason="Ajeno", **world.by)
     foreign, keys = worlds.material(world.elsewhere, at), {draft.file_id, shown.file_id}
-    assert stored(gone, "link") == ("",)
+    assert read_columns(gone, "link") == ""
     for actor, seen, judged in ((world.liaison, [shown], set()), (world.coordination, [draft, shown], keys)):
         assert slots.list_materials(world.later, actor, at).told["materials"] == seen
         assert queries.keep_visible_files(keys, actor) == [one.file_id for one in seen]
@@ -79,9 +83,13 @@ def test_a_draft_and_its_file_are_for_the_organisers_alone(world, at):
     with denied("It is a draft"):
         actions.withdraw_material(material=draft, reason="Ajeno", **world.by)
     manage(world, actions.choose_materials, workshop=world.classroom, materials=[shown])
-    assert traces(world.classroom, "materials-chosen") == [{"materials": [shown.public_id]}]
+    assert traces(world.classroom, "training.materials-chosen") == [{"materials": [shown.public_id]}]
     manage(world, actions.delete_material, material=draft)
-    assert traces(draft, "material-drafted") == traces(draft, "material-deleted") == [{"title": "Borrador"}]
+    assert (
+        traces(draft, "training.material-drafted")
+        == traces(draft, "training.material-deleted")
+        == [{"title": "Borrador"}]
+    )
     actions.save_material(
         jurisdiction=world.jurisdiction,
         material=shown,

@@ -10,11 +10,13 @@ from tequio.gatherings.registration.models import Registration
 from tequio.kit import clock
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
+from tequio.people.tests.facts import facts
+from tequio.people.tests.rows import DAY, alter, read_columns
 from tequio.record.queries import feed
 from tequio.training.reporting import exports, forms, queries, slots
 from tequio.training.reporting.lists import WORKSHOPS
 from tequio.training.tests import worlds
-from tequio.training.tests.worlds_school import DAY, alter, facts, school, stored
+from tequio.training.tests.worlds_school import school
 
 
 @pytest.fixture
@@ -50,7 +52,7 @@ def test_a_version_says_all_that_is_public_and_the_next_needs_a_reason(
         worlds.report(world, made, at, credit="Otra")
     with django_capture_on_commit_callbacks(execute=True):
         second = worlds.report(world, made, at + DAY, credit="Otra", reason="Errata")
-    assert stored(second, "number credit reason issued_on earlier") == (
+    assert read_columns(second, "number credit reason issued_on earlier") == (
         2,
         "Otra",
         "Errata",
@@ -59,7 +61,10 @@ def test_a_version_says_all_that_is_public_and_the_next_needs_a_reason(
     )
     assert (files.holds(first.pdf), b"Errata" in queries.read_pdf(made)) == (False, True)
     same = {"people": 49, "institutions": 2, "licence": "cc-by-nc-sa-4.0"}
-    assert facts("report-issued") == [same | {"number": 1, "why": ""}, same | {"number": 2, "why": hash_text("Errata")}]
+    assert facts("training.report-issued") == [
+        same | {"number": 1, "why": ""},
+        same | {"number": 2, "why": hash_text("Errata")},
+    ]
     assert second.pdf_id in str(feed(type="training.report-issued").first().stated)
     assert [queries.find_reported_gatherings([one]) for one in (first.pdf_id, second.pdf_id, "0")] == [
         {made.gathering_id}

@@ -8,9 +8,11 @@ import pytest
 
 from tequio.gatherings.registration.models import Registration
 from tequio.kit import clock
+from tequio.people.tests.facts import traces
+from tequio.people.tests.rows import alter, read_columns
 from tequio.training.seating import actions, exports, forms, queries, verdict
 from tequio.training.seating.models import Layout, Team
-from tequio.training.tests.worlds_school import alter, manage, school, stored, traces
+from tequio.training.tests.worlds_school import manage, school
 from tests.refusals import denied, refused
 
 
@@ -43,8 +45,8 @@ def test_tables_are_arranged_anew_within_their_bounds(world):
     staying = list(made.teams.filter(side=1, table__lt=3))
     arrange(least=2, most=4, teams=1, crowd="arrived")
     assert (sizes(made), list(made.teams.all())) == ([[3], [3]], staying)
-    assert stored(Layout.objects.get(workshop=made), "least most teams crowd") == (2, 4, 1, "arrived")
-    assert traces(made, "tables-arranged") == [{"people": 7, "tables": 3}, {"people": 6, "tables": 2}]
+    assert read_columns(Layout.objects.get(workshop=made), "least most teams crowd") == (2, 4, 1, "arrived")
+    assert traces(made, "training.tables-arranged") == [{"people": 7, "tables": 3}, {"people": 6, "tables": 2}]
     assert queries.name_seats(world.later_list) == {world.guest.pk: "Mesa 1, equipo A"}
     alter(made.gathering, state="reported")
     with denied("has no report"):
@@ -65,7 +67,10 @@ def test_latecomers_take_freed_seats_and_then_as_few_new_tables_as_can_be(world)
         actions.seat_latecomers(workshop=made, frees_absent=frees, **world.by)
         assert list(map(sum, sizes(made))) == wanted
     assert before.items() < queries.name_seats(world.class_list).items()
-    assert (traces(made, "latecomers-seated"), sizes(world.later)) == ([{"people": 1}, {"people": 2}], [[1, 0]])
+    assert (traces(made, "training.latecomers-seated"), sizes(world.later)) == (
+        [{"people": 1}, {"people": 2}],
+        [[1, 0]],
+    )
     who = queries.read_room(made).find_sitter(world.pupils[0].public_id)
     beside = made.teams.exclude(pk=who.team.pk).get(table=1)
     for team in (who.team, beside, None):
@@ -73,7 +78,7 @@ def test_latecomers_take_freed_seats_and_then_as_few_new_tables_as_can_be(world)
             world, actions.move_person, workshop=made, person=who.person.public_id, to=team.public_id if team else ""
         )
         assert queries.read_room(made).find_sitter(who.person.public_id).team == team
-    assert traces(made, "person-moved") == [{"registration": who.person.public_id}] * 2
+    assert traces(made, "training.person-moved") == [{"registration": who.person.public_id}] * 2
 
 
 @pytest.mark.parametrize(

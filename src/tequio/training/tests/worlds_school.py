@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable
-from datetime import datetime, timedelta
+from datetime import datetime
 from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
@@ -20,13 +19,10 @@ from tequio.kit.policy import Denied
 from tequio.people.actions import create_jurisdiction
 from tequio.people.tests.kept import kept
 from tequio.plans.tests import worlds as plans
-from tequio.record.queries import feed, trail_of
 from tequio.training.tests import worlds
 from tequio.training.tests.worlds_classroom import (
     hold_class,
 )
-
-DAY = timedelta(days=1)
 
 
 @kept
@@ -65,27 +61,3 @@ def manage(world: SimpleNamespace, action: Callable[..., Any], **said: Any) -> A
     with pytest.raises(Denied):
         action(**world.by | said | {"actor": world.monitoring})
     return action(**world.by | said)
-
-
-def alter(row: Any, **columns: Any) -> Any:
-    """Set some columns of a row, and return it as it is kept."""
-    type(row).objects.filter(pk=row.pk).update(**columns)
-    row.refresh_from_db()
-    return row
-
-
-def stored(row: Any, names: str) -> tuple[Any, ...]:
-    """Read some columns of a row from the database."""
-    return type(row).objects.values_list(*names.split()).get(pk=row.pk)
-
-
-def facts(name: str) -> list[dict[str, Any]]:
-    """Return what the facts of a kind say, the oldest first."""
-    return [json.loads(bytes(one.entry))["data"] for one in feed(type=f"training.{name}").reverse()]
-
-
-def traces(subject: Any, name: str) -> list[dict[str, Any]]:
-    """Return what the traces of a kind say of something, the oldest first."""
-    return [
-        one.data | one.before | one.after for one in trail_of(subject.urn).filter(type=f"training.{name}").reverse()
-    ]

@@ -12,12 +12,12 @@ from tequio.kit import clock
 from tequio.people.actions import add_institution
 from tequio.people.models import Invitation, Jurisdiction
 from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import rewrite
 from tequio.plans import actions as plans
 from tequio.plans.models import ActionPlan, FormRules
 from tequio.portal.launch import actions, forms, queries
 from tequio.portal.launch.queries import Duplicate, PriorReport, Verifier
 from tequio.portal.models import Launch
-from tequio.portal.tests.places import put
 from tequio.record import queries as record
 from tequio.tracking.models import Period, Standing
 from tequio.tracking.tests import worlds
@@ -68,7 +68,7 @@ def test_only_the_coordination_takes_a_step(world):
 
 def test_what_was_noted_is_published_with_its_drafts_and_the_rest_can_follow(world, at):
     plan, place, day = world.new, world.jurisdiction, date(2023, 6, 1)
-    put(world.lab, state="draft")
+    rewrite(world.lab, state="draft")
     done, stuck = queries.list_milestones(plan)
     reports = [PriorReport(done, "finished", day), PriorReport(stuck, "stuck")]
     actions.save_institutions(
@@ -100,15 +100,15 @@ def test_progress_can_be_forgotten_and_is_asked_from_the_plans_first_day(world, 
         assert [one.ends_on.month for one in queries.list_periods(world.new, 6, at + timedelta(days=days))] == ends
     assert queries.list_periods(world.new, 0, at) == []
     for day, count in ((12, 5), (13, 4)):
-        assert len(queries.list_steps(put(world.new, start=date(2023, 6, day)), at)) == count
+        assert len(queries.list_steps(rewrite(world.new, start=date(2023, 6, day)), at)) == count
 
 
 def test_of_two_look_alikes_the_one_with_offices_stays_and_a_public_one_is_not_ticked(world):
     short, find = world.works.parties.get().institution, partial(queries.find_duplicates, world.jurisdiction)
     assert (find([short]), find([])) == ([Duplicate(world.body, short, True)], [])
-    put(world.liaison.office, institution=short)
+    rewrite(world.liaison.office, institution=short)
     assert find([short]) == [Duplicate(short, world.body, False)]
-    put(world.other_liaison.office, institution=world.body)
+    rewrite(world.other_liaison.office, institution=world.body)
     assert find([short]) == []
     world.water.parties.update(section="other")
     assert queries.list_unassigned(world.new) == [world.water]
@@ -136,7 +136,7 @@ def test_only_what_is_past_is_finished_at_once_or_incomplete(world, at):
 
 
 def test_a_verifier_is_another_person_of_another_institution_and_may_review_then(world, at):
-    place = put(world.jurisdiction, reviewers=["coordination"], reviewers_of_coordination=["civil-society"])
+    place = rewrite(world.jurisdiction, reviewers=["coordination"], reviewers_of_coordination=["civil-society"])
     world.coordination.user.email = "yo@example.org"
     form = partial(forms.PeopleForm, gaps=[SimpleNamespace(invites=world.body)], officer=world.coordination)
     typed = {

@@ -5,11 +5,11 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Baseline, Phase, Resource, Risk
 from tequio.tracking.crossings.forms import CrossingSearch
 from tequio.tracking.crossings.queries import crossings, holdings, roadmap
-from tequio.tracking.tests.reading import assert_has, change
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.worlds_under_way import TODAY
 
 
 def test_risks_groups_figures_and_laws_stand_as_they_were_written(story):
@@ -23,7 +23,7 @@ def test_risks_groups_figures_and_laws_stand_as_they_were_written(story):
         ({"q": "sequia cambian"}, []),
     ):
         assert CrossingSearch(asked, crossing=risks, label="").narrow_rows(risks.rows) == expected
-    change(story.sheet, gender="")
+    put(story.sheet, gender="")
     group, made = story.lab.classifications.get(term__scheme="vulnerable-group").term, crossings.inclusion(story.plan)
     assert ([one.choices for one in made.rows], made.told) == ([{group.code}, {"nothing"}], [f"{group.name}: 1"])
     assert_has(made.rows[0].records[0], gender=story.lab.gender, vulnerability="Personas mayores.", groups=group.code)

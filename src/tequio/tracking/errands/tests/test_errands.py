@@ -16,12 +16,13 @@ from django.test.utils import CaptureQueriesContext
 from tequio.kit.policy import Denied, Refused
 from tequio.people.models import Institution
 from tequio.people.queries import duties_of
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.tracking.errands import actions, policies, queries
 from tequio.tracking.errands.forms import ErrandForm
 from tequio.tracking.errands.models import Errand
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import allowed, assert_has, change, last_trace
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.checks import allowed, last_trace
+from tequio.tracking.tests.worlds_under_way import TODAY
 from tests.refusals import refused
 
 
@@ -151,8 +152,8 @@ def test_a_task_is_asked_of_its_institutions_until_it_closes_with_its_note(story
 
 
 def test_it_is_shared_with_institutions_of_the_place_that_somebody_acts_for(story):
-    change(story.institutions.monitoring, ended_on=TODAY - DAY)
-    change(story.institutions.civil_society, merged_into=story.culture)
+    put(story.institutions.monitoring, ended_on=TODAY - DAY)
+    put(story.institutions.civil_society, merged_into=story.culture)
     Institution.objects.create(jurisdiction=story.jurisdiction, name="Vacía", sector="government")
     assert list(ErrandForm(place=story.jurisdiction).fields["institutions"].queryset) == [
         story.culture,

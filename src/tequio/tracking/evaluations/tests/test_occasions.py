@@ -17,13 +17,14 @@ from tequio.gatherings import actions as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.tests import worlds as meetings
 from tequio.kit.policy import Denied, Refused
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
 from tequio.tracking.evaluations import actions, queries
 from tequio.tracking.evaluations.models import EvaluationRules
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import assert_has, change, read_api
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.checks import read_api
+from tequio.tracking.tests.worlds_under_way import TODAY
 
 
 @pytest.fixture
@@ -223,7 +224,7 @@ def test_only_its_own_reported_accountability_session_counts_and_the_last_day_is
         date(2020, 1, 10),
     ]
     for kind, state in (("meeting", "reported"), ("accountability", "announced")):
-        change(story.session, kind=kind, state=state)
+        put(story.session, kind=kind, state=state)
         assert since(story.lab, at) == date(2023, 2, 1)
     for end in (None, date(2023, 2, 1)):
         assert queries.session_due(Commitment(start=date(2023, 1, 31), end=end), [], 1) == date(2023, 2, 28)
@@ -231,18 +232,18 @@ def test_only_its_own_reported_accountability_session_counts_and_the_last_day_is
 
 def test_attendance_is_added_up_and_open_recommendations_stand_by_their_day(story, at):
     undated, due, settled, _free = story.session.lessons.filter(kind="recommendation")
-    change(undated, owner=story.culture)
-    change(due, owner=story.culture, due_on=TODAY)
-    change(settled, owner=story.culture, settled_on=TODAY)
+    put(undated, owner=story.culture)
+    put(due, owner=story.culture, due_on=TODAY)
+    put(settled, owner=story.culture, settled_on=TODAY)
     second = told(story, at)
     found = queries.accountability_of(story.lab, story.citizen, at)
     assert_has(found, people=20, reported_count=2, tasks=[(due, False), (undated, False)])
     assert ([one.total for one in found.sectors], found.totals["women"]) == ([16, 4], 14)
-    change(second, state="draft")
+    put(second, state="draft")
     assert queries.accountability_of(story.lab, story.coordination, at).people == 10
     assert queries.accountability_aspect(story.lab, story.citizen, at).sentence == "1 gathering."
     assert [(one["gathering"], one["on"]) for one in read_api("occasions")] == [(story.session.urn, "2023-05-12")]
-    change(second, state="cancelled")
+    put(second, state="cancelled")
     assert [list(queries.gatherings_to_link(one, story.coordination)) for one in (story.lab, story.sheet)] == [
         [],
         [story.session],

@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from functools import partial
 
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
 from tequio.tracking.evaluations import actions, exports, policies, queries
 from tequio.tracking.evaluations.models import Criterion, EvaluationRules
 from tequio.tracking.evaluations.queries.evaluations import Judged, Mean
 from tequio.tracking.evaluations.slots import evaluation_duties
-from tequio.tracking.tests.reading import allowed, assert_has, change, last_fact, last_trace, read_api
-from tequio.tracking.tests.worlds_under_way import DAY, PILOT
+from tequio.tracking.tests.checks import allowed, last_fact, last_trace, read_api
+from tequio.tracking.tests.worlds_under_way import PILOT
 from tests.refusals import denied, refused
 
 
@@ -89,7 +90,7 @@ def test_it_asks_for_scores_until_its_last_day_and_then_for_its_report(story, at
         return [[one.uid.partition("#")[2] for one in evaluation_duties(actor, at)] for actor in actors]
 
     assert owed(at) == [["score"], ["score"], [], []]
-    change(story.evaluator, institution=story.institutions.coordination)
+    put(story.evaluator, institution=story.institutions.coordination)
     assert owed(at + DAY) == [["report"], [], [], []]
     assert not policies.can_score_evaluation(story.abroad.monitoring, story.evaluation)
     for state, said in (
@@ -97,7 +98,7 @@ def test_it_asks_for_scores_until_its_last_day_and_then_for_its_report(story, at
         ("published", "1 published evaluation."),
         ("draft", None),
     ):
-        change(story.evaluation, state=state)
+        put(story.evaluation, state=state)
         assert getattr(queries.evaluations_aspect(story.lab, story.citizen, at), "sentence", None) == said
     for state, expected in (("published", {"coordination"}), ("withdrawn", set())):
         story.lab.state = state

@@ -6,13 +6,14 @@ from datetime import date
 from functools import partial
 
 from tequio.contributions.tests import worlds as talk
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.tracking.formats import actions, exports, policies, queries
 from tequio.tracking.formats.forms import AskForm, ProposalForm
 from tequio.tracking.formats.models import AxisWording
 from tequio.tracking.formats.queries import windows
 from tequio.tracking.tests import worlds
-from tequio.tracking.tests.reading import allowed, assert_has, change, last_fact, last_trace, read_api, sha256
-from tequio.tracking.tests.worlds_under_way import DAY, TODAY
+from tequio.tracking.tests.checks import allowed, last_fact, last_trace, read_api, sha256
+from tequio.tracking.tests.worlds_under_way import TODAY
 from tests.refusals import denied, refused
 
 
@@ -92,15 +93,15 @@ def test_invited_members_are_asked_until_they_speak_or_the_last_day_ends(story, 
     )
     assert queries.silent_members(window, rows) == [story.participation]
     for state in ("hidden", "withdrawn"):
-        change(said, state=state)
+        put(said, state=state)
         assert not any(one.text for one in queries.observations_of(draft))
-    change(story.format, state="proposed")
+    put(story.format, state="proposed")
     assert [one.format for one in queries.windows_to_decide(story.jurisdiction, at=at)] == [story.format, draft]
     assert queries.windows_to_decide(story.abroad.jurisdiction, at=at) == []
     assert queries.filled_formats_of(draft) == []
-    change(draft, state="approved")
+    put(draft, state="approved")
     assert owed(story.other_liaison, at) == []
-    change(window.format.plan, state="withdrawn")
+    put(window.format.plan, state="withdrawn")
     assert not policies.can_observe_format(story.liaison, window.format)
     assert queries.resolve_formats([draft.urn]) == {}
 
@@ -108,7 +109,7 @@ def test_invited_members_are_asked_until_they_speak_or_the_last_day_ends(story, 
 def test_each_axis_is_asked_in_its_own_words_and_owes_it_until_it_is_sent(story, at):
     AxisWording.objects.create(format=story.format, commitment=story.sheet, code="web-count", text="¿Y {institution}?")
     story.sheet.parties.create(section="government", name="Cultura", institution=story.culture, order=9)
-    change(story.sheet, author=story.culture)
+    put(story.sheet, author=story.culture)
     ask = partial(actions.ask_format, format=story.format, axes=[story.sheet], due_on=TODAY, **story.by)
     with refused("Choose a period", "label"):
         ask(label="x" * 81)
@@ -135,7 +136,7 @@ def test_each_axis_is_asked_in_its_own_words_and_owes_it_until_it_is_sent(story,
     assert queries.reviewers_of_format(one, story.coordination, at) is None
     worlds.prove(one, story.other_liaison, at, url=story.proof.url)
     ask(label="x" * 80)
-    change(story.sheet, state="withdrawn")
+    put(story.sheet, state="withdrawn")
     assert (owed(story.other_liaison, at), queries.filled_formats_of(story.format)) == ([], [story.filled])
     assert [one["urn"] for one in read_api("formats")[0]["filled"]] == [story.filled.urn]
 
@@ -165,13 +166,13 @@ def test_a_piece_that_waits_is_known_to_those_who_work_on_it(story, at):
     assert [
         len(queries.personal_indicators(one.user)["format_evidence"]) for one in (story.liaison, story.coordination)
     ] == [1, 0]
-    change(story.filled.commitment.plan.jurisdiction, reviewers=["monitoring-body", "coordination"])
-    change(story.filled.response, state="draft", submitted_at=None)
+    put(story.filled.commitment.plan.jurisdiction, reviewers=["monitoring-body", "coordination"])
+    put(story.filled.response, state="draft", submitted_at=None)
     story.proof.filled = story.filled
     assert not queries.sees_piece(story.civil_society, story.proof)
     assert not policies.can_review_indicator(story.monitoring, story.proof)
     assert not queries.indicators_to_review(story.monitoring)
-    change(story.lab, state="withdrawn")
+    put(story.lab, state="withdrawn")
     assert not queries.indicators_to_review(story.coordination)
 
 
@@ -203,9 +204,9 @@ def test_a_returned_piece_proves_nothing_and_is_owed_until_its_indicator_has_ano
 
 
 def test_forms_and_files_offer_only_what_is_of_the_plan_and_its_place(story, at):
-    change(story.culture, merged_into=story.participation)
-    change(story.institutions.monitoring, ended_on=TODAY - DAY)
-    change(story.institutions.civil_society, is_listed=False)
+    put(story.culture, merged_into=story.participation)
+    put(story.institutions.monitoring, ended_on=TODAY - DAY)
+    put(story.institutions.civil_society, is_listed=False)
     assert set(ProposalForm(plan=story.plan).fields["invited"].queryset) == {
         story.participation,
         story.institutions.coordination,

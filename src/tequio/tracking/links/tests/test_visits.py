@@ -6,12 +6,12 @@ from datetime import timedelta
 
 from tequio.kit.actor import SYSTEM
 from tequio.kit.reach import Outcome, Visit
+from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Channel, Mechanism
 from tequio.tracking.crossings.queries import holdings
 from tequio.tracking.links import actions, queries, slots, tasks
 from tequio.tracking.links.models import CheckedLink
-from tequio.tracking.tests.reading import assert_has, change, last_trace
-from tequio.tracking.tests.worlds_under_way import DAY
+from tequio.tracking.tests.checks import last_trace
 
 FAILED, SILENT = Visit(Outcome.FAILED, 404, "https://example.org/x", "gone"), Visit(Outcome.FAILED)
 
@@ -46,17 +46,17 @@ def test_channels_mechanisms_and_public_gatherings_have_links_too(story):
     for said in ({"kind": "web"}, {"kind": "web", "handle": "@cultura"}, {"kind": "x"}, {"kind": "x", "link": url}):
         Channel.objects.create(commitment=story.lab, **said)
     Mechanism.objects.bulk_create(Mechanism(commitment=story.lab, link=one) for one in ("", url))
-    change(story.session, url=url)
+    put(story.session, url=url)
     assert listed() == [("channel", ""), ("channel", url), ("mechanism", url), ("gathering", url)]
-    change(story.session, state="draft")
+    put(story.session, state="draft")
     assert len(listed()) == 3
 
 
 def test_copies_are_made_of_what_is_public_at_the_rhythm_of_the_place(story):
-    change(story.returned, state="withdrawn")
+    put(story.returned, state="withdrawn")
     pieces, *_rest, references = slots._cite_links()
     assert (pieces.public.count(), pieces.handed.count(), references.public.count()) == (2, 3, 2)
-    change(story.lab, state="withdrawn")
+    put(story.lab, state="withdrawn")
     assert not any(one.public.exists() for one in slots._cite_links())
     assert slots._tell_rhythm(story.jurisdiction) == (7, 3)
 

@@ -8,7 +8,6 @@ from datetime import date
 from types import SimpleNamespace
 from typing import Any
 
-from django.db.models import Model
 from django.test import Client
 
 from tequio.people.models import Jurisdiction
@@ -20,23 +19,6 @@ from tequio.tracking.models import Standing
 from tequio.tracking.tests.worlds_under_way import TODAY
 
 ROLES = ("coordination", "liaison", "other_liaison", "civil_society", "monitoring", "citizen")
-
-
-def assert_has(thing: Any, /, **expected: Any) -> None:
-    """Compare some keys or attributes; a saved row is read again first."""
-    __tracebackhide__ = True
-    if isinstance(thing, Model) and thing.pk:
-        thing = type(thing)._base_manager.get(pk=thing.pk)
-    found = {name: thing[name] if isinstance(thing, dict) else getattr(thing, name) for name in expected}
-    wrong = [f"{name} is {found[name]!r}, not {value!r}" for name, value in expected.items() if found[name] != value]
-    assert not wrong, "; ".join(wrong)
-
-
-def change(row: Model, /, **values: Any) -> None:
-    """Change a row in memory and in the database, past every action."""
-    type(row)._base_manager.filter(pk=row.pk).update(**values)
-    for name, value in values.items():
-        setattr(row, name, value)
 
 
 def allowed(story: SimpleNamespace, policy: Any, *about: Any) -> set[str]:
