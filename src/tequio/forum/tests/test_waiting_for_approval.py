@@ -64,7 +64,7 @@ def test_a_format_waits_from_the_day_after_its_observations(w):
 def test_mechanisms_wait_with_their_running_plan_or_with_their_workshop(w):
     axis = plans.publish_commitment(commitment=plan_worlds.axis(w, w.plan, AT), approval="Sesión anterior", **w.who)
     ask, urn = partial(waiting, w), record.urn("axis-mechanisms", axis.public_id)
-    unless(ask, put(reread(w.plan), end=TODAY), end=TODAY - DAY, state="draft", jurisdiction=w.away)
+    unless(ask, put(reread(w.plan), end=TODAY, precision="day"), end=TODAY - DAY, state="draft", jurisdiction=w.away)
     unless(ask, axis, state="draft")
     put(w.item, matter=ask()[0])
     assert [has_changed(w, urn, at) for at in (AT, AT - SECOND)] == [False, True]
