@@ -79,6 +79,11 @@ def test_the_maker_completes_a_wish_and_titles_it_with_words_of_the_data(world, 
     assert not choices.find_fixed(wish("tema.es=Fugas&tema.es=Baches&costo.desde=1"))
     version.columns.filter(name="reportes").update(unit="%")
     assert title("") == "Promedio de reportes por mes de fecha"
+
+
+def test_the_gallery_and_its_data_are_those_of_the_place_that_still_stand(world, at):
+    version = worlds.publish_data(world, at)
+    asked = Asking(version, "agrupar=fecha.mes&medir=reportes.suma")
     make = partial(place_work, world, Chart, version=version, wish=asked.wish)
     new, old, *_hidden = make(published_at=at + DAY), make(), make(state="draft"), make(jurisdiction=world.elsewhere)
     assert list(context_of(show_gallery, asking(world, STRANGER))["page_obj"]) == [new, old]

@@ -75,12 +75,16 @@ def test_each_author_has_one_reading_that_waits_and_few_private_copies(world, at
     assert (form.is_valid(), form.arguments) == (True, {"work": work, "url": URL, "name": "pozos", "box": [1, 2, 3, 4]})
 
 
-def test_layers_are_searched_told_moved_and_removed(world, at):
-    work, version = place_work(world, Map), worlds_maps.publish_neighbourhoods(world, at)
+def keep_wells(work, world, at):
     wells = [
         WELLS[4] | {"properties": {"cve": "a", "pozo": f"Pozo {n}", "litros": n}} for n in (None, 1, 1, *range(2, 15))
     ]
-    reading = worlds_maps.keep_copy(work, world.coordination, at, wells)
+    return worlds_maps.keep_copy(work, world.coordination, at, wells)
+
+
+def test_layers_are_searched_told_moved_and_removed(world, at):
+    work, version = place_work(world, Map), worlds_maps.publish_neighbourhoods(world, at)
+    reading = keep_wells(work, world, at)
     below, above = queries.pin_reading(reading, [queries.pin_version(version)])
     assert [above[one] for one in ("style", "column", "hue", "label", "copied_on")] == [
         "outline",

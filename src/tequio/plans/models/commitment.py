@@ -20,6 +20,8 @@ PRECISIONS = [(one.value, one.value) for one in month.Precision]
 
 
 class PlanQuerySet(models.QuerySet["ActionPlan"]):
+    """Plans by their dates."""
+
     def not_ended(self, on: date) -> PlanQuerySet:
         """Keep the plans whose last day is not past: an end given as a month or a year lasts all of it."""
         return self.filter(

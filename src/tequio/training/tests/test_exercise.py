@@ -33,6 +33,14 @@ def world(db, at):
         yield world
 
 
+def test_a_card_has_several_rows_of_its_own_place(world, at):
+    version = catalogue.published(world, at).current
+    with refused("from 2 to 12", "size"):
+        make_card(world, version, at, size=1)
+    with refused("published in this place"):
+        actions.save_card(workshop=world.foreign, version=version, values={}, actor=SYSTEM, at=at)
+
+
 def test_cards_are_dealt_published_and_hidden_with_their_version(world, at, monkeypatch):
     made, version = world.classroom, catalogue.published(world, at).current
     monkeypatch.setattr("tequio.training.cards.actions.cards.MOST_CARDS", 2)
@@ -40,10 +48,6 @@ def test_cards_are_dealt_published_and_hidden_with_their_version(world, at, monk
     first, second = make_card(world, version, at, size=12), make_card(world, version, at)
     with refused("at most 2 cards"):
         make_card(world, version, at)
-    with refused("from 2 to 12", "size"):
-        make_card(world, version, at, size=1)
-    with refused("published in this place"):
-        actions.save_card(workshop=world.foreign, version=version, values={}, actor=SYSTEM, at=at)
     teams = [Team.objects.create(workshop=made, table=n, side=1) for n in (1, 2, 3)]
     theirs = Handout.objects.create(team=Team.objects.create(workshop=world.later, table=1, side=1), card=apart)
     for team, card in ((teams[0], apart), (theirs.team, first)):
