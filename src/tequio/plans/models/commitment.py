@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import Self, TypeVar
 
 from django.db import models
 from django.utils.text import slugify
@@ -17,12 +18,13 @@ from tequio.plans.vocab import Assured, Movers, PublicationKind, Schedule, State
 from tequio.record import queries as record
 
 PRECISIONS = [(one.value, one.value) for one in month.Precision]
+_Plan = TypeVar("_Plan", bound="ActionPlan")
 
 
-class PlanQuerySet(models.QuerySet["ActionPlan"]):
+class PlanQuerySet(models.QuerySet[_Plan]):
     """Plans by their dates."""
 
-    def not_ended(self, on: date) -> PlanQuerySet:
+    def not_ended(self, on: date) -> Self:
         """Keep the plans whose last day is not past: an end given as a month or a year lasts all of it."""
         return self.filter(
             models.Q(end__gte=on)
