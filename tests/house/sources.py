@@ -128,9 +128,15 @@ def sample(source: str, where: str = "plans/actions.py") -> Module:
 
 
 @cache
+def read_module(path: Path) -> Module:
+    """Return a file, which is parsed once for all tests."""
+    return Module(path)
+
+
+@cache
 def modules() -> tuple[Module, ...]:
     """Return every module of the package, in order."""
-    return tuple(Module(path) for path in sorted(SRC.rglob("*.py")) if "__pycache__" not in path.parts)
+    return tuple(read_module(path) for path in sorted(SRC.rglob("*.py")) if "__pycache__" not in path.parts)
 
 
 @cache

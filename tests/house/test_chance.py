@@ -14,18 +14,18 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.chance import IS_SOAK, tries
-from tests.house.sources import ROOT, nobody, tracked
+from tests.house.sources import Module, nobody, read_module, sample, tracked
 
 # The two doors: what waits asks the first, what draws asks the second.
 WAITING, CHANCE = "tests/waiting.py", "tests/chance.py"
 DOORS = {"time.sleep": WAITING, "asyncio.sleep": WAITING, "hypothesis.settings": CHANCE, "random.SystemRandom": CHANCE}
 
 
-def luck(text: str, where: str = "") -> Iterator[str]:
+def luck(module: Module) -> Iterator[str]:
     """Return the lines of a test that hope."""
     calls = []
     known: dict[str, str] = {}
-    for node in ast.walk(ast.parse(text)):
+    for node in module.nodes:
         if isinstance(node, ast.Import):
             known |= {alias.asname or alias.name: alias.name for alias in node.names}
         elif isinstance(node, ast.ImportFrom):
@@ -37,15 +37,15 @@ def luck(text: str, where: str = "") -> Iterator[str]:
         called = f"{known.get(first, '')}{dot}{rest}"
         is_seeded = called == "random.Random" and node.args
         hopes = called in DOORS or re.fullmatch(r"random\.\w+", called) or rest.endswith("wait_for_timeout")
-        if hopes and not is_seeded and DOORS.get(called) != where:
-            yield f"{where}:{node.lineno} {called}"
+        if hopes and not is_seeded and DOORS.get(called) != module.where:
+            yield f"{module.where}:{node.lineno} {called}"
 
 
 def test_a_test_waits_through_one_door_and_draws_through_another() -> None:
     tests = [path for path in tracked() if path.suffix == ".py" and "tests" in path.parts]
 
     assert len(tests) > 100
-    nobody(found for path in tests for found in luck(path.read_text("utf-8"), path.relative_to(ROOT).as_posix()))
+    nobody(found for path in tests for found in luck(read_module(path)))
 
 
 @pytest.mark.parametrize(
@@ -57,12 +57,12 @@ def test_a_test_waits_through_one_door_and_draws_through_another() -> None:
     ],
 )  # fmt: skip
 def test_the_law_of_luck_bites(text: str) -> None:
-    assert list(luck(text))
+    assert list(luck(sample(text)))
 
 
 @pytest.mark.parametrize("text", ["from random import Random; Random(7).random()", "import time; time.monotonic()"])
 def test_seeded_dice_and_clocks_are_fine(text: str) -> None:
-    assert not list(luck(text))
+    assert not list(luck(sample(text)))
 
 
 def drawn() -> list[int]:

@@ -6,7 +6,7 @@ import ast
 from collections.abc import Iterable, Iterator
 from functools import cache
 
-from tests.house.sources import ROOT, Module, modules, nobody, own_modules, place, sample
+from tests.house.sources import ROOT, Module, modules, nobody, own_modules, place, read_module, sample
 
 # Django and the record ask for whatever is in these.
 READ_WHOLE = {"events", "models"}
@@ -38,7 +38,7 @@ def asked_for(module: Module) -> Iterator[str]:
 @cache
 def everything_asked() -> frozenset[str]:
     """Return what the whole project asks for."""
-    across = [Module(path) for folder in ("tests", "benchmarks") for path in sorted((ROOT / folder).rglob("*.py"))]
+    across = [read_module(path) for folder in ("tests", "benchmarks") for path in (ROOT / folder).rglob("*.py")]
     return frozenset(one for module in (*modules(), *across) for one in asked_for(module))
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.house.sources import ROOT, Module, modules, nobody, own_modules, place, sample, templates
+from tests.house.sources import ROOT, Module, modules, nobody, own_modules, place, read_module, sample, templates
 
 FILE, FUNCTION, VIEW, SETTINGS, PAGE, COMPONENT = 400, 60, 25, 300, 100, 40
 CHARACTERS, WIDTH = 40, 120
@@ -19,7 +19,7 @@ CHARACTERS, WIDTH = 40, 120
 
 def project_modules() -> list[Module]:
     """Return every Python file but migrations, with the tests that stand across rooms."""
-    across = [Module(path) for path in sorted((ROOT / "tests").rglob("*.py"))]
+    across = [read_module(path) for path in sorted((ROOT / "tests").rglob("*.py"))]
     return [module for module in modules() if module.step != "migrations"] + across
 
 
