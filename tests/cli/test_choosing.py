@@ -27,7 +27,7 @@ def reached(*paths: str) -> set[str]:
             "src/tequio/plans/tests/test_pages.py",
             "src/tequio/tables",
         ),
-        ("src/tequio/tables/rules/rule.py", "src/tequio/tables/rules/tests/test_rules.py", "src/tequio/tracking"),
+        ("src/tequio/tables/rules/rule.py", "src/tequio/tables/rules/tests/test_rules.py", "src/tequio/plans"),
         ("src/tequio/kit/clock.py", "src/tequio/jobs/tests/test_worker.py", "src/tequio/tables/mexico"),
         ("src/tequio/kit/renames.py", "tests/released/test_renames.py", "src/tequio/tlog"),
         ("src/tequio/tlog/note.py", "tests/cli/test_log.py", "src/tequio/paper"),

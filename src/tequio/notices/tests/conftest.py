@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime
+
 import pytest
 from django.db import transaction
 
 from tequio.kit import clock
 from tequio.people.tests import worlds
-from tests.standing import AT
+
+AT = datetime(2023, 6, 12, 15, 0, tzinfo=UTC)
 
 
 @pytest.fixture(scope="module")

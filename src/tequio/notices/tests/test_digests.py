@@ -13,9 +13,9 @@ from tequio.kit.actor import SYSTEM
 from tequio.notices import actions, letters, queries, tasks
 from tequio.notices.models import Reader
 from tequio.notices.queries import news
+from tequio.notices.tests.conftest import AT
 from tequio.record.tests.bells import CHAPEL, TENANT, TOWER, known, ring
 from tests.refusals import denied
-from tests.standing import AT
 
 SECOND, TITLES = timedelta(seconds=1), {TOWER: "Torre", CHAPEL: "Capilla"}
 

@@ -14,10 +14,10 @@ from tequio.kit.duty import Duty
 from tequio.notices import actions, queries
 from tequio.notices.models import ReminderRule
 from tequio.notices.tasks import reminders
+from tequio.notices.tests.conftest import AT
 from tequio.people.models import Jurisdiction, User
 from tequio.record import queries as record
 from tests.refusals import denied
-from tests.standing import AT
 
 
 def day(number):
