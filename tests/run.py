@@ -31,14 +31,15 @@ from tests.programs import IS_CI  # noqa: E402
 NOTHING_COLLECTED = 5
 PROCESSORS = len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
 IN_MEMORY, SPARE = Path("/dev/shm"), 8 * 1024**3
-# The parts of the soak. Each runs once on each database.
-PARTS = {
+# A part of the soak is one of these groups on one database.
+GROUPS = {
     "apps-a-l": "src/tequio/[a-l]*/",
     "apps-m-p": "src/tequio/[m-p]*/",
     "apps-q-z": "src/tequio/[q-z]*/",
     "contracts": "tests/contracts tests/house tests/security",
     "scenarios": "tests/scenarios",
-    "commands": "tests/cli",
+    "commands": "tests/cli/test_[!o]*.py tests/cli/test_o[!p]*.py",
+    "debian": "tests/cli/test_op*.py",
     "releases": "tests/released",
     "clients": "tests/interop",
 }
@@ -61,6 +62,7 @@ CHECK = [
     Pass("check", "postgres", "postgres and database and not (soak or browser or one_database)"),
 ]
 SOAK = {"sqlite": "", "postgres": "database and not browser"}
+PARTS = {f"{group}-{on}": (group, on) for group in GROUPS for on in SOAK if (group, on) != ("debian", "postgres")}
 
 
 @dataclass
@@ -109,8 +111,8 @@ def list_passes(asked: argparse.Namespace, passed_on: list[str]) -> list[Pass]:
     """Return the passes of a tier, narrowed as the command line says."""
     if asked.soak:
         has_paths = any(os.path.exists(ROOT / word.partition("::")[0]) for word in passed_on if "/" in word)
-        parts = {"soak": ()} if has_paths else {name: list_paths(name) for name in asked.parts or PARTS}
-        passes = [Pass(name, on, SOAK[on], paths) for name, paths in parts.items() for on in SOAK]
+        parts = [("soak", on) for on in SOAK] if has_paths else [PARTS[name] for name in asked.parts or PARTS]
+        passes = [Pass(group, on, SOAK[on], () if has_paths else list_paths(group)) for group, on in parts]
     else:
         passes = CHECK if asked.check else [QUICK._replace(database=on) for on in asked.databases or ["sqlite"]]
     if asked.marks:
@@ -120,9 +122,9 @@ def list_passes(asked: argparse.Namespace, passed_on: list[str]) -> list[Pass]:
     return [one for one in passes if not asked.databases or one.database in asked.databases]
 
 
-def list_paths(part: str) -> tuple[str, ...]:
-    """Return the folders and files of a part of the soak."""
-    return tuple(path for pattern in PARTS[part].split() for path in sorted(glob(pattern, root_dir=ROOT)))
+def list_paths(group: str) -> tuple[str, ...]:
+    """Return the folders and files of a group."""
+    return tuple(path for pattern in GROUPS[group].split() for path in sorted(glob(pattern, root_dir=ROOT)))
 
 
 def _stay_in_memory() -> None:

@@ -68,7 +68,7 @@ def test_the_exit_code_is_zero_only_if_something_ran_and_nothing_failed_or_was_l
         ("--on postgres src/tequio/plans", ["quick postgres"]),
         ("--check -k evidence", ["quick sqlite", "check sqlite", "check postgres"]),
         ("--check --on postgres", ["check postgres"]),
-        ("--soak --part releases", ["releases sqlite", "releases postgres"]),
+        ("--soak --part releases-postgres", ["releases postgres"]),
         ("--soak --on sqlite tests/cli/test_serve.py::test_one", ["soak sqlite"]),
     ],
 )
@@ -79,7 +79,7 @@ def test_the_command_line_chooses_the_passes(words: str, passes: list[str]) -> N
 
 
 def test_each_file_of_tests_is_in_one_part_of_the_soak() -> None:
-    paths = [ROOT / path for part in run.PARTS for path in run.list_paths(part)]
+    paths = [ROOT / path for group in run.GROUPS for path in run.list_paths(group)]
     held = [file for path in paths for file in (path.rglob("test_*.py") if path.is_dir() else [path])]
 
     assert sorted(held) == sorted(file for top in ("src", "tests") for file in (ROOT / top).rglob("test_*.py"))
