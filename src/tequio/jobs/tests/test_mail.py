@@ -143,7 +143,6 @@ def test_what_is_wrong_for_a_while_or_on_this_side_is_tried_for_four_days(
     assert len(smtp.mails) == 1
 
 
-@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize(
     ("step", "answer"),

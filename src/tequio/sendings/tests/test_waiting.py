@@ -22,6 +22,7 @@ from tequio.kit import clock
 from tequio.people.models import Jurisdiction, Organisation, User
 from tequio.people.tests import worlds
 from tequio.people.tests.codes import make_code
+from tequio.sendings import storage
 from tequio.sendings.models import Sending
 from tequio.sendings.tests.forms import IMAGE, REGISTER, REGISTRATION, logo, look_at, read_name
 from tequio.sendings.vocab import WAITING
@@ -202,6 +203,18 @@ def test_a_file_that_no_form_takes_does_not_wait(world: SimpleNamespace, enter: 
     assert answer.status_code == 422
     assert "Puertas abiertas" in answer.content.decode()
     assert not Sending.objects.exists()
+
+
+def test_all_files_of_one_field_wait_in_their_order(db: None, rf: Any) -> None:
+    sent = [("lista.txt", b"uno"), ("acta.txt", b"dos")]
+    request = rf.post(IMAGE, {"upload": [SimpleUploadedFile(*one) for one in sent]})
+    storage.keep_request("form", request, "", whose=[], owner="")
+
+    about, _body = storage.open_content("form", Sending.objects.get().sealed)
+    first, second = storage.open_files(about).getlist("upload")
+
+    with first, second:
+        assert [(one.name, one.read()) for one in (first, second)] == sent
 
 
 def test_what_waited_without_its_files_is_given_back(world: SimpleNamespace, enter: Enter, folder: Path) -> None:
