@@ -205,7 +205,7 @@ def test_a_file_that_no_form_takes_does_not_wait(world: SimpleNamespace, enter: 
     assert not Sending.objects.exists()
 
 
-def test_all_files_of_one_field_wait_in_their_order(db: None, rf: Any) -> None:
+def test_all_files_of_one_field_wait_in_their_order(site: str, rf: Any) -> None:
     sent = [("lista.txt", b"uno"), ("acta.txt", b"dos")]
     request = rf.post(IMAGE, {"upload": [SimpleUploadedFile(*one) for one in sent]})
     storage.keep_request("form", request, "", whose=[], owner="")
