@@ -108,12 +108,18 @@ def shares_institution(actor: Officer, evidence: Piece) -> bool:
 def _reviewable_by_role(actor: Officer, place: str) -> Q:
     """Keep the pieces of the places that let this role review them, by the role that handed them in."""
     of_coordination, others = [], []
-    for one in Jurisdiction.objects.only("pk", "reviewers", "reviewers_of_coordination"):
-        if actor.role != CIVIL_SOCIETY and one.pk != actor.jurisdiction_id:
-            continue
+    for one in _list_reviewed_places(actor):
         if actor.role in reviewing_roles(one, COORDINATION):
             of_coordination.append(one.pk)
         if actor.role in reviewing_roles(one, ""):
             others.append(one.pk)
     by_coordination = Q(office__role=COORDINATION)
     return by_coordination & Q(**{f"{place}__in": of_coordination}) | ~by_coordination & Q(**{f"{place}__in": others})
+
+
+def _list_reviewed_places(actor: Officer) -> list[Jurisdiction]:
+    """Civil society reviews in every place, others in their own, which a request has read with their office."""
+    places = Jurisdiction.objects.only("pk", "reviewers", "reviewers_of_coordination")
+    if actor.role == CIVIL_SOCIETY:
+        return list(places)
+    return [actor.office.institution.jurisdiction if actor.ties else places.get(pk=actor.jurisdiction_id)]

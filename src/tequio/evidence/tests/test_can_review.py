@@ -15,7 +15,7 @@ from tequio.files.tests import makers
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.people import actions as people
 from tequio.people.models import Institution, Jurisdiction, Tenure
-from tequio.people.queries import Officer
+from tequio.people.queries import Officer, read_holdings
 from tequio.people.tests import worlds
 from tequio.people.tests.worlds_oversight import line
 
@@ -74,6 +74,10 @@ def test_is_told_the_same_by_the_rule_and_by_the_list(world: SimpleNamespace, at
         for actor in actors:
             mine = let(actor)
             assert listed(actor) == mine, (actor, chosen)
+            if isinstance(actor, Officer):  # as a request reads her
+                tenures, ties = read_holdings(actor.user, at)
+                (office,) = (one.office for one in tenures if one.office == actor.office)
+                assert listed(Officer(actor.user, office, ties)) == mine, (actor, chosen)
             for piece in Exhibit.objects.filter(pk__in=mine):
                 reviewed += 1
                 held = Tenure.objects.filter(user=actor.user, office__institution=piece.office.institution)
