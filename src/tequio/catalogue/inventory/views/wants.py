@@ -49,13 +49,15 @@ def show_wanted(request: Request) -> HttpResponse:
 def show_want(request: Request, public_id: str) -> HttpResponse:
     """Show some wanted data, with their support and their answer."""
     want = _find_want(request, public_id)
+    if want.contribution:
+        want.contribution = contributions.contributions_with_details().get(pk=want.contribution.pk)
     _dress_wants(request, [want])
     return page(
         request,
         "catalogue/inventory/want.html",
         want=want,
         back=WANTED.link(request),
-        said=want.contribution and contributions.contributions_with_details().get(pk=want.contribution.pk),
+        said=want.contribution,
         talk_url=thread_url(request.jurisdiction, want.urn),
         may_answer=policies.can_answer_want(request.actor, want),
         may_address=policies.can_address_want(request.actor, want),
