@@ -1,4 +1,4 @@
-"""Spend no time on Python's own housekeeping: a pytest plugin, loaded first. It saves an eighth of the time.
+"""Spend no time on Python's own housekeeping: a pytest plugin, loaded first.
 
 Python looks for rubbish seldom, and never among thousands of modules that stay. And it keeps the frames of a test's
 calls in one large piece of memory: it takes them in pieces of 16 kB otherwise, and gives each back when it is empty, so
