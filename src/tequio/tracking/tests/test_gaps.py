@@ -176,6 +176,8 @@ def test_what_is_asked_and_warned_is_clean_and_narrow(
             page = visit(path, look=both_widths, cookies=cookies)
             assert page.locator(f"input[name=institution][value='{culture.public_id}']").count() == 1, path
             assert clean(page)
+            if "/planes/" in path:  # or the commitment is published with its plan
+                page.uncheck(f"[type=checkbox][value='{world.lab.public_id}']")
             page.click("form.confirm button[type=submit]")
         page = visit("/escritorio/", look=both_widths, cookies=cookies)
         assert page.locator(f"th {link}").count() == 1
