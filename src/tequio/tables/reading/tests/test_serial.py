@@ -8,7 +8,7 @@ import datetime as dt
 from decimal import Decimal
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 from openpyxl.utils import datetime as excel_dates
 
@@ -39,11 +39,13 @@ def test_a_number_is_given_as_plain_decimals(stored: str, text: str, is_long: bo
 @pytest.mark.slow
 @tries(200)
 @given(st.floats(allow_nan=False, allow_infinity=False))
+@example(4194304.617266795)  # a half as it is written, and less as the program holds it
 def test_a_number_loses_nothing_that_the_program_shows(number: float) -> None:
     text, _is_long = serial.plain_number(repr(number))
 
     assert "e" not in text.lower()
-    assert f"{Decimal(text):.14e}" == f"{Decimal(repr(number)):.14e}" or Decimal(text) == 0 == number
+    stored = Decimal(repr(number))
+    assert abs(Decimal(text) - stored) <= Decimal(5).scaleb(stored.adjusted() - 15)  # half of the fifteenth digit
 
 
 @pytest.mark.slow
