@@ -35,7 +35,9 @@ IN_MEMORY, SPARE = Path("/dev/shm"), 8 * 1024**3
 GROUPS = {
     "apps-a-l": "src/tequio/[a-l]*/",
     "apps-m-p": "src/tequio/[m-p]*/",
-    "apps-q-z": "src/tequio/[q-z]*/",
+    "apps-q-z": "src/tequio/[q-su-z]*/ src/tequio/t[!a]*/",
+    "tables": "src/tequio/tables/[a-rt-z]*/",
+    "tables-store": "src/tequio/tables/s*/",
     "contracts": "tests/contracts tests/house tests/security",
     "scenarios": "tests/scenarios",
     "commands": "tests/cli/test_[!o]*.py tests/cli/test_o[!p]*.py",
@@ -62,7 +64,8 @@ CHECK = [
     Pass("check", "postgres", "postgres and database and not (soak or browser or one_database)"),
 ]
 SOAK = {"sqlite": "", "postgres": "database and not browser"}
-PARTS = {f"{group}-{on}": (group, on) for group in GROUPS for on in SOAK if (group, on) != ("debian", "postgres")}
+RUN_ONCE = {"tables", "tables-store", "debian"}  # none of their tests can use PostgreSQL
+PARTS = {f"{group}-{on}": (group, on) for group in GROUPS for on in SOAK if on == "sqlite" or group not in RUN_ONCE}
 
 
 @dataclass
