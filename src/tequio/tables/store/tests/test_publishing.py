@@ -11,12 +11,13 @@ from tempfile import TemporaryDirectory
 
 import duckdb
 import pytest
-from hypothesis import given
+from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from tequio.tables.kinds.reading import Kind
 from tequio.tables.kinds.values import NotAValue, value_of
 from tequio.tables.limits import DEFAULT
+from tequio.tables.reading.sniffing import _is_noise
 from tequio.tables.store import casting
 from tequio.tables.store.exporting import as_csv
 from tequio.tables.store.tests.publishing import asked, published, read_parquet, written
@@ -125,10 +126,13 @@ cell = st.one_of(
 @pytest.mark.slow
 @given(st.lists(st.lists(cell, min_size=len(NAMES), max_size=len(NAMES)), min_size=1, max_size=6))
 @tries(6, soak=2_000)
+@example([["\x1f" * 6] * len(NAMES)])
 def test_from_text_to_types_and_back_nothing_is_lost(rows: list[list[str]]) -> None:
     with TemporaryDirectory() as folder:
         data = written([NAMES, *([str(n), *row] for n, row in enumerate(rows))])
-        version, found = published(data.replace(b'"clave"', b'"n","clave"', 1), Path(folder), rules=KINDS)
+        data = data.replace(b'"clave"', b'"n","clave"', 1)
+        assume(not _is_noise(data))  # a file full of control characters is refused whole
+        version, found = published(data, Path(folder), rules=KINDS)
         version.database.unlink()  # the open files tell it all
         numbers = [row for (row,) in read_parquet(version, ".rows")]
         kept = dict(zip(numbers, read_parquet(version), strict=True))
