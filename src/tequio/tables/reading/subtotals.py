@@ -66,6 +66,7 @@ def find_mean(
 
     Beside “Alta” and “Baja”, “Media” is a step of a scale, whatever its numbers are.
     """
+    rows = [row for row in rows if where_filled(row[1])]
     last = list(takewhile(lambda row: _is_summary(row[1]), reversed(rows)))[::-1]
     means = [cells for _number, cells in last if _MEAN.fullmatch(text_of(cells[where_filled(cells)[0]]))]
     if len(means) != 1:

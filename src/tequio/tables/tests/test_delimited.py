@@ -212,6 +212,7 @@ lines = st.lists(st.lists(cells, max_size=5).map(",".join), min_size=1, max_size
 @example(lines=["a,b", "1,2", '3,"4', '5",6'], end="\r\n")
 @example(lines=["a,b", "", "1,2,", ",,", ",,3"], end="\n")
 @example(lines=['",\r,"1\r1,1', '1,1"'], end="\n")
+@example(lines=["1\r\t"], end="\n")
 def test_nothing_that_a_file_says_is_lost(lines: list[str], end: str) -> None:
     data = end.join(lines).encode()
     assume(set(data.decode()) & set("ab1ñ"))
@@ -233,6 +234,7 @@ def test_nothing_that_a_file_says_is_lost(lines: list[str], end: str) -> None:
 @pytest.mark.slow
 @tries(40, soak=20_000)
 @given(st.binary(max_size=400))
+@example(b"\t")
 def test_any_bytes_give_a_table_or_a_clear_error(data: bytes) -> None:
     with suppress(Unreadable):
         table = read(data)
