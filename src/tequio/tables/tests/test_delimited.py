@@ -253,14 +253,21 @@ def test_any_bytes_give_a_table_or_a_clear_error(data: bytes) -> None:
         max_size=10,
     )
 )
+@example([["", "AAA:", ""]])
 def test_what_was_written_well_comes_back_cell_by_cell(rows: list[list[str]]) -> None:
     out = io.StringIO()
     csv.writer(out, lineterminator="\r\n").writerows([["uno", "dos", "tres"], ["x", "y", "z"], *rows, ["x", "y", "z"]])
 
     table = read(out.getvalue().encode())
 
-    expected = [tuple(cell or None for cell in row) for row in rows if any(row)]
-    assert table.rows == [("x", "y", "z"), *expected, ("x", "y", "z")]
+    expected = {number: tuple(cell or None for cell in row) for number, row in enumerate(rows, start=3) if any(row)}
+    # One cell alone in its row may be a heading or a comment: that comes back beside the table, with a warning.
+    told = {at.row for one in table.findings if one.is_loss for at in one.examples}
+    for number, kept in table.aside:
+        assert tuple(kept) == expected.pop(number)
+        assert sum(bool((cell or "").strip()) for cell in kept) == 1
+        assert number in told
+    assert table.rows == [("x", "y", "z"), *expected.values(), ("x", "y", "z")]
 
 
 LINES = st.sampled_from(
