@@ -181,7 +181,7 @@ def _fill_pledge(pledge: Pledge, values: Mapping[str, Any], at: datetime) -> lis
     if pledge.institution.jurisdiction_id != place:
         raise Refused("institution", _("Choose an institution of this place."))
     cited = pledge.commitment
-    if cited and not (cited.is_published and cited.plan.is_published and cited.plan.jurisdiction_id == place):
+    if cited and not cited.is_public_in(place):
         raise Refused("commitment", _("Choose a public commitment of this place."))
     for name in ("topic", "signatory"):
         if not getattr(pledge, name):

@@ -102,9 +102,7 @@ def _fill_document(document: Document, values: Mapping[str, Any]) -> None:
             raise Refused(name, _("Shorten this to %(most)s characters.") % {"most": most})
     if document.kind not in Genre.values:
         raise Refused("kind", _("Choose what kind of document it is."))
-    if cited and not (
-        cited.is_published and cited.plan.is_published and cited.plan.jurisdiction_id == document.jurisdiction_id
-    ):
+    if cited and not cited.is_public_in(document.jurisdiction_id):
         raise Refused("commitment", _("Choose a public commitment of this place."))
     document.save()
     if "authors" in values:

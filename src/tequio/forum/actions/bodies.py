@@ -129,7 +129,7 @@ def _check_body(body: Body, at: datetime) -> None:
     place, axis = body.jurisdiction, body.commitment
     if (body.kind == BodyKind.COMMISSION) != bool(body.parent_id):
         raise Refused("kind", _("A commission is added from the page of the body that it works for."))
-    if axis and not (axis.is_published and axis.plan.is_published and axis.plan.jurisdiction_id == place.pk):
+    if axis and not axis.is_public_in(place.pk):
         raise Refused("commitment", _("Choose a public commitment of this place."))
     if body.founded_on and body.founded_on > place.day_of(at):
         raise Refused("founded_on", _("This day has not come yet."))

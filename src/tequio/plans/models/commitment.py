@@ -174,6 +174,10 @@ class Commitment(models.Model):
         """How many calendar months it takes, both ends included."""
         return month.months_between(self.start, self.end) if self.start and self.end else None
 
+    def is_public_in(self, jurisdiction_id: int) -> bool:
+        """Tell whether it is that place's, and both it and its plan are published."""
+        return self.is_published and self.plan.is_published and self.plan.jurisdiction_id == jurisdiction_id
+
 
 class LimitAcceptance(models.Model):
     """Coordination took a text above the form's limit, and said why (X01). Nothing is cut."""

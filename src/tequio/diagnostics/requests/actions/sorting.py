@@ -59,7 +59,7 @@ def save_topic(
         raise Refused("name", _("Another topic has this name. Choose another, or add the words to that one."))
     if len(others) >= vocab.MOST_TOPICS:
         raise Refused(None, _("There are %(most)s topics already. Join some first.") % {"most": vocab.MOST_TOPICS})
-    if any(one.plan.jurisdiction_id != jurisdiction.pk for one in axes):
+    if not all(one.is_public_in(jurisdiction.pk) for one in axes):
         raise Refused("axes", _("Choose a public commitment of this place."))
     topic.save()
     topic.axes.set(axes)
