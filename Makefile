@@ -45,7 +45,7 @@ serve: venv ## Serve this installation: web and worker in one command
 test: venv ## Run the quick tests: some minutes, on SQLite, without root (ARGS go to pytest)
 	@$(BIN)/python tests/run.py $(ARGS)
 
-check: venv ## What CI runs: lint, types, the quick tests, then the slow ones, also on PostgreSQL
+check: venv ## What CI runs: lint, types, the quick tests and the slow ones, also on PostgreSQL
 	@$(BIN)/python -m tests.debian check
 	@$(MAKE) --no-print-directory -j2 -O lint types
 	@$(BIN)/python tests/run.py --check $(ARGS)

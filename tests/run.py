@@ -15,7 +15,8 @@ import sys
 import tempfile
 import time
 from collections import Counter
-from contextlib import AbstractContextManager, nullcontext
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
 from dataclasses import dataclass, field
 from glob import glob
 from pathlib import Path
@@ -30,6 +31,7 @@ from tests.programs import IS_CI  # noqa: E402
 
 NOTHING_COLLECTED = 5
 PROCESSORS = len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
+HALF = max(PROCESSORS // 2, 1)
 IN_MEMORY, SPARE = Path("/dev/shm"), 8 * 1024**3
 # A part of the soak is one of these groups on one database.
 GROUPS = {
@@ -58,10 +60,10 @@ class Pass(NamedTuple):
 
 
 QUICK = Pass("quick", "sqlite", "quick", workers=PROCESSORS)
+# They run side by side, in few processes: each process collects all tests and builds all worlds for itself.
 CHECK = [
-    QUICK,
-    Pass("check", "sqlite", "not quick and not soak"),
-    Pass("check", "postgres", "postgres and database and not (soak or browser or one_database)"),
+    Pass("check", "sqlite", "not soak", workers=PROCESSORS),
+    Pass("check", "postgres", "postgres and database and not (soak or browser or one_database)", workers=HALF),
 ]
 SOAK = {"sqlite": "", "postgres": "database and not browser"}
 RUN_ONCE = {"tables", "tables-store", "debian"}  # none of their tests can use PostgreSQL
@@ -101,12 +103,16 @@ def main(argv: list[str]) -> int:
     # Hundreds of processes start: each would read every source again where the shell forbids keeping what it read.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     tally, started = Tally(), time.monotonic()
-    for one in list_passes(asked, passed_on):
-        try:
-            with _open_database(one) as url:
-                _pytest(one, url, passed_on, tally)
-        except postgres.NoPostgres as no:
-            tally.skipped.append(f"PostgreSQL ({no}: apt-get install postgresql, or set TEQUIO_TEST_DATABASE_URL)")
+    passes = list_passes(asked, passed_on)
+    for together in [passes] if asked.check and not asked.soak else [[one] for one in passes]:
+        with ExitStack() as running:
+            for one in reversed(together):  # the first is waited for first, and prints as it goes
+                try:
+                    url = running.enter_context(_open_database(one))
+                    running.enter_context(_pytest(one, url, passed_on, tally, is_live=one is together[0]))
+                except postgres.NoPostgres as no:
+                    remedy = "apt-get install postgresql, or set TEQUIO_TEST_DATABASE_URL"
+                    tally.skipped.append(f"PostgreSQL ({no}: {remedy})")
     return _sum_up(tally, time.monotonic() - started)
 
 
@@ -141,7 +147,7 @@ def _stay_in_memory() -> None:
 
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(description=__doc__, allow_abbrev=False)
-    parser.add_argument("--check", action="store_true", help="run the quick tests, then all that are not marked soak")
+    parser.add_argument("--check", action="store_true", help="run all tests that are not marked soak")
     parser.add_argument("--soak", action="store_true", help="run everything on each database, nothing shortened")
     parser.add_argument("--part", dest="parts", action="append", choices=PARTS, help="run only this part of the soak")
     parser.add_argument(
@@ -180,30 +186,31 @@ def _open_database(one: Pass) -> AbstractContextManager[str]:
     return postgres.cluster(f"max_locks_per_transaction={64 * max(one.workers, 3)}")
 
 
-def _pytest(one: Pass, url: str, passed_on: list[str], tally: Tally) -> None:
-    """Run pytest once, in a temporary folder of its own, and count what it says."""
-    title, started = f"{one.name} on {one.database}", time.monotonic()
-    print(f"\n{f' {title} ':=^80}", flush=True)
-    with tempfile.TemporaryDirectory(prefix="tequio-test-") as folder:
-        report = Path(folder, "report.xml")
-        command = [sys.executable, "-m", "pytest", "-q", "-p", "tests.slowest", "-m", one.marks]
-        command += [f"--junitxml={report}", f"--basetemp={folder}/files", f"-n{one.workers}", "--dist=worksteal"]
+@contextmanager
+def _pytest(one: Pass, url: str, passed_on: list[str], tally: Tally, *, is_live: bool) -> Iterator[None]:
+    """Start pytest in a temporary folder; on leaving, wait for it and count. Unless live, it prints only then."""
+    title = f"{one.name} on {one.database}"
+    with tempfile.TemporaryDirectory(prefix="tequio-test-") as folder, Path(folder, "output").open("w+") as held:
+        print(f"\n{f' {title} ':=^80}", file=None if is_live else held, flush=True)
+        report, started = Path(folder, "report.xml"), time.time()
+        command = [sys.executable, "-m", "pytest", "-q", "-p", "tests.slowest", "-m", one.marks, f"--junitxml={report}"]
+        command += [f"--basetemp={folder}/files", f"-n{one.workers}", "--dist=worksteal", *one.paths, *passed_on]
         environment = os.environ | {"TEQUIO_TEST_DATABASE_URL": url}
-        tally.codes.append(_wait(subprocess.Popen([*command, *one.paths, *passed_on], cwd=ROOT, env=environment)))
+        tests = subprocess.Popen(command, cwd=ROOT, env=environment, stdout=None if is_live else held)
+        try:
+            yield
+            tally.codes.append(tests.wait())
+        except BaseException:  # pytest hears Ctrl-C too, and ends by itself
+            tests.send_signal(signal.SIGINT)
+            tests.wait(60)
+            raise
+        finally:
+            held.seek(0)
+            print(held.read(), end="", flush=True)
         counts = _counted(report)
+        seconds = (report.stat().st_mtime if report.exists() else time.time()) - started
     tally.counts += counts
-    seconds = time.monotonic() - started
     tally.lines.append(f"{title}: {counts.total()} tests, {counts['failed']} failed, {seconds:.0f} s")
-
-
-def _wait(tests: subprocess.Popen[bytes]) -> int:
-    """Wait for pytest, which hears Ctrl-C too and ends by itself."""
-    try:
-        return tests.wait()
-    except BaseException:
-        tests.send_signal(signal.SIGINT)
-        tests.wait(60)
-        raise
 
 
 def _counted(report: Path) -> Counter[str]:

@@ -66,7 +66,7 @@ def test_the_exit_code_is_zero_only_if_something_ran_and_nothing_failed_or_was_l
     [
         ("", ["quick sqlite"]),
         ("--on postgres src/tequio/plans", ["quick postgres"]),
-        ("--check -k evidence", ["quick sqlite", "check sqlite", "check postgres"]),
+        ("--check -k evidence", ["check sqlite", "check postgres"]),
         ("--check --on postgres", ["check postgres"]),
         ("--soak --part releases-postgres", ["releases postgres"]),
         ("--soak --on sqlite tests/cli/test_serve.py::test_one", ["soak sqlite"]),
@@ -135,10 +135,9 @@ def test_the_check_runs_each_test_once_and_catches_what_only_postgresql_refuses(
 
     done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True)
 
-    passes = done.stdout.split("= check on ")
+    passes = done.stdout.split("= check on ")[1:]
     assert [set(re.findall(r"(?m)^PASSED \S*::test_(\w+)", one)) for one in passes] == [
-        {"plain", "reads", "commits", "dear", "lock"},
-        {"command", "browser", "file"},
+        {"plain", "reads", "commits", "dear", "lock", "command", "browser", "file"},
         {"commits", "command"},
     ], done.stdout
     assert re.search(r"(?m)^FAILED \S*::test_lock", passes[-1])
