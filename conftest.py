@@ -20,6 +20,7 @@ pytest_plugins = [
     "tests.same_sql",
     "tests.tiers",
     "tests.flush",
+    "tests.races",
     "tests.browser",
     "tests.smtp",
     "tests.installation",

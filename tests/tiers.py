@@ -8,8 +8,6 @@ from pathlib import Path
 import pytest
 
 NOT_QUICK = {"slow", "soak", "browser"}
-# What commits, or drives other processes, differs most between databases.
-_ON_BOTH = {"the_database", "transactional_db", "live_server"}
 _FIRST_MARK = re.compile(r"(?m)^pytestmark = \[?\s*pytest\.mark\.(\w+)")
 
 
@@ -30,10 +28,15 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 def pytest_itemcollected(item: pytest.Function) -> None:
     """Derive `quick`, `database` and `postgres` from a test's marks and fixtures."""
     marks, fixtures = {one.name for one in item.iter_markers()}, set(item.fixturenames)
-    commits = any(one.kwargs.get("transaction") for one in item.iter_markers("django_db"))
     if not marks & NOT_QUICK:
         item.add_marker("quick")
     if "django_db" in marks or fixtures & {"django_db_setup", "the_database"}:
         item.add_marker("database")
-    if commits or fixtures & _ON_BOTH:
+    if commits(item) or "the_database" in fixtures:  # these differ most between databases
         item.add_marker("postgres")
+
+
+def commits(item: pytest.Function) -> bool:
+    """Tell whether a test runs real transactions."""
+    is_marked = any(one.kwargs.get("transaction") for one in item.iter_markers("django_db"))
+    return is_marked or bool({"transactional_db", "live_server"} & set(item.fixturenames))

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-import threading
 from datetime import UTC, date, datetime, timedelta
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from django.db import connection
 from django.test import Client
 from django.urls import reverse
 
 from tequio.catalogue import actions
-from tequio.catalogue.models import Dataset, Series, Version
+from tequio.catalogue.models import Dataset, Series
 from tequio.catalogue.periods import find_due_day
 from tequio.catalogue.planning.vocab import PERIODICITY
 from tequio.catalogue.policies.datasets import can_draft_datasets, can_open_data
@@ -31,6 +30,7 @@ from tequio.people import actions as people
 from tequio.people import queries as directory
 from tequio.people.tests import worlds as places
 from tequio.record import queries as record
+from tests.races import do_together
 
 pytestmark = pytest.mark.postgres
 
@@ -309,23 +309,14 @@ def test_the_coordination_sets_the_largest_file(world: SimpleNamespace) -> None:
     assert rules_of(world.jurisdiction).most_mb == 1200
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_two_drafts_published_at_once_get_two_numbers(settings: Any, tmp_path: Path, at: datetime) -> None:
-    if connection.vendor != "postgresql":
-        pytest.skip("on SQLite, one writer waits for the other from the start")
     world = keep_apart(settings, tmp_path, at)
-    dataset, together = worlds.draft(world, at), threading.Barrier(2)
+    dataset = worlds.draft(world, at)
+    drafts = [worlds.keep(world, dataset, at, rows(one)) for one in "AB"]
 
-    def publish(version: Version) -> None:
-        together.wait()
-        try:
-            actions.publish_version(version=version, **world.by)
-        finally:
-            connection.close()
-
-    threads = [threading.Thread(target=publish, args=[worlds.keep(world, dataset, at, rows(one))]) for one in "AB"]
-    for step in (threading.Thread.start, threading.Thread.join):
-        list(map(step, threads))
+    do_together(*(partial(actions.publish_version, version=one, **world.by) for one in drafts))
 
     dataset.refresh_from_db()
     assert ([one.number for one in dataset.versions.all()], dataset.current.number) == ([2, 1], 2)

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-import threading
 from collections.abc import Callable
 from datetime import date, datetime
+from functools import partial
 
 import pytest
-from django.db import connection
 
-from tequio.contributions import actions, policies, queries
+from tequio.contributions import actions, policies
 from tequio.contributions.models import Contribution, Thread
 from tequio.contributions.tests import worlds
 from tequio.kit.policy import Denied, Refused
-from tests.waiting import HANG
+from tests.races import do_together
 
 pytestmark = pytest.mark.postgres
 
@@ -89,37 +88,26 @@ def test_a_window_cannot_end_before_today(at: datetime) -> None:
         )
 
 
-@pytest.mark.skipif(connection.vendor == "sqlite", reason="SQLite in memory has one connection: nobody can race")
+@pytest.mark.slow
 def test_of_a_comment_and_a_closing_at_the_same_instant_one_is_told(transactional_db: None, at: datetime) -> None:
     world = worlds.nuevo_leon(at)
     thread = opened(world, at)
-    ready, outcomes = threading.Barrier(2), []
 
-    def race(what: str, act: Callable[[], object]) -> None:
+    def race(what: str, act: Callable[[], object]) -> str:
         try:
-            queries.thread_about(world.lab.urn, "review")
-            ready.wait(HANG)
             act()
-            outcomes.append(what)
         except Denied:
-            outcomes.append(f"{what} was told why not")
-        finally:
-            connection.close()
+            return f"{what} was told why not"
+        return what
 
-    both = [
-        threading.Thread(
-            target=race, args=("closing", lambda: actions.close_thread(thread=thread, actor=world.coordination, at=at))
-        ),
-        threading.Thread(target=race, args=("comment", lambda: worlds.ask(world, world.lab, at, purpose="review"))),
-    ]
-    for one in both:
-        one.start()
-    for one in both:
-        one.join(HANG)
+    outcomes = do_together(
+        partial(race, "closing", lambda: actions.close_thread(thread=thread, actor=world.coordination, at=at)),
+        partial(race, "comment", lambda: worlds.ask(world, world.lab, at, purpose="review")),
+    )
 
     is_open = Thread.objects.get(pk=thread.pk).is_open
     inside = Contribution.objects.filter(thread=thread).count()
-    assert (sorted(outcomes), is_open, inside) in [
+    assert (outcomes, is_open, inside) in [
         (["closing", "comment was told why not"], False, 0),
         (["closing was told why not", "comment"], True, 1),
     ]

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import threading
 from collections.abc import Callable
 from datetime import datetime, timedelta
+from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from django.db import connection
 from django.test import Client
 
 from tequio.contributions import actions as contributions
@@ -23,7 +22,7 @@ from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.tests import worlds as places
 from tequio.record import queries as record
-from tests.waiting import HANG
+from tests.races import do_together
 
 pytestmark = pytest.mark.postgres
 
@@ -184,29 +183,19 @@ def test_a_final_document_only_gains_the_details_of_its_edition(world: SimpleNam
     assert queries.working_copy(document) is None
 
 
-@pytest.mark.skipif(connection.vendor == "sqlite", reason="SQLite in memory has one connection: nobody can race")
+@pytest.mark.slow
 @pytest.mark.parametrize("phase", ["closed", "final"])
 def test_of_a_comment_and_an_end_at_the_same_instant_one_is_told(
     transactional_db: None, at: datetime, phase: str
 ) -> None:
     world = places.nuevo_leon(at)
     document = worlds.in_review(world, at)
-    ready, later, done = threading.Barrier(2), worlds.after_review(document), {}
+    later = worlds.after_review(document)
 
-    def race(what: str, act: Callable[[], object]) -> None:
-        try:
-            queries.thread_of(document)
-            ready.wait(HANG)
-            done[what] = is_done(act)
-        finally:
-            connection.close()
+    done = do_together(
+        partial(is_done, lambda: move(world, document, phase, later)),
+        partial(is_done, lambda: comment(world, document, later)),
+    )
 
-    acts = {"end": lambda: move(world, document, phase, later), "comment": lambda: comment(world, document, later)}
-    both = [threading.Thread(target=race, args=one) for one in acts.items()]
-    for one in both:
-        one.start()
-    for one in both:
-        one.join(HANG)
-
-    found = (done["end"], done["comment"], worlds.again(document).phase, queries.count_waiting(document))
+    found = (*done, worlds.again(document).phase, queries.count_waiting(document))
     assert found in [(True, False, phase, 0), (False, True, "review", 1)]

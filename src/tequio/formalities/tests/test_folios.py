@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-import sqlite3
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
 from datetime import UTC, datetime
-from threading import Barrier
+from functools import partial
 from types import SimpleNamespace
 
 import pytest
-from django.db import connection
 from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
@@ -22,7 +18,7 @@ from tequio.formalities.tests import worlds_signing
 from tequio.kit.policy import Denied, Refused
 from tequio.people.tests import worlds as people
 from tests.chance import tries
-from tests.waiting import HANG
+from tests.races import do_together
 
 pytestmark = pytest.mark.postgres
 
@@ -105,28 +101,17 @@ def test_only_the_draft_that_was_read_is_issued_and_then_signed(world, at) -> No
 
 
 @pytest.mark.slow
-def test_four_people_at_once_leave_no_gap_and_no_repeat(transactional_db: None, at, tmp_path) -> None:
+def test_four_people_at_once_leave_no_gap_and_no_repeat(transactional_db: None, at) -> None:
     world = people.nuevo_leon(at)
-    unit, ready, place = worlds.unit(world, at), Barrier(4), {}
+    unit = worlds.unit(world, at)
     drafts = [worlds.drafted(world, at, unit) for _ in range(10)]
-    if connection.vendor == "sqlite":  # in memory nobody waits for a lock: the race is run on a file, as a site's is
-        place = {"NAME": str(tmp_path / "race.sqlite3")}
-        with closing(sqlite3.connect(place["NAME"])) as copy:
-            connection.connection.backup(copy)
-            copy.execute("PRAGMA journal_mode=WAL")
 
     def issue_drafts(seat: int) -> dict[int, str]:
         """Issue every second draft, which somebody else issues too."""
-        connection.settings_dict = connection.settings_dict | place
-        try:
-            ready.wait(HANG)
-            mine = drafts[seat % 2 :: 2]
-            return {one.pk: actions.issue_letter(letter=one, actor=world.coordination, at=at).number for one in mine}
-        finally:
-            connection.close()
+        mine = drafts[seat % 2 :: 2]
+        return {one.pk: actions.issue_letter(letter=one, actor=world.coordination, at=at).number for one in mine}
 
-    with ThreadPoolExecutor(4) as pool:
-        told = list(pool.map(issue_drafts, range(4)))
+    told = do_together(*(partial(issue_drafts, seat) for seat in range(4)))
 
     assert told[:2] == told[2:]
     assert sorted([*told[0].values(), *told[1].values()]) == [f"SGA/P/{n:03}/2023" for n in range(1, 11)]

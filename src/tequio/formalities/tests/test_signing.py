@@ -8,10 +8,9 @@ import json
 import logging
 import re
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, date, datetime, timedelta
+from functools import partial
 from pathlib import Path
-from threading import Barrier
 from types import SimpleNamespace
 from typing import Any
 
@@ -22,7 +21,6 @@ from allauth.mfa.totp.internal import auth as totp
 from django.apps import apps
 from django.core import mail
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.db import connection
 from django.test import Client
 
 from tequio.formalities.signing import actions, queries, signer, slots
@@ -37,7 +35,7 @@ from tequio.people.tests import worlds as people
 from tequio.record import queries as record
 from tequio.sendings.models import Sending
 from tequio.sendings.sealing import open_content, read_signed
-from tests.waiting import HANG
+from tests.races import do_together
 
 AT = datetime(2024, 6, 24, 18, tzinfo=UTC)
 AS_BROWSER = {"Sec-Fetch-Mode": "navigate", "Origin": "http://testserver"}
@@ -216,25 +214,21 @@ def test_nobody_publishes_a_certificate_unawares(world: Any) -> None:
 @pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_those_who_sign_at_once_all_stand_in_the_pdf(world: Any) -> None:
-    """SQLite in memory has one connection: there they take turns, each with the sheet as it was before any signed."""
-    together = 1 if connection.vendor == "sqlite" else 3
-    start = Barrier(together)
     worlds.make_certificate("PERSONA UNO"), worlds.make_certificate("OTRA")
 
     def sign(line: Signatory, officer: Any, whose: str) -> bool:
-        start.wait(HANG)
         try:
             worlds.sign_by_key(line, officer, AT, whose)
         except Denied:
             return False
-        finally:
-            connection.close()
         return True
 
-    lines, officers = [*world.lines[:2], world.lines[1]], [world.coordination, world.liaison, world.liaison]
-    with ThreadPoolExecutor(together) as pool:
-        assert sorted(pool.map(sign, lines, officers, ["PERSONA UNO", "OTRA", "OTRA"])) == [False, True, True]
+    signed = do_together(
+        partial(sign, world.lines[0], world.coordination, "PERSONA UNO"),
+        *[partial(sign, world.lines[1], world.liaison, "OTRA")] * 2,
+    )
 
+    assert sorted(signed) == [False, True, True]
     assert worlds.verify_all(queries.read_pdf(fresh(world).signed)) == [True, True]
 
 

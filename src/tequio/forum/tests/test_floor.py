@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import threading
 from datetime import timedelta
+from functools import partial
 from types import SimpleNamespace
 from zoneinfo import ZoneInfo
 
 import pytest
-from django.db import connection
 
 from tequio.forum.floor import actions
 from tequio.forum.floor.models import Vote
@@ -19,7 +18,7 @@ from tequio.forum.tests.worlds_floor import agreed, held, noting, opened, voted
 from tequio.kit import ordinal
 from tequio.kit.policy import Denied, Refused
 from tequio.people.tests.kept import kept
-from tests.waiting import HANG
+from tests.races import do_together
 
 pytestmark = pytest.mark.postgres
 
@@ -235,30 +234,26 @@ def test_once_its_act_is_frozen_nothing_of_a_session_changes(db, at):
         actions.strike_step(step=floor.steps[-1], **by)
 
 
-@pytest.mark.skipif(connection.vendor == "sqlite", reason="SQLite in memory has one connection: nobody can race")
+@pytest.mark.slow
 def test_two_secretaries_at_once_lose_nothing_and_count_a_vote_once(transactional_db, at):
     board = worlds.governed(at)
     session = opened(board, at)
-    by, ready, outcomes = noting(board, session, at), threading.Barrier(2), []
+    by = noting(board, session, at)
     vote = actions.open_vote(question="¿Se aprueba?", method="totals", **by).vote
 
-    def work(yes):
-        try:
-            ready.wait(HANG)
-            for n in range(5):
-                actions.note_arrival(capacity="guest", title=f"Invitada {yes}.{n}", **by)
-            ready.wait(HANG)
-            outcomes.append(actions.close_vote(vote=vote, totals={"yes": yes, "no": 7 - yes}, **by).vote.yes)
-        except Refused:
-            outcomes.append(None)
-        finally:
-            connection.close()
+    def arrive(group):
+        for n in range(5):
+            actions.note_arrival(capacity="guest", title=f"Invitada {group}.{n}", **by)
 
-    both = [threading.Thread(target=work, args=(yes,)) for yes in (4, 5)]
-    for one in both:
-        one.start()
-    for one in both:
-        one.join(HANG)
+    def close(yes):
+        try:
+            return actions.close_vote(vote=vote, totals={"yes": yes, "no": 7 - yes}, **by).vote.yes
+        except Refused:
+            return None
+
+    do_together(partial(arrive, 1), partial(arrive, 2))
+    outcomes = do_together(partial(close, 4), partial(close, 5))
+
     floor = floor_of(session)
     assert set(outcomes) == {None, floor.votes[0].yes}
     assert [one.number for one in floor.log] == list(range(1, 21))

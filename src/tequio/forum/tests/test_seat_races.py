@@ -2,38 +2,15 @@
 
 from __future__ import annotations
 
-import threading
-from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 
 import pytest
-from django.db import connection
 
 from tequio.forum import actions
 from tequio.forum.tests import worlds, worlds_bodies
-from tests.waiting import HANG
+from tests.races import do_together
 
 pytestmark = pytest.mark.slow
-
-
-def do_together(*acts: Callable[[], object]) -> None:
-    """Do some things at once; in turn where the database has one connection, as SQLite in memory does."""
-    if connection.vendor == "sqlite":
-        for act in acts:
-            act()
-        return
-    ready = threading.Barrier(len(acts))
-
-    def do_one(act: Callable[[], object]) -> None:
-        try:
-            ready.wait(HANG)
-            act()
-        finally:
-            connection.close()
-
-    with ThreadPoolExecutor(len(acts)) as pool:
-        list(pool.map(do_one, acts))
 
 
 @pytest.mark.django_db(transaction=True)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
@@ -26,6 +25,7 @@ from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tests.dumping import dump_database
+from tests.races import do_together
 
 pytestmark = pytest.mark.postgres
 
@@ -110,15 +110,7 @@ def test_people_who_register_and_cancel_at_once_never_overbook(transactional_db:
         partial(actions.cancel_registration, registration=one, actor=world.coordination, at=at) for one in first[:2]
     ]
 
-    def run(step: Any) -> None:
-        try:
-            step()
-        finally:
-            connection.close()
-
-    # SQLite in memory has one connection: there they take turns.
-    with ThreadPoolExecutor(1 if connection.vendor == "sqlite" else 8) as pool:
-        list(pool.map(run, steps))
+    do_together(*steps)
 
     assert standings(world) == ["placed"] * 5 + ["waiting"] * 9
 

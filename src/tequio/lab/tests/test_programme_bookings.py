@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
-from threading import Barrier
+from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
@@ -25,7 +24,7 @@ from tequio.lab.tests import worlds
 from tequio.lab.tests.worlds import browse
 from tequio.lab.tests.worlds_programme import LINK, make_space
 from tests.chance import dice
-from tests.waiting import HANG
+from tests.races import do_together
 
 pytestmark = pytest.mark.postgres
 
@@ -114,21 +113,16 @@ def test_offers_in_its_agenda_exactly_what_can_be_booked(world: SimpleNamespace)
     assert taken
 
 
-@pytest.mark.skipif(connection.vendor == "sqlite", reason="SQLite in memory has one connection: nobody can race")
+@pytest.mark.slow
 def test_goes_to_one_of_those_who_book_at_once(transactional_db: None) -> None:
-    world, ready = worlds.build(AT), Barrier(3)
+    world = worlds.build(AT)
     world.space = make_space(world, AT)
 
     def race(minute: int) -> None:
-        try:
-            ready.wait(HANG)
-            with suppress(Refused):
-                book(world, starts=time(10, minute))
-        finally:
-            connection.close()
+        with suppress(Refused):
+            book(world, starts=time(10, minute))
 
-    with ThreadPoolExecutor(3) as pool:
-        list(pool.map(race, (0, 15, 30)))
+    do_together(*(partial(race, minute) for minute in (0, 15, 30)))
     assert Booking.objects.count() == 1
 
 

@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 import json
-import sqlite3
-from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
-from pathlib import Path
 from typing import Any
 
 import pytest
-from django.db import connection, connections, transaction
+from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
 from tequio.kit.policy import Refused
@@ -19,6 +15,7 @@ from tequio.record import actions, exports, queries
 from tequio.record.models import Entry, SubjectHead, Trail
 from tequio.record.tests.bells import CHAPEL, DEED, RINGER, TENANT, TOWER, BellOiled, BellRung, ring
 from tequio.tlog import merkle
+from tests.races import do_together
 
 pytestmark = pytest.mark.postgres
 
@@ -157,52 +154,17 @@ def test_a_name_that_cannot_stand_in_a_urn_is_refused(site: str, at: datetime) -
         queries.site()
 
 
-@pytest.fixture
-def elsewhere(transactional_db: None, tmp_path: Path) -> Callable[[], None]:
-    """Return what a thread does first, so that it writes as another process would.
-
-    SQLite's tests run in memory, where threads share locks that a file does not have: each gets the tables in a file.
-    """
-    if connection.vendor != "sqlite":
-        return lambda: None
-    connection.ensure_connection()
-    path = tmp_path / "record.sqlite3"
-    with sqlite3.connect(path) as copy:
-        connection.connection.backup(copy)
-        # As the file of an installation is: SQLite does not wait where several change the mode at once.
-        copy.execute("PRAGMA journal_mode=WAL")
-    copy.close()
-
-    def move() -> None:
-        settings = {**connection.settings_dict, "NAME": str(path)}
-        connections["default"] = type(connections["default"])(settings, "default")
-
-    return move
-
-
 WRITERS, EACH = 4, 10
 
 
 @pytest.mark.slow
-def test_writers_at_once_leave_no_gap_and_no_double(elsewhere: Callable[[], None], at: datetime) -> None:
-    def write(_: int) -> None:
-        elsewhere()
-        try:
-            for _ in range(EACH):
-                ring(at)
-                ring(at, subject=CHAPEL)
-        finally:
-            connections["default"].close()
+def test_writers_at_once_leave_no_gap_and_no_double(transactional_db: None, at: datetime) -> None:
+    def write() -> None:
+        for _ in range(EACH):
+            ring(at)
+            ring(at, subject=CHAPEL)
 
-    def walk() -> None:
-        elsewhere()
-        try:
-            for subject in (TOWER, CHAPEL):
-                assert_chain_is_whole(subject, WRITERS * EACH)
-        finally:
-            connections["default"].close()
+    do_together(*[write] * WRITERS)
 
-    with ThreadPoolExecutor(WRITERS) as pool:
-        list(pool.map(write, range(WRITERS)))
-    with ThreadPoolExecutor(1) as pool:
-        pool.submit(walk).result()
+    for subject in (TOWER, CHAPEL):
+        assert_chain_is_whole(subject, WRITERS * EACH)

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from django.core.cache import cache
-from django.db import connection
 from django.http import HttpRequest, HttpResponse
 from django.test import Client
 
@@ -24,6 +22,7 @@ from tequio.sendings import storage
 from tequio.sendings.models import Sending
 from tequio.sendings.tasks import forget_sendings
 from tequio.sendings.tests.forms import IMAGE, NAVIGATION, REGISTER, REGISTRATION, logo, look_at
+from tests.races import do_together
 from tests.waiting import HANG, until
 
 Enter = Callable[[Any], Client]
@@ -140,13 +139,10 @@ def test_of_two_clicks_at_once_the_second_waits_for_the_first(
     register = organisations.actions.register_organisation
     begun: list[HttpRequest] = []
 
-    def click(_number: int) -> HttpResponse:
+    def click() -> HttpResponse:
         client = Client()
         client.cookies = browser.cookies.copy()
-        try:
-            return client.post(REGISTER, sent)  # type: ignore[return-value]
-        finally:
-            connection.close()
+        return client.post(REGISTER, sent)  # type: ignore[return-value]
 
     def work(**given: Any) -> Any:
         begun.append(given["actor"])
@@ -154,8 +150,7 @@ def test_of_two_clicks_at_once_the_second_waits_for_the_first(
 
     monkeypatch.setattr(organisations.actions, "register_organisation", work)
     monkeypatch.setattr(storage, "PATIENCE", HANG)
-    with ThreadPoolExecutor(4) as clicks:
-        answers = list(clicks.map(click, range(4)))
+    answers = do_together(*[click] * 4)
 
     assert {(one.status_code, one["Location"]) for one in answers} == {(302, f"{REGISTER}enviado/")}
     assert len(begun) == Organisation.objects.count() == 1

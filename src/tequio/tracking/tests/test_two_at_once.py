@@ -2,46 +2,36 @@
 
 from __future__ import annotations
 
-import threading
 from datetime import datetime
+from functools import partial
 
 import pytest
-from django.db import connection
 
 from tequio.kit.policy import Denied
 from tequio.tracking.models import Evidence, Review
 from tequio.tracking.tests import worlds
-from tests.waiting import HANG
+from tests.races import do_together
 
 
-@pytest.mark.skipif(connection.vendor == "sqlite", reason="SQLite in memory has one connection: nobody can race")
+@pytest.mark.slow
 def test_of_two_reviewers_in_two_connections_one_decides(transactional_db: None, at: datetime) -> None:
     world = worlds.nuevo_leon(at)
     second = worlds.also(world, "coordination", world.institutions.participation, at)
     leaf = worlds.milestone(world.lab, "Convenios")
     piece = worlds.hand_in(leaf, world.liaison, at, kind="agreement")
     worlds.report(leaf, "finished", world.liaison, at)
-    ready, outcomes = threading.Barrier(2), []
 
-    def judge(decide, by) -> None:
-        seen = Evidence.objects.get(pk=piece.pk)
-        ready.wait(HANG)
+    def judge(decide, seen, by) -> str:
         try:
             decide(seen, by, at)
-            outcomes.append("decided")
         except Denied:
-            outcomes.append("told")
-        finally:
-            connection.close()
+            return "told"
+        return "decided"
 
-    both = [
-        threading.Thread(target=judge, args=(worlds.accept, world.coordination)),
-        threading.Thread(target=judge, args=(worlds.give_back, second)),
-    ]
-    for one in both:
-        one.start()
-    for one in both:
-        one.join(HANG)
+    outcomes = do_together(
+        partial(judge, worlds.accept, Evidence.objects.get(pk=piece.pk), world.coordination),
+        partial(judge, worlds.give_back, Evidence.objects.get(pk=piece.pk), second),
+    )
 
     assert sorted(outcomes) == ["decided", "told"]
     decision = Review.objects.get().decision
