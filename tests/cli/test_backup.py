@@ -14,8 +14,9 @@ import subprocess
 import sys
 import tarfile
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -162,20 +163,16 @@ def test_a_site_that_is_here_is_replaced_only_by_force_and_new_rows_follow_the_o
     other.tell("from tequio.people.tests import worlds; worlds.mexico(at)")
 
 
-def forged(kept: Path, folder: Path, change: object) -> Path:
-    """Copy a backup with another manifest."""
+def forged(kept: Path, folder: Path, change: Callable[[Any], object], bodies: dict[str, bytes] | None = None) -> Path:
+    """Copy a backup with another manifest, and other bodies for some members."""
     target = folder / "forged.tar"
     with tarfile.open(kept) as tar, tarfile.open(target, "w") as other:
+        change(manifest := json.load(tar.extractfile("manifest.json")))
+        bodies = {"manifest.json": json.dumps(manifest).encode(), **(bodies or {})}
         for member in tar.getmembers():
-            body = tar.extractfile(member)
-            if member.name == "manifest.json":
-                manifest = json.load(body)
-                change(manifest)  # type: ignore[operator]
-                text = target.with_suffix(".json")
-                text.write_text(json.dumps(manifest))
-                other.add(text, member.name)
-            else:
-                other.addfile(member, body)
+            body = bodies.get(member.name) or tar.extractfile(member).read()
+            member.size = len(body)
+            other.addfile(member, io.BytesIO(body))
     return target
 
 
@@ -197,6 +194,37 @@ def test_a_damaged_backup_is_refused_and_nothing_changes(
 
     assert "backup" in said
     assert not list(empty.home.glob("files/*/*/*"))
+    assert not (empty.home / "tequio.sqlite3").exists()
+
+
+@pytest.mark.one_database
+@pytest.mark.parametrize(
+    ("edit", "told"),
+    [
+        pytest.param(lambda lines: lines[:-1], "lacks rows of people_institution.", id="a row less"),
+        pytest.param(lambda lines: [*lines[:-1], lines[1]], "damaged at people_institution.", id="a row twice"),
+        pytest.param(lambda lines: [*lines[:-1], b"[0]"], "damaged at people_institution.", id="a short row"),
+        pytest.param(
+            lambda lines: [lines[0], *(b"[9999" + one[1:] for one in lines[1:])], "at rows/.", id="other keys"
+        ),
+    ],
+)
+def test_rows_that_were_edited_by_hand_are_refused_though_their_hash_is_right(
+    kept: Path, tmp_path: Path, empty: Installation, edit: Callable[[list[bytes]], list[bytes]], told: str
+) -> None:
+    name = "rows/people_institution.jsonl.gz"
+    with tarfile.open(kept) as tar:
+        body = gzip.compress(b"\n".join(edit(gzip.decompress(tar.extractfile(name).read()).splitlines())))
+    file = forged(
+        kept,
+        tmp_path,
+        lambda manifest: manifest["members"].update({name: hashlib.sha256(body).hexdigest()}),
+        {name: body},
+    )
+
+    said = empty.run("restore", str(file), code=1)
+
+    assert f"{told} Nothing was changed." in " ".join(said.split())
     assert not (empty.home / "tequio.sqlite3").exists()
 
 

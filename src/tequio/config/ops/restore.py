@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import gzip
 import os
 import re
 import sqlite3
 import tempfile
+import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from django.conf import settings
-from django.db import connection, transaction
+from django.core.exceptions import ValidationError
+from django.db import DataError, IntegrityError, connection, transaction
 from django.db.migrations.recorder import MigrationRecorder
 from django.utils.translation import gettext as _
 
@@ -30,6 +33,8 @@ _SHA256 = re.compile(r"[0-9a-f]{64}")
 _CATALOGUE = re.compile(rf"{archive.LOCALE}[^./\0][^/\0]*/LC_MESSAGES/django\.po")
 # A backup does not know what was cosigned since: as a witness, the site goes on with new keys (decision 0047).
 _WITNESSING = "observatory_partnership"
+_BAD_PACKING = (EOFError, KeyError, gzip.BadGzipFile, zlib.error)
+_BAD_ROWS = (*_BAD_PACKING, DataError, IntegrityError, OverflowError, TypeError, ValidationError, ValueError)
 
 
 def read_sealed_secrets(source: Path) -> bytes:
@@ -116,13 +121,25 @@ def _fill_tables(backup: Reader, progress: Progress) -> None:
         rows.empty_tables(tables)
         for done, table in enumerate(tables, start=1):
             name = table._meta.db_table
-            count = rows.load_rows(table, backup.table_lines(name)) if name in manifest.rows else 0
+            with _refuse_if_damaged(name):
+                count = rows.load_rows(table, backup.table_lines(name)) if name in manifest.rows else 0
             if count != manifest.rows.get(name, 0):
                 raise Refused("file", _("The backup lacks rows of %(table)s. Nothing was changed.") % {"table": name})
             if name == _WITNESSING:
                 table._base_manager.update(salt=secret.make())
             progress(_("Restoring the database"), done, len(tables))
+        with _refuse_if_damaged("rows/"):
+            connection.check_constraints()
         rows.reset_sequences(tables)
+
+
+@contextmanager
+def _refuse_if_damaged(name: str) -> Iterator[None]:
+    """Refuse rows that no backup of ours holds: right hashes do not show who wrote them."""
+    try:
+        yield
+    except _BAD_ROWS as error:
+        raise Refused("file", _("The backup is damaged at %(name)s. Nothing was changed.") % {"name": name}) from error
 
 
 @contextmanager

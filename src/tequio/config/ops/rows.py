@@ -106,7 +106,7 @@ def load_rows(table: Table, lines: Iterable[bytes]) -> int:
             if hasattr(field, name):
                 setattr(field, name, False)
     numbered = iter(lines)
-    columns = json.loads(next(numbered))
+    columns = json.loads(next(numbered, b""))
     if columns != [field.column for field in fields]:
         raise ValueError(f"{table._meta.db_table} has other columns: {columns}")
     read = (json.loads(line) for line in numbered)
