@@ -247,3 +247,15 @@ def test_the_queue_tells_an_assignee_its_day(world: SimpleNamespace, at: datetim
 
     assert f"Asignado a tu institución: {at + timedelta(days=1):%d/%m/%Y}" in text
     assert "Es largo." not in text
+
+
+@pytest.mark.slow
+def test_a_comment_of_several_lines_leads_to_the_page_that_splits_it(
+    world: SimpleNamespace, at: datetime, client_of: Entering
+) -> None:
+    said, liaison = matrix.say(world, "Faltan datos.\n\nSobran trámites.", at).contribution, client_of(world.liaison)
+
+    link = re.search(r'href="([^"]+/dividir/)"', liaison.get(said.get_absolute_url()).text)
+
+    assert link
+    assert "Sobran trámites." in liaison.get(link[1]).text

@@ -80,6 +80,14 @@ def test_dissolving_ends_its_own_seats_and_holders_and_frees_its_name(w):
     assert draft_body(w, AT).name == w.body.name
 
 
+def test_a_seat_with_a_turn_is_not_deleted(w):
+    rotate(w, AT)
+    put(w.body, is_public=False)
+    with refused("give it a last day"):
+        actions.delete_seat(seat=w.seats[1], **w.who)
+    assert list(w.body.seats.all()) == w.seats
+
+
 def test_only_a_draft_loses_a_seat_or_is_deleted(w):
     with denied("so it stays"):
         actions.delete_seat(seat=w.seat, **w.who)

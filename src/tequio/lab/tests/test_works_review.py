@@ -85,6 +85,14 @@ def test_a_draft_is_seen_by_the_coordination_only_while_it_waits(world, at):
     assert [len(traces(work, f"lab.work-{one}")) for one in ("drafted", "returned", "recalled", "deleted")] == [1] * 4
 
 
+def test_a_draft_from_which_another_work_comes_is_not_deleted(world, at):
+    work = worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE)
+    place_work(world, Initiative, title="Pozos", origin=work)
+    with refused("“Pozos” belongs to it"):
+        actions.delete_work(work=work, **world.own)
+    assert not traces(work, "lab.work-deleted")
+
+
 def test_a_correction_gathers_its_changes_and_is_published_whole(world, at):
     work = worlds.publish(world, at, Initiative, world.citizen, **INITIATIVE, credit="Ana.", outcome="Uno\nDos")
     assert facts("lab.work-published")[-1] == {"text": work.write_text()[1]}

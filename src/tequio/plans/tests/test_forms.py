@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from functools import partial
 
+import pytest
 from django.urls import reverse
 
 from tequio.people.queries import InstitutionNames
@@ -20,7 +21,7 @@ from tequio.plans.forms.plans import ConfirmForm, DraftForm, PlanForm
 from tequio.plans.forms.reviews import OpeningForm
 from tequio.plans.forms.rows import PartyRow
 from tequio.plans.forms.sections import SectionForm
-from tequio.plans.forms.shares import share_rows
+from tequio.plans.forms.shares import SharesForm, share_rows
 from tequio.plans.models import Commitment, Term
 from tequio.plans.tests.worlds_full import JUNE, MARCH, cells, show
 
@@ -101,6 +102,19 @@ def test_shares_phases_and_deliverables_that_are_sent_back_stay_as_they_are(rich
     ):
         save(commitment=full, rows=valid(rows(full, shown(rows(full)))).values, revision=None, **rich.by)
     assert document.commitment_document(full) == before
+
+
+@pytest.mark.slow
+def test_the_page_of_shares_saves_once_what_two_people_had_open(rich, client):
+    full, url = rich.full, reverse("plans:edit_shares", args=[rich.jurisdiction.slug, rich.full.public_id])
+    sent = shown(SharesForm(commitment=full), share_rows(full, joiners=queries.joiners()))
+    client.force_login(rich.coordination.user)
+
+    answers = [client.post(url, sent | {"rows-0-note": note}) for note in ("Cisternas", "Tinacos")]
+
+    assert [one.status_code for one in answers] == [302, 422]
+    assert "Tinacos" in answers[1].text
+    assert full.shares.get(role="party").note == "Cisternas"
 
 
 def test_a_picked_line_fills_only_the_blanks_of_a_citation(rich):

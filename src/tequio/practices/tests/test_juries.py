@@ -130,6 +130,7 @@ def test_nobody_gets_their_own_their_institutions_or_what_they_declared(at: date
     barred = [[one.number for one in found if not policies.is_impartial(who, jury, one)] for who in seats.values()]
 
     assert barred == [[1], [2], [1, 5]]
+    assert not policies.is_impartial(world.coordination, jury, found[3])
     assert [bool(can_read_application(colleague, one)) for one in found[3:5]] == [True, False]
     assert "La asesoré." not in Client().get(jury.get_absolute_url()).text
     assert not entries_of(jury.urn).filter(actor=colleague.handle).exists()

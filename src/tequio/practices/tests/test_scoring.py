@@ -124,6 +124,8 @@ def test_lots_order_a_tie_in_which_nobody_is_impartial(at: datetime) -> None:
     salts = "".join(json.loads(one.text)["salt"] for one in Envelope.objects.all()[:4])
     drawn = sorted((one.urn for one in tied), key=lambda urn: hashlib.sha256((salts + urn).encode()).digest())
 
+    with pytest.raises(Denied):
+        actions.propose_order(jury=jury, order=drawn, reason="Yo digo.", actor=world.coordination, at=at)
     enter(world.jurors[1]).post(jury.address("tie", tied[0].public_id), {"reason": "Nadie puede."})
     actions.propose_order(jury=jury, order=drawn[::-1], reason="Prefiero esta.", actor=world.jurors[0], at=at)
 

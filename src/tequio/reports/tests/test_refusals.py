@@ -6,6 +6,8 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from tequio.kit.policy import Denied
+from tequio.people.tests.worlds import STRANGER
 from tequio.plans import actions as plans
 from tequio.reports import actions, forms
 from tequio.reports.actions.beginning import LONGEST_LINE, MOST_CHAPTERS
@@ -30,6 +32,11 @@ def test_it_has_a_known_kind_language_and_licence_and_a_title_that_fits(small, a
     ):
         with refused(words, field):
             worlds.begin(small, at, **wrong)
+
+
+def test_a_stranger_begins_none(small, at):
+    with pytest.raises(Denied):
+        worlds.begin(small, at, actor=STRANGER)
 
 
 def test_its_chapters_are_few_have_headings_and_are_not_all_hidden(draft):

@@ -211,6 +211,20 @@ def test_what_comes_late_is_kept_and_marked_and_waits_for_its_answer(
     assert approved.is_approved
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("days", "told"), [(13, "Tu observación se guardó"), (14, "como tardía")])
+def test_a_member_who_observes_is_told_whether_it_came_in_time(
+    world: SimpleNamespace, format: IndicatorFormat, at: datetime, client: Client, days: int, told: str
+) -> None:
+    propose(world, format, at)
+    with clock.frozen(at + timedelta(days=days)):
+        client.force_login(world.liaison.user)
+        page = client.post(f"{format.get_absolute_url()}observaciones/", {"text": "Falta el uso."}, follow=True)
+
+    assert [told in str(one) for one in page.context["messages"]] == [True]
+    assert [row.text for row in queries.observations_of(format)] == ["Falta el uso."]
+
+
 def test_it_waits_for_the_next_session_and_is_not_approved_before_its_last_day(
     world: SimpleNamespace, format: IndicatorFormat, at: datetime
 ) -> None:
