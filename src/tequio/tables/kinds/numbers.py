@@ -144,7 +144,9 @@ def _settle_marks(written: Written, parts: Parts, marks: Marks, name: Name, habi
     if habits.decimal:
         is_decimal = habits.decimal == mark
         return decimals if is_decimal else thousands, "", is_decimal and (is_money or seems_grouped or 3 in bare)
-    if signs.PERCENT in units or (name.is_ratio and mark == "." and not units):
+    if signs.PERCENT in units:  # but something may grow by 1,200%, beside another's 5%
+        return decimals, "", mark == "," or len(marked) < len(parts)
+    if name.is_ratio and mark == "." and not units:
         return decimals, "", False
     if mark == ",":
         return thousands, "", not (is_money or is_beside_small or (name.is_amount and not name.is_ratio))

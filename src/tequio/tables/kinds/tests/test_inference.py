@@ -122,6 +122,7 @@ def test_what_cannot_be_added_is_text(name: str, cells: str) -> None:
         ("", "1.50|1.5|2.25", "1.50"),
         ("", "1.10|1.01|1.90", "1.10"),
         ("", "45%|0|7%", "45"),
+        ("", "12.345%|6.700%", "12.345"),
         ("", "$ 1.234.567|$ 900", "1234567"),
         ("", "S/.5.50|S/ 7", "5.50"),
         ("", "₡1.500,00|₡20,00", "1500.00"),
@@ -149,7 +150,7 @@ def test_what_can_be_added_is_read_without_an_alarm(name: str, cells: str, first
     assert (found.ambiguous, {one.code for one in found.remarks} - {"unit"}) == (frozenset(), set())
 
 
-@pytest.mark.parametrize("cells", ["1.234|5.678", "1,234|5,678", "$1.234|$5.678", "1.234|987"])
+@pytest.mark.parametrize("cells", ["1.234|5.678", "1,234|5,678", "$1.234|$5.678", "1.234|987", "1,200%", "1.200%|5%"])
 def test_where_nothing_decides_between_thousands_and_decimals_that_is_said(cells: str) -> None:
     assert guess(cells.split("|")).ambiguous == {"marks"}
 

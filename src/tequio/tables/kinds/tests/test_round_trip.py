@@ -51,11 +51,12 @@ def codes(pattern: str) -> st.SearchStrategy[Meant]:
     return st.from_regex(pattern, fullmatch=True).map(lambda cell: (cell, cell))
 
 
-NUMBERS = st.tuples(
+WAYS = st.tuples(
     st.sampled_from([".", ".,", ",", ",.", ", "]),
     st.integers(0, 4),
     st.sampled_from(["{}", "{}", "${}", "{} €", "S/ {}", "{}%", "$ {} M.N."]),
-).map(amounts)
+)
+NUMBERS = WAYS.filter(lambda way: way != (",.", 0, "{}%")).map(amounts)  # a column all like 12.345% has decimals
 DAYS = st.sampled_from(
     [
         "%Y-%m-%d",
