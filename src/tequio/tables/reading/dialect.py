@@ -7,6 +7,7 @@ would be as regular as the semicolon, but the header has none.
 from __future__ import annotations
 
 import csv
+import io
 import re
 from collections import Counter
 from collections.abc import Sequence
@@ -72,7 +73,7 @@ def detect(sample: str) -> Dialect:
 
 def find_unusual(sample: str) -> str:
     """Return what seems to part the cells of a text that was read as one column, a space too; "" if nothing does."""
-    lines = [line for line in sample[:_LETTERS].splitlines()[:_ROWS] if line.strip()]
+    lines = [line for line in islice(io.StringIO(sample[:_LETTERS], newline=""), _ROWS) if line.strip()]
     if len(lines) < 3:
         return ""
     for mark in _UNUSUAL:
@@ -92,7 +93,7 @@ def find_unusual(sample: str) -> str:
 def rows_of(sample: str, dialect: Dialect, most: int = _ROWS) -> list[list[str]]:
     """Parse the first rows of a text, as far as they go."""
     rows: list[list[str]] = []
-    reader = csv.reader(sample.splitlines(keepends=True), **dialect.options())  # type: ignore[arg-type]
+    reader = csv.reader(io.StringIO(sample, newline=""), **dialect.options())  # type: ignore[arg-type]
     with suppress(csv.Error):  # what was parsed so far is enough to choose
         rows.extend(islice(reader, most))
     return rows

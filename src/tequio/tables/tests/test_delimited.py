@@ -254,20 +254,22 @@ def test_any_bytes_give_a_table_or_a_clear_error(data: bytes) -> None:
     )
 )
 @example([["", "AAA:", ""]])
+@example([["", "0", "0"]] * 2)
+@example([["a\u2028b", "a\x0bb", "0"]] * 2)
 def test_what_was_written_well_comes_back_cell_by_cell(rows: list[list[str]]) -> None:
     out = io.StringIO()
     csv.writer(out, lineterminator="\r\n").writerows([["uno", "dos", "tres"], ["x", "y", "z"], *rows, ["x", "y", "z"]])
 
     table = read(out.getvalue().encode())
 
-    expected = {number: tuple(cell or None for cell in row) for number, row in enumerate(rows, start=3) if any(row)}
-    # One cell alone in its row may be a heading or a comment: that comes back beside the table, with a warning.
-    told = {at.row for one in table.findings if one.is_loss for at in one.examples}
+    written = enumerate([["x", "y", "z"], *rows, ["x", "y", "z"]], start=2)
+    expected = {number: tuple(cell or None for cell in row) for number, row in written if any(row)}
+    # One cell alone may be a heading, and words above numbers their units: that comes back aside, with a warning.
+    told = {at.row: one.code for one in table.findings if one.is_loss for at in one.examples}
     for number, kept in table.aside:
         assert tuple(kept) == expected.pop(number)
-        assert sum(bool((cell or "").strip()) for cell in kept) == 1
-        assert number in told
-    assert table.rows == [("x", "y", "z"), *expected.values(), ("x", "y", "z")]
+        assert told[number] == "units-row" or sum(bool((cell or "").strip()) for cell in kept) == 1
+    assert table.rows == list(expected.values())
 
 
 LINES = st.sampled_from(
