@@ -76,7 +76,7 @@ interop: venv ## Let real clients (CKAN, GDAL, QGIS, DuckDB, R…) read the demo
 	@$(BIN)/python -m tests.debian soak
 	@$(BIN)/python tests/run.py --soak --on sqlite -n 0 tests/interop $(ARGS)
 
-soak: venv ## Run every test on both databases, nothing shortened: hours (PART=scenarios-sqlite runs one part)
+soak: venv ## Run every test on both databases, nothing shortened: hours (PART=contracts-sqlite runs one part)
 	@$(BIN)/python -m tests.debian soak
 	@$(BIN)/python tests/run.py --soak $(PART:%=--part %) $(ARGS)
 

@@ -38,10 +38,13 @@ GROUPS = {
     "apps-a-l": "src/tequio/[a-l]*/",
     "apps-m-p": "src/tequio/[m-p]*/",
     "apps-q-z": "src/tequio/[q-su-z]*/ src/tequio/t[!a]*/",
-    "tables": "src/tequio/tables/[a-rt-z]*/",
+    "tables": "src/tequio/tables/[a-jl-qu-z]*/ src/tequio/tables/r[!u]*/",
+    "tables-kinds": "src/tequio/tables/k*/ src/tequio/tables/ru*/",
     "tables-store": "src/tequio/tables/s*/",
+    "tables-text": "src/tequio/tables/t*/",
     "contracts": "tests/contracts tests/house tests/security",
-    "scenarios": "tests/scenarios",
+    "scenarios-a-r": "tests/scenarios/test_[a-r]*.py",
+    "scenarios-s-z": "tests/scenarios/test_[!a-r]*.py",
     "commands": "tests/cli/test_[!o]*.py tests/cli/test_o[!p]*.py",
     "debian": "tests/cli/test_op*.py",
     "releases": "tests/released",
@@ -66,7 +69,7 @@ CHECK = [
     Pass("check", "postgres", "postgres and database and not (soak or browser or one_database)", workers=HALF),
 ]
 SOAK = {"sqlite": "", "postgres": "database and not browser"}
-RUN_ONCE = {"tables", "tables-store", "debian"}  # none of their tests can use PostgreSQL
+RUN_ONCE = {group for group in GROUPS if group.startswith(("tables", "debian"))}  # none of their tests uses PostgreSQL
 PARTS = {f"{group}-{on}": (group, on) for group in GROUPS for on in SOAK if on == "sqlite" or group not in RUN_ONCE}
 
 
