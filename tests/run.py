@@ -36,7 +36,8 @@ IN_MEMORY, SPARE = Path("/dev/shm"), 8 * 1024**3
 # A part of the soak is one of these groups on one database.
 GROUPS = {
     "apps-a-l": "src/tequio/[a-l]*/",
-    "apps-m-p": "src/tequio/[m-p]*/",
+    "apps-m-p": "src/tequio/[m-o]*/ src/tequio/p[!r]*/",
+    "practices": "src/tequio/pr*/",
     "apps-q-z": "src/tequio/[q-su-z]*/ src/tequio/t[!a]*/",
     "tables": "src/tequio/tables/[a-jl-qu-z]*/ src/tequio/tables/r[!u]*/",
     "tables-kinds": "src/tequio/tables/k*/ src/tequio/tables/ru*/",
