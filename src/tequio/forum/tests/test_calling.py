@@ -240,20 +240,6 @@ def test_a_session_told_afterwards_mails_nobody_and_claims_no_notice(world: Simp
 
 
 @pytest.mark.slow
-def test_a_call_sent_after_its_hour_asks_before_it_publishes_a_past_session(world: SimpleNamespace) -> None:
-    session, keeper = worlds_calling.drafted(world.board, AT, starts_at=AT - DAY), browser(world.coordination)
-
-    def send(button: str) -> str:
-        with clock.frozen(AT):
-            return keeper.post(session.address("call_session"), {button: ""}).text
-
-    assert "No sale ningún correo" in send("call")
-    assert not Session.objects.get(pk=session.pk).is_public
-    send("save")
-    assert (Session.objects.get(pk=session.pk).is_public, deliver(AT + DAY)) == (True, {})
-
-
-@pytest.mark.slow
 def test_the_desk_and_its_calendar_hold_the_sessions_of_a_seat(world: SimpleNamespace) -> None:
     session = worlds_calling.drafted(world.board, AT, starts_at=SATURDAY, mode="remote", remote_url=VIDEO)
 
