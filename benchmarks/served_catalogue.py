@@ -103,7 +103,7 @@ def _is_answering(port: int, address: str) -> bool:
 
 def _find_web(pid: int) -> int:
     """Return the web process of `tequio serve`: the largest child of its web server."""
-    (server,) = [one for one in _list_children(pid) if b"granian" in Path(f"/proc/{one}/cmdline").read_bytes()]
+    (server,) = [one for one in _list_children(pid) if Path(f"/proc/{one}/comm").read_text() == "tequio-web\n"]
     return max(_list_children(server), key=lambda one: Server(0, one).megabytes_held())
 
 

@@ -13,7 +13,7 @@ import time
 import urllib.error
 import urllib.request
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 import pytest
@@ -32,7 +32,7 @@ def place(tmp_path_factory: pytest.TempPathFactory, peopled: Installation) -> It
         yield made
 
 
-COMMANDS = {"web": "granian", "worker": "work", "keeper": "sequence"}
+CHILDREN = {"web", "worker", "keeper"}
 
 
 @contextmanager
@@ -61,17 +61,12 @@ def serving(place: Installation, *options: str, **more: str) -> Iterator[tuple[s
 
 
 def children(process: subprocess.Popen[str]) -> dict[str, int]:
-    """Return the process ids of web, worker and keeper; one that died has no command any more."""
+    """Return the process ids of web, worker and keeper, of those that live."""
     found = {}
-    for line in Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split():
-        try:
-            command = Path(f"/proc/{line}/cmdline").read_text()
-        except FileNotFoundError:
-            continue
-        for name, word in COMMANDS.items():
-            if word in command.split("\0"):
-                found[name] = int(line)
-    return found
+    for pid in map(int, Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()):
+        with suppress(FileNotFoundError, ProcessLookupError):
+            found[Path(f"/proc/{pid}/comm").read_text().strip().removeprefix("tequio-")] = pid
+    return {name: pid for name, pid in found.items() if name in CHILDREN and not is_gone(pid)}
 
 
 def is_gone(pid: int) -> bool:
@@ -103,6 +98,15 @@ def test_it_serves_pages_with_their_styles(served: Served) -> None:
     assert style
     with urllib.request.urlopen(address + style[1]) as answer:
         assert answer.status == 200
+
+
+def test_its_children_share_the_program_of_a_parent_without_threads(served: Served) -> None:
+    _place, process, _address = served
+
+    for name, pid in children(process).items():
+        memory = dict(re.findall(r"(\w+): +(\d+) kB", Path(f"/proc/{pid}/smaps_rollup").read_text()))
+        assert int(memory["Shared_Dirty"]) > int(memory["Anonymous"]) / 3, name
+    assert len(os.listdir(f"/proc/{process.pid}/task")) == 1
 
 
 def test_machines_learn_whether_it_is_well_and_its_numbers(served: Served) -> None:
@@ -250,7 +254,7 @@ def test_a_site_without_a_name_shows_its_setup_code_and_stops_cleanly(tmp_path: 
 
         assert process.wait(HANG) == 0
     assert code in said
-    assert set(pids) == set(COMMANDS)
+    assert set(pids) == CHILDREN
     assert all(map(is_gone, pids.values()))
 
 

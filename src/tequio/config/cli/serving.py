@@ -5,12 +5,13 @@ from __future__ import annotations
 import os
 import socket
 from contextlib import suppress
+from importlib import reload
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from tequio.config.cli.frame import Host, Port, _, command, complain, require_ready, set_up
+from tequio.config.cli.frame import Host, Port, _, command, complain, read_settings, require_ready, set_up
 from tequio.kit.policy import Refused
 
 
@@ -20,13 +21,29 @@ def serve(
     port: Port = 8000,
     workers: Annotated[int, typer.Option(help=_("Web processes."), min=1)] = 1,
     threads: Annotated[int, typer.Option(help=_("Threads of each web process."), min=1)] = 4,
+    witness: Annotated[Path | None, typer.Option(hidden=True)] = None,  # the folder of the demo's
 ) -> int:
+    _set_up_site(host, port, threads)
     require_ready()
-    from tequio.config.ops import migrating, progress
+    from tequio.config.ops import migrating, neighbour, progress
 
     with progress.show_progress() as shown:
         migrating.collect_static(shown)  # a new version brings new ones, also when the tables stay
-    return _serve_site(host, port, workers, threads)
+    words = ("witness", "serve", str(witness), "--host", host, "--port", str(neighbour.witness_port(port)))
+    return _serve_site(host, port, workers, threads, (("witness", words),) if witness else ())
+
+
+def _set_up_site(host: str, port: int, threads: int) -> None:
+    """Let the settings know how wide the site is served and, unless it has an address, where: its mails lead there."""
+    from tequio.config.given import hosts
+
+    os.environ["GRANIAN_BLOCKING_THREADS"] = str(threads)
+    read_settings()
+    from tequio.config import settings
+
+    if not settings.GIVEN_URL:
+        os.environ["TEQUIO_BASE_URL"] = hosts.name_local_site(host, port)
+        reload(settings)
 
 
 def _serve_site(
@@ -40,9 +57,7 @@ def _serve_site(
     from tequio.record import queries as record
 
     site = serving.Site(host, port, workers, threads)
-    if not settings.GIVEN_URL:  # its mails lead to where it is served
-        os.environ["TEQUIO_BASE_URL"] = site.url
-    elif not find_site(settings.GIVEN_URL):
+    if site.url != settings.GIVEN_URL and not find_site(settings.GIVEN_URL):
         raise Refused(None, _("TEQUIO_BASE_URL is no address of a site: %(url)s") % {"url": settings.GIVEN_URL})
 
     def ready() -> None:
@@ -82,7 +97,7 @@ def demo(
     port: Port = 8000,
     home: Annotated[Path, typer.Option(help=_("Where the demo lives."))] = Path("var/demo"),
     datasets: Annotated[int, typer.Option(min=0, help=_("Add so many invented datasets, for tests."))] = 0,
-) -> int | None:
+) -> None:
     # A place and a database of its own, whatever the shell is set to: the demo must never meet a real installation.
     os.environ |= {"TEQUIO_DEMO": "1", "TEQUIO_HOME": str(home.resolve()), "TEQUIO_BASE_URL": f"http://{host}:{port}"}
     apart = ("TEQUIO_LOG_ROOT", "TEQUIO_KEYS", "TEQUIO_LOG_ORIGIN")
@@ -97,7 +112,7 @@ def demo(
         os.environ.pop(name, None)
     set_up(begins=True)
     from tequio.config import demo as told
-    from tequio.config.ops import migrating, neighbour, progress
+    from tequio.config.ops import migrating, neighbour, progress, serving
 
     folder, beside = home.resolve() / "testigo", neighbour.witness_port(port)
     with progress.show_progress() as shown:
@@ -107,5 +122,5 @@ def demo(
         neighbour.invite_witness(folder, host=host, port=beside)
     for login in logins:
         typer.echo(f"{login.place:<4} {login.role:<34} {login.email:<28} {login.password}")
-    witness = ("witness", "serve", str(folder), "--host", host, "--port", str(beside))
-    return _serve_site(host, port, workers=1, threads=4, beside=(("testigo", witness),)) if serve else None
+    if serve:  # anew: nothing may be forked from a process whose libraries have started threads
+        serving.become_command("serve", "--host", host, "--port", str(port), "--witness", str(folder))

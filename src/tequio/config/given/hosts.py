@@ -16,6 +16,17 @@ def read_site(given: str) -> str:
     return address.find_site(given) or UNNAMED
 
 
+def reach_host(listening: str) -> str:
+    """Return the address at which this machine reaches a server that listens on another, maybe on all."""
+    return "127.0.0.1" if listening in ("0.0.0.0", "::") else listening  # noqa: S104
+
+
+def name_local_site(listening: str, port: int) -> str:
+    """Return where a person on this machine opens such a server."""
+    host = reach_host(listening)
+    return f"http://{f'[{host}]' if ':' in host else host}:{port}"
+
+
 def list_hosts(site: str, more: str = "") -> list[str]:
     """Return the host names that are answered: the site's own, those that are added with commas, this machine's."""
     added = [one.strip().lower() for one in more.split(",")]

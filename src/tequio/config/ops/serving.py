@@ -1,33 +1,47 @@
-"""Web, worker and the log's keeper under one command: started, watched and stopped together."""
+"""Web, worker and the log's keeper under one command: started, watched and stopped together.
+
+The program is loaded once, and each is forked from that: they share its memory, and none reads it again.
+"""
 
 from __future__ import annotations
 
 import ctypes
 import fcntl
+import gc
+import multiprocessing
 import os
+import runpy
 import signal
 import socket
-import subprocess
 import sys
 import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field
+from functools import partial
 from http.client import HTTPConnection, HTTPException
+from importlib import import_module
+from multiprocessing.process import BaseProcess
 from pathlib import Path
 from types import FrameType
+from typing import NoReturn, cast
 
 from django.conf import settings
+from django.db import connections
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from tequio.config.given import logs
+from tequio.config.given import hosts, logs
+from tequio.jobs import worker
 from tequio.kit.policy import Refused
+from tequio.record import cli as record
 
 HEALTH = "/salud"  # where the web says whether it is well
 GRACE = 30.0  # seconds that a child has to finish what it is at
 SHORTEST, LONGEST = 1.0, 30.0  # seconds before a dead helper is started again
 STEADY = 60.0  # one that lived this long starts again at once
-_PR_SET_PDEATHSIG = 1
+_PR_SET_PDEATHSIG, _PR_SET_NAME = 1, 15
+_STOPS = (signal.SIGTERM, signal.SIGINT)
 
 
 @dataclass(frozen=True)
@@ -42,12 +56,12 @@ class Site:
     @property
     def reach(self) -> str:
         """The address at which this machine itself reaches it."""
-        return "127.0.0.1" if self.host in ("0.0.0.0", "::") else self.host  # noqa: S104
+        return hosts.reach_host(self.host)
 
     @property
     def url(self) -> str:
         """Where a person on this machine opens it."""
-        return f"http://{f'[{self.reach}]' if ':' in self.reach else self.reach}:{self.port}"
+        return hosts.name_local_site(self.host, self.port)
 
 
 @contextmanager
@@ -65,6 +79,7 @@ def lock_installation() -> Iterator[None]:
             raise Refused(
                 None, _("%(home)s is being served. Stop that `tequio serve` first.") % {"home": home}
             ) from None
+        os.register_at_fork(after_in_child=lock.close)
         yield
 
 
@@ -74,8 +89,27 @@ def serve(site: Site, *, ready: Callable[[], None], beside: Iterable[tuple[str, 
     `beside` names further commands of `tequio` to run with them.
     """
     _require_free_port(site)
+    helpers = [
+        _Beside("worker", partial(worker.run, with_parent=True)),
+        _Beside("keeper", partial(record.keep, with_parent=True)),
+        *(_Beside(name, partial(become_command, *words)) for name, words in beside),
+    ]
     with lock_installation():
-        return _Group(site, ready, tuple(_Beside(*each) for each in (*_BESIDE, *beside))).run()
+        _load_site()
+        return _Group(site, ready, helpers).run()
+
+
+def become_command(*words: str) -> NoReturn:
+    """Let a command of `tequio` take the place of this process, with none of its threads or memory."""
+    connections.close_all()
+    os.execv(sys.executable, [sys.executable, "-m", "tequio.config.cli", *words])  # noqa: S606
+
+
+def _load_site() -> None:
+    """Load all that the children share. It must start no thread: what is forked loses them."""
+    gc.disable()
+    reverse(settings.LOGIN_URL)  # reads every address, and so every view
+    import_module("tequio.config.wsgi")  # ends by leaving all of it out of the search for rubbish
 
 
 def _require_free_port(site: Site) -> None:
@@ -89,15 +123,12 @@ def _require_free_port(site: Site) -> None:
             raise Refused("port", says % {"host": site.host, "port": site.port, "why": error.strerror}) from None
 
 
-_BESIDE = (("worker", ("work", "--with-parent")), ("keeper", ("record", "sequence", "--with-parent")))
-
-
 @dataclass
 class _Beside:
     """A helper beside the web, and when it may be started again."""
 
     name: str
-    command: tuple[str, ...]
+    work: Callable[[], object]
     wait: float = SHORTEST
     since: float = 0.0
     again_at: float = 0.0
@@ -109,20 +140,19 @@ class _Group:
 
     site: Site
     ready: Callable[[], None]
-    beside: tuple[_Beside, ...]
+    beside: list[_Beside]
     stopping: bool = False
-    children: dict[str, subprocess.Popen[bytes]] = field(default_factory=dict)
+    children: dict[str, BaseProcess] = field(default_factory=dict)
 
     def run(self) -> int:
-        for number in (signal.SIGTERM, signal.SIGINT):
+        for number in _STOPS:
             signal.signal(number, self.stop)
-        os.putenv("GRANIAN_BLOCKING_THREADS", str(self.site.threads))  # the settings of the web read it too
         try:
-            self.start("web", _web_command(self.site))
+            self.start("web", partial(_run_web, self.site))
             for one in self.beside:
                 self.start_helper(one)
             self.wait_for_web()
-            while not self.stopping and self.children["web"].poll() is None:
+            while not self.stopping and self.children["web"].is_alive():
                 for one in self.beside:
                     self.watch_helper(one)
                 time.sleep(0.2)
@@ -133,16 +163,32 @@ class _Group:
     def stop(self, number: int, frame: FrameType | None) -> None:
         self.stopping = True
 
-    def start(self, name: str, command: Sequence[str]) -> None:
-        # A session of its own: Ctrl-C reaches the children through us, once and in order.
-        self.children[name] = subprocess.Popen(command, preexec_fn=_die_with_parent, start_new_session=True)  # noqa: S603
+    def start(self, name: str, work: Callable[[], object]) -> None:
+        connections.close_all()  # no connection may be carried into another process
+        self.children[name] = multiprocessing.get_context("fork").Process(target=self.run_child, args=(name, work))
+        self.children[name].start()
+
+    def run_child(self, name: str, work: Callable[[], object]) -> None:
+        os.setsid()  # Ctrl-C reaches the children through us, once and in order
+        for number in _STOPS:
+            signal.signal(number, signal.SIG_DFL)
+        _mark_child(f"tequio-{name}")
+        logs.log_crashes()
+        try:
+            if not self.stopping:
+                work()
+        except Exception as error:
+            sys.excepthook(type(error), error, error.__traceback__)
+            sys.exit(1)
+        finally:
+            connections.close_all()
 
     def start_helper(self, one: _Beside) -> None:
-        self.start(one.name, [sys.executable, "-m", "tequio.config.cli", *one.command])
+        self.start(one.name, one.work)
         one.since = time.monotonic()
 
     def wait_for_web(self) -> None:
-        while not self.stopping and self.children["web"].poll() is None:
+        while not self.stopping and self.children["web"].is_alive():
             try:
                 _ask_health(self.site)
             except (OSError, HTTPException):
@@ -154,7 +200,7 @@ class _Group:
     def watch_helper(self, one: _Beside) -> None:
         """Start a dead helper again, each time later if it keeps dying."""
         moment = time.monotonic()
-        if self.children[one.name].poll() is None:
+        if self.children[one.name].is_alive():
             return
         if not one.again_at:
             one.wait = SHORTEST if moment - one.since > STEADY else min(LONGEST, one.wait * 2)
@@ -165,17 +211,15 @@ class _Group:
 
     def end_children(self) -> None:
         for child in self.children.values():
-            if child.poll() is None:
-                child.send_signal(signal.SIGTERM)
+            child.terminate()
         last = time.monotonic() + GRACE
+        while time.monotonic() < last and any(child.is_alive() for child in self.children.values()):
+            time.sleep(0.05)
         for child in self.children.values():
-            try:
-                child.wait(max(0.1, last - time.monotonic()))
-            except subprocess.TimeoutExpired:
-                child.kill()
-                child.wait()
-            with suppress(ProcessLookupError):
-                os.killpg(child.pid, signal.SIGKILL)  # what a child that was killed left behind would keep the port
+            child.kill()
+            with suppress(ProcessLookupError):  # what a child that was killed left behind would keep the port
+                os.killpg(cast(int, child.pid), signal.SIGKILL)
+            child.join()
 
 
 def _ask_health(site: Site) -> None:
@@ -185,34 +229,26 @@ def _ask_health(site: Site) -> None:
         web.getresponse()
 
 
-def _web_command(site: Site) -> list[str]:
-    return [
-        sys.executable,
-        "-m",
-        "granian",
-        "--interface",
-        "wsgi",
-        "--host",
-        site.host,
-        "--port",
-        str(site.port),
-        "--workers",
-        str(site.workers),
-        "--blocking-threads",
-        str(site.threads),
-        "--respawn-failed-workers",
-        "--workers-kill-timeout",
-        "20",
-        "--no-ws",
-        "--log-level",
-        "warning",
-        "--log-config",
-        str(logs.GRANIAN),
-        "tequio.config.wsgi:application",
-    ]
+def _run_web(site: Site) -> None:
+    """Run granian's own command in this process: its workers are forked too."""
+    options = {
+        "interface": "wsgi",
+        "host": site.host,
+        "port": site.port,
+        "workers": site.workers,
+        "blocking-threads": site.threads,
+        "workers-kill-timeout": 20,
+        "log-level": "warning",
+        "log-config": logs.GRANIAN,
+    }
+    sys.argv = ["granian", "--no-ws", "--respawn-failed-workers", "tequio.config.wsgi:application"]
+    sys.argv += [f"--{name}={value}" for name, value in options.items()]
+    runpy.run_module("granian", run_name="__main__")
 
 
-def _die_with_parent() -> None:
-    # If this command is killed outright, Linux asks its children to stop: no orphan keeps the port.
+def _mark_child(name: str) -> None:
+    """Give it a name for `ps`, and have Linux ask it to stop if its parent is killed outright."""
     if sys.platform == "linux":
-        ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, signal.SIGTERM)
+        prctl = ctypes.CDLL(None).prctl
+        prctl(_PR_SET_NAME, name.encode())
+        prctl(_PR_SET_PDEATHSIG, signal.SIGTERM)
