@@ -25,13 +25,13 @@ def main() -> None:
 
 
 def run() -> None:
-    """Run it as a process of its own. After a check Python need not take its modules apart (decision 0027)."""
+    """Run it as a process of its own. At its end Python need not take its modules apart (decision 0027)."""
     codes: list[int] = []
     atexit.register(_leave, codes)  # the first is called last, when all threads and other handlers have ended
     try:
         main()
     except SystemExit as end:
-        if sys.argv[1:3] == ["data", "check"] and isinstance(end.code, int):
+        if sys.argv[1:2] != ["manage"] and isinstance(end.code, int):
             codes.append(end.code)
         raise
 

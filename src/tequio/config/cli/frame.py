@@ -138,25 +138,25 @@ def set_up(*, begins: bool = False) -> None:
     os.umask(0o027)  # what an installation keeps is nobody else's on this machine
     import django
     from django.conf import settings
+    from django.db import connections
     from django.utils import translation
 
     from tequio.config.cli.owner import act_as_owner
+    from tequio.config.ops import explaining
 
     act_as_owner(Path(settings.HOME))
-
+    if not begins and (missing := explaining.find_missing_installation()):
+        raise missing
     # Thousands of modules come in and none goes: to look for rubbish among them takes a fifth of the start.
     gc.disable()
     django.setup()
     gc.freeze()
     gc.enable()
     atexit.register(gc.unfreeze)
+    atexit.register(connections.close_all)  # SQLite then puts all that it wrote in its one file
     translation.activate("es-mx" if _shell_language() == "es" else "en")
-    from tequio.config.ops import explaining
-
     if begins:
         _begin_home()
-    elif missing := explaining.find_missing_installation():
-        raise missing
 
 
 def _begin_home() -> None:
