@@ -9,12 +9,14 @@ ways give the same database. An older backup needs the tables of its day: they a
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 
 from django.apps import apps
 from django.db import connection
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
 from django.db.migrations import Migration, RunPython, RunSQL, SeparateDatabaseAndState
 from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.operations.base import Operation
 from django.db.migrations.state import ProjectState
 
@@ -29,7 +31,7 @@ def build(until: Sequence[tuple[str, str]] = ()) -> bool:
     executor = MigrationExecutor(connection)
     ends = list(until) or executor.loader.graph.leaf_nodes()
     plan = [migration for migration, _backwards in executor.migration_plan(ends)]
-    state = executor.loader.project_state(ends)
+    state = read_state(frozenset((one.app_label, one.name) for one in plan))
     with connection.schema_editor(atomic=True) as editor:
         for model in state.apps.get_models():
             # The state knows no relations of rooms without migrations: `migrate` makes their tables, if they have any.
@@ -43,6 +45,12 @@ def build(until: Sequence[tuple[str, str]] = ()) -> bool:
             executor.recorder.Migration(app=migration.app_label, name=migration.name) for migration in plan
         )
     return True
+
+
+@lru_cache(maxsize=2)
+def read_state(migrations: frozenset[tuple[str, str]]) -> ProjectState:
+    """Return the models that some migrations leave. Drawing them takes seconds, and a restore asks three times."""
+    return MigrationLoader(None).project_state(sorted(migrations))
 
 
 def _own_operations(plan: list[Migration]) -> Iterator[tuple[str, Operation]]:

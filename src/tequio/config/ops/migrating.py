@@ -8,7 +8,9 @@ from __future__ import annotations
 import hashlib
 from pathlib import Path
 
+from django.apps import apps
 from django.conf import settings
+from django.contrib.auth.management import create_permissions
 from django.contrib.staticfiles.finders import get_finders
 from django.core.management import call_command
 from django.db import connection
@@ -81,7 +83,8 @@ def migrate(progress: Progress = silent) -> None:
     schemas.drop_replaced()
     if not building.build():
         advancing.apply_pending()
-    call_command("migrate", interactive=False, verbosity=0)  # what Django does after them: content types, permissions
+    for one in apps.get_app_configs():  # with content types: all that Django's `migrate` adds, which draws every model
+        create_permissions(one, verbosity=0)
     call_command("createcachetable", verbosity=0)
     if record.is_installed():
         progress(_("Adding the templates and vocabularies that are new"))

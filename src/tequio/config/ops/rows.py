@@ -68,8 +68,7 @@ def unknown_migrations(migrations: Iterable[Migration]) -> list[Migration]:
 
 def tables(migrations: Iterable[Migration]) -> list[Table]:
     """Return the models of the tables that some migrations make, in a fixed order."""
-    state = MigrationLoader(connection).project_state(list(migrations))
-    found = state.apps.get_models(include_auto_created=True)
+    found = building.read_state(frozenset(migrations)).apps.get_models(include_auto_created=True)
     kept = [one for one in found if one._meta.managed and not one._meta.proxy]
     return sorted(kept, key=lambda one: one._meta.db_table)
 
