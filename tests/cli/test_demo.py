@@ -23,6 +23,12 @@ logins = dict(line.split()[-2:] for line in '''{said}'''.splitlines() if "@" in 
 print(len(logins), all(User.objects.get(email=email).check_password(word) for email, word in logins.items()))
 """
 
+WAITING = """
+from tequio.record.models import Delivery, Entry
+from tequio.portal import index
+print(index.is_lacking(), Delivery.objects.filter(reaction__endswith="refresh_index").count(), Entry.objects.count())
+"""
+
 ALIVE = """
 import base64
 import json
@@ -131,6 +137,13 @@ def test_every_login_that_it_prints_works(told: tuple[Installation, str]) -> Non
 
     assert int(count) >= 14
     assert works == "True"
+
+
+def test_it_leaves_the_worker_no_index_to_make_again(told: tuple[Installation, str]) -> None:
+    lacks_index, waiting, in_the_record = told[0].tell(WAITING).split()
+
+    assert lacks_index == "False"
+    assert int(waiting) < int(in_the_record) / 10, "only of the invented datasets and the witness, which come later"
 
 
 def test_what_it_tells_is_alive_today(told: tuple[Installation, str]) -> None:

@@ -9,7 +9,8 @@ from __future__ import annotations
 import json
 import os
 import secrets
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
@@ -17,6 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from django.conf import settings
+from django.contrib.auth.hashers import get_hasher
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 
@@ -133,10 +135,9 @@ def load_demo(progress: Progress) -> list[Login]:
     passwords = _demo_passwords()
     if not record.is_installed():
         try:
-            with transaction.atomic():
+            with transaction.atomic(), _hash_quickly():
                 _tell_stories(passwords, progress)
-                search.rebuild_search()
-                search.count_commitments()
+                search.catch_up()
         except BaseException:
             record.forget_site()
             raise
@@ -155,6 +156,17 @@ def fill_catalogue(count: int, progress: Progress) -> None:
     plan = ActionPlan.objects.filter(jurisdiction__slug="nl").earliest("pk")
     with transaction.atomic():
         TELLERS["many_datasets"](plan, {"count": count, "progress": progress}, {"actor": SYSTEM, "at": now()})
+
+
+@contextmanager
+def _hash_quickly() -> Iterator[None]:
+    """Spend no time on passwords that are random and printed. Django hashes each in full when it is first used."""
+    hasher: Any = get_hasher()
+    hasher.iterations = 1_000
+    try:
+        yield
+    finally:
+        del hasher.iterations
 
 
 def _demo_passwords() -> dict[str, str]:

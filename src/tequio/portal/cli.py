@@ -4,11 +4,22 @@ from __future__ import annotations
 
 from tequio.kit import clock
 from tequio.portal import dataset, index, tally
+from tequio.record import actions as record
+
+_INDEXING = "tequio.portal.reactions.refresh_index"
 
 
 def rebuild_search() -> int:
     """Make the index again from what is public, and return how many things are found."""
     return index.rebuild()
+
+
+def catch_up() -> None:
+    """Make index and tally at once after many facts, so that no worker has to follow each. Call it in a transaction."""
+    while record.take_unheard(_INDEXING, most=tally.BATCH):
+        pass
+    index.rebuild()
+    tally.catch_up(clock.now())
 
 
 def lacks_index() -> bool:
