@@ -5,6 +5,7 @@ VENV := .venv
 BIN := $(VENV)/bin
 STAMP := $(VENV)/.ready
 COMPILE := UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11
+LINT_WHEN_IDLE = nice -n 19 $(MAKE) --no-print-directory -k lint types
 CATALOGUES := $(wildcard src/tequio/*/locale/*/LC_MESSAGES/*.po)
 
 .DEFAULT_GOAL := help
@@ -47,8 +48,11 @@ test: venv ## Run the quick tests: some minutes, on SQLite, without root (ARGS g
 
 check: venv ## What CI runs: lint, types, the quick tests and the slow ones, also on PostgreSQL
 	@$(BIN)/python -m tests.debian check
-	@$(MAKE) --no-print-directory -j2 -O lint types
-	@$(BIN)/python tests/run.py --check $(ARGS)
+	@$(BIN)/ruff check -q .
+	@# Lint and types take the time that the tests spend waiting, and print last if they fail.
+	@$(LINT_WHEN_IDLE) >$(VENV)/lint.log 2>&1 & \
+		$(BIN)/python tests/run.py --check $(ARGS); tests=$$?; \
+		wait $$! || { cat $(VENV)/lint.log; exit 1; }; exit $$tests
 
 lint: venv
 	$(BIN)/ruff format --check .

@@ -20,12 +20,11 @@ import pytest
 from tests import warm
 
 _PLACE = ("user", "password", "host", "port")
-_BEGIN = "import django; django.setup()\n"
+_BEGIN = "import django, gc; gc.disable(); django.setup(); gc.freeze(); gc.enable()\n"
 _FOUND = """
 from django.core.management import call_command
 from tequio.config.ops import building
 building.build()
-call_command("migrate", run_syncdb=True, verbosity=0)
 call_command("createcachetable", verbosity=0)
 from tequio.kit import clock
 from tequio.record import actions

@@ -187,7 +187,9 @@ def _open_database(one: Pass) -> AbstractContextManager[str]:
     if url := os.environ.get("TEQUIO_TEST_DATABASE_URL"):
         return nullcontext(url)
     # Each process has sites of its own there. One site on a small server: tests/cli/test_few_locks.py.
-    return postgres.cluster(f"max_locks_per_transaction={64 * max(one.workers, 3)}")
+    locks = f"max_locks_per_transaction={64 * max(one.workers, 3)}"
+    # With so few rows, choosing the order of the joins takes longer than any order. The soak plans as a site does.
+    return postgres.cluster(locks, *["join_collapse_limit=1"] * (one.name == "check"))
 
 
 @contextmanager

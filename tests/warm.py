@@ -85,6 +85,9 @@ def _read_all() -> None:
     from django.contrib.auth.hashers import PBKDF2PasswordHasher
     from django.db import connections
     from django.db.migrations.loader import MigrationLoader
+    from django.urls import reverse
+
+    from tequio.config import rooms
 
     gc.disable()
     with TemporaryDirectory() as home:
@@ -93,8 +96,12 @@ def _read_all() -> None:
         django.setup()
         for name in READ.split():
             import_module(name)
+        rooms.read_events()
+        rooms.steps("reactions")
+        rooms.steps("slots")
+        reverse("portal:home")
         del apps.get_app_configs
-        MigrationLoader(None)  # reads them all
+        import_module("tequio.config.ops.rows").tables(MigrationLoader(None).graph.nodes)  # draws their models
     del sys.modules["tequio.config.settings"]
     apps.app_configs = {}
     apps.apps_ready = apps.models_ready = apps.loading = apps.ready = False

@@ -5,7 +5,6 @@ from __future__ import annotations
 from copy import deepcopy
 from dataclasses import replace
 from datetime import datetime
-from functools import lru_cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from types import SimpleNamespace
@@ -35,6 +34,8 @@ DESCRIBED = {
     "unit": "Unidad de Transparencia",
     "by_sex": "yes",
 }
+_SMALL = 100_000  # letters of a table that is worth keeping in memory
+_versions: dict[tuple[str, str], tuple[Prepared, dict[str, bytes]]] = {}
 
 
 def draft(world: SimpleNamespace, at: datetime, **more: Any) -> Dataset:
@@ -49,25 +50,19 @@ def keep(world: SimpleNamespace, dataset: Dataset, at: datetime, text: str = REQ
         before = provide_database(dataset.current) if dataset.current else None
         if before:
             _SERVING.forget(before)  # a site compares in a child; here an earlier test may have it open
-        prepared = _prepare_text(text, Path(folder), before) if before else _copy_first(text, Path(folder))
+        prepared = _copy_version(text, Path(folder), before)
         return keep_version(dataset=dataset, prepared=prepared, actor=world.liaison, at=at)
 
 
-def _prepare_text(text: str, folder: Path, before: Path | None = None) -> Prepared:
-    (source := folder / "datos.csv").write_text(text, encoding="utf-8")
-    return prepare_version(source, folder, before=before)
-
-
-@lru_cache(maxsize=16)
-def _prepare_first(text: str) -> tuple[Prepared, dict[str, bytes]]:
-    """Let the engine make a first version once: most tests begin with one of a few tables."""
-    with TemporaryDirectory() as folder:
-        prepared = _prepare_text(text, Path(folder))
-        return prepared, {one.name: one.read_bytes() for one in Path(folder).glob(f"{prepared.sha256}.*")}
-
-
-def _copy_first(text: str, folder: Path) -> Prepared:
-    prepared, made = _prepare_first(text)
+def _copy_version(text: str, folder: Path, before: Path | None) -> Prepared:
+    """Let the engine make each version once: most tests have a few tables, one after the other."""
+    key = (text, before.name if before else "")  # a database is named by its content
+    if key not in _versions:
+        with TemporaryDirectory() as apart:
+            (source := Path(apart, "datos.csv")).write_text(text, encoding="utf-8")
+            prepared = prepare_version(source, Path(apart), before=before)
+            _versions[key] = prepared, {one.name: one.read_bytes() for one in Path(apart).glob(f"{prepared.sha256}.*")}
+    prepared, made = _versions[key] if len(text) < _SMALL else _versions.pop(key)
     for name, content in made.items():
         (folder / name).write_bytes(content)
     return replace(deepcopy(prepared), folder=folder)

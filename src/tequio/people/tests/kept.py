@@ -4,8 +4,8 @@
     def nuevo_leon(at): ...
 
 Building a world asks some thousand things of the database, and nearly every test begins with one. What comes back is
-what the actions wrote: the same rows, the same keys, and a copy of what the function returned. Outside a test's own
-transaction, or on a database where anything was told before, the world is built as if this module were not here.
+what the actions wrote: the same rows, the same keys, and a copy of what the function returned. On a database where
+anything was told before, the world is built as if this module were not here.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from django.conf import settings
-from django.db import connection
+from django.db import connection, transaction
 from django.utils.translation import get_language
 
 from tequio.people.models import Role
@@ -49,13 +49,14 @@ def kept(build: World, *, with_files: bool = False) -> World:
 
     @functools.wraps(build)
     def built(at: datetime) -> SimpleNamespace:
-        if not connection.in_atomic_block or not _is_fresh():
+        if not _is_fresh():
             return build(at)
         site = record.site() if record.is_installed() else None
         # The roles come with the migrations; tests with real transactions empty them.
         key = (build.__module__, build.__name__, at, get_language(), site, Role.objects.exists())
         if key not in _worlds:
-            return _first(key, build, at, with_files)
+            with transaction.atomic(savepoint=False):  # only then is it seen what waits for the commit
+                return _first(key, build, at, with_files)
         found = _worlds[key]
         if found is None:
             return build(at)
@@ -121,6 +122,7 @@ def _rows() -> Tables:
     return {name: read(name) for name in _tables()}
 
 
+@transaction.atomic(savepoint=False)
 def _put_back(tables: Tables) -> None:
     write = _write_sqlite if connection.vendor == "sqlite" else _write_postgresql
     for name, rows in tables.items():
