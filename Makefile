@@ -5,7 +5,8 @@ VENV := .venv
 BIN := $(VENV)/bin
 STAMP := $(VENV)/.ready
 COMPILE := UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11
-LINT_WHEN_IDLE = nice -n 19 $(MAKE) --no-print-directory -k lint types
+# mypy does not wait for workers that start so slowly.
+LINT_WHEN_IDLE = MYPY_NUM_WORKERS=0 nice -n 19 $(MAKE) --no-print-directory -k lint types
 CATALOGUES := $(wildcard src/tequio/*/locale/*/LC_MESSAGES/*.po)
 
 .DEFAULT_GOAL := help
