@@ -11,7 +11,7 @@ from tests.waiting import HANG
 
 pytestmark = pytest.mark.slow
 
-# Python takes `finger` apart with the modules, after it has stopped handling signals.
+# Pressed at the last instant: as the process leaves or, after `manage`, while Python takes `finger` apart.
 PRESSED_LATE = """
 import os, runpy, signal
 from tequio.config.cli import frame
@@ -27,14 +27,22 @@ def interrupted() -> None:
 
 signal.signal(signal.SIGINT, signal.default_int_handler)
 os.finger = Finger()
+
+def leave(code, really=os._exit):
+    del os.finger
+    really(code)
+
+os._exit = leave
 runpy.run_module("tequio.config.cli", run_name="__main__")
 """
 
 
-@pytest.mark.parametrize(("word", "code"), [("interrupted", 130), ("--help", 0), ("nonsense", 2)])
+@pytest.mark.parametrize(
+    ("word", "code"), [("interrupted", 130), ("--help", 0), ("nonsense", 2), ("manage version", 0)]
+)
 def test_a_late_ctrl_c_changes_no_exit_code(word: str, code: int) -> None:
     done = subprocess.run(
-        [sys.executable, "-c", PRESSED_LATE, word], capture_output=True, text=True, timeout=HANG, check=False
+        [sys.executable, "-c", PRESSED_LATE, *word.split()], capture_output=True, text=True, timeout=HANG, check=False
     )
 
     assert done.stdout.endswith("pressed")
