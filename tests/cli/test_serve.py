@@ -102,8 +102,9 @@ def test_it_serves_pages_with_their_styles(served: Served) -> None:
 
 def test_its_children_share_the_program_of_a_parent_without_threads(served: Served) -> None:
     _place, process, _address = served
+    living = until(lambda: set(found := children(process)) == CHILDREN and found)
 
-    for name, pid in children(process).items():
+    for name, pid in living.items():
         memory = dict(re.findall(r"(\w+): +(\d+) kB", Path(f"/proc/{pid}/smaps_rollup").read_text()))
         assert int(memory["Shared_Dirty"]) > int(memory["Anonymous"]) / 3, name
     assert len(os.listdir(f"/proc/{process.pid}/task")) == 1
