@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import os
 import socket
 import subprocess
 import sys
@@ -11,6 +12,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from django.db import connection, transaction
 from django.urls import resolve
 
 from tequio.config.given import logs
@@ -18,6 +20,7 @@ from tequio.config.probes import health
 from tequio.config.probes.answering import may_read_metrics
 from tequio.config.probes.counts import Counts
 from tests.cli.installation import Installation
+from tests.waiting import HANG
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
 
@@ -47,6 +50,33 @@ def test_a_full_disk_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(health, "ROOM", 1 << 62)
 
     assert list(health.find_troubles()) == ["disk"]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_database_that_only_reads_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
+    only_read = {
+        "sqlite": ("init_command", "PRAGMA query_only=ON"),
+        "postgresql": ("options", "-c default_transaction_read_only=on"),
+    }
+    monkeypatch.setitem(connection.settings_dict["OPTIONS"], *only_read[connection.vendor])
+
+    assert list(health.find_troubles()) == ["database"]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_writer_is_told_only_once_it_is_stuck(monkeypatch: pytest.MonkeyPatch) -> None:
+    if connection.vendor != "sqlite":
+        pytest.skip("only SQLite has one lock for all writers")
+    monkeypatch.setattr(health, "PATIENCE", HANG)
+    journal = f"{connection.settings_dict['NAME']}-wal"
+
+    with transaction.atomic():
+        os.utime(journal)
+        assert list(health.find_troubles()) == []
+        os.utime(journal, (time.time(), time.time() - 21))
+        assert list(health.find_troubles()) == ["database"]
+
+    assert list(health.find_troubles()) == []
 
 
 def test_only_this_machine_or_the_token_reads_the_numbers(settings: object) -> None:

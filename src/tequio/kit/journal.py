@@ -2,14 +2,24 @@
 
 SQLite zeroes them, but its journal holds pages as they were. PostgreSQL leaves them in their table's files until the
 table is written anew, and even then as long as any transaction may still see them.
+
+Up to 3.51.2, SQLite can lose commits if a write begins its journal anew while a checkpoint starts
+(sqlite.org/wal.html#walresetbug). So no connection checkpoints by itself, and `checkpoint` holds the write lock.
+SQLite's own FULL and TRUNCATE would not do: when they tire of waiting for that lock, they go on without it.
 """
 
 from __future__ import annotations
 
+import os
+import sqlite3
+import time
 from collections.abc import Iterable
+from contextlib import closing
 
 from django.db import connection
+from django.db.backends.base.base import BaseDatabaseWrapper
 
+LONGEST_JOURNAL = 4 * 1024**2  # bytes: what SQLite itself lets it grow to
 _TRIES = 100  # to find an instant at which nobody reads a table
 _OLDER = """
     SELECT 1 FROM pg_stat_activity
@@ -21,11 +31,53 @@ class StillKept(Exception):
     """Deleted rows cannot go yet: ask again later."""
 
 
+def has_reset_fault(version: tuple[int, ...]) -> bool:
+    """Tell whether a version of SQLite loses commits to a checkpoint that runs beside a write."""
+    return version < {(3, 44): (3, 44, 6), (3, 50): (3, 50, 7)}.get((version[0], version[1]), (3, 51, 3))
+
+
+def measure_journal(database: BaseDatabaseWrapper) -> int:
+    """Return the bytes of SQLite's journal."""
+    try:
+        return os.stat(f"{database.settings_dict['NAME']}-wal").st_size
+    except OSError:
+        return 0
+
+
+def checkpoint(database: BaseDatabaseWrapper) -> bool:
+    """Copy SQLite's journal into its database while nobody can write, and wait for nobody. Say whether all went."""
+    try:
+        # A connection cannot checkpoint inside its own transaction: another holds the lock for it.
+        with closing(sqlite3.connect(database.settings_dict["NAME"], timeout=0, isolation_level=None)) as guard:
+            guard.execute("BEGIN IMMEDIATE")
+            is_busy, pages, copied = database.connection.execute("PRAGMA wal_checkpoint(PASSIVE)").fetchone()
+    except sqlite3.Error:
+        return False
+    return not is_busy and pages == copied
+
+
 def empty_journal() -> None:
-    """Empty the journal after something was erased; inside a transaction, and on PostgreSQL, do nothing."""
-    if connection.vendor == "sqlite" and not connection.in_atomic_block:
-        with connection.cursor() as cursor:
-            cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    """Empty the journal after something was erased; inside a transaction, and on PostgreSQL, do nothing.
+
+    It waits for readers as long as a write waits for the lock, and lets others write meanwhile.
+    """
+    if connection.vendor != "sqlite" or connection.in_atomic_block or not measure_journal(connection):
+        return
+    end = time.monotonic() + connection.settings_dict["OPTIONS"]["timeout"]
+    with connection.cursor() as cursor:
+        page, mark = cursor.execute("SELECT * FROM pragma_page_size, pragma_user_version").fetchone()
+        cursor.execute("PRAGMA journal_size_limit=0")
+        try:
+            while True:
+                if checkpoint(connection):
+                    cursor.execute(f"PRAGMA user_version={mark}")  # the first write after it cuts off all the rest
+                    if measure_journal(connection) < 3 * page:
+                        return
+                if time.monotonic() > end:
+                    return
+                time.sleep(0.02)
+        finally:
+            cursor.execute(f"PRAGMA journal_size_limit={LONGEST_JOURNAL}")
 
 
 def find_horizon() -> str:

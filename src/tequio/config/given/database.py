@@ -60,7 +60,7 @@ def _configure_sqlite(name: str, timeout: int, *, is_test: bool) -> dict[str, An
             # Python keeps 128: fewer than one desk asks, so that each would be compiled again every time.
             "cached_statements": 2048 if is_test else 256,
             "init_command": "PRAGMA journal_mode=WAL;PRAGMA synchronous=FULL;PRAGMA temp_store=MEMORY;"
-            "PRAGMA cache_size=-20000;PRAGMA journal_size_limit=67108864;PRAGMA secure_delete=ON;",
+            "PRAGMA cache_size=-20000;PRAGMA secure_delete=ON;",
         },
         "CONN_MAX_AGE": 0 if is_test else 600,
         "CONN_HEALTH_CHECKS": True,

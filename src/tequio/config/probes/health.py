@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sqlite3
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -11,7 +12,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from django.conf import settings
-from django.db import DatabaseError, connection
+from django.db import DatabaseError, OperationalError, connection
 
 Answer = TypeVar("Answer")
 PATIENCE = 1.5  # seconds for the database: the whole answer takes less than two
@@ -23,7 +24,7 @@ _ASKERS = threading.BoundedSemaphore(4)
 def find_troubles() -> Iterator[str]:
     """Yield the name of whatever keeps the site from working."""
     try:
-        ask_in_time(_read_a_row)
+        ask_in_time(_try_to_write)
     except (DatabaseError, TimeoutError):
         yield "database"
     if not all(map(has_room, storage_folders())):
@@ -65,6 +66,19 @@ def has_room(name: str) -> bool:
     return disk.f_bavail * disk.f_frsize > ROOM and not disk.f_flag & os.ST_RDONLY
 
 
-def _read_a_row() -> None:
+def _try_to_write() -> None:
+    """Write nothing, as only a database that can be written allows. Another writer is no trouble until it is stuck."""
     with connection.cursor() as cursor:
-        cursor.execute("SELECT 1 FROM django_migrations LIMIT 1")
+        if connection.vendor == "sqlite":
+            cursor.execute("PRAGMA busy_timeout=500")
+        try:
+            cursor.execute("DELETE FROM django_migrations WHERE 1 = 0")
+        except OperationalError as error:
+            if getattr(error.__cause__, "sqlite_errorcode", None) != sqlite3.SQLITE_BUSY or _is_stuck():
+                raise
+
+
+def _is_stuck() -> bool:
+    """Tell whether SQLite has saved nothing for as long as a write waits: a worker saves its pulse more often."""
+    given = connection.settings_dict
+    return time.time() - os.stat(f"{given['NAME']}-wal").st_mtime > float(given["OPTIONS"]["timeout"])

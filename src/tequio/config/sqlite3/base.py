@@ -8,6 +8,7 @@ from typing import Any
 from django.db.backends.sqlite3 import base, operations
 
 from tequio.config import compiler
+from tequio.kit import journal
 
 
 class _Operations(compiler.Operations, operations.DatabaseOperations):
@@ -35,7 +36,16 @@ class DatabaseWrapper(base.DatabaseWrapper):
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
         """Connect, and note to which file."""
         self._opened = self._identify_file()  # first: what is replaced in between is opened again
-        return super().get_new_connection(conn_params)
+        opened = super().get_new_connection(conn_params)
+        opened.execute("PRAGMA wal_autocheckpoint=0")
+        opened.execute(f"PRAGMA journal_size_limit={journal.LONGEST_JOURNAL}")
+        return opened
+
+    def commit(self) -> None:
+        """Commit, and checkpoint if the journal has grown long: `kit/journal.py` says why SQLite may not."""
+        super().commit()
+        if journal.measure_journal(self) > journal.LONGEST_JOURNAL:
+            journal.checkpoint(self)
 
     def is_usable(self) -> bool:
         """Tell whether its file is still in place, and nothing failed: one that opened to read only would stay so."""

@@ -13,6 +13,7 @@ from django.utils.translation import ngettext
 from tequio.config.given.trouble import Trouble
 from tequio.config.ops import explaining, migrating
 from tequio.config.ops.finding import Finding, fault, fine, warning
+from tequio.kit.journal import has_reset_fault
 from tequio.kit.policy import Refused
 from tequio.record import queries as record
 
@@ -34,8 +35,19 @@ def check_database() -> Iterator[Finding]:
         trouble = explaining.explain(error)
         yield _tell(trouble) if trouble else fault("database", _("It does not answer: %(why)s") % {"why": error}, do)
         return
-    version = ".".join(map(str, connection.get_database_version()))
-    yield fine("database", f"{connection.display_name} {version}")
+    yield fine("database", _name_database())
+
+
+def _name_database() -> str:
+    """Say which database it is; of SQLite, also what keeps its journal from losing commits."""
+    version = connection.get_database_version()
+    name = f"{connection.display_name} {'.'.join(map(str, version))}"
+    if connection.vendor != "sqlite":
+        return name
+    if not has_reset_fault(version):
+        return _("%(database)s, in which the WAL-reset bug is mended.") % {"database": name}
+    says = _("%(database)s. Tequio avoids its WAL-reset bug: let no other program write to the file.")
+    return says % {"database": name}
 
 
 def _tell(trouble: Trouble) -> Finding:
