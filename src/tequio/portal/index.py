@@ -1,14 +1,17 @@
 """The index of the site search: written after facts, and made again whole by a command.
 
 It repeats what is public and states nothing, so no action writes it. A crash between the row and its words leaves
-neither: both stand in one transaction, and the reaction is told again.
+neither: both stand in one transaction, and the reaction is told again. Things are read before that transaction begins.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import nullcontext
+from functools import partial
 
 from django.db import connection, transaction
+from django.db.models import Q
 
 from tequio.kit import words
 from tequio.kit.finding import Document, sources
@@ -16,6 +19,7 @@ from tequio.kit.journal import empty_journal
 from tequio.portal import spelling
 from tequio.portal.models import Findable, Spelling
 from tequio.portal.queries import findings
+from tequio.record import queries as record
 
 BATCH = 500
 # A phrase may not begin in the title and end in the text.
@@ -24,18 +28,43 @@ _APART = 8000
 _SAID = "contribution"
 
 
-@transaction.atomic
 def refresh_subject(subject: str, *, contributions: Sequence[str] | None = None) -> int:
     """Read again what a fact about a subject may have changed; return how many things were found.
 
     Of the thousands of things that people may have said about it, only `contributions` (urns), if they are given.
     """
+    return _replace_rows(partial(_find_beneath, subject, contributions))
+
+
+def _find_beneath(subject: str, contributions: Sequence[str] | None) -> tuple[Q, list[str]]:
     asked = [one for one in sources.ask() if contributions is None or _SAID not in one.kinds]
     urns = {urn for source in asked for urn in source.under(subject)} | set(contributions or ())
-    beneath = Findable.objects.select_for_update().filter(subject=subject)
-    stale = (beneath if contributions is None else beneath.exclude(kind=_SAID)) | Findable.objects.filter(urn__in=urns)
-    _delete_rows(list(stale.order_by("pk").values_list("pk", flat=True)))
-    return index_documents(findings.documents(sorted(urns)).values())
+    beneath = Q(subject=subject) if contributions is None else Q(subject=subject) & ~Q(kind=_SAID)
+    return beneath | Q(urn__in=urns), sorted(urns)
+
+
+def _replace_rows(find: Callable[[], tuple[Q, list[str]]]) -> int:
+    """Put things in the place of rows, as `find` names both.
+
+    What was read while a fact came may be erased by now, so it is read again; the third time nobody else may write.
+    """
+    for is_last in (False, False, True):
+        with transaction.atomic() if is_last else nullcontext():
+            mark = _mark_record()
+            stale, urns = find()
+            rows = _Rows(findings.documents(urns).values())
+            with transaction.atomic():
+                held = Findable.objects.select_for_update().filter(stale).order_by("pk")
+                keys = list(held.values_list("pk", flat=True))
+                if is_last or _mark_record() == mark:
+                    _delete_rows(keys)
+                    rows.save()
+                    break
+    return len(rows.findables)
+
+
+def _mark_record() -> str:
+    return f"{record.newest_entries()} {record.newest_trace()}"
 
 
 def find_unsettled(subject: str) -> list[str]:
@@ -52,13 +81,12 @@ def rebuild() -> int:
 
 def refresh() -> int:
     """Read everything again while the index answers, some things at a time; return how many are found."""
-    found = 0
-    for source in sources.ask():
-        for urns in _batches(source.every()):
-            with transaction.atomic():
-                _delete_rows(list(Findable.objects.filter(urn__in=urns).values_list("pk", flat=True)))
-                found += index_documents(findings.documents(urns).values())
-    return found
+    batches = (urns for source in sources.ask() for urns in _batches(source.every()))
+    return sum(_replace_rows(partial(_find_named, urns)) for urns in batches)
+
+
+def _find_named(urns: list[str]) -> tuple[Q, list[str]]:
+    return Q(urn__in=urns), urns
 
 
 def is_lacking() -> bool:
@@ -106,36 +134,39 @@ def _delete_rows(keys: Sequence[int]) -> None:
 
 def index_documents(documents: Iterable[Document]) -> int:
     """Index some documents that are not there yet; return how many."""
-    ranks = {kind: rank for kind, (_name, rank) in findings.kinds().items()}
-    read = list(documents)
-    rows = [
-        Findable(urn=one.urn, subject=one.subject, kind=one.kind, jurisdiction_id=one.place, rank=ranks[one.kind])
-        for one in read
-    ]
-    made = Findable.objects.bulk_create(rows)
-    with connection.cursor() as cursor:
-        # A key may have been used before, by rows that were emptied without this module: tests do.
-        cursor.executemany("DELETE FROM portal_words WHERE rowid = %s", [[row.pk] for row in made])
-        if connection.vendor == "sqlite":
-            cursor.executemany(
-                "INSERT INTO portal_words (rowid, title, text, title_words, text_words) VALUES (%s, %s, %s, %s, %s)",
-                [[row.pk, *_fts5_columns(one)] for row, one in zip(made, read, strict=True)],
-            )
-        else:
-            cursor.executemany(
-                "INSERT INTO portal_words (rowid, words) VALUES (%s, %s::tsvector)",
-                [[row.pk, _write_tsvector(one)] for row, one in zip(made, read, strict=True)],
-            )
-    _add_spellings(read)
-    return len(read)
+    rows = _Rows(documents)
+    rows.save()
+    return len(rows.findables)
 
 
-def _add_spellings(read: Sequence[Document]) -> None:
-    said = {word for one in read for part in _document_words(one) for word in part}
-    # In one order, so that two writers never wait for each other.
-    found = sorted(filter(spelling.may_be_misspelt, said))
-    rows = [Spelling(word=word, sound=sound) for word, sound in zip(found, spelling.sounds(found), strict=True)]
-    Spelling.objects.bulk_create(rows, ignore_conflicts=True)
+class _Rows:
+    """All that the index keeps of some documents, ready to be saved."""
+
+    def __init__(self, documents: Iterable[Document]) -> None:
+        ranks = {kind: rank for kind, (_name, rank) in findings.kinds().items()}
+        read = list(documents)
+        self.findables = [
+            Findable(urn=one.urn, subject=one.subject, kind=one.kind, jurisdiction_id=one.place, rank=ranks[one.kind])
+            for one in read
+        ]
+        self.words = [_fts5_columns(one) if connection.vendor == "sqlite" else [_write_tsvector(one)] for one in read]
+        said = {word for one in read for part in _document_words(one) for word in part}
+        # In one order, so that two writers never wait for each other.
+        found = sorted(filter(spelling.may_be_misspelt, said))
+        self.spellings = [Spelling(word=one, sound=its) for one, its in zip(found, spelling.sounds(found), strict=True)]
+
+    def save(self) -> None:
+        made = Findable.objects.bulk_create(self.findables)
+        with connection.cursor() as cursor:
+            # A key may have been used before, by rows that were emptied without this module: tests do.
+            cursor.executemany("DELETE FROM portal_words WHERE rowid = %s", [[row.pk] for row in made])
+            cursor.executemany(
+                "INSERT INTO portal_words (rowid, title, text, title_words, text_words) VALUES (%s, %s, %s, %s, %s)"
+                if connection.vendor == "sqlite"
+                else "INSERT INTO portal_words (rowid, words) VALUES (%s, %s::tsvector)",
+                [[row.pk, *columns] for row, columns in zip(made, self.words, strict=True)],
+            )
+        Spelling.objects.bulk_create(self.spellings, ignore_conflicts=True)
 
 
 def _fts5_columns(one: Document) -> list[str]:

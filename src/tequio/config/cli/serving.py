@@ -84,9 +84,11 @@ def _notify_systemd(state: str) -> None:
 def work(with_parent: Annotated[bool, typer.Option(hidden=True)] = False) -> None:
     set_up()
     from tequio.config.given import logs
+    from tequio.config.ops import serving
     from tequio.jobs import worker
 
     logs.log_crashes()
+    serving.read_addresses()
     worker.run(with_parent=with_parent)
 
 

@@ -105,10 +105,15 @@ def become_command(*words: str) -> NoReturn:
     os.execv(sys.executable, [sys.executable, "-m", "tequio.config.cli", *words])  # noqa: S606
 
 
+def read_addresses() -> None:
+    """Read every address, and so every view: it takes seconds, which no job should spend inside its transaction."""
+    reverse(settings.LOGIN_URL)
+
+
 def _load_site() -> None:
     """Load all that the children share. It must start no thread: what is forked loses them."""
     gc.disable()
-    reverse(settings.LOGIN_URL)  # reads every address, and so every view
+    read_addresses()
     import_module("tequio.config.wsgi")  # ends by leaving all of it out of the search for rubbish
 
 

@@ -5,13 +5,17 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from django.db import connection, transaction
 
+from tequio.files.events import FileForgotten
+from tequio.kit.actor import SYSTEM
 from tequio.kit.finding import Document, Source, sources
 from tequio.portal import index, reactions, spelling
 from tequio.portal.models import Findable, Spelling
 from tequio.portal.queries import findings, forgiving, sitemaps
 from tequio.portal.queries.forgiving import find_forgiving
 from tequio.record import queries as record
+from tequio.record.actions import audit
 
 THINGS = (
     ("plan", "Obras", "agua potable"),
@@ -80,6 +84,42 @@ def test_what_is_erased_leaves_no_word_and_takes_no_other_along(things):
     assert set(words.all()) == {"calles", "agua"}
     reactions.forget_words(SimpleNamespace(subject=second, data={}))
     assert (set(words.all()), Findable.objects.count()) == ({"agua"}, 3)
+
+
+def watch_reading(monkeypatch, meanwhile=lambda: None):
+    """Return the list that gets, for each reading of things, how many transactions the index has open."""
+    depths, usual, read = [], len(connection.atomic_blocks), findings.documents
+
+    def documents(urns):
+        depths.append(len(connection.atomic_blocks) - usual)
+        found = read(urns)
+        meanwhile()
+        return found
+
+    monkeypatch.setattr(findings, "documents", documents)
+    return depths
+
+
+def test_things_are_read_while_others_may_write(things, monkeypatch):
+    depths = watch_reading(monkeypatch)
+
+    assert (index.refresh_subject(next(iter(things))), index.refresh()) == (1, 5)
+    assert depths == [0, 0, 0, 0]
+
+
+def test_what_is_erased_while_it_is_read_does_not_come_back(things, monkeypatch, at):
+    erased = next(iter(things))
+
+    def erase():
+        things.pop(erased, None)
+        with transaction.atomic():
+            audit(FileForgotten(tenant=erased, subject=erased), actor=SYSTEM, at=at)
+
+    depths = watch_reading(monkeypatch, erase)
+
+    assert index.refresh_subject(erased) == 0
+    assert not Findable.objects.filter(urn=erased).exists()
+    assert depths == [0, 0, 1]
 
 
 def test_the_map_of_the_site_has_each_page_in_one_part(things, monkeypatch):
