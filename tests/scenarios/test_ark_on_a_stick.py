@@ -17,6 +17,7 @@ from tequio.tlog.witness import Witness
 from tests import browser, golang
 from tests.cli.installation import Installation
 from tests.demo import copy_demo
+from tests.programs import build_once
 from tests.waiting import HANG
 
 pytestmark = [pytest.mark.soak, pytest.mark.one_database]
@@ -24,15 +25,19 @@ pytestmark = [pytest.mark.soak, pytest.mark.one_database]
 
 @pytest.fixture(scope="module")
 def ark(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    demo, stick = copy_demo(tmp_path_factory), tmp_path_factory.mktemp("stick")
-    given = {"TEQUIO_DEMO": "1", "TEQUIO_BASE_URL": f"http://127.0.0.1:{demo.port}"}
-    with neighbour._serve_witness(Witness(demo.home / "testigo"), "127.0.0.1", neighbour.witness_port(demo.port)):
-        writing = Installation(demo.home).start("ark", "write", "gto", str(stick / "arca.zip"), **given)
-        said = writing.communicate()
-    assert writing.returncode == 0, said
-    shutil.rmtree(demo.home)
-    shutil.unpack_archive(stick / "arca.zip", stick / "memoria de año")
-    return next(stick.glob("*/arca-gto-*"))
+    """Write it once in a run: all copies of the demo ask their witness at one port."""
+
+    def write(stick: Path) -> None:
+        demo = copy_demo(tmp_path_factory)
+        given = {"TEQUIO_DEMO": "1", "TEQUIO_BASE_URL": f"http://127.0.0.1:{demo.port}"}
+        with neighbour._serve_witness(Witness(demo.home / "testigo"), "127.0.0.1", neighbour.witness_port(demo.port)):
+            writing = Installation(demo.home).start("ark", "write", "gto", str(stick / "arca.zip"), **given)
+            said = writing.communicate()
+        assert writing.returncode == 0, said
+        shutil.rmtree(demo.home)
+        shutil.unpack_archive(stick / "arca.zip", stick / "memoria de año")
+
+    return next(build_once(tmp_path_factory, "stick", write).glob("*/arca-gto-*"))
 
 
 def test_is_read_and_searched_without_a_network(ark: Path, chromium: Any) -> None:
