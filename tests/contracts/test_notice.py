@@ -29,7 +29,7 @@ SHEETS = [spreadsheet.Sheet("Datos", [spreadsheet.Column("Hito")], [["Uno"]])]
 # command line, and the copy of a workbook that somebody handed in.
 WRITERS = {
     "paper/typeset.py",
-    "paper/word.py",
+    "paper/editable/word_file.py",
     "paper/pdfpage.py",  # only a picture of an upload, for its reviewer
     "paper/spreadsheet.py",
     "tables/reports/marked.py",

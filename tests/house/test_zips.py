@@ -18,8 +18,9 @@ def find_unguarded(module):
 
 
 def test_no_zip_is_read_without_the_guard():
-    # paper/word.py repacks what it has just written itself.
-    nobody(one for module in own_modules() if module.parts != ("paper", "word") for one in find_unguarded(module))
+    # It repacks what it has just written itself.
+    writer = ("paper", "editable", "word_file")
+    nobody(one for module in own_modules() if module.parts != writer for one in find_unguarded(module))
 
 
 @pytest.mark.parametrize("source", ["zipfile.ZipFile(file)", "ZipFile(file, 'r')", "load_workbook(file)"])

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
@@ -19,7 +18,6 @@ _TEXT = Text(
 )
 
 
-@dataclass(frozen=True, kw_only=True)
 class PledgeDrafted(Trace):
     """Somebody wrote down a pledge, or changed one that is not public yet."""
 
@@ -27,7 +25,6 @@ class PledgeDrafted(Trace):
     sentence = _("%(actor)s wrote down a pledge.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PledgeDeleted(Trace):
     """A pledge that was never public was deleted."""
 
@@ -35,7 +32,6 @@ class PledgeDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a pledge.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PledgePublished(Fact):
     """What an institution pledged is public."""
 
@@ -49,7 +45,6 @@ class PledgePublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PledgeCorrected(Fact):
     """A public pledge was corrected; `why` is the SHA-256 of the reason, which is published beside it."""
 
@@ -62,7 +57,6 @@ class PledgeCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PledgeWithdrawn(Fact):
     """A pledge left the board; its page stays, with the reason that `why` is the SHA-256 of."""
 
@@ -74,7 +68,6 @@ class PledgeWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PracticeReported(Fact):
     """An institution said how one of its practices stands; `practice` is its number in the letter."""
 
@@ -89,7 +82,6 @@ class PracticeReported(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PledgePassedOn(PassedOn):
     """A successor reports on a pledge, whose letter stays as it was signed."""
 

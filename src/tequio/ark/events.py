@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class ArkSealed(Fact):
     """An ark was written. `manifest` is the SHA-256 of the list of its `files`, which have `size` bytes."""
 
@@ -25,7 +22,6 @@ class ArkSealed(Fact):
     size: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ArkStaged(Trace):
     """The ark that a place offers came to another stage."""
 

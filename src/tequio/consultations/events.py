@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -18,7 +17,6 @@ TOLD = (
 _TEXT = Text(says={name: name for name in (*TOLD, "jurisdiction", "questionnaire", "population")})
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallDrafted(Trace):
     """Somebody wrote a call, or changed one that is not public yet."""
 
@@ -26,7 +24,6 @@ class CallDrafted(Trace):
     sentence = _("%(actor)s wrote the draft of a consultation.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallDeleted(Trace):
     """A call that was never public was deleted."""
 
@@ -34,7 +31,6 @@ class CallDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a consultation.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallPublished(Fact):
     """What is asked, of whom and until when, is public."""
 
@@ -48,7 +44,6 @@ class CallPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallCorrected(Fact):
     """A public call was corrected; `why` is the SHA-256 of the reason, which is published beside it."""
 
@@ -61,7 +56,6 @@ class CallCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallExtended(Fact):
     """A call has a later last day; the reason stands in its text."""
 
@@ -75,7 +69,6 @@ class CallExtended(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallClosed(Fact):
     """A call was closed before its time; the reason stands in its text."""
 
@@ -87,7 +80,6 @@ class CallClosed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResultsDrafted(Trace):
     """Somebody worked on the results of a call; `step` says on what. It holds nothing that people answered."""
 
@@ -97,7 +89,6 @@ class ResultsDrafted(Trace):
     step: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class QuotationRemoved(Trace):
     """A quotation was taken away."""
 
@@ -105,7 +96,6 @@ class QuotationRemoved(Trace):
     sentence = _("%(actor)s removed a quotation from the results of a consultation.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResultsPublished(Fact):
     """What came of a call is public. If it was before, the reason of the change stands in its text."""
 

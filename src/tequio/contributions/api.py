@@ -21,7 +21,6 @@ from tequio.record.queries import beside
 from tequio.web.api import (
     ID,
     ONE_ID,
-    REFUSALS,
     URN,
     Listed,
     Newest,
@@ -133,7 +132,7 @@ class Contributions(Paging):
 
 @router.get(
     "/contributions",
-    response={200: Listed[ContributionOut], **REFUSALS},
+    response=Listed[ContributionOut],
     summary="What people say",
     url_name="contributions",
 )
@@ -154,9 +153,7 @@ def contributions(request: HttpRequest, response: HttpResponse, asked: Query[Con
     return build_page(request, response, rows, asked.limit, lambda shown: _describe_contributions(request, shown))
 
 
-@router.get(
-    "/contributions/{id}", response={200: ContributionOut, **REFUSALS}, summary="One of them", url_name="contribution"
-)
+@router.get("/contributions/{id}", response=ContributionOut, summary="One of them", url_name="contribution")
 def contribution(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one contribution with its answers."""
     rows = (
@@ -178,24 +175,20 @@ class Answers(Paging):
     contribution: str = Field("", pattern=ONE_ID, description="Only to the contribution of this id")
 
 
-@router.get("/answers", response={200: Listed[AnswerOut], **REFUSALS}, summary="What is answered", url_name="answers")
+@router.get("/answers", response=Listed[AnswerOut], summary="What is answered", url_name="answers")
 def answers(request: HttpRequest, response: HttpResponse, asked: Query[Answers]) -> Any:
     """List every answer that an office gave to what people say, the oldest first; a page may hold fewer."""
     found = filter_rows(queries.answers_to_all(), asked, contribution="point__contribution__public_id")
     return page_by_number(request, response, found, asked, lambda rows: _describe_answers(request, rows))
 
 
-@router.get(
-    "/response-times", response={200: Listed[PaceOut], **REFUSALS}, summary="Response times", url_name="response_times"
-)
+@router.get("/response-times", response=Listed[PaceOut], summary="Response times", url_name="response_times")
 def response_times(request: HttpRequest, response: HttpResponse, asked: Query[Paging]) -> Any:
     """List how soon each place answers what people ask."""
     return page_by_id(request, response, Jurisdiction.objects.all(), asked, lambda rows: _describe_paces(request, rows))
 
 
-@router.get(
-    "/response-times/{id}", response={200: PaceOut, **REFUSALS}, summary="Of one place", url_name="response_time"
-)
+@router.get("/response-times/{id}", response=PaceOut, summary="Of one place", url_name="response_time")
 def response_time(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give how soon the place of an id answers."""
     return _describe_paces(request, [get_object_or_404(Jurisdiction, public_id=id)])[0]

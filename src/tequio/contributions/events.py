@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar
 
@@ -52,7 +51,6 @@ def _answered_at(body: Body) -> Any:
     return body["at"] if data["completes"] and data["was"] is None else UNCHANGED
 
 
-@dataclass(frozen=True, kw_only=True)
 class ThreadOpened(Fact):
     """A window opened in which everybody may speak about a thing; `deadline` is the last day in time."""
 
@@ -67,7 +65,6 @@ class ThreadOpened(Fact):
     deadline: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class ThreadClosed(Fact):
     """A thread takes nothing more. Nothing in it waits for an answer."""
 
@@ -109,7 +106,6 @@ def _show_new(**says: Source) -> Shown:
     )
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContributionSubmitted(Fact):
     """Somebody spoke about a thing. The words and the name, if there is one, are withheld."""
 
@@ -126,7 +122,6 @@ class ContributionSubmitted(Fact):
     answer_by: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContributionPlaced(Fact):
     """Somebody spoke about one passage of a thing, or as the guest of a group. What they quote is withheld too."""
 
@@ -145,7 +140,6 @@ class ContributionPlaced(Fact):
     answer_by: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContributionEntered(Fact):
     """An office wrote down what somebody said elsewhere. The words, the name and where it was said are withheld."""
 
@@ -166,7 +160,6 @@ class ContributionEntered(Fact):
     answer_by: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class PointsSeparated(Fact):
     """A long contribution was divided in points, so that each gets its own answer."""
 
@@ -180,7 +173,6 @@ class PointsSeparated(Fact):
     points: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PointsMerged(Fact):
     """What was divided in points is one again, and gets one answer."""
 
@@ -193,7 +185,6 @@ class PointsMerged(Fact):
     contribution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PointAnswered(Fact):
     """An office ruled on a point, and said why: `answer` is the SHA-256 of the words that the page shows.
 
@@ -239,7 +230,6 @@ class PointAnswered(Fact):
     completes: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContributionHidden(Fact):
     """Coordination hid a contribution, with a reason of the public list. The text is kept."""
 
@@ -259,7 +249,6 @@ class ContributionHidden(Fact):
     reason: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContributionRestored(Fact):
     """Coordination showed again what it had hidden."""
 
@@ -273,7 +262,6 @@ class ContributionRestored(Fact):
     institution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContributionErased(Fact):
     """Whoever wrote it asked to erase their personal values; `keeps_text` tells that only the name and mail went."""
 
@@ -287,7 +275,6 @@ class ContributionErased(Fact):
     keeps_text: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class RulesChanged(Fact):
     """By what a place answers: working days, contributions per hour, days that an address is kept."""
 
@@ -309,7 +296,6 @@ class RulesChanged(Fact):
     mail_days: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ErrorReported(Trace):
     """Somebody said that a page is wrong."""
 
@@ -319,7 +305,6 @@ class ErrorReported(Trace):
     contribution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ErrorAnswered(Trace):
     """Coordination answered a report of an error."""
 
@@ -330,7 +315,6 @@ class ErrorAnswered(Trace):
     completes: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class ErrorErased(Trace):
     """Whoever reported an error had it erased."""
 
@@ -340,7 +324,6 @@ class ErrorErased(Trace):
     contribution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CopiesErased(Trace):
     """What this room kept of personal values was erased with them: by law, or again after a restore."""
 
@@ -351,7 +334,6 @@ class CopiesErased(Trace):
     values: tuple[str, ...]
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommentsBrought(Trace):
     """Comments that a document carried were kept beside what it promised."""
 
@@ -362,7 +344,6 @@ class CommentsBrought(Trace):
     contributions: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommentsTakenBack(Trace):
     """Comments that a document had carried were deleted with the draft that it became."""
 
@@ -372,7 +353,6 @@ class CommentsTakenBack(Trace):
     thing: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AddressForgotten(Trace):
     """The mail address of a contribution was deleted: nothing more will be written to it."""
 

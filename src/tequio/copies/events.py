@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -18,7 +17,6 @@ def _show_decision(state: str) -> tuple[Shown, ...]:
     return (Shown(_LIST, says={"state": just(state), "is_shown": just(state == "kept")}, cites={"reason": "why"}),)
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinksNoticed(Trace):
     """Links that have no copy were put in line."""
 
@@ -28,7 +26,6 @@ class LinksNoticed(Trace):
     count: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class CopyTended(Trace):
     """Something was done about a copy that is no public news; `step` says what."""
 
@@ -38,7 +35,6 @@ class CopyTended(Trace):
     step: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinkCopyPublished(Fact):
     """What cites a link is public, and so is the hash of its copy. `why` cites the reason of its `state`, if any."""
 
@@ -67,7 +63,6 @@ class LinkCopyPublished(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinkCopyUnlisted(Fact):
     """Nothing public cites a link any more, and its copy left the public too."""
 
@@ -77,7 +72,6 @@ class LinkCopyUnlisted(Fact):
     shown = (Shown(_LIST, is_listed=False),)
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinkCopyWithdrawn(Fact):
     """A copy is kept, and not shown."""
 
@@ -89,7 +83,6 @@ class LinkCopyWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinkCopyRestored(Fact):
     """A withdrawn copy is shown again."""
 
@@ -101,7 +94,6 @@ class LinkCopyRestored(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinkCopyErased(Fact):
     """The bytes of a copy are gone; its hash stays."""
 
@@ -113,7 +105,6 @@ class LinkCopyErased(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OriginalLost(Fact):
     """For several days a link did not lead to what was copied."""
 
@@ -125,7 +116,6 @@ class OriginalLost(Fact):
     lost_on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class OriginalFound(Fact):
     """A link that was lost works again."""
 

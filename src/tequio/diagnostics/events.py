@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
@@ -19,7 +18,6 @@ _FOUND = ("theory", "notes", "recommendations", "figures")
 _TEXT = Text(says={name: name for name in (*_ASKED, *_FOUND)})
 
 
-@dataclass(frozen=True, kw_only=True)
 class DiagnosisDrafted(Trace):
     """Somebody wrote a part of a diagnosis that is not public yet."""
 
@@ -27,7 +25,6 @@ class DiagnosisDrafted(Trace):
     sentence = _("%(actor)s worked on a diagnosis.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class DiagnosisDeleted(Trace):
     """A diagnosis that was never public was deleted."""
 
@@ -35,7 +32,6 @@ class DiagnosisDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a diagnosis.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class RecipientsChanged(Trace):
     """Somebody added, changed, joined or removed institutions that are asked. It holds no mail address."""
 
@@ -43,7 +39,6 @@ class RecipientsChanged(Trace):
     sentence = _("%(actor)s changed whom a diagnosis asks.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class RecipientsReminded(Trace):
     """Institutions that have not answered were reminded."""
 
@@ -53,7 +48,6 @@ class RecipientsReminded(Trace):
     recipients: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class RecipientAnswered(Trace):
     """The answer of an institution arrived; `is_again`: it takes the place of an earlier one."""
 
@@ -65,7 +59,6 @@ class RecipientAnswered(Trace):
     is_again: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class DiagnosisOpened(Fact):
     """What a diagnosis studies and whom it asks is public."""
 
@@ -78,7 +71,6 @@ class DiagnosisOpened(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AreaActivated(Fact):
     """A comptroller's office activated the form for its own institutions; by letter, coordination noted it."""
 
@@ -92,7 +84,6 @@ class AreaActivated(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class DiagnosisPublished(Fact):
     """The figures, findings and recommendations of a diagnosis are public."""
 
@@ -106,7 +97,6 @@ class DiagnosisPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class DiagnosisCorrected(Fact):
     """Something public of a diagnosis changed; `why` is the SHA-256 of the reason, which is published beside it."""
 
@@ -128,7 +118,6 @@ def _show_kind(kind: str, **how: Any) -> Shown:
     return Shown(where, when=lambda body: body["data"]["kind"] == kind, text=text, **how)
 
 
-@dataclass(frozen=True, kw_only=True)
 class BriefDrafted(Trace):
     """Somebody wrote or changed a brief that is not public yet."""
 
@@ -136,7 +125,6 @@ class BriefDrafted(Trace):
     sentence = _("%(actor)s worked on an index, a panorama or a candidate practice.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class BriefDeleted(Trace):
     """A brief that was never public was deleted."""
 
@@ -144,7 +132,6 @@ class BriefDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of an index, a panorama or a candidate practice.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class BriefPublished(Fact):
     """A brief is public; `text` is the SHA-256 of its canonical JSON."""
 
@@ -158,7 +145,6 @@ class BriefPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class BriefCorrected(Fact):
     """A public brief changed; `why` is the SHA-256 of the reason, which is published beside it."""
 
@@ -173,7 +159,6 @@ class BriefCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class BriefWithdrawn(Fact):
     """A brief left its list; its page keeps its title, and the reason that `why` is the SHA-256 of."""
 
@@ -187,7 +172,6 @@ class BriefWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class DiagnosisPassedOn(PassedOn):
     """A successor follows up on an area of a diagnosis, or has its recommendation to see to."""
 

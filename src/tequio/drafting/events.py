@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar
 
@@ -33,7 +32,6 @@ _DRAFT = Shown(
 )
 
 
-@dataclass(frozen=True, kw_only=True)
 class DocumentDescribed(Trace):
     """Somebody began a document, or changed what is said of one that is not public yet."""
 
@@ -41,7 +39,6 @@ class DocumentDescribed(Trace):
     sentence = _("%(actor)s wrote down what a document is.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class DocumentDeleted(Trace):
     """A document that was never public was deleted."""
 
@@ -49,7 +46,6 @@ class DocumentDeleted(Trace):
     sentence = _("%(actor)s deleted a document that was never public.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class TextSaved(Trace):
     """The working copy of a document changed."""
 
@@ -60,7 +56,6 @@ class TextSaved(Trace):
     paragraphs: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class DraftIssued(Fact):
     """A draft is public, and so is its document from the first on."""
 
@@ -76,7 +71,6 @@ class DraftIssued(Fact):
     details: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class FinalVersionIssued(Fact):
     """A document has its last text; no point about it waits for an answer."""
 
@@ -99,7 +93,6 @@ class FinalVersionIssued(Fact):
     details: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class DocumentCorrected(Fact):
     """What is said of a public document was corrected; `why` is the SHA-256 of the reason, published beside it."""
 
@@ -112,7 +105,6 @@ class DocumentCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PhaseChanged(Fact):
     """A document entered a phase, or has a later last day in it; `number` is its newest draft then."""
 
@@ -127,7 +119,6 @@ class PhaseChanged(Fact):
     number: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class DocumentPassedOn(PassedOn):
     """A successor writes and answers in the place of an author, whose credit stays."""
 

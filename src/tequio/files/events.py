@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class FileKept(Trace):
     """Somebody handed in a file."""
 
@@ -23,7 +20,6 @@ class FileKept(Trace):
     licence: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class UploadHeld(Trace):
     """The file of a form that did not hold waits for its sender. It is nobody's file yet, and goes after a day."""
 
@@ -33,7 +29,6 @@ class UploadHeld(Trace):
     size: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class FileScreened(Trace):
     """A stored file was searched for personal data, and what everybody may read of it was set by that."""
 
@@ -44,7 +39,6 @@ class FileScreened(Trace):
     public_sha256: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CopyRenewed(Trace):
     """The public copy of a stored file was made again by a better cleaner, or withheld where it could not clean it."""
 
@@ -55,7 +49,6 @@ class CopyRenewed(Trace):
     is_unclean: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class SharingDecided(Trace):
     """Whoever reviews a file decided who reads it. The reason stands beside the file."""
 
@@ -66,7 +59,6 @@ class SharingDecided(Trace):
     public_sha256: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class FileForgotten(Trace):
     """A file was erased because whoever it came from asked for it."""
 
@@ -74,7 +66,6 @@ class FileForgotten(Trace):
     sentence = _("%(actor)s erased a file")
 
 
-@dataclass(frozen=True, kw_only=True)
 class BytesKept(Trace):
     """A file that a room made was stored."""
 
@@ -84,7 +75,6 @@ class BytesKept(Trace):
     size: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class BytesDropped(Trace):
     """Stored files that a room needs no more were removed."""
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -59,7 +57,6 @@ _SHOWN = (
 )
 
 
-@dataclass(frozen=True, kw_only=True)
 class BodyDrafted(Trace):
     """Somebody wrote down a body, or changed one that is not public yet."""
 
@@ -67,7 +64,6 @@ class BodyDrafted(Trace):
     sentence = _("%(actor)s worked on the draft of a body.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class BodyDeleted(Trace):
     """A body that was never public was deleted."""
 
@@ -75,7 +71,6 @@ class BodyDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a body.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class HolderReached(Trace):
     """The office or the address by which a holder is reached changed."""
 
@@ -83,7 +78,6 @@ class HolderReached(Trace):
     sentence = _("%(actor)s changed how a member of a body is reached.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class BodyPublished(Fact):
     """A body is public."""
 
@@ -95,7 +89,6 @@ class BodyPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class BodyCorrected(Fact):
     """The words of a public body changed."""
 
@@ -107,7 +100,6 @@ class BodyCorrected(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProcedureChanged(Fact):
     """A public body decides otherwise from now on."""
 
@@ -119,7 +111,6 @@ class ProcedureChanged(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class BodyDissolved(Fact):
     """A body meets no more."""
 
@@ -131,7 +122,6 @@ class BodyDissolved(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SeatAdded(Fact):
     """A public body has one more seat."""
 
@@ -144,7 +134,6 @@ class SeatAdded(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SeatChanged(Fact):
     """A seat of a public body changed, or has a last day."""
 
@@ -157,7 +146,6 @@ class SeatChanged(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class HolderSeated(Fact):
     """Somebody fills a seat; whoever did before has left it."""
 
@@ -171,7 +159,6 @@ class HolderSeated(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class HolderCorrected(Fact):
     """What is said of a holder changed: also a name, of which the record holds nothing."""
 
@@ -185,7 +172,6 @@ class HolderCorrected(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class HolderLeft(Fact):
     """Somebody left a seat, and nobody took it."""
 
@@ -199,7 +185,6 @@ class HolderLeft(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class TermRenewed(Fact):
     """A term has a later last day."""
 
@@ -213,7 +198,6 @@ class TermRenewed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SubstituteNamed(Fact):
     """A letter names a substitute, who waits for the body."""
 
@@ -227,7 +211,6 @@ class SubstituteNamed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SubstituteConfirmed(Fact):
     """The body took note of a substitute; the earlier one has left."""
 
@@ -241,7 +224,6 @@ class SubstituteConfirmed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class NominationWithdrawn(Fact):
     """A substitute who waited is named no more."""
 
@@ -255,7 +237,6 @@ class NominationWithdrawn(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class NominationReopened(Fact):
     """An accreditation was noted by mistake: the substitute waits again."""
 
@@ -269,7 +250,6 @@ class NominationReopened(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SeatPassedOn(PassedOn):
     """A seat ended with its institution; `seat` is the successor's."""
 
@@ -281,7 +261,6 @@ class SeatPassedOn(PassedOn):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SecretariatPassedOn(PassedOn):
     """The institution of a body's secretary ended; the text says which office follows, if any."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
@@ -48,7 +47,6 @@ _TEXT = Text(
 )
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringDrafted(Trace):
     """Somebody wrote down a gathering, or changed one that is not public yet."""
 
@@ -56,7 +54,6 @@ class GatheringDrafted(Trace):
     sentence = _("%(actor)s wrote down a gathering.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringDeleted(Trace):
     """A gathering that was never public was deleted."""
 
@@ -64,7 +61,6 @@ class GatheringDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a gathering.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringAnnounced(Fact):
     """When, where and what for is public."""
 
@@ -86,7 +82,6 @@ class GatheringAnnounced(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringReported(Fact):
     """What happened is public: who took part, in figures, and what everybody takes away."""
 
@@ -110,7 +105,6 @@ class GatheringReported(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringCorrected(Fact):
     """A public gathering was corrected; `why` is the SHA-256 of the reason, which is published beside it."""
 
@@ -125,7 +119,6 @@ class GatheringCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringCancelled(Fact):
     """An announced gathering does not take place; `why` is the SHA-256 of the reason."""
 
@@ -138,7 +131,6 @@ class GatheringCancelled(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LessonAdded(Fact):
     """Something learned outside of any gathering; its words by SHA-256."""
 
@@ -161,7 +153,6 @@ class LessonAdded(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RecommendationAssigned(Fact):
     """Somebody has to see to a recommendation, by a day."""
 
@@ -186,7 +177,6 @@ class RecommendationAssigned(Fact):
     due: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class RecommendationSettled(Fact):
     """A recommendation was seen to; what was done, by SHA-256."""
 
@@ -199,7 +189,6 @@ class RecommendationSettled(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringPassedOn(PassedOn):
     """A successor holds a gathering that was announced."""
 
@@ -207,7 +196,6 @@ class GatheringPassedOn(PassedOn):
     shown = ()
 
 
-@dataclass(frozen=True, kw_only=True)
 class RecommendationPassedOn(PassedOn):
     """A successor has a recommendation to see to, by the same day."""
 

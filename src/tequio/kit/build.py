@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+import os
 from functools import cache
 from hashlib import sha256
-from pathlib import Path
 
 import tequio
 
@@ -12,10 +12,12 @@ import tequio
 @cache
 def identify_build() -> str:
     """Return the hash of every file of the program: each process reads them once."""
-    home = Path(tequio.__path__[0])
+    home = tequio.__path__[0]
     found = sha256()
-    for path in sorted(home.rglob("*")):
-        inside = path.relative_to(home)
-        if path.is_file() and not {"tests", "__pycache__"} & set(inside.parts):
-            found.update(f"{inside.as_posix()} {path.stat().st_size} ".encode() + path.read_bytes())
+    for folder, inner, names in os.walk(home):
+        inner[:] = sorted(set(inner) - {"tests", "__pycache__"})
+        for name in sorted(names):
+            with open(os.path.join(folder, name), "rb") as file:
+                content = file.read()
+            found.update(f"{folder.removeprefix(home)}/{name} {len(content)} ".encode() + content)
     return found.hexdigest()

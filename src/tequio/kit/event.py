@@ -7,13 +7,16 @@ from dataclasses import dataclass, field, fields
 from datetime import date, datetime
 from decimal import Decimal
 from fractions import Fraction
-from typing import Any, ClassVar
+from threading import RLock
+from typing import Any, ClassVar, Self, dataclass_transform
 
 from tequio.kit.shown import Shown
 from tequio.kit.topic import Topic
 
 BY_NAME: dict[str, type[Event]] = {}
 _ENVELOPE = frozenset({"tenant", "subject", "evidence", "withheld", "corrects", "before", "after"})
+_FIELDS = "__dataclass_fields__"
+_completing = RLock()
 
 
 @dataclass(frozen=True)
@@ -25,8 +28,39 @@ class Proof:
     type: str
 
 
-@dataclass(frozen=True, kw_only=True)
-class Event:
+class _Completing:
+    """Stands for an attribute of a dataclass, until somebody asks for it."""
+
+    def __init__(self, name: str = "") -> None:
+        self.name = name
+
+    def __get__(self, instance: object, owner: type) -> Any:
+        _complete(owner)
+        return vars(owner).get(self.name)
+
+
+def _complete(kind: type) -> None:
+    with _completing:
+        if isinstance(vars(kind).get(_FIELDS), _Completing):
+            dataclass(frozen=True, kw_only=True)(kind)
+
+
+@dataclass_transform(frozen_default=True, kw_only_default=True, field_specifiers=(field,))
+class _LateDataclass:
+    """Each subclass becomes a frozen dataclass at its first use: to make all 650 would take a sixth of every start."""
+
+    __signature__ = _Completing()  # None: `inspect` then reads the new `__init__`
+
+    def __init_subclass__(cls) -> None:
+        if _FIELDS not in vars(cls):
+            setattr(cls, _FIELDS, _Completing(_FIELDS))
+
+    def __new__(cls, *args: Any, **kwargs: Any) -> Self:
+        _complete(cls)
+        return super().__new__(cls)
+
+
+class Event(_LateDataclass):
     """What every event carries. `tenant` and `subject` are urns; every field below them becomes `data`.
 
     `sentence` is a lazy template over `data`, plus %(actor)s and %(subject)s. Subclass Fact or Trace, never this.
@@ -53,7 +87,6 @@ class Event:
         return {f.name: json_value(getattr(self, f.name)) for f in fields(self) if f.name not in _ENVELOPE}
 
 
-@dataclass(frozen=True, kw_only=True)
 class Fact(Event):
     """A public fact, for record(): ids, codes, hashes, roles, institutions. Never a name, a mail or a stranger's words.
 
@@ -69,7 +102,6 @@ class Fact(Event):
     corrects: str | None = None
 
 
-@dataclass(frozen=True, kw_only=True)
 class Trace(Event):
     """A private trace, for audit(): what changed, before and after. Never sequenced, never exported."""
 

@@ -59,3 +59,8 @@ def write_alphabetic(number: int) -> str:
     """Write the letter of a sub-item: a to z, then aa, ab."""
     before, last = divmod(number - 1, 26)
     return (write_alphabetic(before) if before else "") + chr(ord("a") + last)
+
+
+def name_column(number: int) -> str:
+    """Return what a spreadsheet calls a column, counted from 1."""
+    return write_alphabetic(number).upper() if number > 0 else ""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -12,7 +11,6 @@ from tequio.kit.shown import Shown
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class PassedOn(Fact):
     """Since a day a successor answers for a thing, or for the part that an institution had in it. All are urns."""
 

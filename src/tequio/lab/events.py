@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -14,7 +12,6 @@ from tequio.kit.topic import Topic
 _TEXT = Text(says={name: name for name in ("kind", "title", "summary", "origin")})
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkDrafted(Trace):
     """A work was written down, or changed while it is private."""
 
@@ -22,7 +19,6 @@ class WorkDrafted(Trace):
     sentence = _("%(actor)s wrote a draft in the lab.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkDeleted(Trace):
     """A work that was never public was deleted."""
 
@@ -30,7 +26,6 @@ class WorkDeleted(Trace):
     sentence = _("%(actor)s deleted a draft in the lab.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkSent(Trace):
     """A work, or a correction of it, waits for review."""
 
@@ -38,7 +33,6 @@ class WorkSent(Trace):
     sentence = _("%(actor)s sent a work for review.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkRecalled(Trace):
     """Whoever sent it took it back."""
 
@@ -46,7 +40,6 @@ class WorkRecalled(Trace):
     sentence = _("%(actor)s took a work back from review.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkReturned(Trace):
     """The coordination gave it back, with a private reason."""
 
@@ -54,7 +47,6 @@ class WorkReturned(Trace):
     sentence = _("%(actor)s returned a work to its author.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkPublished(Fact):
     """A work is public; `text` is the SHA-256 of its canonical JSON."""
 
@@ -70,7 +62,6 @@ class WorkPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkCorrected(Fact):
     """A public work says something else, for the reason whose SHA-256 is `why`."""
 
@@ -83,7 +74,6 @@ class WorkCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkWithdrawn(Fact):
     """A work left its list; of its page the title stays, with the reason."""
 
@@ -95,7 +85,6 @@ class WorkWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CreditErased(Fact):
     """A public work names nobody any more. Being a fact, it ends every page that was remembered with the name."""
 
@@ -105,7 +94,6 @@ class CreditErased(Fact):
     shown = ()
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkPassedOn(PassedOn):
     """A successor runs a programme, or answers for a pilot that was offered or adopted."""
 

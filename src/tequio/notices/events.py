@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class FollowAsked(Trace):
     """An address was typed to follow something; it has to confirm."""
 
@@ -20,7 +17,6 @@ class FollowAsked(Trace):
     follow: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ConfirmationWritten(Trace):
     """The secret of a confirming link was made, for a mail that is about to leave."""
 
@@ -30,7 +26,6 @@ class ConfirmationWritten(Trace):
     follow: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class Followed(Trace):
     """Somebody began to follow something."""
 
@@ -40,7 +35,6 @@ class Followed(Trace):
     thing: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class Unfollowed(Trace):
     """Somebody stopped following something."""
 
@@ -50,7 +44,6 @@ class Unfollowed(Trace):
     thing: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RhythmChosen(Trace):
     """Somebody chose how often mails come."""
 
@@ -60,7 +53,6 @@ class RhythmChosen(Trace):
     rhythm: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReaderLeft(Trace):
     """Somebody left, and was forgotten."""
 
@@ -68,7 +60,6 @@ class ReaderLeft(Trace):
     sentence = _("Somebody left every subscription, and their address was erased.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReadersForgotten(Trace):
     """Addresses that nobody confirmed were erased."""
 
@@ -78,7 +69,6 @@ class ReadersForgotten(Trace):
     count: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class DigestsClosed(Trace):
     """Digests up to an entry of the record were put in line to be sent."""
 
@@ -89,7 +79,6 @@ class DigestsClosed(Trace):
     until: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class RemindersSent(Trace):
     """Reminders were put in line to be sent."""
 
@@ -99,7 +88,6 @@ class RemindersSent(Trace):
     count: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class RemindersSwitched(Trace):
     """An account switched its reminders on or off."""
 
@@ -109,7 +97,6 @@ class RemindersSwitched(Trace):
     is_off: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class CalendarOpened(Trace):
     """A secret address was made for the dates of an office; an earlier one stops working."""
 
@@ -119,7 +106,6 @@ class CalendarOpened(Trace):
     office: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CalendarClosed(Trace):
     """A secret address of dates stopped working."""
 
@@ -129,7 +115,6 @@ class CalendarClosed(Trace):
     office: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReminderRuleSet(Fact):
     """A place said when its offices are reminded, and when its coordination hears of a delay."""
 
@@ -143,7 +128,6 @@ class ReminderRuleSet(Fact):
     days_after: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class FollowersPassed(Trace):
     """Whoever followed an institution that ended follows its successor."""
 

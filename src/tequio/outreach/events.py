@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from functools import partial
 from typing import Any, ClassVar, NamedTuple
 
@@ -63,7 +62,6 @@ def _show_kinds(**how: Any) -> tuple[Shown, ...]:
     return tuple(shown)
 
 
-@dataclass(frozen=True, kw_only=True)
 class ItemDrafted(Trace):
     """An item was written down, or changed while it is private."""
 
@@ -71,7 +69,6 @@ class ItemDrafted(Trace):
     sentence = _("%(actor)s wrote a draft of outreach.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ItemDeleted(Trace):
     """An item that was never public was deleted."""
 
@@ -79,7 +76,6 @@ class ItemDeleted(Trace):
     sentence = _("%(actor)s deleted a draft of outreach.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ItemPublished(Fact):
     """An item is public; `text` is the SHA-256 of its canonical JSON."""
 
@@ -93,7 +89,6 @@ class ItemPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ItemCorrected(Fact):
     """A public item says something else, for the reason whose SHA-256 is `why`."""
 
@@ -108,7 +103,6 @@ class ItemCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ItemWithdrawn(Fact):
     """An item left its list; its page stays, with the reason."""
 
@@ -122,7 +116,6 @@ class ItemWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ItemPassedOn(PassedOn):
     """A successor answers for an official account."""
 

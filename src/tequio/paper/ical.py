@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
+from typing import TYPE_CHECKING
 
-from icalendar import Calendar, Event, Timezone, vDuration, vText
+if TYPE_CHECKING:
+    from icalendar import Calendar, Event
 
 AGAIN = timedelta(hours=6)
 _UTC = """BEGIN:VTIMEZONE
@@ -52,6 +54,8 @@ class Meeting:
 
 def ics(days: Iterable[Day | Meeting], *, name: str, at: datetime) -> bytes:
     """Write the days as whole-day events, and meetings at their hour; `at` is when it is written."""
+    from icalendar import Timezone, vDuration, vText
+
     calendar = _begin_calendar("PUBLISH")
     calendar.add("x-wr-calname", vText(" ".join(name.split())), parameters={"VALUE": "TEXT"})
     calendar.add("refresh-interval", vDuration(AGAIN), parameters={"VALUE": "DURATION"})
@@ -75,6 +79,8 @@ def write_invitation(meeting: Meeting, *, organizer: str, attendee: str) -> str:
 
 
 def _begin_calendar(method: str) -> Calendar:
+    from icalendar import Calendar
+
     calendar = Calendar()
     calendar.add("prodid", "-//Tequio//ES")
     calendar.add("version", "2.0")
@@ -83,6 +89,8 @@ def _begin_calendar(method: str) -> Calendar:
 
 
 def _meeting_event(meeting: Meeting) -> Event:
+    from icalendar import Event
+
     event = Event()
     event.add("uid", meeting.uid)
     instants = {"dtstart": meeting.starts_at, "dtend": meeting.ends_at}
@@ -98,6 +106,8 @@ def _meeting_event(meeting: Meeting) -> Event:
 
 
 def _event(day: Day, at: datetime) -> Event:
+    from icalendar import Event
+
     event = Event()
     event.add("uid", day.uid)
     event.add("dtstamp", day.changed_at or at)

@@ -16,8 +16,7 @@ from tempfile import SpooledTemporaryFile
 from typing import IO
 from zipfile import ZIP_DEFLATED, ZipFile
 
-from openpyxl.utils import get_column_letter
-
+from tequio.kit.ordinal import name_column
 from tequio.paper.notice import read_notice
 from tequio.paper.spreadsheet import LONGEST, MOST_LINKS, SPARE, Column, Value
 
@@ -67,7 +66,7 @@ def write_workbook(file: IO[bytes], sheets: Sequence[LongSheet], *, notes: Seque
 
 def _write_long_sheet(book: ZipFile, number: int, sheet: LongSheet, offers: Sequence[tuple[str, ...]]) -> str:
     """Write a sheet and what its links lead to; return the area of its table."""
-    letters = [get_column_letter(at) for at in range(1, len(sheet.columns) + 1)]
+    letters = [name_column(at) for at in range(1, len(sheet.columns) + 1)]
     styles = [_HEADING + 1 + _LOOKS.index((one.kind, one.is_locked)) for one in sheet.columns]
     linking = [at for at, one in enumerate(sheet.columns) if one.kind == "link"]
     line, linked = 1, 0
@@ -94,7 +93,7 @@ def _write_long_sheet(book: ZipFile, number: int, sheet: LongSheet, offers: Sequ
 
 def _begin_sheet(sheet: LongSheet, styles: Sequence[int]) -> str:
     split, pane = (f'xSplit="{sheet.frozen}" ', "bottomRight") if sheet.frozen else ("", "bottomLeft")
-    corner = f"{get_column_letter(sheet.frozen + 1)}2"
+    corner = f"{name_column(sheet.frozen + 1)}2"
     columns = "".join(
         f'<col min="{at}" max="{at}" width="{one.width}" customWidth="1" style="{style}"/>'
         for at, (one, style) in enumerate(zip(sheet.columns, styles, strict=True), start=1)
@@ -138,7 +137,7 @@ def _offer_choices(columns: Sequence[Column], offers: Sequence[tuple[str, ...]],
     lists = []
     for at, one in enumerate(columns, start=1):
         if one.choices:
-            here, there = get_column_letter(at), get_column_letter(offers.index(one.choices) + 1)
+            here, there = name_column(at), name_column(offers.index(one.choices) + 1)
             lists.append(
                 '<dataValidation type="list" errorStyle="warning" allowBlank="1" showErrorMessage="1" '
                 f'sqref="{here}2:{here}{last}"><formula1>{_LISTS}!${there}$2:${there}${len(one.choices) + 1}</formula1>'

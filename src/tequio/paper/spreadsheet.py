@@ -11,21 +11,18 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
 from io import BytesIO
+from typing import TYPE_CHECKING
 
-from openpyxl import Workbook
-from openpyxl.cell import Cell as OfficeCell
-from openpyxl.cell import WriteOnlyCell
-from openpyxl.styles import Alignment, Font, PatternFill, Protection
-from openpyxl.utils import get_column_letter
-from openpyxl.worksheet.datavalidation import DataValidation
-from openpyxl.worksheet.worksheet import Worksheet
-
+from tequio.kit.ordinal import name_column
 from tequio.paper.notice import read_notice
+
+if TYPE_CHECKING:
+    from openpyxl.cell import Cell as OfficeCell
+    from openpyxl.worksheet.worksheet import Worksheet
 
 Value = str | int | Decimal | date | None
 _UNWRITABLE = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
-_HEADER = PatternFill("solid", fgColor="E9E1D6")
-_LOCKED = PatternFill("solid", fgColor="F4F1EC")
+_HEADER, _LOCKED = "E9E1D6", "F4F1EC"
 # Rows below the last one that still offer the drop-downs, for whoever adds some.
 SPARE = 200
 LONGEST = 32_767  # characters of a cell, by the format
@@ -62,6 +59,8 @@ def xlsx(sheets: Sequence[Sheet], *, title: str, notes: Sequence[str] = (), note
 
     Raises ValueError for a text longer than a cell can hold: nothing is cut.
     """
+    from openpyxl import Workbook
+
     notice, book = read_notice(), Workbook()
     book.properties.title = title
     book.properties.creator = "Tequio"
@@ -88,6 +87,8 @@ def xlsx(sheets: Sequence[Sheet], *, title: str, notes: Sequence[str] = (), note
 
 def xlsx_to_read(sheets: Sequence[Sheet], *, title: str, notes: Sequence[str], notes_name: str) -> bytes:
     """Return a workbook that nobody fills in, however long: its rows are not kept as cells, and its addresses open."""
+    from openpyxl import Workbook
+
     notice, book = read_notice(), Workbook(write_only=True)
     book.properties.title = title
     book.properties.creator = "Tequio"
@@ -96,9 +97,9 @@ def xlsx_to_read(sheets: Sequence[Sheet], *, title: str, notes: Sequence[str], n
         page = book.create_sheet(_sheet_name(sheet.name))
         page.oddHeader.center.text = notice.replace("&", "&&") or None
         page.freeze_panes = "A2"
-        page.auto_filter.ref = f"A1:{get_column_letter(len(sheet.columns))}{len(sheet.rows) + 1}"
+        page.auto_filter.ref = f"A1:{name_column(len(sheet.columns))}{len(sheet.rows) + 1}"
         for at, column in enumerate(sheet.columns, start=1):
-            page.column_dimensions[get_column_letter(at)].width = column.width
+            page.column_dimensions[name_column(at)].width = column.width
         page.append([_make_cell(page, "heading", column.label) for column in sheet.columns])
         linked = MOST_LINKS // max(1, sum(column.kind == "link" for column in sheet.columns))
         for line, row in enumerate(sheet.rows):
@@ -110,15 +111,23 @@ def xlsx_to_read(sheets: Sequence[Sheet], *, title: str, notes: Sequence[str], n
 
 
 def _make_cell(page: Worksheet, kind: str, value: Value) -> OfficeCell:
+    from openpyxl.cell import WriteOnlyCell
+
     cell = WriteOnlyCell(page)
     _write_value(cell, value)
     if kind == "heading":
-        cell.font, cell.fill = Font(bold=True), _HEADER
+        _mark_heading(cell)
     elif kind == "date":
         cell.number_format = "dd/mm/yyyy"
     elif kind == "link" and value:
         cell.hyperlink, cell.style = str(value), "Hyperlink"
     return cell
+
+
+def _mark_heading(cell: OfficeCell) -> None:
+    from openpyxl.styles import Font, PatternFill
+
+    cell.font, cell.fill = Font(bold=True), PatternFill("solid", fgColor=_HEADER)
 
 
 def _sheet_name(name: str) -> str:
@@ -127,13 +136,15 @@ def _sheet_name(name: str) -> str:
 
 
 def _write_sheet(page: Worksheet, sheet: Sheet) -> None:
-    page.freeze_panes = "A2"
+    from openpyxl.styles import Alignment, PatternFill, Protection
+
+    page.freeze_panes, locked = "A2", PatternFill("solid", fgColor=_LOCKED)
     for at, column in enumerate(sheet.columns, start=1):
         head = page.cell(1, at)
         _write_value(head, column.label)
-        head.font, head.fill = Font(bold=True), _HEADER
+        _mark_heading(head)
         head.alignment = Alignment(wrap_text=True, vertical="top")
-        whole = page.column_dimensions[get_column_letter(at)]
+        whole = page.column_dimensions[name_column(at)]
         whole.width, whole.protection = column.width, Protection(locked=column.is_locked)
     for line, row in enumerate(sheet.rows, start=2):
         for at, (column, value) in enumerate(zip(sheet.columns, row, strict=True), start=1):
@@ -142,7 +153,7 @@ def _write_sheet(page: Worksheet, sheet: Sheet) -> None:
             cell.alignment = Alignment(wrap_text=True, vertical="top")
             cell.protection = Protection(locked=column.is_locked)
             if column.is_locked:
-                cell.fill = _LOCKED
+                cell.fill = locked
             if column.kind == "date":
                 cell.number_format = "dd/mm/yyyy"
     page.auto_filter.ref = page.dimensions
@@ -171,17 +182,19 @@ def _write_value(cell: OfficeCell, value: Value) -> None:
 
 def _offer_words(page: Worksheet, sheet: Sheet, lists: Worksheet) -> None:
     """Offer the words of each column that has some; they stand on a hidden sheet, for a list in place is cut at 255."""
+    from openpyxl.worksheet.datavalidation import DataValidation
+
     for at, column in enumerate(sheet.columns, start=1):
         if not column.choices:
             continue
         kept = 1 if lists.max_column == 1 and lists.cell(1, 1).value is None else lists.max_column + 1
         for line, choice in enumerate(column.choices, start=1):
             _write_value(lists.cell(line, kept), choice)
-        letter = get_column_letter(kept)
+        letter = name_column(kept)
         offered = DataValidation(
             type="list", formula1=f"listas!${letter}$1:${letter}${len(column.choices)}", allow_blank=True
         )
         offered.errorStyle, offered.showErrorMessage = "warning", True
-        here = get_column_letter(at)
+        here = name_column(at)
         offered.add(f"{here}2:{here}{len(sheet.rows) + 1 + SPARE}")
         page.add_data_validation(offered)

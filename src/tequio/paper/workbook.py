@@ -5,17 +5,16 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, time
 from decimal import Decimal, InvalidOperation
 from functools import cached_property
 
 from lxml import etree
 from lxml.etree import _Element as Element
-from openpyxl.styles.numbers import BUILTIN_FORMATS, is_date_format
-from openpyxl.utils import get_column_letter
-from openpyxl.utils.datetime import CALENDAR_MAC_1904, CALENDAR_WINDOWS_1900, from_excel
 
+from tequio.kit.ordinal import name_column
 from tequio.kit.superscripts import LEVEL, SHIFTS, Position, apply_cell_font, spell_runs
+from tequio.paper import cell_dates
 from tequio.paper.package import Package, Unreadable, attribute, local_name, main_part, parse, relations, whole_number
 
 MOST_SHEETS = 100
@@ -48,7 +47,7 @@ class Cell:
     @property
     def place(self) -> str:
         """Return the coordinate, as B7."""
-        return f"{get_column_letter(self.column)}{self.row}"
+        return f"{name_column(self.column)}{self.row}"
 
     @property
     def text(self) -> str:
@@ -141,7 +140,7 @@ class _Reader:
         self.percents: set[int] = set()
         self.crossed: list[bool] = []
         self._read_styles()
-        self.epoch = CALENDAR_WINDOWS_1900
+        self.epoch = cell_dates.WINDOWS
         self.left = MOST_CELLS
 
     def read(self) -> Workbook:
@@ -149,7 +148,7 @@ class _Reader:
         names: dict[str, str] = {}
         for part in self.root:
             if local_name(part) == "workbookPr" and attribute(part, "date1904") in ("1", "true"):
-                self.epoch = CALENDAR_MAC_1904
+                self.epoch = cell_dates.MAC
             elif local_name(part) == "definedNames":
                 names = {attribute(each, "name") or "": _stripped_text(each) for each in part}
             elif local_name(part) == "sheets":
@@ -175,7 +174,7 @@ class _Reader:
     def _read_styles(self) -> None:
         """Learn of each style whether it shows its number as a date, and whether it crosses its words out."""
         root = self._find_part("styles")
-        formats = dict(BUILTIN_FORMATS)
+        formats = cell_dates.list_formats()
         fonts: list[bool] = []
         shifts: dict[int, int] = {}
         for part in root if root is not None else ():
@@ -188,7 +187,7 @@ class _Reader:
                 shifts = dict(enumerate(map(_read_shift, part)))
             elif local_name(part) == "cellXfs":
                 codes = [formats.get(whole_number(attribute(each, "numFmtId")), "") for each in part]
-                self.dated = [_is_date(code) for code in codes]
+                self.dated = [cell_dates.is_date(code) for code in codes]
                 self.monthly = {at for at, code in enumerate(codes) if self.dated[at] and "d" not in _list_signs(code)}
                 self.percents = {at for at, code in enumerate(codes) if "%" in _list_signs(code)}
                 used = [whole_number(attribute(each, "fontId")) for each in part]
@@ -284,7 +283,7 @@ class _Reader:
         if kind == "b":
             return written.strip() in ("1", "true")
         if kind == "d":
-            return _read_iso_date(written.strip())
+            return cell_dates.read_iso(written.strip())
         return self._read_number(written.strip(), style)
 
     def _read_number(self, written: str, style: int) -> Value:
@@ -297,35 +296,8 @@ class _Reader:
         if not value.is_finite() or abs(value.adjusted()) > 320:
             return written
         if 0 <= style < len(self.dated) and self.dated[style]:
-            return _date_of_serial(value, self.epoch)
+            return cell_dates.read_serial(value, self.epoch)
         return value
-
-
-def _date_of_serial(value: Decimal, epoch: datetime) -> Value:
-    """Turn a serial number into what it shows; one that no calendar has stays a number."""
-    try:
-        found = from_excel(float(value), epoch)
-    except (ValueError, OverflowError, TypeError, ArithmeticError):
-        return value
-    if isinstance(found, timedelta):
-        return value
-    if isinstance(found, datetime):
-        found = found.replace(microsecond=0)
-        return found.date() if found.time() == time() else found
-    return found if isinstance(found, date | time) else value
-
-
-def _read_iso_date(written: str) -> Value:
-    try:
-        found = datetime.fromisoformat(written)
-    except ValueError:
-        return written or None
-    return found.date() if found.time() == time() and "T" not in written else found
-
-
-def _is_date(code: str | None) -> bool:
-    """Say whether a format shows a date. A code as long as no one writes would only make the check slow."""
-    return bool(code) and len(code or "") <= 255 and bool(is_date_format(code))
 
 
 def _list_signs(code: str | None) -> str:

@@ -28,7 +28,6 @@ from tequio.record import queries as record
 from tequio.web.api import (
     ID,
     ONE_ID,
-    REFUSALS,
     Listed,
     Newest,
     Paging,
@@ -159,7 +158,7 @@ class Commitments(Paging):
     goal: int | None = Field(None, ge=1, le=17, description="Only those that serve this Sustainable Development Goal")
 
 
-@router.get("/plans", response={200: Listed[PlanOut], **REFUSALS}, summary="Action plans", url_name="plans")
+@router.get("/plans", response=Listed[PlanOut], summary="Action plans", url_name="plans")
 def plans(request: HttpRequest, response: HttpResponse, asked: Query[Plans]) -> Any:
     """List the published plans."""
     found = filter_rows(plans_visible_to(SYSTEM), asked, jurisdiction="jurisdiction__public_id")
@@ -168,16 +167,14 @@ def plans(request: HttpRequest, response: HttpResponse, asked: Query[Plans]) -> 
     return page_by_id(request, response, found, asked, lambda rows: _describe_plans(request, rows))
 
 
-@router.get("/plans/{id}", response={200: PlanWhole, **REFUSALS}, summary="One plan", url_name="plan")
+@router.get("/plans/{id}", response=PlanWhole, summary="One plan", url_name="plan")
 def plan(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one published plan."""
     found = get_object_or_404(plans_visible_to(SYSTEM).select_related("predecessor"), public_id=id)
     return PlanWhole(**_describe_plans(request, [found])[0].model_dump(), now=plan_document(found))
 
 
-@router.get(
-    "/commitments", response={200: Listed[CommitmentOut], **REFUSALS}, summary="Commitments", url_name="commitments"
-)
+@router.get("/commitments", response=Listed[CommitmentOut], summary="Commitments", url_name="commitments")
 def commitments(request: HttpRequest, response: HttpResponse, asked: Query[Commitments]) -> Any:
     """List the published commitments."""
     found = filter_rows(
@@ -191,9 +188,7 @@ def commitments(request: HttpRequest, response: HttpResponse, asked: Query[Commi
     return page_by_id(request, response, found, asked, lambda rows: _describe_commitments(request, rows))
 
 
-@router.get(
-    "/commitments/{id}", response={200: CommitmentWhole, **REFUSALS}, summary="One commitment", url_name="commitment"
-)
+@router.get("/commitments/{id}", response=CommitmentWhole, summary="One commitment", url_name="commitment")
 def commitment(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one published commitment with its whole public text."""
     found = get_object_or_404(_public_commitments(), public_id=id)
@@ -207,18 +202,14 @@ def commitment(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     )
 
 
-@router.get(
-    "/versions", response={200: Listed[TextVersionOut], **REFUSALS}, summary="Versions of texts", url_name="versions"
-)
+@router.get("/versions", response=Listed[TextVersionOut], summary="Versions of texts", url_name="versions")
 def versions(request: HttpRequest, response: HttpResponse, asked: Query[Versions]) -> Any:
     """List every version of the texts of published plans and commitments, the oldest first, with its reason."""
     found = filter_rows(versions_of_public_texts(), asked, plan="plan__public_id", commitment="commitment__public_id")
     return page_by_number(request, response, found, asked, lambda rows: _describe_versions(request, rows))
 
 
-@router.get(
-    "/reviews", response={200: Listed[ReviewOut], **REFUSALS}, summary="Drafts to comment on", url_name="reviews"
-)
+@router.get("/reviews", response=Listed[ReviewOut], summary="Drafts to comment on", url_name="reviews")
 def reviews(request: HttpRequest, response: HttpResponse, asked: Query[Paging]) -> Any:
     """List the drafts that were opened to public review, the oldest first."""
     return page_by_id(request, response, public_reviews(), asked, lambda rows: _describe_reviews(request, rows))

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class HandoverTaken(Trace):
     """The list of what an office hands over was taken out, in some form."""
 
@@ -22,7 +19,6 @@ class HandoverTaken(Trace):
     count: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class LaunchStepSaved(Trace):
     """A step of a plan's guided launch was done."""
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -15,7 +13,6 @@ _TEXT = Text(says={name: name for name in ("title", "convener", "objective", "re
 _TERM = {name: name for name in ("opens_at", "closes_at", "time_zone", "is_extensible")}
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallDrafted(Trace):
     """Somebody wrote a call, or changed one that is not public yet."""
 
@@ -23,7 +20,6 @@ class CallDrafted(Trace):
     sentence = _("%(actor)s wrote the draft of a call for practices.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallDeleted(Trace):
     """A call that was never public was deleted."""
 
@@ -31,7 +27,6 @@ class CallDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a call for practices.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallPublished(Fact):
     """A call is public. `closes_at` is the last second that enters; both instants are RFC 3339.
 
@@ -55,7 +50,6 @@ class CallPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallCorrected(Fact):
     """The words of a public call were corrected; its text holds the reason."""
 
@@ -67,7 +61,6 @@ class CallCorrected(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallExtended(Fact):
     """A call that allowed it closes later; its text holds the reason."""
 
@@ -80,7 +73,6 @@ class CallExtended(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallCancelled(Fact):
     """A call ended for good without results; its text holds the reason."""
 
@@ -92,7 +84,6 @@ class CallCancelled(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallPassedOn(PassedOn):
     """A successor runs a call, under the same bases."""
 

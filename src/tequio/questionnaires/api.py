@@ -20,7 +20,6 @@ from tequio.record import queries as record
 from tequio.web.api import (
     ID,
     ONE_ID,
-    REFUSALS,
     Listed,
     Newest,
     Paging,
@@ -73,7 +72,7 @@ class Responses(Paging):
 add_list(router, QUESTIONNAIRES)
 
 
-@router.get("/responses", response={200: Listed[ResponseOut], **REFUSALS}, summary="Answers", url_name="responses")
+@router.get("/responses", response=Listed[ResponseOut], summary="Answers", url_name="responses")
 def responses(request: HttpRequest, response: HttpResponse, asked: Query[Responses]) -> Any:
     """List what institutions answered to questionnaires whose answers are public."""
     where = {"questionnaire": "version__questionnaire__public_id", "institution": "institution__public_id"}
@@ -81,7 +80,7 @@ def responses(request: HttpRequest, response: HttpResponse, asked: Query[Respons
     return page_by_id(request, response, found, asked, lambda rows: _describe_responses(request, rows))
 
 
-@router.get("/responses/{id}", response={200: ResponseOut, **REFUSALS}, summary="One of them", url_name="response")
+@router.get("/responses/{id}", response=ResponseOut, summary="One of them", url_name="response")
 def response(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give what one institution answered."""
     return _describe_responses(request, [get_object_or_404(_public_responses(), public_id=id)])[0]

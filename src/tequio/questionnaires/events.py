@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -11,7 +9,6 @@ from tequio.kit.shown import SUBJECT, Plus, Shown, at, just, tenant
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class QuestionnaireDrafted(Trace):
     """Somebody opened a questionnaire, or changed its title, purpose or audience."""
 
@@ -19,7 +16,6 @@ class QuestionnaireDrafted(Trace):
     sentence = _("%(actor)s drafted a questionnaire.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class QuestionnaireDeleted(Trace):
     """A questionnaire that was never published was deleted."""
 
@@ -27,7 +23,6 @@ class QuestionnaireDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a questionnaire.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class VersionDeleted(Trace):
     """The next version of a questionnaire was deleted before anybody published it."""
 
@@ -37,7 +32,6 @@ class VersionDeleted(Trace):
     number: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class QuestionsChanged(Trace):
     """Somebody changed the questions of a version that nobody has published yet."""
 
@@ -47,7 +41,6 @@ class QuestionsChanged(Trace):
     number: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class VersionPublished(Fact):
     """A version was frozen: `text` is the SHA-256 of its canonical JSON."""
 
@@ -74,7 +67,6 @@ class VersionPublished(Fact):
     questions: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class QuestionnaireClosed(Fact):
     """The questionnaire takes no more answers."""
 
@@ -86,7 +78,6 @@ class QuestionnaireClosed(Fact):
     responses: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class SurveyClosed(Fact):
     """A questionnaire takes no more answers, and too few people gave one for QuestionnaireClosed to count them."""
 
@@ -96,7 +87,6 @@ class SurveyClosed(Fact):
     shown = (Shown("questionnaires", says={"state": just("closed")}),)
 
 
-@dataclass(frozen=True, kw_only=True)
 class AnsweringRulesSet(Trace):
     """Coordination said how many responses one address may begin."""
 
@@ -104,7 +94,6 @@ class AnsweringRulesSet(Trace):
     sentence = _("%(actor)s changed the limit of answers from one connection.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class QuestionnaireReopened(Fact):
     """The questionnaire takes answers again."""
 
@@ -116,7 +105,6 @@ class QuestionnaireReopened(Fact):
     number: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResponseSaved(Trace):
     """Somebody began to answer, or saved part of what they answer."""
 
@@ -127,7 +115,6 @@ class ResponseSaved(Trace):
     answers: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResponseReceived(Trace):
     """Somebody sent answers that are not public."""
 
@@ -138,7 +125,6 @@ class ResponseReceived(Trace):
     answers: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetTakenBack(Trace):
     """Whoever typed in a sheet of paper deleted it, soon after."""
 
@@ -148,7 +134,6 @@ class SheetTakenBack(Trace):
     response: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResponseSubmitted(Fact):
     """An institution sent answers that are public: `text` is the SHA-256 of their canonical JSON."""
 

@@ -14,7 +14,7 @@ from ninja import Field, P, PathEx, Query, Router, Schema
 from tequio.record import queries
 from tequio.record.models import Entry
 from tequio.tlog import merkle
-from tequio.web.api import MOST_PER_PAGE, REFUSALS, URN, Listed, Logged, build_page, standing_fields
+from tequio.web.api import MOST_PER_PAGE, URN, Listed, Logged, build_page, standing_fields
 
 router = Router(tags=["record"])
 ROUTERS = (router,)
@@ -50,9 +50,7 @@ class Entries(Schema):
     tenant: str = Field("", max_length=160, pattern=f"^$|{URN}", description="Only of this place (urn)")
 
 
-@router.get(
-    "/entries", response={200: Listed[EntryOut], **REFUSALS}, summary="Entries of the record", url_name="entries"
-)
+@router.get("/entries", response=Listed[EntryOut], summary="Entries of the record", url_name="entries")
 def entries(request: HttpRequest, response: HttpResponse, asked: Query[Entries]) -> Any:
     """List the entries of the public record, the oldest first."""
     rows = queries.entries_after(asked.after, type=asked.type, subject=asked.subject, tenant=asked.tenant)[
@@ -63,7 +61,7 @@ def entries(request: HttpRequest, response: HttpResponse, asked: Query[Entries])
     )
 
 
-@router.get("/entries/{entry_id}", response={200: EntryOut, **REFUSALS}, summary="One entry", url_name="entry")
+@router.get("/entries/{entry_id}", response=EntryOut, summary="One entry", url_name="entry")
 def entry(request: HttpRequest, entry_id: PathEx[str, P(pattern=_UUID)]) -> Any:
     """Give one entry of the record."""
     found = queries.entry(entry_id)

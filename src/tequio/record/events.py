@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
@@ -13,7 +12,6 @@ from tequio.kit.topic import Topic
 from tequio.record.vocab import Basis
 
 
-@dataclass(frozen=True, kw_only=True)
 class LogOpened(Fact):
     """A log begins. `key` verifies it; `previous` is the last signed checkpoint of the log before it.
 
@@ -30,7 +28,6 @@ class LogOpened(Fact):
     previous: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class CopyFound(Fact):
     """A copy of this site signed another history of the log before this one, with its key: both last checkpoints."""
 
@@ -44,7 +41,6 @@ class CopyFound(Fact):
     theirs: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class KeyAdded(Fact):
     """Checkpoints are signed with one more key from here on."""
 
@@ -56,7 +52,6 @@ class KeyAdded(Fact):
     key: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class KeyRetired(Fact):
     """Checkpoints are no longer signed with a key."""
 
@@ -68,7 +63,6 @@ class KeyRetired(Fact):
     key: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PolicyChanged(Fact):
     """These witnesses watch the log, and so many of them are enough."""
 
@@ -81,7 +75,6 @@ class PolicyChanged(Fact):
     quorum: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PartnerNamed(Fact):
     """Another installation cosigns the log, with this key from here on. It counts in no quorum."""
 
@@ -94,7 +87,6 @@ class PartnerNamed(Fact):
     key: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PartnerRetired(Fact):
     """Another installation cosigns the log no longer."""
 
@@ -107,7 +99,6 @@ class PartnerRetired(Fact):
     key: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class EntryErased(Fact):
     """The personal values of an earlier entry were erased. Its bytes and its proof stay."""
 
@@ -122,7 +113,6 @@ class EntryErased(Fact):
     basis: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SnapshotTaken(Fact):
     """The newest entry of each subject among the first `size`, as the root of a tree over the sorted list of them."""
 

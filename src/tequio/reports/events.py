@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -15,7 +13,6 @@ _DATED = ("first_on", "last_on", "issued_on", "data_on", "record_size")
 _TEXT = Text(says={name: name for name in (*_SAID, *_DATED)})
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReportDrafted(Trace):
     """Somebody began a report, or changed its details, its chapters or its words."""
 
@@ -23,7 +20,6 @@ class ReportDrafted(Trace):
     sentence = _("%(actor)s worked on the draft of a report.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class DataGathered(Trace):
     """The data of a draft were asked for, came further, or arrived."""
 
@@ -31,7 +27,6 @@ class DataGathered(Trace):
     sentence = _("%(actor)s updated the data of a report.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReportDeleted(Trace):
     """A report that was never public was deleted."""
 
@@ -39,7 +34,6 @@ class ReportDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a report.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReportPublished(Fact):
     """A version of a report is public, as long as the commitment or the plan that it stands `under`, if any.
 
@@ -68,7 +62,6 @@ class ReportPublished(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReportWithdrawn(Fact):
     """A report is read no more. Its `title` stays and `why`, cited by SHA-256, as long as what it stands `under`.
 

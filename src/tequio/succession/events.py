@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -23,7 +22,6 @@ def _listed_as(state: SuccessionState) -> tuple[Shown, ...]:
     )
 
 
-@dataclass(frozen=True, kw_only=True)
 class SuccessionDrafted(Trace):
     """Somebody wrote down a decree and its successors, or changed them before they were public."""
 
@@ -31,7 +29,6 @@ class SuccessionDrafted(Trace):
     sentence = _("%(actor)s prepared a succession.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SuccessionDeleted(Trace):
     """A succession that was never public was deleted."""
 
@@ -39,7 +36,6 @@ class SuccessionDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a succession.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class HoldingsAllotted(Trace):
     """Somebody chose which successor gets what."""
 
@@ -47,7 +43,6 @@ class HoldingsAllotted(Trace):
     sentence = _("%(actor)s chose which successor gets what.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class LeftoversPassed(Trace):
     """What named an institution after its end went to who answers for it; each room stated its own."""
 
@@ -57,7 +52,6 @@ class LeftoversPassed(Trace):
     count: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class SuccessionAnnounced(Fact):
     """An institution will end on a day."""
 
@@ -72,7 +66,6 @@ class SuccessionAnnounced(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SuccessionEnacted(Fact):
     """An institution ended, and all that it held has passed on."""
 
@@ -87,7 +80,6 @@ class SuccessionEnacted(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SuccessionCalledOff(Fact):
     """What was announced will not happen; `why` is the SHA-256 of the reason, which is published beside it."""
 
@@ -100,7 +92,6 @@ class SuccessionCalledOff(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CitationCorrected(Fact):
     """The decree of a public succession is cited otherwise; `why` is the SHA-256 of the reason."""
 

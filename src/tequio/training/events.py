@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -13,7 +11,6 @@ from tequio.kit.topic import Topic
 _TEXT = Text(says={name: name for name in ("jurisdiction", "title", "year", "purpose", "stages")})
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkshopWritten(Trace):
     """Somebody wrote down a workshop or its programme, or changed either."""
 
@@ -21,7 +18,6 @@ class WorkshopWritten(Trace):
     sentence = _("%(actor)s wrote a workshop or its programme.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CycleDrafted(Trace):
     """Somebody wrote down a cycle, or changed one that is not public yet."""
 
@@ -29,7 +25,6 @@ class CycleDrafted(Trace):
     sentence = _("%(actor)s wrote down a training cycle.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CycleDeleted(Trace):
     """A cycle that was never public was deleted."""
 
@@ -37,7 +32,6 @@ class CycleDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a training cycle.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CyclePublished(Fact):
     """A cycle and its stages are public."""
 
@@ -49,7 +43,6 @@ class CyclePublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CycleCorrected(Fact):
     """A public cycle was corrected; `why` is the SHA-256 of the reason."""
 

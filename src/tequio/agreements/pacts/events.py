@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -24,7 +22,6 @@ def _show_in(where: str, *fields: str) -> tuple[Shown, ...]:
 _PACT = _show_in("pacts", *PACT_FIELDS, *PACT_LINKS, "parties", "promises")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PactPrepared(Trace):
     """Something changed in an agreement or a template that is not public."""
 
@@ -32,7 +29,6 @@ class PactPrepared(Trace):
     sentence = _("%(actor)s worked on a data agreement, or on its template.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PactDeleted(Trace):
     """An agreement that nobody was asked to sign, or a template that was never approved, was deleted."""
 
@@ -40,7 +36,6 @@ class PactDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a data agreement, or of its template.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PartyReminded(Trace):
     """A party without an account was told what is due."""
 
@@ -48,7 +43,6 @@ class PartyReminded(Trace):
     sentence = _("%(actor)s reminded a party of the data that it promised.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PactTemplateApproved(Fact):
     """A place has a new version of the words of its agreements."""
 
@@ -60,7 +54,6 @@ class PactTemplateApproved(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PactEnacted(Fact):
     """Every party signed the PDF that `sha256` names."""
 
@@ -73,7 +66,6 @@ class PactEnacted(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PromiseLinked(Fact):
     """A promise is kept by a `dataset` of the catalogue, or by none any more."""
 
@@ -86,7 +78,6 @@ class PromiseLinked(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PactEnded(Fact):
     """An agreement ran out or, with a reason that its text holds, was ended early."""
 
@@ -99,7 +90,6 @@ class PactEnded(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PactPassedOn(PassedOn):
     """A successor owes what a party promised; the agreement stays as it was signed."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
@@ -13,7 +12,6 @@ from tequio.kit.topic import Topic
 from tequio.record.vocab import Basis
 
 
-@dataclass(frozen=True, kw_only=True)
 class ArkContinued(Fact):
     """An institution goes on from an ark, cited by the SHA-256 of its manifest. Nobody else's consent is stated."""
 
@@ -27,7 +25,6 @@ class ArkContinued(Fact):
     old_site: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RelicErased(Fact):
     """A page or a file that came in an ark is no longer kept. `address` is the SHA-256 of where it stood."""
 
@@ -41,7 +38,6 @@ class RelicErased(Fact):
     basis: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RelicErasedAgain(Trace):
     """An older backup brought back what was erased."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -22,7 +21,6 @@ DESCRIPTION = Text(
 )
 
 
-@dataclass(frozen=True, kw_only=True)
 class DatasetDrafted(Trace):
     """Somebody described a dataset, or changed one that is not public yet."""
 
@@ -30,7 +28,6 @@ class DatasetDrafted(Trace):
     sentence = _("%(actor)s described a dataset.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class DatasetDeleted(Trace):
     """A dataset that was never public was deleted, with its files."""
 
@@ -38,7 +35,6 @@ class DatasetDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a dataset.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class DatasetCorrected(Fact):
     """What is said of a public dataset was corrected; `why` is the SHA-256 of the reason, which stands beside it."""
 
@@ -52,7 +48,6 @@ class DatasetCorrected(Fact):
     due_on: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class DatasetWithdrawn(Fact):
     """A dataset left the catalogue with all its versions; its page stays, with the reason that `why` cites."""
 
@@ -64,7 +59,6 @@ class DatasetWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CatalogueRulesSet(Trace):
     """A place decided how large the files of its datasets may be."""
 
@@ -72,7 +66,6 @@ class CatalogueRulesSet(Trace):
     sentence = _("%(actor)s changed the rules of the catalogue.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class DatasetPassedOn(PassedOn):
     """A successor publishes a dataset from here on; its earlier versions keep their credit."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date, datetime
 from functools import partial
 from typing import Any
@@ -42,7 +41,6 @@ _CONTENTS = Text(
 _FALLEN_BACK = Shown("datasets", says={"version": "current", "due_on": "due_on", "updated_at": "updated_at"})
 
 
-@dataclass(frozen=True, kw_only=True)
 class VersionKept(Trace):
     """A file became a version, which waits to be published."""
 
@@ -50,7 +48,6 @@ class VersionKept(Trace):
     sentence = _("%(actor)s prepared a version of a dataset.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class VersionDiscarded(Trace):
     """A version that was never public was deleted, with its files."""
 
@@ -58,7 +55,6 @@ class VersionDiscarded(Trace):
     sentence = _("%(actor)s discarded a version of a dataset.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ColumnsDescribed(Trace):
     """Somebody said what the columns mean of a version that is not public yet."""
 
@@ -66,7 +62,6 @@ class ColumnsDescribed(Trace):
     sentence = _("%(actor)s described the columns of a dataset.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class VersionPublished(Fact):
     """A version is public, and so its dataset, as `text` describes it. The first files cited are Parquet and CSV."""
 
@@ -106,7 +101,6 @@ class VersionPublished(Fact):
     due_on: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class ColumnsCorrected(Fact):
     """The dictionary of a public version was corrected, and none of its rows; `why` is the SHA-256 of the reason."""
 
@@ -121,7 +115,6 @@ class ColumnsCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class VersionWithdrawn(Fact):
     """The rows of a version are served no more; its page stays, with the reason that `why` is the SHA-256 of."""
 
@@ -146,7 +139,6 @@ class VersionWithdrawn(Fact):
     due_on: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class VersionErased(Fact):
     """All that a version held was erased; its hash stays, and the reason that `why` is the SHA-256 of.
 

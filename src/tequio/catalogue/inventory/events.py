@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from typing import Any, ClassVar
@@ -54,7 +53,6 @@ def _show_each(*, has_text: bool = True, **how: Any) -> tuple[Shown, ...]:
     )
 
 
-@dataclass(frozen=True, kw_only=True)
 class LineDrafted(Trace):
     """Somebody wrote down a line, or changed one that is not public yet."""
 
@@ -62,7 +60,6 @@ class LineDrafted(Trace):
     sentence = _("%(actor)s wrote a draft about the data of the place.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinesDrafted(Trace):
     """Many lines were written down at once: those of a spreadsheet, or the default attributes."""
 
@@ -73,7 +70,6 @@ class LinesDrafted(Trace):
     lines: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class DraftsSettled(Trace):
     """Many drafts were published or deleted at once."""
 
@@ -83,7 +79,6 @@ class DraftsSettled(Trace):
     lines: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class LineDeleted(Trace):
     """A line that was never public was deleted."""
 
@@ -91,7 +86,6 @@ class LineDeleted(Trace):
     sentence = _("%(actor)s deleted a draft about the data of the place.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinePublished(Fact):
     """A line is public; `text` is the SHA-256 of its canonical JSON."""
 
@@ -105,7 +99,6 @@ class LinePublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LineCorrected(Fact):
     """A public line was corrected; `why` is the SHA-256 of the reason, which is published beside it."""
 
@@ -120,7 +113,6 @@ class LineCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LineWithdrawn(Fact):
     """A line left its list; its page stays, with the reason that `why` is the SHA-256 of."""
 
@@ -134,7 +126,6 @@ class LineWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class WantOpened(Fact):
     """Some data are wanted: by whoever wrote a `contribution`, or by a `holding`."""
 
@@ -159,7 +150,6 @@ class WantOpened(Fact):
     contribution: str | None = None
 
 
-@dataclass(frozen=True, kw_only=True)
 class WantAddressed(Fact):
     """Another institution answers for some wanted data."""
 
@@ -171,7 +161,6 @@ class WantAddressed(Fact):
     institution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class WantAnswered(Fact):
     """An office said what becomes of some wanted data; `answer` is the SHA-256 of its words."""
 
@@ -193,7 +182,6 @@ class WantAnswered(Fact):
     answer: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SupportCounted(Trace):
     """Somebody supported some wanted data, or took that back. It names no office and no account."""
 
@@ -203,7 +191,6 @@ class SupportCounted(Trace):
     is_given: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinePassedOn(PassedOn):
     """A public line names the successor of its institution."""
 
@@ -215,7 +202,6 @@ class LinePassedOn(PassedOn):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class WantPassedOn(PassedOn):
     """A successor answers for some wanted data, and owes what was promised."""
 

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class TokenMade(Trace):
     """A program may send files for a dataset; `machine` is the token's public id."""
 
@@ -20,7 +17,6 @@ class TokenMade(Trace):
     publishes: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class TokenUsed(Trace):
     """A token opened; stated once a minute at most."""
 
@@ -30,7 +26,6 @@ class TokenUsed(Trace):
     machine: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class TokenRevoked(Trace):
     """A token opens no more."""
 
@@ -40,7 +35,6 @@ class TokenRevoked(Trace):
     machine: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SourceSet(Trace):
     """From where a dataset is fetched, and how, was said or changed."""
 
@@ -52,7 +46,6 @@ class SourceSet(Trace):
     publishes: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class SourcePaused(Trace):
     """An address is not fetched until somebody says so."""
 
@@ -60,7 +53,6 @@ class SourcePaused(Trace):
     sentence = _("%(actor)s paused the fetching of a dataset.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class FetchAsked(Trace):
     """An address is fetched at once, and on its schedule from then on."""
 
@@ -68,7 +60,6 @@ class FetchAsked(Trace):
     sentence = _("%(actor)s had a dataset fetched at once.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SourceFetched(Trace):
     """An address was fetched, well or not."""
 
@@ -78,7 +69,6 @@ class SourceFetched(Trace):
     outcome: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SourceRemoved(Trace):
     """An address was forgotten."""
 
@@ -86,7 +76,6 @@ class SourceRemoved(Trace):
     sentence = _("%(actor)s removed the address from which a dataset was fetched.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PublishedUnattended(Trace):
     """No person looked at the version that was published with this."""
 

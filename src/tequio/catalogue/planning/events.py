@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -14,7 +12,6 @@ from tequio.kit.topic import Topic
 _TEXT = Text(says={name: name for name in ("institution", "year", "published_on", "due_on", "lines")})
 
 
-@dataclass(frozen=True, kw_only=True)
 class PublicationPlanDrafted(Trace):
     """Somebody began a plan, or changed what is not public of one."""
 
@@ -22,7 +19,6 @@ class PublicationPlanDrafted(Trace):
     sentence = _("%(actor)s worked on a publication plan.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PublicationPlanDeleted(Trace):
     """A plan that was never public was deleted."""
 
@@ -30,7 +26,6 @@ class PublicationPlanDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a publication plan.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PlanDeadlineChanged(Trace):
     """A place chose by which day of the year plans are published; each plan's text holds the day that it had."""
 
@@ -38,7 +33,6 @@ class PlanDeadlineChanged(Trace):
     sentence = _("%(actor)s changed by when publication plans are due.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PublicationPlanPublished(Fact):
     """What an institution will publish in a year is public."""
 
@@ -52,7 +46,6 @@ class PublicationPlanPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PublicationPlanCorrected(Fact):
     """A line of a public plan was added, changed or removed; `why` is the SHA-256 of the reason."""
 
@@ -65,7 +58,6 @@ class PublicationPlanCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PublicationPlanWithdrawn(Fact):
     """A plan left the list; its page stays, with its lines and the reason that `why` is the SHA-256 of."""
 
@@ -77,7 +69,6 @@ class PublicationPlanWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PublicationPlanPassedOn(PassedOn):
     """A successor owes what a publication plan promised."""
 

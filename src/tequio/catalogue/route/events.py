@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class RouteChanged(Trace):
     """A place added, reworded or removed a step of its route; `step` is its code."""
 
@@ -19,7 +16,6 @@ class RouteChanged(Trace):
     step: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class StepAssigned(Trace):
     """Somebody said who sees to a step of a dataset, and by when."""
 
@@ -29,7 +25,6 @@ class StepAssigned(Trace):
     step: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class StepTicked(Trace):
     """Somebody said that a step of the place is done for a dataset, or took that back."""
 

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReuseProposed(Trace):
     """Somebody told of something made with a dataset; `reuse` is its public id."""
 
@@ -20,7 +17,6 @@ class ReuseProposed(Trace):
     reuse: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReuseDeclined(Trace):
     """A reuse that was never public was deleted."""
 
@@ -30,7 +26,6 @@ class ReuseDeclined(Trace):
     reuse: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReuseAccepted(Fact):
     """A reuse is public; `text` is the SHA-256 of its title and its address, each on a line."""
 
@@ -43,7 +38,6 @@ class ReuseAccepted(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReuseRemoved(Fact):
     """A reuse is public no more, and its words are gone."""
 

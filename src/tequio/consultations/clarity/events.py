@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -12,7 +10,6 @@ from tequio.kit.shown import Shown, tenant
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class ClaritySurveyPublished(Fact):
     """A survey is public, says something else, closed or opened again. `title` and any `address` are SHA-256."""
 
@@ -34,7 +31,6 @@ class ClaritySurveyPublished(Fact):
     is_open: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class ClarityRated(Trace):
     """A reader answered; what they said is not noted."""
 
@@ -42,7 +38,6 @@ class ClarityRated(Trace):
     sentence = _("%(actor)s said how plain a text is.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SurveyPassedOn(PassedOn):
     """A successor keeps a survey of plain language."""
 

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class OriginLinked(Fact):
     """A public commitment comes from a gathering, or from one of its tables."""
 
@@ -23,7 +20,6 @@ class OriginLinked(Fact):
     table: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class OriginUnlinked(Fact):
     """It is no longer said that a public commitment comes from a gathering, or from one of its tables."""
 
@@ -36,7 +32,6 @@ class OriginUnlinked(Fact):
     table: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class OriginDrafted(Trace):
     """A commitment that is not public was linked to a gathering, or that was taken back."""
 
@@ -48,7 +43,6 @@ class OriginDrafted(Trace):
     is_linked: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringAttached(Fact):
     """A public gathering is part of this public consultation from here on, or of none."""
 
@@ -60,7 +54,6 @@ class GatheringAttached(Fact):
     consultation: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class AttachmentDrafted(Trace):
     """A gathering was made part of a consultation, or of none, while one of the two is not public."""
 
@@ -70,7 +63,6 @@ class AttachmentDrafted(Trace):
     consultation: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class TablesConsolidated(Trace):
     """A document was begun with what the tables of a gathering say."""
 

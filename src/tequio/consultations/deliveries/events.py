@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -13,7 +12,6 @@ from tequio.kit.shown import Shown, tenant
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProgrammePublished(Fact):
     """Beneficiaries may confirm the deliveries of a programme until a day. `title` and `support` are SHA-256."""
 
@@ -35,7 +33,6 @@ class ProgrammePublished(Fact):
     closes_on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class DeliveriesStated(Fact):
     """How many deliveries the institution says that it made, in all."""
 
@@ -47,7 +44,6 @@ class DeliveriesStated(Fact):
     deliveries: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class DeliveryConfirmed(Trace):
     """Somebody answered about a delivery; neither which nor what is noted."""
 
@@ -55,7 +51,6 @@ class DeliveryConfirmed(Trace):
     sentence = _("%(actor)s answered about a delivery.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class DeliveriesErased(Trace):
     """The folios, codes and comments of a programme ran out of their time."""
 
@@ -63,7 +58,6 @@ class DeliveriesErased(Trace):
     sentence = _("%(actor)s erased the folios and comments of a programme.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProgrammePassedOn(PassedOn):
     """A successor keeps a programme whose deliveries are being confirmed."""
 

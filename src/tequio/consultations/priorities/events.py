@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -13,7 +11,6 @@ from tequio.kit.topic import Topic
 _TEXT = Text(says={name: name for name in ("jurisdiction", "published_on", "title", "purpose", "weights", "topics")})
 
 
-@dataclass(frozen=True, kw_only=True)
 class RankingDrafted(Trace):
     """Somebody worked on a ranking that is not public yet."""
 
@@ -21,7 +18,6 @@ class RankingDrafted(Trace):
     sentence = _("%(actor)s worked on the draft of a ranking of topics.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class RankingDeleted(Trace):
     """A ranking that was never public was deleted."""
 
@@ -29,7 +25,6 @@ class RankingDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a ranking of topics.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class RankingPublished(Fact):
     """A ranking is public, with its weights, scores and reasons."""
 
@@ -42,7 +37,6 @@ class RankingPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RankingWithdrawn(Fact):
     """A ranking no longer holds; its page stays, with the reason that `why` is the SHA-256 of."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
@@ -17,7 +16,6 @@ _ONE = {"urn": "proposal"}
 _NEW: dict[str, Source] = {name: name for name in ("number", "origin", "contribution", "organisation", "gathering")}
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProposalMade(Fact):
     """A consultation has one more proposal."""
 
@@ -43,7 +41,6 @@ class ProposalMade(Fact):
     gathering: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProposalMerged(Fact):
     """A proposal says the same as another, where its support counts from now on."""
 
@@ -56,7 +53,6 @@ class ProposalMerged(Fact):
     kept: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProposalSeparated(Fact):
     """A merged proposal stands by itself again, with the support that it had."""
 
@@ -68,7 +64,6 @@ class ProposalSeparated(Fact):
     proposal: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProposalLinked(Fact):
     """An office said which commitment a proposal became; None takes that back."""
 
@@ -81,7 +76,6 @@ class ProposalLinked(Fact):
     commitment: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProposalSupported(Trace):
     """Somebody supported a proposal, or took that back. It names no office and no account."""
 
@@ -91,7 +85,6 @@ class ProposalSupported(Trace):
     is_given: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class SupportersForgotten(Trace):
     """It can no longer be told whose the supports of a consultation are."""
 

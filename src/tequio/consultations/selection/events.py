@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -14,7 +12,6 @@ _TEXT = Text(says={name: name for name in ("consultation", "seats", "criteria", 
 _SHOWN = (Shown("committees", key={"urn": "committee"}, is_listed=True, says={"jurisdiction": tenant}, text=_TEXT),)
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommitteeSeated(Fact):
     """It is public who selects among the proposals of a consultation, and by which criteria and weights."""
 
@@ -27,7 +24,6 @@ class CommitteeSeated(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommitteeRuled(Fact):
     """A committee's ranking and reasons are public, and final."""
 
@@ -42,7 +38,6 @@ class CommitteeRuled(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class DossierFiled(Trace):
     """A proposal was documented, or its dossier corrected."""
 
@@ -52,7 +47,6 @@ class DossierFiled(Trace):
     proposal: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class DossierErased(Trace):
     """A dossier went with the words of its proposal."""
 
@@ -62,7 +56,6 @@ class DossierErased(Trace):
     proposal: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProposalScored(Trace):
     """A seat gave its marks, or changed them. They are not told here: the coordination reads this trail."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -36,7 +35,6 @@ def _name_contributions(number: int) -> Source:
     return read
 
 
-@dataclass(frozen=True, kw_only=True)
 class PointsAssigned(Fact):
     """Some points are for an institution to answer, by a day if one was set. The promised day stays what it was."""
 
@@ -52,7 +50,6 @@ class PointsAssigned(Fact):
     due_on: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class PointsPassedOn(Fact):
     """Some points that waited for an institution that ended are for its successor to answer, by the same days."""
 
@@ -72,7 +69,6 @@ class PointsPassedOn(Fact):
     on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class PointsUnassigned(Fact):
     """Some points are again only for those who answer for the thing."""
 
@@ -86,7 +82,6 @@ class PointsUnassigned(Fact):
     count: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PointsGrouped(Fact):
     """Some points say the same: `title` is the SHA-256 of what their group is called."""
 
@@ -101,7 +96,6 @@ class PointsGrouped(Fact):
     title: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PointsUngrouped(Fact):
     """Some points stand alone again. Their answers stay."""
 
@@ -115,7 +109,6 @@ class PointsUngrouped(Fact):
     count: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class OutcomeLinked(Fact):
     """Some points changed a paragraph, or became a commitment."""
 
@@ -130,7 +123,6 @@ class OutcomeLinked(Fact):
     outcome: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OutcomeUnlinked(Fact):
     """What some points were said to have changed was taken back."""
 
@@ -144,7 +136,6 @@ class OutcomeUnlinked(Fact):
     count: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class GroupAnswered(Trace):
     """One answer was given to a point and to those of its group that take it. Each has a public fact of its own."""
 
@@ -156,7 +147,6 @@ class GroupAnswered(Trace):
     count: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PointsArranged(Trace):
     """One decision changed so many points. The public facts that tell it name them a few at a time."""
 

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkbookBrought(Trace):
     """An office uploaded a workbook, of which so many rows say something new. Nothing of it is saved yet."""
 
@@ -21,7 +18,6 @@ class WorkbookBrought(Trace):
     rows: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkbookMoved(Trace):
     """A workbook came to another stage."""
 
@@ -32,7 +28,6 @@ class WorkbookMoved(Trace):
     stage: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkbookForgotten(Trace):
     """What a workbook said was deleted; what was saved of it stays."""
 

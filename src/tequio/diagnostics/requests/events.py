@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -13,7 +11,6 @@ from tequio.kit.topic import Topic
 _TEXT = Text(says={name: name for name in ("title", "starts_on", "ends_on", "caveat", "topics", "figures")})
 
 
-@dataclass(frozen=True, kw_only=True)
 class RequestImportMoved(Trace):
     """An import began, went on, ended or was undone."""
 
@@ -24,7 +21,6 @@ class RequestImportMoved(Trace):
     stage: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RequestsSorted(Trace):
     """Somebody changed topics, the vocabulary, or which institution a name means."""
 
@@ -32,7 +28,6 @@ class RequestsSorted(Trace):
     sentence = _("%(actor)s changed how requests for information are grouped.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class RequestReportDrafted(Trace):
     """Somebody worked on a report that is not public yet."""
 
@@ -40,7 +35,6 @@ class RequestReportDrafted(Trace):
     sentence = _("%(actor)s worked on a report on requests for information.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class RequestReportDeleted(Trace):
     """A report that was never public was deleted."""
 
@@ -48,7 +42,6 @@ class RequestReportDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a report on requests for information.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class RequestReportPublished(Fact):
     """What people asked for in a period is public."""
 
@@ -60,7 +53,6 @@ class RequestReportPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RequestReportCorrected(Fact):
     """A public report changed; `why` is the SHA-256 of the reason, which is published beside it."""
 
@@ -73,7 +65,6 @@ class RequestReportCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RequestReportWithdrawn(Fact):
     """A report left the list; its page stays, with the reason that `why` is the SHA-256 of."""
 

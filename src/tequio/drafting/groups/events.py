@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -11,7 +10,6 @@ from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class FocusGroupRecorded(Fact):
     """A focus group of a document was recorded, or corrected."""
 
@@ -25,7 +23,6 @@ class FocusGroupRecorded(Fact):
     participants: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class FocusGroupRemoved(Fact):
     """A focus group in which nothing was said was taken off the list."""
 
@@ -37,7 +34,6 @@ class FocusGroupRemoved(Fact):
     number: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class GroupLinkWritten(Trace):
     """The participants of a focus group got a link, and the one before stopped working."""
 

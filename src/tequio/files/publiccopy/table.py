@@ -14,9 +14,6 @@ from typing import Any, BinaryIO
 from django.conf import settings
 from django.utils.translation import gettext as _
 from django.utils.translation import override
-from openpyxl import Workbook
-from openpyxl.cell import WriteOnlyCell
-from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
 
 from tequio.files.publiccopy import office
 from tequio.files.screening.finding import WHOLE
@@ -46,6 +43,8 @@ def _write_csv(one: Opened, left_out: Mapping[str, Sequence[str]]) -> bytes:
 
 
 def _write_workbook(tables: Iterator[Opened], left_out: Mapping[str, Sequence[str]]) -> bytes:
+    from openpyxl import Workbook
+
     book = Workbook(write_only=True)
     for one in tables:
         sheet = book.create_sheet(one.name)
@@ -68,6 +67,8 @@ def _rows(one: Opened, left_out: Sequence[str]) -> Iterator[Sequence[Any]]:
 
 
 def _write_cell(sheet: Any, text: str | None, *, is_header: bool) -> Any:
+    from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE, WriteOnlyCell
+
     if text is None:
         return None
     if not is_header and _NUMBER.fullmatch(text):

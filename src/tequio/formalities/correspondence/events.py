@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.formalities.correspondence.vocab import WORDS
@@ -15,7 +13,6 @@ _SAID = (*WORDS, "direction", "state", "dated_on", "answers", "stamps", "routing
 _TEXT = Text(says={name: name for name in _SAID})
 
 
-@dataclass(frozen=True, kw_only=True)
 class LetterKept(Trace):
     """Something happened to a letter that its public version does not tell; `what` is a word for it."""
 
@@ -25,7 +22,6 @@ class LetterKept(Trace):
     what: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LetterFiled(Trace):
     """A letter entered the register: it was written down, or issued here."""
 
@@ -33,7 +29,6 @@ class LetterFiled(Trace):
     sentence = _("%(actor)s entered a letter in the register.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class LetterDeleted(Trace):
     """A draft that never had a folio was deleted."""
 
@@ -41,7 +36,6 @@ class LetterDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a letter.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class StationeryKept(Trace):
     """A unit that gives folios, or a template, was saved or removed."""
 
@@ -49,7 +43,6 @@ class StationeryKept(Trace):
     sentence = _("%(actor)s changed the folios or the templates of letters.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class FolioTaken(Trace):
     """The subject took the next folio of a unit."""
 
@@ -59,7 +52,6 @@ class FolioTaken(Trace):
     folio: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LetterPublished(Fact):
     """The public version of a letter can be read by everybody."""
 
@@ -71,7 +63,6 @@ class LetterPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LetterAmended(Fact):
     """A public letter got a stamp, a routing or an annex, or was corrected or voided; `what` is a word for it."""
 
@@ -84,7 +75,6 @@ class LetterAmended(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LetterWithdrawn(Fact):
     """A letter is private again; `why` is the SHA-256 of the reason, which its address shows."""
 

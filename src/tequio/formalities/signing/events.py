@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from operator import itemgetter
 from typing import Any, ClassVar
 
@@ -21,7 +20,6 @@ _TEXT = Text(
 _SHOWN = (Shown("instruments", is_listed=True, says={"jurisdiction": tenant}, text=_TEXT),)
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstrumentPrepared(Trace):
     """A document that is not public was frozen."""
 
@@ -29,7 +27,6 @@ class InstrumentPrepared(Trace):
     sentence = _("%(actor)s put to signature a document that is not public.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetChanged(Trace):
     """Something happened to the sheet of a document that is not public."""
 
@@ -37,7 +34,6 @@ class SheetChanged(Trace):
     sentence = _("%(actor)s wrote on the signature sheet of a document that is not public.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstrumentFrozen(Fact):
     """A PDF, which `sha256` names, was put to so many `lines`."""
 
@@ -51,7 +47,6 @@ class InstrumentFrozen(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstrumentVoided(Fact):
     """A document was taken back before its signing ended."""
 
@@ -64,7 +59,6 @@ class InstrumentVoided(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinesSettled(Fact):
     """Some `lines` of the PDF that `sha256` names were signed, or are known not to be; `how` says which."""
 
@@ -81,7 +75,6 @@ class LinesSettled(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstrumentPublished(Fact):
     """A PDF that was signed in private is public, with its sheet."""
 

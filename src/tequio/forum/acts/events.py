@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -14,7 +12,6 @@ _TEXT = Text(says={"title": "title", "kind": "kind"})
 _FROZEN: Sources = {"jurisdiction": tenant, "frozen_at": at, "session": "session", "sha256": "text"}
 
 
-@dataclass(frozen=True, kw_only=True)
 class ActWritten(Trace):
     """Somebody wrote in the free places of a draft."""
 
@@ -22,7 +19,6 @@ class ActWritten(Trace):
     sentence = _("%(actor)s wrote in the draft of an act.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetAdjusted(Trace):
     """Somebody changed who stands on the signature sheet of a draft."""
 
@@ -30,7 +26,6 @@ class SheetAdjusted(Trace):
     sentence = _("%(actor)s changed who signs an act.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ActFrozen(Fact):
     """An act is public and changes no more. `vote` approved it; the record of a session not held has none."""
 
@@ -45,7 +40,6 @@ class ActFrozen(Fact):
     pdf: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PaperActKept(Fact):
     """An act that was signed on paper is public: `original` is the SHA-256 of the file as it was received."""
 
@@ -59,7 +53,6 @@ class PaperActKept(Fact):
     original: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AddendumFrozen(Fact):
     """An addendum corrects an act, which stays as it was."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -24,7 +23,6 @@ _RULES = (
 _TOLD = Text(says={name: name for name in ("body", "title", "considerations", "state", "meetings", "topics")})
 
 
-@dataclass(frozen=True, kw_only=True)
 class CharterDrafted(Trace):
     """Somebody wrote a version of the rules that is not public yet."""
 
@@ -32,7 +30,6 @@ class CharterDrafted(Trace):
     sentence = _("%(actor)s wrote a draft of the rules of a body.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CharterDeleted(Trace):
     """A version that was never public was deleted."""
 
@@ -40,7 +37,6 @@ class CharterDeleted(Trace):
     sentence = _("%(actor)s deleted a draft of the rules of a body.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CharterProposed(Fact):
     """A version of the rules is public, and waits for its approval."""
 
@@ -54,7 +50,6 @@ class CharterProposed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CharterPutToSign(Fact):
     """A version of the rules was put to its parties, to be signed."""
 
@@ -67,7 +62,6 @@ class CharterPutToSign(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CharterEnacted(Fact):
     """A version of the rules is in force from a day; said again, it corrects the day or the approval."""
 
@@ -81,7 +75,6 @@ class CharterEnacted(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CharterWithdrawn(Fact):
     """A version that was proposed will not be in force; its text says why."""
 
@@ -94,7 +87,6 @@ class CharterWithdrawn(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReformDrafted(Trace):
     """Somebody wrote in a reform that is not public yet."""
 
@@ -102,7 +94,6 @@ class ReformDrafted(Trace):
     sentence = _("%(actor)s wrote in the draft of a reform.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReformDeleted(Trace):
     """A reform that was never public was deleted."""
 
@@ -110,7 +101,6 @@ class ReformDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a reform.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReformTold(Fact):
     """How a reform stands is public: for the first time, or after a change."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
@@ -19,7 +18,6 @@ _WORDS = ("session", "number", "kind", "text", "responsible", "due_on", "observa
 _TEXT = Text(says={name: name for name in _WORDS})
 
 
-@dataclass(frozen=True, kw_only=True)
 class StepNoted(Trace):
     """The secretary noted something that decides nothing by itself, or struck such a note out."""
 
@@ -27,7 +25,6 @@ class StepNoted(Trace):
     sentence = _("%(actor)s noted something in a session.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class AttendeeCorrected(Trace):
     """The name or the post of a member was corrected in the sessions that have no act yet."""
 
@@ -35,7 +32,6 @@ class AttendeeCorrected(Trace):
     sentence = _("%(actor)s corrected a member in the sessions that have no act yet.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionOpened(Fact):
     """Quorum was declared; `counted` is the SHA-256 of the ids of the seats that made it."""
 
@@ -50,7 +46,6 @@ class SessionOpened(Fact):
     counted: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionNotHeld(Fact):
     """Too few came; `counted` as when it opens."""
 
@@ -65,7 +60,6 @@ class SessionNotHeld(Fact):
     counted: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionSuspended(Fact):
     """A session stopped, to go on later."""
 
@@ -75,7 +69,6 @@ class SessionSuspended(Fact):
     shown = (Shown("sessions", says={"state": just("suspended")}),)
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionResumed(Fact):
     """It went on, with quorum."""
 
@@ -87,7 +80,6 @@ class SessionResumed(Fact):
     present: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionClosed(Fact):
     """It ended."""
 
@@ -99,7 +91,6 @@ class SessionClosed(Fact):
     agreements: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class VoteClosed(Fact):
     """A vote ended, with the quorum of that moment. `question` and `ballots` are SHA-256."""
 
@@ -130,7 +121,6 @@ class VoteClosed(Fact):
     needed: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class AgreementTaken(Fact):
     """A body decided something, or took note of it."""
 
@@ -144,7 +134,6 @@ class AgreementTaken(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AgreementCorrected(Fact):
     """The words of an agreement were corrected before the act was frozen."""
 
@@ -158,7 +147,6 @@ class AgreementCorrected(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class StepStruck(Fact):
     """What a fact had told of a session was noted by mistake; `why` is the SHA-256 of the reason."""
 
@@ -180,7 +168,6 @@ class StepStruck(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AgreementPassedOn(PassedOn):
     """A successor owes an agreement, whose words stay."""
 

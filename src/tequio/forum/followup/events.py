@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar
 
@@ -17,7 +16,6 @@ from tequio.kit.topic import Topic
 _SAID = ("agreement", "kind", "seat", "on", "is_late")
 
 
-@dataclass(frozen=True, kw_only=True)
 class AgreementFollowed(Fact):
     """Something was said of an agreement, which is in `state` afterwards; `text` and `proof` are SHA-256."""
 

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class ActBrought(Trace):
     """The file of an act was kept to be reviewed."""
 
@@ -19,7 +16,6 @@ class ActBrought(Trace):
     sha256: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReviewSaved(Trace):
     """What was read in an act was corrected, and left for later."""
 
@@ -27,7 +23,6 @@ class ReviewSaved(Trace):
     sentence = _("%(actor)s corrected what was read in an act.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ActImported(Trace):
     """An act that was brought became a session."""
 
@@ -37,7 +32,6 @@ class ActImported(Trace):
     session: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class BroughtActDiscarded(Trace):
     """An act that was brought was deleted without importing it."""
 

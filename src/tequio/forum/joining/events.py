@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -14,7 +12,6 @@ _CALL = Text(says={name: name for name in ("body", "title", "text", "legal_basis
 _LINE = Text(says={name: name for name in ("call", "applicant", "signatories", "legal_basis", "dated_on")})
 
 
-@dataclass(frozen=True, kw_only=True)
 class AppealKept(Trace):
     """Something private happened to a call or to an expression of interest; `what` is a word for it."""
 
@@ -24,7 +21,6 @@ class AppealKept(Trace):
     what: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AppealPublished(Fact):
     """A body calls on civil society."""
 
@@ -36,7 +32,6 @@ class AppealPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AppealCorrected(Fact):
     """The words or the last day of a public call changed; its text has the reason."""
 
@@ -48,7 +43,6 @@ class AppealCorrected(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InterestListed(Fact):
     """An expression of interest stands in the public register."""
 
@@ -60,7 +54,6 @@ class InterestListed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InterestRemoved(Fact):
     """An expression of interest left the register, and was erased."""
 

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class AbsenceJustified(Fact):
     """A seat had a reason to miss a session; `why` is its SHA-256."""
 
@@ -24,7 +21,6 @@ class AbsenceJustified(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class JustificationWithdrawn(Fact):
     """An absence is no longer justified."""
 
@@ -37,7 +33,6 @@ class JustificationWithdrawn(Fact):
     session: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AbsencesNoticed(Fact):
     """A seat reached, at a session, as many absences in a row as the procedure of its body allows."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -16,7 +15,6 @@ _TEXT = Text(says={name: name for name in ("body", "months", "duties", "turns", 
 _SHOWN = (Shown("rotations", is_listed=True, says={"jurisdiction": tenant}, under="", text=_TEXT),)
 
 
-@dataclass(frozen=True, kw_only=True)
 class RotationPlanned(Fact):
     """Who coordinates a body in which turn is public: for the first time, or anew."""
 
@@ -29,7 +27,6 @@ class RotationPlanned(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CoordinationHandedOver(Fact):
     """A turn ended early, and the next began; the text says why."""
 
@@ -43,7 +40,6 @@ class CoordinationHandedOver(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContactPointSaved(Trace):
     """A contact point was named or changed."""
 
@@ -51,7 +47,6 @@ class ContactPointSaved(Trace):
     sentence = _("%(actor)s saved a contact point of a body.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContactPointErased(Trace):
     """A contact point was erased."""
 
@@ -59,7 +54,6 @@ class ContactPointErased(Trace):
     sentence = _("%(actor)s erased a contact point of a body.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class TurnsPassedOn(PassedOn):
     """The turns that a seat had left are its successor's."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -17,7 +16,6 @@ _TEXT = Text(says={name: name for name in (*_SAID, "on_implementation", "short_n
 _APPEARS = Shown("sessions", is_listed=True, under="", says={"state": just(SessionState.CALLED.value)}, text=_TEXT)
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionDrafted(Trace):
     """Somebody wrote down a session, or changed one or its agenda before the call."""
 
@@ -25,7 +23,6 @@ class SessionDrafted(Trace):
     sentence = _("%(actor)s worked on the draft of a session.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionDeleted(Trace):
     """A session that was never called was deleted."""
 
@@ -33,7 +30,6 @@ class SessionDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a session.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallSent(Trace):
     """The call, as it reads now, was mailed to so many holders who lacked it."""
 
@@ -43,7 +39,6 @@ class CallSent(Trace):
     holders: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionCalled(Fact):
     """A session was called, with `notice` days of the `owed` ones."""
 
@@ -59,7 +54,6 @@ class SessionCalled(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionRetold(Fact):
     """A session that had taken place was written down: nobody was called from here."""
 
@@ -73,7 +67,6 @@ class SessionRetold(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CallChanged(Fact):
     """The day, the place or the agenda of a public session changed; what and why, its text says."""
 
@@ -88,7 +81,6 @@ class CallChanged(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SessionCancelled(Fact):
     """A session that was called does not take place; why, its text says."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -11,7 +10,6 @@ from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class RegistrationOffered(Fact):
     """People may register for a gathering, on these terms from here on."""
 
@@ -25,7 +23,6 @@ class RegistrationOffered(Fact):
     keep_days: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PersonRegistered(Trace):
     """Somebody got a place, joined the waiting list, or was written down at the door."""
 
@@ -36,7 +33,6 @@ class PersonRegistered(Trace):
     standing: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RegistrationCancelled(Trace):
     """A registration was given up or taken off the list, and its personal data are gone."""
 
@@ -46,7 +42,6 @@ class RegistrationCancelled(Trace):
     registration: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ArrivalNoted(Trace):
     """Somebody was checked in at the door, or that was undone."""
 
@@ -57,7 +52,6 @@ class ArrivalNoted(Trace):
     has_arrived: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class NamesErased(Trace):
     """The names, addresses and needs of whoever registered for a gathering were erased."""
 
@@ -65,7 +59,6 @@ class NamesErased(Trace):
     sentence = _("%(actor)s erased the names of whoever registered for a gathering.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ChangeTold(Trace):
     """Whoever registered was sent a mail, because the gathering was corrected or cancelled."""
 
@@ -73,7 +66,6 @@ class ChangeTold(Trace):
     sentence = _("Whoever registered was told that a gathering changed.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class NotesTaken(Trace):
     """What a telephone noted at the door reached the site, and changed so many registrations."""
 
@@ -83,7 +75,6 @@ class NotesTaken(Trace):
     people: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReminderSet(Trace):
     """Of the terms of a registration only the reminder changed, which is no promise to the public."""
 
@@ -93,7 +84,6 @@ class ReminderSet(Trace):
     days: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PeopleReminded(Trace):
     """Whoever has a place was sent a mail, because the day is near."""
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.tables.vocab import TEXTS
@@ -15,7 +13,6 @@ _TABLE = {"urn": "table"}
 _TEXT = Text(says={name: name for name in ("gathering", "number", "theme", *TEXTS)})
 
 
-@dataclass(frozen=True, kw_only=True)
 class TableDrafted(Trace):
     """Somebody wrote down a table, or changed one that is not public yet."""
 
@@ -25,7 +22,6 @@ class TableDrafted(Trace):
     number: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class TableDeleted(Trace):
     """A table that was never public was deleted."""
 
@@ -35,7 +31,6 @@ class TableDeleted(Trace):
     number: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class TablePublished(Fact):
     """A table is public, with all that it says so far."""
 
@@ -49,7 +44,6 @@ class TablePublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class TableCorrected(Fact):
     """A public table says more, or something else; the reason for something else stands in its text."""
 
@@ -63,7 +57,6 @@ class TableCorrected(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class TableRemoved(Fact):
     """A public table that never met was taken off the list."""
 

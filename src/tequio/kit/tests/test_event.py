@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import inspect
 from collections.abc import Iterator
 from datetime import UTC, date, datetime
 from decimal import Decimal
@@ -91,3 +92,31 @@ def test_two_events_cannot_share_a_name() -> None:
 
     with pytest.raises(TypeError, match=r"kittest\.wall-painted"):
         type("Second", (Fact,), {"name": "kittest.wall-painted", "__qualname__": "Second"})
+
+
+@pytest.mark.parametrize(
+    "use_first", [dataclasses.fields, inspect.signature, lambda kind: kind(tenant="a", subject="b", wall="c")]
+)
+def test_an_event_is_a_frozen_dataclass_however_it_is_first_used(use_first: Any) -> None:
+    class Touched(Fact):
+        wall: str
+
+    class Washed(Touched):
+        times: int = 1
+
+    use_first(Washed)
+    washed = Washed(tenant="a", subject="b", wall="north")
+
+    assert list(inspect.signature(Washed).parameters)[-2:] == ["wall", "times"]
+    assert dataclasses.replace(washed, times=2).data() == {"wall": "north", "times": 2}
+    assert washed == dataclasses.replace(washed) != Touched(tenant="a", subject="b", wall="north")
+    with pytest.raises(dataclasses.FrozenInstanceError):
+        washed.times = 3
+    with pytest.raises(TypeError, match="wall"):
+        Washed(tenant="a", subject="b")
+
+
+def test_the_first_use_already_tells_its_own_fields() -> None:
+    one, other = (type("Washed", (Fact,), {"__annotations__": {"wall": str}}) for _each in range(2))
+
+    assert dataclasses.fields(one)[-1].name == list(inspect.signature(other).parameters)[-1] == "wall"

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReadingAsked(Trace):
     """A server is to be read for a map."""
 
@@ -20,7 +17,6 @@ class ReadingAsked(Trace):
     host: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReadingMoved(Trace):
     """A reading was `done`, `shown` to the public, or `removed`."""
 

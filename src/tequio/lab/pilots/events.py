@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
@@ -14,7 +12,6 @@ from tequio.lab.events import WorkPublished
 _WORK = (Shown("works", text=WorkPublished.shown[0].text),)
 
 
-@dataclass(frozen=True, kw_only=True)
 class PilotStopped(Fact):
     """A pilot goes no further, for a reason that its text holds."""
 
@@ -26,7 +23,6 @@ class PilotStopped(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PilotResumed(Fact):
     """A pilot that was stopped goes on."""
 
@@ -38,7 +34,6 @@ class PilotResumed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PilotPutToEvaluation(Fact):
     """An `evaluation` by several sectors is about this pilot."""
 
@@ -51,7 +46,6 @@ class PilotPutToEvaluation(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class HandoverAnswered(Fact):
     """The institution that was offered a pilot said yes or no."""
 
@@ -64,7 +58,6 @@ class HandoverAnswered(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class HandoverPlanned(Fact):
     """What was adopted is a milestone or a commitment, whose urn its text holds."""
 

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class CreditsRenewed(Fact):
     """A team's page credits others than before. It says neither whom nor how many; no cache keeps the old names."""
 
@@ -20,7 +17,6 @@ class CreditsRenewed(Fact):
     shown = ()
 
 
-@dataclass(frozen=True, kw_only=True)
 class RosterChanged(Trace):
     """Somebody asked to join a team, joined or left it, or its invitation changed."""
 
@@ -28,7 +24,6 @@ class RosterChanged(Trace):
     sentence = _("The members of a team changed, or its invitation.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class BookingsChanged(Trace):
     """A booking of a space was made or cancelled, or its holders were told of a change."""
 
@@ -36,7 +31,6 @@ class BookingsChanged(Trace):
     sentence = _("The bookings of a space changed.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProgrammeSwept(Trace):
     """Bookings, requests and members whose time was over were erased."""
 

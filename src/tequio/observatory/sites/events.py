@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReadingChosen(Trace):
     """Somebody chose what an observatory reads, or how; `step` says what."""
 
@@ -19,7 +16,6 @@ class ReadingChosen(Trace):
     step: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SiteChanged(Trace):
     """A look at a site found something new."""
 

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class PartnershipChanged(Trace):
     """An invitation was made, accepted or ended, a key changed, or the other's log was judged otherwise."""
 

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class BulletinScheduled(Trace):
     """It leaves by itself on its day, or no longer does."""
 
@@ -19,7 +16,6 @@ class BulletinScheduled(Trace):
     is_scheduled: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class BulletinReleased(Trace):
     """It goes to whoever posts it."""
 

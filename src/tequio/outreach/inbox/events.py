@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 
 from django.utils.translation import gettext_lazy as _
 
@@ -13,7 +12,6 @@ from tequio.kit.topic import Topic
 from tequio.outreach.inbox.vocab import FIGURES
 
 
-@dataclass(frozen=True, kw_only=True)
 class RepliesCounted(Fact):
     """How the messages of a month and a network stand; without either, all those of the place."""
 
@@ -42,7 +40,6 @@ class RepliesCounted(Fact):
     answer_days: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class InboxCounted(Trace):
     """The public figures were brought up to date."""
 
@@ -50,7 +47,6 @@ class InboxCounted(Trace):
     sentence = _("%(actor)s brought the response times up to date.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class InboxArranged(Trace):
     """The team or the term changed; the public figures say the term of each month."""
 
@@ -58,7 +54,6 @@ class InboxArranged(Trace):
     sentence = _("%(actor)s chose who answers on networks, and by when.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class MessagesEntered(Trace):
     """Messages came into the inbox."""
 
@@ -66,7 +61,6 @@ class MessagesEntered(Trace):
     sentence = _("%(actor)s entered messages from networks.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class MessagesHandled(Trace):
     """Messages were assigned, given a topic, answered, set aside or opened again."""
 
@@ -74,7 +68,6 @@ class MessagesHandled(Trace):
     sentence = _("%(actor)s dealt with messages from networks.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class MessageBatchUndone(Trace):
     """An import of messages was taken back."""
 
@@ -82,7 +75,6 @@ class MessageBatchUndone(Trace):
     sentence = _("%(actor)s undid an import of messages.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class MessagesErased(Trace):
     """The words and authors of messages are gone."""
 

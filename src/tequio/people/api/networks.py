@@ -18,7 +18,6 @@ from tequio.record import queries as record
 from tequio.web.api import (
     ID,
     ONE_ID,
-    REFUSALS,
     Listed,
     OfPlace,
     Paging,
@@ -55,14 +54,14 @@ class OfNetwork(Paging):
     network: str = Field("", pattern=ONE_ID, description="Only through the network of this id")
 
 
-@router.get("/networks", response={200: Listed[NetworkOut], **REFUSALS}, summary="Networks", url_name="networks")
+@router.get("/networks", response=Listed[NetworkOut], summary="Networks", url_name="networks")
 def networks(request: HttpRequest, response: HttpResponse, asked: Query[OfPlace]) -> Any:
     """List the networks of agents of change with their strategies."""
     found = filter_rows(_all_networks(), asked, jurisdiction="jurisdiction__public_id")
     return page_by_id(request, response, found, asked, lambda rows: _describe_networks(request, rows))
 
 
-@router.get("/networks/{id}", response={200: NetworkOut, **REFUSALS}, summary="One network", url_name="network")
+@router.get("/networks/{id}", response=NetworkOut, summary="One network", url_name="network")
 def network(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one network."""
     return _describe_networks(request, [get_object_or_404(_all_networks(), public_id=id)])[0]

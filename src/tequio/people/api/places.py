@@ -13,7 +13,7 @@ from tequio.people.lists import INSTITUTIONS
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
 from tequio.record import queries as record
-from tequio.web.api import ID, REFUSALS, Listed, Paging, Thing, newest_by_subject, page_by_id, thing_fields
+from tequio.web.api import ID, Listed, Paging, Thing, newest_by_subject, page_by_id, thing_fields
 from tequio.web.api.lists import add_list
 
 router = Router(tags=["people"])
@@ -36,18 +36,14 @@ class JurisdictionOut(Thing):
     is_ogp_member: bool | None = Field(description="Whether it is in the Open Government Partnership; null if unsaid")
 
 
-@router.get(
-    "/jurisdictions", response={200: Listed[JurisdictionOut], **REFUSALS}, summary="Places", url_name="jurisdictions"
-)
+@router.get("/jurisdictions", response=Listed[JurisdictionOut], summary="Places", url_name="jurisdictions")
 def jurisdictions(request: HttpRequest, response: HttpResponse, asked: Query[Paging]) -> Any:
     """List the countries, states and municipalities that run plans here."""
     found = Jurisdiction.objects.select_related("parent")
     return page_by_id(request, response, found, asked, lambda rows: _describe_places(request, rows))
 
 
-@router.get(
-    "/jurisdictions/{id}", response={200: JurisdictionOut, **REFUSALS}, summary="One place", url_name="jurisdiction"
-)
+@router.get("/jurisdictions/{id}", response=JurisdictionOut, summary="One place", url_name="jurisdiction")
 def jurisdiction(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one place."""
     found = get_object_or_404(Jurisdiction.objects.select_related("parent"), public_id=id)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -23,7 +22,6 @@ _TERMS = Shown(
 )
 
 
-@dataclass(frozen=True, kw_only=True)
 class PeriodTerms(Fact):
     """What a period says; `called` and `basis` are the SHA-256 of its name and of its legal basis."""
 
@@ -37,7 +35,6 @@ class PeriodTerms(Fact):
     basis: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PeriodEntered(PeriodTerms):
     """A place said in which days it does not advertise."""
 
@@ -46,7 +43,6 @@ class PeriodEntered(PeriodTerms):
     shown = (_TERMS,)
 
 
-@dataclass(frozen=True, kw_only=True)
 class PeriodCorrected(PeriodTerms):
     """A period says something else; `why` is the SHA-256 of the reason, which is published beside it."""
 
@@ -57,7 +53,6 @@ class PeriodCorrected(PeriodTerms):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PeriodCancelled(Fact):
     """A period holds nothing any more; its page stays, with the reason."""
 
@@ -69,7 +64,6 @@ class PeriodCancelled(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ItemHeld(Trace):
     """A period stopped something."""
 
@@ -77,7 +71,6 @@ class ItemHeld(Trace):
     sentence = _("An electoral period held something of %(actor)s.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SignOffGiven(Fact):
     """The words whose SHA-256 is `digest` may go out in one period."""
 
@@ -105,7 +98,6 @@ class SignOffGiven(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SignOffWithdrawn(Fact):
     """What was signed off is held again."""
 
@@ -117,7 +109,6 @@ class SignOffWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SignOffRefused(Trace):
     """Something stays held."""
 
@@ -125,7 +116,6 @@ class SignOffRefused(Trace):
     sentence = _("%(actor)s refused a sign-off.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class HeldWordsErased(Trace):
     """The private words of what old periods held are gone."""
 

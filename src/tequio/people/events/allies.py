@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -11,7 +9,6 @@ from tequio.kit.shown import SUBJECT, Shown
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class AllyListed(Fact):
     """A unit that could share data stands in the public directory of allies, in these words: their SHA-256."""
 
@@ -34,7 +31,6 @@ class AllyListed(Fact):
     shares_sha256: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AllyPublished(Fact):
     """The same as AllyListed, without its words."""
 
@@ -48,7 +44,6 @@ class AllyPublished(Fact):
     institution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AllyHidden(Fact):
     """An ally no longer stands in the public directory."""
 
@@ -61,7 +56,6 @@ class AllyHidden(Fact):
     institution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AllyKept(Trace):
     """An ally was noted or corrected."""
 
@@ -72,7 +66,6 @@ class AllyKept(Trace):
     institution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AllyRemoved(Trace):
     """An ally that was not public is gone."""
 

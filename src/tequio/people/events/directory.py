@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar
 
@@ -15,7 +14,6 @@ from tequio.kit.topic import Topic
 from tequio.people.vocab import OutreachResult, Scope
 
 
-@dataclass(frozen=True, kw_only=True)
 class TransparencyLiaisonNamed(Fact):
     """The post that answers requests for information in an institution changed."""
 
@@ -28,7 +26,6 @@ class TransparencyLiaisonNamed(Fact):
     post: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class OrganisationPublished(Fact):
     """An organisation of civil society stands in the mapping."""
 
@@ -50,7 +47,6 @@ class OrganisationPublished(Fact):
     has_gender_focus: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class OrganisationWithdrawn(Fact):
     """An organisation left the mapping."""
 
@@ -62,7 +58,6 @@ class OrganisationWithdrawn(Fact):
     organisation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class NetworkPublished(Fact):
     """A network of agents of change and its strategy are public from now on, or say something else."""
 
@@ -84,7 +79,6 @@ class NetworkPublished(Fact):
     strategy_sha256: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ApproachNoted(Fact):
     """An organisation was approached through a network. Which one, the record does not say."""
 
@@ -106,7 +100,6 @@ class ApproachNoted(Fact):
     result: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstitutionsMerged(Fact):
     """Two institutions of the directory turned out to be one."""
 
@@ -120,7 +113,6 @@ class InstitutionsMerged(Fact):
     merged_title: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstitutionsParted(Fact):
     """Two institutions that had been taken for one are two again."""
 
@@ -133,7 +125,6 @@ class InstitutionsParted(Fact):
     merged: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ImageChanged(Fact):
     """What the pages of a place carry at their head changed."""
 
@@ -147,7 +138,6 @@ class ImageChanged(Fact):
     official_url: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PostChanged(Trace):
     """A post has other dates, another level or other names."""
 
@@ -157,7 +147,6 @@ class PostChanged(Trace):
     post: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContactEnded(Trace):
     """A contact serves no longer than a day; the post goes on."""
 
@@ -169,7 +158,6 @@ class ContactEnded(Trace):
     ends_on: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContactsExported(Trace):
     """Somebody downloaded the directory with its private contacts."""
 
@@ -179,7 +167,6 @@ class ContactsExported(Trace):
     rows: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PostsParted(Trace):
     """Two posts that had been taken for one are two again."""
 
@@ -190,7 +177,6 @@ class PostsParted(Trace):
     merged: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OrganisationRegistered(Trace):
     """Somebody registered an organisation; its address is still to be confirmed."""
 
@@ -200,7 +186,6 @@ class OrganisationRegistered(Trace):
     organisation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OrganisationLinkAsked(Trace):
     """Somebody asked for the private link of an organisation again."""
 
@@ -210,7 +195,6 @@ class OrganisationLinkAsked(Trace):
     organisation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OrganisationLinkWritten(Trace):
     """A mail with a new private link was written; earlier links stopped working."""
 
@@ -220,7 +204,6 @@ class OrganisationLinkWritten(Trace):
     organisation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OrganisationConfirmed(Trace):
     """Whoever reads the address of a registration confirmed it."""
 
@@ -230,7 +213,6 @@ class OrganisationConfirmed(Trace):
     organisation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OrganisationEdited(Trace):
     """An organisation proposed other words about itself."""
 
@@ -240,7 +222,6 @@ class OrganisationEdited(Trace):
     organisation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OrganisationReturned(Trace):
     """Coordination did not publish what an organisation sent, and told it why."""
 
@@ -250,7 +231,6 @@ class OrganisationReturned(Trace):
     organisation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class RegistrationErased(Trace):
     """A registration that was never public was erased by whoever made it."""
 
@@ -260,7 +240,6 @@ class RegistrationErased(Trace):
     organisation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MessageRelayed(Trace):
     """Somebody wrote to an organisation through the site."""
 
@@ -271,7 +250,6 @@ class MessageRelayed(Trace):
     relay: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MessageForwarded(Trace):
     """Somebody wrote to whoever answers for a public page."""
 
@@ -281,7 +259,6 @@ class MessageForwarded(Trace):
     relay: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MessageLinkWritten(Trace):
     """The mail that carries a message, and the link to answer it, was written."""
 
@@ -291,7 +268,6 @@ class MessageLinkWritten(Trace):
     relay: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MessageAnswered(Trace):
     """An organisation answered a message through the site."""
 
@@ -302,7 +278,6 @@ class MessageAnswered(Trace):
     relay: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LeaderNoted(Trace):
     """Somebody of a neighbourhood agreed to be reached."""
 
@@ -314,7 +289,6 @@ class LeaderNoted(Trace):
     expires_on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class LeaderRead(Trace):
     """Somebody opened the contact of a neighbourhood leader, and said what for."""
 
@@ -325,7 +299,6 @@ class LeaderRead(Trace):
     purpose: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LeadersExported(Trace):
     """Somebody downloaded the neighbourhood leaders, and said what for."""
 
@@ -336,7 +309,6 @@ class LeadersExported(Trace):
     purpose: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LeaderErased(Trace):
     """A consent was withdrawn or ran out, and what was kept is gone."""
 
@@ -347,7 +319,6 @@ class LeaderErased(Trace):
     is_withdrawn: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class DirectoriesSwept(Trace):
     """What had run out of its time in the directories was erased."""
 

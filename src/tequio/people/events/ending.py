@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -12,7 +11,6 @@ from tequio.kit.shown import Shown
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstitutionEnded(Fact):
     """An institution no longer exists; `successor` is the main one of its `successors`."""
 
@@ -29,7 +27,6 @@ class InstitutionEnded(Fact):
     successors: tuple[str, ...]
 
 
-@dataclass(frozen=True, kw_only=True)
 class PostContinued(Trace):
     """A post ended with its institution, and goes on as `successor` in another."""
 
@@ -40,7 +37,6 @@ class PostContinued(Trace):
     successor: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OfficesClosed(Trace):
     """Nobody acts any more for an institution that ended; so many went on coordinating for the time being."""
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
@@ -11,7 +9,6 @@ from tequio.kit.shown import Shown, tenant
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class PopulationPublished(Fact):
     """The figures against which who was heard is held are public, or say something else. Each text is a SHA-256."""
 

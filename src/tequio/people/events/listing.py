@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -11,7 +9,6 @@ from tequio.kit.shown import Shown
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstitutionRemoved(Fact):
     """An institution that nothing used left the directory."""
 
@@ -23,7 +20,6 @@ class InstitutionRemoved(Fact):
     institution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PostRemoved(Fact):
     """A post that nothing used left the directory."""
 
@@ -36,7 +32,6 @@ class PostRemoved(Fact):
     post: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PostListed(Trace):
     """A post that only private drafts named is in the directory from now on."""
 
@@ -46,7 +41,6 @@ class PostListed(Trace):
     post: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstitutionNoted(Trace):
     """An institution that only private drafts name was added, or its data corrected."""
 
@@ -56,7 +50,6 @@ class InstitutionNoted(Trace):
     institution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class UnlistedMerged(Trace):
     """An institution that was not public turned out to be another one."""
 
@@ -67,7 +60,6 @@ class UnlistedMerged(Trace):
     merged: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class UnlistedParted(Trace):
     """An institution that is not public was parted again from another."""
 
@@ -78,7 +70,6 @@ class UnlistedParted(Trace):
     merged: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class UnlistedRemoved(Trace):
     """An institution or post that nothing used was removed before anybody knew of it."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar
 
@@ -19,7 +18,6 @@ from tequio.people.vocab import Level
 _BODY = {"urn": "institution"}
 
 
-@dataclass(frozen=True, kw_only=True)
 class JurisdictionFounded(Fact):
     """A country, state or municipality begins to run its plans here."""
 
@@ -42,7 +40,6 @@ class JurisdictionFounded(Fact):
     parent: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class JurisdictionChanged(Fact):
     """The rules of a place changed: here they are, whole."""
 
@@ -69,7 +66,6 @@ class JurisdictionChanged(Fact):
     retention_days: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PartsChosen(Fact):
     """A place chose which parts of the site it does without; nothing that stands in them is lost."""
 
@@ -84,7 +80,6 @@ class PartsChosen(Fact):
     unused_parts: tuple[str, ...]
 
 
-@dataclass(frozen=True, kw_only=True)
 class OgpMembershipStated(Fact):
     """A place said whether it belongs to the Open Government Partnership."""
 
@@ -97,7 +92,6 @@ class OgpMembershipStated(Fact):
     is_member: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstitutionAdded(Fact):
     """A public body, organisation or group joined the directory."""
 
@@ -118,7 +112,6 @@ class InstitutionAdded(Fact):
     sector: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InstitutionChanged(Fact):
     """An institution is called or classified otherwise."""
 
@@ -133,7 +126,6 @@ class InstitutionChanged(Fact):
     sector: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OfficeGranted(Fact):
     """Somebody holds an office from now on. Who, the record does not say."""
 
@@ -150,7 +142,6 @@ class OfficeGranted(Fact):
     ends_on: date | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class OfficeEnded(Fact):
     """Whoever held an office no longer does."""
 
@@ -166,7 +157,6 @@ class OfficeEnded(Fact):
     ended_on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class SiteInstalled(Trace):
     """The installation got its name, its first jurisdiction and its first coordination."""
 
@@ -174,7 +164,6 @@ class SiteInstalled(Trace):
     sentence = _("%(actor)s founded this site.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class AccountOpened(Trace):
     """An account exists."""
 
@@ -182,7 +171,6 @@ class AccountOpened(Trace):
     sentence = _("%(actor)s opened an account.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class AccountExported(Trace):
     """Somebody downloaded what is kept about them."""
 
@@ -190,7 +178,6 @@ class AccountExported(Trace):
     sentence = _("%(actor)s downloaded the data of an account.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class IdentityReleased(Trace):
     """Somebody let go the identity of an institution that opened their account."""
 
@@ -198,7 +185,6 @@ class IdentityReleased(Trace):
     sentence = _("%(actor)s let go the identity that opened an account.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class AccountsSwept(Trace):
     """Invitations that ran out long ago, and accounts that nobody confirmed, are gone."""
 
@@ -209,7 +195,6 @@ class AccountsSwept(Trace):
     accounts: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class SecondStepsSealed(Trace):
     """Secrets of second steps that an old secret key opened are sealed with the new one."""
 
@@ -219,7 +204,6 @@ class SecondStepsSealed(Trace):
     steps: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class SecondStepsRemoved(Trace):
     """Whoever looks after the site removed somebody's second steps, so that they enter and set up new ones."""
 
@@ -229,7 +213,6 @@ class SecondStepsRemoved(Trace):
     steps: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class AccountDeleted(Trace):
     """An account and its private rows are gone."""
 
@@ -237,7 +220,6 @@ class AccountDeleted(Trace):
     sentence = _("%(actor)s deleted an account.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class OfficeChosen(Trace):
     """Whoever holds several offices chose which one acts."""
 
@@ -247,7 +229,6 @@ class OfficeChosen(Trace):
     office: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InvitationMade(Trace):
     """Coordination offered an office; its mail leaves after this."""
 
@@ -258,7 +239,6 @@ class InvitationMade(Trace):
     office: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InvitationResent(Trace):
     """The invitation is written again, with another link and more days."""
 
@@ -269,7 +249,6 @@ class InvitationResent(Trace):
     office: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InvitationWritten(Trace):
     """A mail with a new link was written; earlier links stopped working."""
 
@@ -280,7 +259,6 @@ class InvitationWritten(Trace):
     office: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InvitationWithdrawn(Trace):
     """The offer no longer stands."""
 
@@ -291,7 +269,6 @@ class InvitationWithdrawn(Trace):
     office: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class AliasKept(Trace):
     """Another way of writing an institution's name was noted."""
 
@@ -301,7 +278,6 @@ class AliasKept(Trace):
     institution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PostAdded(Trace):
     """A post of an institution entered the directory."""
 
@@ -312,7 +288,6 @@ class PostAdded(Trace):
     institution: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PostsMerged(Trace):
     """Two posts turned out to be one; all their contacts are kept."""
 
@@ -324,7 +299,6 @@ class PostsMerged(Trace):
     contacts: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContactsKept(Trace):
     """Contacts of a post were noted: how many of which kind, never which."""
 
@@ -336,7 +310,6 @@ class ContactsKept(Trace):
     kinds: tuple[str, ...]
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContactPublished(Trace):
     """A contact of a post is shown to everybody, or no longer."""
 
@@ -348,7 +321,6 @@ class ContactPublished(Trace):
     is_public: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class ContactForgotten(Trace):
     """A contact of a post was erased."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar
 
@@ -26,7 +25,6 @@ _LINE = Shown(
 )
 
 
-@dataclass(frozen=True, kw_only=True)
 class LineTerms(Fact):
     """What a line says; `source` and `source_url` are the SHA-256 of what it cites."""
 
@@ -44,7 +42,6 @@ class LineTerms(Fact):
     source_url: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class OversightLineStated(LineTerms):
     """A place said how one institution stands to another."""
 
@@ -53,7 +50,6 @@ class OversightLineStated(LineTerms):
     shown = (_LINE,)
 
 
-@dataclass(frozen=True, kw_only=True)
 class OversightLineCorrected(LineTerms):
     """A line has other days or another source, or is withdrawn; `why` is the SHA-256 of the published reason."""
 
@@ -64,7 +60,6 @@ class OversightLineCorrected(LineTerms):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class JudgingRuleSet(Fact):
     """A place said who is no second person there; `why` is the SHA-256 of the published reason."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar
 
@@ -15,7 +14,6 @@ from tequio.kit.topic import Topic
 from tequio.people.vocab import TERMS
 
 
-@dataclass(frozen=True, kw_only=True)
 class TermDaySet(Fact):
     """A place said since when it uses a new word, or that it does not yet; its source is cited by SHA-256."""
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from django.utils.translation import gettext as _
-from openpyxl.utils import get_column_letter
 
+from tequio.kit.ordinal import name_column
 from tequio.kit.text import fold
 from tequio.paper.text import flat
 from tequio.planreader import draft as d
@@ -224,7 +224,7 @@ class Drafter:
         for at, meaning in self.meanings.items():
             among = [own, *steps] if meaning is M.SECTION else [own] if meaning is M.MEANS else []
             if text := self._join_column(at, among):
-                heading = self.table.heading(at) or _("Column %(letter)s") % {"letter": get_column_letter(at + 1)}
+                heading = self.table.heading(at) or _("Column %(letter)s") % {"letter": name_column(at + 1)}
                 # "area1" and "area2" are one list.
                 found.setdefault(re.sub(r"^(Area|Área|Tema|Tag|Categor\w+) ?\d$", r"\1", heading), []).append(text)
         for heading, texts in found.items():

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
@@ -35,7 +34,6 @@ _MOVED_DAYS: Sources = {name: name for name in ("was_begins_on", "was_ends_on", 
 _REVIEW: Sources = {"thing": SUBJECT, "number": "number"}
 
 
-@dataclass(frozen=True, kw_only=True)
 class PlanPublished(Fact):
     """A plan's text became public. `text` is the SHA-256 of its canonical JSON."""
 
@@ -49,7 +47,6 @@ class PlanPublished(Fact):
     version: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PlanCorrected(Fact):
     """A public plan's text changed; `why` is the SHA-256 of the reason that the page shows."""
 
@@ -63,7 +60,6 @@ class PlanCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PlanWithdrawn(Fact):
     """A plan is no longer public."""
 
@@ -77,7 +73,6 @@ class PlanWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommitmentPublished(Fact):
     """A commitment's text, tree and weights became public; the weights freeze here."""
 
@@ -102,7 +97,6 @@ class CommitmentPublished(Fact):
     plan: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommitmentCorrected(Fact):
     """A public commitment's text changed; `section` is the key of the part that changed."""
 
@@ -117,7 +111,6 @@ class CommitmentCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommitmentPassedOn(Fact):
     """The part of an institution that ended is its successor's since a day, in version `number` of the text."""
 
@@ -135,7 +128,6 @@ class CommitmentPassedOn(Fact):
     on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class DraftPassedOn(Trace):
     """A commitment passed to a successor, and nothing public changed with that."""
 
@@ -148,7 +140,6 @@ class DraftPassedOn(Trace):
     on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommitmentWithdrawn(Fact):
     """A commitment is no longer public."""
 
@@ -162,7 +153,6 @@ class CommitmentWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MilestoneMoved(Fact):
     """The dates of a public milestone moved: its move number `move`, in version `number` of the commitment's text.
 
@@ -201,7 +191,6 @@ class MilestoneMoved(Fact):
     reference: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReviewOpened(Fact):
     """The draft of a plan or commitment became public for comments, as its version `number`, until the end of a day."""
 
@@ -220,7 +209,6 @@ class ReviewOpened(Fact):
     closes_on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReviewExtended(Fact):
     """A public review takes comments until a later day."""
 
@@ -234,7 +222,6 @@ class ReviewExtended(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReviewWithdrawn(Fact):
     """A draft is no longer public."""
 
@@ -247,7 +234,6 @@ class ReviewWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReviewRulesChanged(Trace):
     """How long a public review lasts in a place."""
 
@@ -255,7 +241,6 @@ class ReviewRulesChanged(Trace):
     sentence = _("%(actor)s changed how long a public review lasts.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormRulesChanged(Trace):
     """The default form of a place, and whether it is strict."""
 
@@ -263,7 +248,6 @@ class FormRulesChanged(Trace):
     sentence = _("%(actor)s changed the rules of the commitment forms.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PlanDrafted(Trace):
     """A plan was opened or changed while nobody outside sees it."""
 
@@ -271,7 +255,6 @@ class PlanDrafted(Trace):
     sentence = _("%(actor)s saved the draft of the plan.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommitmentDrafted(Trace):
     """A commitment was opened as a draft."""
 
@@ -279,7 +262,6 @@ class CommitmentDrafted(Trace):
     sentence = _("%(actor)s opened the draft of a commitment.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommitmentEdited(Trace):
     """A part of a draft changed."""
 
@@ -289,7 +271,6 @@ class CommitmentEdited(Trace):
     section: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LimitAccepted(Trace):
     """Coordination accepted a text above the form's limit. The public text carries it."""
 
@@ -301,7 +282,6 @@ class LimitAccepted(Trace):
     limit: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class DraftDeleted(Trace):
     """The draft of a commitment, which nobody outside had ever seen, was deleted."""
 
@@ -309,7 +289,6 @@ class DraftDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a commitment.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PlanDeleted(Trace):
     """The draft of a plan, which nobody outside had ever seen, was deleted with its commitments."""
 
@@ -319,7 +298,6 @@ class PlanDeleted(Trace):
     commitments: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReferenceLoaded(Trace):
     """The templates and vocabularies that come with the program were loaded."""
 

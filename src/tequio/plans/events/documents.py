@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class DocumentLayoutChanged(Trace):
     """Somebody chose another sheet of a matrix, or another meaning for its columns."""
 
@@ -17,7 +14,6 @@ class DocumentLayoutChanged(Trace):
     sentence = _("%(actor)s changed how the columns of a document are read.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class DocumentKept(Trace):
     """A document was uploaded to import."""
 
@@ -27,7 +23,6 @@ class DocumentKept(Trace):
     sha256: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class DocumentConfirmed(Trace):
     """An uploaded document became drafts of commitments."""
 
@@ -37,7 +32,6 @@ class DocumentConfirmed(Trace):
     commitments: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class DocumentDropped(Trace):
     """An uploaded document was deleted without importing it."""
 
@@ -45,7 +39,6 @@ class DocumentDropped(Trace):
     sentence = _("%(actor)s deleted an uploaded document without importing it.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ImportUndone(Trace):
     """The drafts that a document had become were deleted. The document waits again."""
 
@@ -55,7 +48,6 @@ class ImportUndone(Trace):
     commitments: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class LeftoverPlaced(Trace):
     """Words of an imported document that no field had taken were added to a section of its draft."""
 
@@ -65,7 +57,6 @@ class LeftoverPlaced(Trace):
     section: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class LeftoverSetAside(Trace):
     """Somebody said that words of an imported document belong to no field."""
 
@@ -73,7 +64,6 @@ class LeftoverSetAside(Trace):
     sentence = _("%(actor)s said that some words of an imported document belong nowhere.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class LeftoverReturned(Trace):
     """Words of an imported document wait again for somebody to place them."""
 

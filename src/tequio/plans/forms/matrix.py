@@ -9,8 +9,8 @@ from typing import Any
 from django import forms
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
-from openpyxl.utils import get_column_letter
 
+from tequio.kit.ordinal import name_column
 from tequio.planreader.matrix.headings import SINGLE, Meaning
 from tequio.planreader.matrix.layout import Layout
 from tequio.planreader.matrix.reader import Matrix
@@ -60,7 +60,7 @@ class LayoutForm(Plain):
         self.columns = []
         for at, meaning in (now.meanings or {}).items():
             self.fields[f"column_{at}"] = forms.ChoiceField(
-                label=f"{get_column_letter(at + 1)} · {_shorten(matrix.table.heading(at), 90)}".strip(" ·"),
+                label=f"{name_column(at + 1)} · {_shorten(matrix.table.heading(at), 90)}".strip(" ·"),
                 choices=[(one.value, words) for one, words in MEANINGS.items()],
                 initial=meaning.value,
             )

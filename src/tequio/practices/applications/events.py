@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -11,7 +9,6 @@ from tequio.kit.shown import Shown, just
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class ApplicationDrafted(Trace):
     """An applicant changed what is not sent yet, or its evidence."""
 
@@ -19,7 +16,6 @@ class ApplicationDrafted(Trace):
     sentence = _("Somebody worked on the draft of an application.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ApplicationErased(Trace):
     """A draft was deleted, or what is personal in an application was erased."""
 
@@ -27,7 +23,6 @@ class ApplicationErased(Trace):
     sentence = _("The personal data of an application were erased.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class ApplicationSubmitted(Fact):
     """An application came in time. It withholds `text`, with the hashes of its evidence, and its applicant's `name`."""
 
@@ -42,7 +37,6 @@ class ApplicationSubmitted(Fact):
     folio: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ApplicationWithdrawn(Fact):
     """Its applicant took an application back."""
 
@@ -54,7 +48,6 @@ class ApplicationWithdrawn(Fact):
     folio: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ApplicationAdmitted(Fact):
     """The convener passed an application on to the jury. It withholds the `reason`."""
 
@@ -66,7 +59,6 @@ class ApplicationAdmitted(Fact):
     folio: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ApplicationRejected(Fact):
     """The convener found that an application does not meet the bases. It withholds the `reason`."""
 

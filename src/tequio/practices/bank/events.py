@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -16,7 +14,6 @@ _MORE = ("kind", "institution", "commitment", "application", "award", "prize", "
 _TEXT = Text(says={name: name for name in (*HEADINGS, *FACTS, *_MORE)})
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetDrafted(Trace):
     """Somebody wrote a sheet that is not public yet."""
 
@@ -24,7 +21,6 @@ class SheetDrafted(Trace):
     sentence = _("%(actor)s wrote the draft of a practice.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetDeleted(Trace):
     """A sheet that was never public was deleted."""
 
@@ -32,7 +28,6 @@ class SheetDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a practice.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetContactChosen(Trace):
     """Somebody began or ceased to receive the messages of a sheet."""
 
@@ -40,7 +35,6 @@ class SheetContactChosen(Trace):
     sentence = _("%(actor)s changed who receives the messages of a practice.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetAsked(Trace):
     """Somebody wrote to whoever carried out a practice."""
 
@@ -48,7 +42,6 @@ class SheetAsked(Trace):
     sentence = _("Somebody asked about a practice of the bank.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CopyTold(Trace):
     """Somebody says that an organisation repeated a practice."""
 
@@ -56,7 +49,6 @@ class CopyTold(Trace):
     sentence = _("Somebody told of a copy of a practice.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CopyDiscarded(Trace):
     """A copy that was never public was erased."""
 
@@ -64,7 +56,6 @@ class CopyDiscarded(Trace):
     sentence = _("%(actor)s discarded the report of a copy.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetPublished(Fact):
     """A practice entered the bank."""
 
@@ -76,7 +67,6 @@ class SheetPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetCorrected(Fact):
     """A public sheet says something else."""
 
@@ -89,7 +79,6 @@ class SheetCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetTranslated(Fact):
     """The English of a public sheet was written."""
 
@@ -101,7 +90,6 @@ class SheetTranslated(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetWithdrawn(Fact):
     """A practice left the bank; its page keeps the title and the reason."""
 
@@ -113,7 +101,6 @@ class SheetWithdrawn(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CopyAccepted(Fact):
     """One more organisation counts as having repeated a practice."""
 
@@ -125,7 +112,6 @@ class CopyAccepted(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CopyRemoved(Fact):
     """A copy that was public was erased."""
 
@@ -137,7 +123,6 @@ class CopyRemoved(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class SheetPassedOn(PassedOn):
     """A successor keeps the sheet of a practice, whose credit stays."""
 

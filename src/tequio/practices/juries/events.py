@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from operator import itemgetter
 from typing import Any, ClassVar
 
@@ -21,7 +20,6 @@ _TEXT = Text(
 SHOWN = (Shown("juries", is_listed=True, says={"jurisdiction": tenant}, text=_TEXT),)
 
 
-@dataclass(frozen=True, kw_only=True)
 class JuryPrepared(Trace):
     """Something changed in a jury whose list is not public yet."""
 
@@ -29,7 +27,6 @@ class JuryPrepared(Trace):
     sentence = _("%(actor)s prepared a jury.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class JuryPublished(Fact):
     """It is public which institutions judge a call, and by which rules."""
 
@@ -41,7 +38,6 @@ class JuryPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class JuryAmended(Fact):
     """The seats or the rules of a public jury are others; its text has the reason."""
 
@@ -55,7 +51,6 @@ class JuryAmended(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class JurorInvited(Trace):
     """Somebody was invited to a seat, or invited again."""
 
@@ -65,7 +60,6 @@ class JurorInvited(Trace):
     seat: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class JurorLinkWritten(Trace):
     """The link of an invitation was made, for its mail."""
 
@@ -75,7 +69,6 @@ class JurorLinkWritten(Trace):
     seat: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class JurorSeated(Fact):
     """Whoever was invited to a public jury accepted."""
 
@@ -87,7 +80,6 @@ class JurorSeated(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ConflictsDeclared(Fact):
     """A juror declared their conflicts, or corrected that. Which they are is sealed with the ballot."""
 
@@ -99,7 +91,6 @@ class ConflictsDeclared(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class JuryMotionMade(Trace):
     """A juror put something to the vote. What it says is not told here."""
 
@@ -107,7 +98,6 @@ class JuryMotionMade(Trace):
     sentence = _("%(actor)s put a proposal to the vote of a jury.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class JuryVoteCast(Trace):
     """A juror voted, and nothing is decided yet."""
 
@@ -115,7 +105,6 @@ class JuryVoteCast(Trace):
     sentence = _("%(actor)s voted on a proposal of a jury.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class RubricApproved(Fact):
     """A jury approved its rubric, which is frozen; `rubric` is its SHA-256."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -17,7 +16,6 @@ _TEXT = Text(
 )
 
 
-@dataclass(frozen=True, kw_only=True)
 class RulingFrozen(Trace):
     """The act of a ruling was put to its jurors."""
 
@@ -25,7 +23,6 @@ class RulingFrozen(Trace):
     sentence = _("%(actor)s put the act of a ruling to signature.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class RulingPublished(Fact):
     """The results of a call are public and final. `text` and `act` are the SHA-256 of their JSON and of their PDF."""
 
@@ -39,7 +36,6 @@ class RulingPublished(Fact):
     act: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CeremonySet(Fact):
     """The diplomas are handed over on a day; `event` and `venue` are the SHA-256 of their names."""
 

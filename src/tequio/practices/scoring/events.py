@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -11,7 +9,6 @@ from tequio.kit.topic import Topic
 from tequio.practices.juries.events import SHOWN
 
 
-@dataclass(frozen=True, kw_only=True)
 class ScorecardSaved(Trace):
     """A juror saved a draft."""
 
@@ -19,7 +16,6 @@ class ScorecardSaved(Trace):
     sentence = _("%(actor)s saved a draft of their scores.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class BallotSealed(Fact):
     """A juror sealed the marks of the first round."""
 
@@ -32,7 +28,6 @@ class BallotSealed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class BallotsRevealed(Fact):
     """All ballots were in, matched their digests, and were opened to the jury together."""
 
@@ -44,7 +39,6 @@ class BallotsRevealed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ScoreRevised(Fact):
     """A juror revised a score, with a reason. The first round stays."""
 
@@ -57,7 +51,6 @@ class ScoreRevised(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class DecisionSealed(Fact):
     """A jury ended its calibration or broke a tie."""
 
@@ -70,7 +63,6 @@ class DecisionSealed(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ScoresPublished(Fact):
     """Every envelope is public, in the file whose SHA-256 is `sha256`."""
 
@@ -83,7 +75,6 @@ class ScoresPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class JurorsErased(Trace):
     """Who sat in a jury, and their private words, were erased in their time."""
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -11,7 +9,6 @@ from tequio.kit.shown import Shown
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResponsesMerged(Fact):
     """Duplicates stopped counting: `count` now, `total` in all."""
 
@@ -24,7 +21,6 @@ class ResponsesMerged(Fact):
     total: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResponsesParted(Fact):
     """Merged responses count again; `total` stay merged."""
 
@@ -37,7 +33,6 @@ class ResponsesParted(Fact):
     total: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResponsesToldApart(Trace):
     """Somebody said that responses are no duplicates, or took that back."""
 
@@ -48,7 +43,6 @@ class ResponsesToldApart(Trace):
     is_distinct: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class PurgeAnnounced(Trace):
     """The warning of a purge was put on the desk, or taken from it (no `starts_on`)."""
 
@@ -58,7 +52,6 @@ class PurgeAnnounced(Trace):
     starts_on: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResponsesErased(Trace):
     """People's answers and abandoned drafts were erased, past their retention."""
 

@@ -12,7 +12,7 @@ from ninja import Field, P, PathEx, Router, Schema
 from tequio.questionnaires.models import Questionnaire
 from tequio.questionnaires.results import exports, queries
 from tequio.questionnaires.vocab import Kind
-from tequio.web.api import ID, REFUSALS, code_schema
+from tequio.web.api import ID, code_schema
 
 router = Router(tags=["questionnaires"])
 
@@ -58,9 +58,7 @@ class ResultsOut(Schema):
     tables: list[ResultTableOut] = Field(description="In the order of the questions")
 
 
-@router.get(
-    "/questionnaires/{id}/results", response={200: ResultsOut, **REFUSALS}, summary="Its results", url_name="results"
-)
+@router.get("/questionnaires/{id}/results", response=ResultsOut, summary="Its results", url_name="results")
 def results(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give the sums of a questionnaire whose results are public. Small counts of people are withheld."""
     asked = get_object_or_404(Questionnaire.objects.select_related("jurisdiction"), public_id=id)

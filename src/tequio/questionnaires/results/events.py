@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class ResultsKept(Trace):
     """The sums of a questionnaire were stored: those that everybody reads, and those of answers about to be erased."""
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
+from tequio.kit.ordinal import name_column
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.reading.layout import Span
@@ -155,9 +156,4 @@ def narrow(cells: dict[int, str]) -> dict[int, str]:
 
 def letters_of(column: int) -> str:
     """Return what a spreadsheet calls a column, counted from 0."""
-    letters = ""
-    place = column + 1
-    while place:
-        place, rest = divmod(place - 1, 26)
-        letters = chr(65 + rest) + letters
-    return letters
+    return name_column(column + 1)

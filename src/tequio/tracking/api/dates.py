@@ -18,7 +18,6 @@ from tequio.tracking.queries.moves import public_proposals
 from tequio.tracking.vocab import ProposalState
 from tequio.web.api import (
     ONE_ID,
-    REFUSALS,
     Listed,
     Newest,
     Paging,
@@ -86,7 +85,7 @@ class Moves(Paging):
     milestone: str = Field("", pattern=ONE_ID, description="Only of the milestone of this id")
 
 
-@router.get("/moves", response={200: Listed[MoveOut], **REFUSALS}, summary="Dates that moved", url_name="moves")
+@router.get("/moves", response=Listed[MoveOut], summary="Dates that moved", url_name="moves")
 def moves(request: HttpRequest, response: HttpResponse, asked: Query[Moves]) -> Any:
     """List every change of a public milestone's dates, the oldest first."""
     above = {"plan": "commitment__plan__public_id", "commitment": "commitment__public_id", "milestone": "public_id"}
@@ -94,9 +93,7 @@ def moves(request: HttpRequest, response: HttpResponse, asked: Query[Moves]) -> 
     return page_by_number(request, response, moves_of(leaves), asked, lambda rows: _describe_moves(request, rows))
 
 
-@router.get(
-    "/proposals", response={200: Listed[ProposalOut], **REFUSALS}, summary="Proposed dates", url_name="proposals"
-)
+@router.get("/proposals", response=Listed[ProposalOut], summary="Proposed dates", url_name="proposals")
 def proposals(request: HttpRequest, response: HttpResponse, asked: Query[Proposals]) -> Any:
     """List the other dates that were proposed for public milestones, the oldest first."""
     above = {"commitment": "milestone__commitment__public_id", "milestone": "milestone__public_id"}

@@ -20,7 +20,6 @@ from tequio.tracking.vocab import Completion, Track
 from tequio.web.api import (
     ID,
     ONE_ID,
-    REFUSALS,
     Listed,
     Paging,
     Thing,
@@ -87,9 +86,7 @@ class Periods(Paging):
     plan: str = Field("", pattern=ONE_ID, description="Only of the plan of this id")
 
 
-@router.get(
-    "/assessments", response={200: Listed[AssessmentOut], **REFUSALS}, summary="Assessments", url_name="assessments"
-)
+@router.get("/assessments", response=Listed[AssessmentOut], summary="Assessments", url_name="assessments")
 def assessments(request: HttpRequest, response: HttpResponse, asked: Query[Assessments]) -> Any:
     """List what each side said of published commitments, the oldest first."""
     above = {"commitment": "commitment__public_id", "plan": "commitment__plan__public_id"}
@@ -97,22 +94,20 @@ def assessments(request: HttpRequest, response: HttpResponse, asked: Query[Asses
     return page_by_id(request, response, found, asked, lambda rows: _describe_assessments(request, rows))
 
 
-@router.get(
-    "/assessments/{id}", response={200: AssessmentOut, **REFUSALS}, summary="One assessment", url_name="assessment"
-)
+@router.get("/assessments/{id}", response=AssessmentOut, summary="One assessment", url_name="assessment")
 def assessment(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one assessment."""
     return _describe_assessments(request, [get_object_or_404(_public_assessments(), public_id=id)])[0]
 
 
-@router.get("/periods", response={200: Listed[PeriodOut], **REFUSALS}, summary="Reporting periods", url_name="periods")
+@router.get("/periods", response=Listed[PeriodOut], summary="Reporting periods", url_name="periods")
 def periods(request: HttpRequest, response: HttpResponse, asked: Query[Periods]) -> Any:
     """List the reporting periods of published plans."""
     found = filter_rows(_public_periods(), asked, plan="plan__public_id")
     return page_by_id(request, response, found, asked, lambda rows: _describe_periods(request, rows))
 
 
-@router.get("/periods/{id}", response={200: PeriodOut, **REFUSALS}, summary="One period", url_name="period")
+@router.get("/periods/{id}", response=PeriodOut, summary="One period", url_name="period")
 def period(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one reporting period."""
     return _describe_periods(request, [get_object_or_404(_public_periods(), public_id=id)])[0]

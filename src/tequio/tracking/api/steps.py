@@ -23,7 +23,6 @@ from tequio.tracking.vocab import API_STANDING_WORDS, Status
 from tequio.web.api import (
     ID,
     ONE_ID,
-    REFUSALS,
     Listed,
     Newest,
     Paging,
@@ -147,9 +146,7 @@ class Changes(Below):
     after: str = Field("", pattern=r"^[0-9]{0,18}$", description="Go on after the change of this id")
 
 
-@router.get(
-    "/milestones", response={200: Listed[MilestoneOut], **REFUSALS}, summary="Milestones", url_name="milestones"
-)
+@router.get("/milestones", response=Listed[MilestoneOut], summary="Milestones", url_name="milestones")
 def milestones(request: HttpRequest, response: HttpResponse, asked: Query[Milestones]) -> Any:
     """List the milestones and activities of published commitments."""
     found = _narrow_to_parent(queries.public_milestones(), asked, "")
@@ -160,13 +157,13 @@ def milestones(request: HttpRequest, response: HttpResponse, asked: Query[Milest
     return page_by_id(request, response, found, asked, lambda rows: _describe_milestones(request, rows))
 
 
-@router.get("/milestones/{id}", response={200: MilestoneOut, **REFUSALS}, summary="One milestone", url_name="milestone")
+@router.get("/milestones/{id}", response=MilestoneOut, summary="One milestone", url_name="milestone")
 def milestone(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one milestone or activity."""
     return _describe_milestones(request, [get_object_or_404(queries.public_milestones(), public_id=id)])[0]
 
 
-@router.get("/evidence", response={200: Listed[EvidenceOut], **REFUSALS}, summary="Evidence", url_name="evidence")
+@router.get("/evidence", response=Listed[EvidenceOut], summary="Evidence", url_name="evidence")
 def evidence(request: HttpRequest, response: HttpResponse, asked: Query[Pieces]) -> Any:
     """List the accepted evidence of published commitments."""
     found = _narrow_to_parent(_public_pieces(), asked, "milestone__")
@@ -174,13 +171,13 @@ def evidence(request: HttpRequest, response: HttpResponse, asked: Query[Pieces])
     return page_by_id(request, response, found, asked, lambda rows: _describe_pieces(request, rows))
 
 
-@router.get("/evidence/{id}", response={200: EvidenceOut, **REFUSALS}, summary="One piece", url_name="piece")
+@router.get("/evidence/{id}", response=EvidenceOut, summary="One piece", url_name="piece")
 def piece(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one accepted piece of evidence."""
     return _describe_pieces(request, [get_object_or_404(_public_pieces(), public_id=id)])[0]
 
 
-@router.get("/changes", response={200: Listed[ChangeOut], **REFUSALS}, summary="Changes of status", url_name="changes")
+@router.get("/changes", response=Listed[ChangeOut], summary="Changes of status", url_name="changes")
 def changes(request: HttpRequest, response: HttpResponse, asked: Query[Changes]) -> Any:
     """List every change of status, the oldest first."""
     found = _narrow_to_parent(queries.recent_changes(), asked, "milestone__")

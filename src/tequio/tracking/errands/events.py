@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class ErrandAsked(Trace):
     """An office asked something of institutions, for a milestone."""
 
@@ -20,7 +17,6 @@ class ErrandAsked(Trace):
     institutions: tuple[str, ...]
 
 
-@dataclass(frozen=True, kw_only=True)
 class ErrandClosed(Trace):
     """A shared task was done, or withdrawn."""
 

@@ -20,7 +20,6 @@ from tequio.tracking.evaluations.models import Evaluation, Evaluator, Occasion
 from tequio.web.api import (
     ID,
     ONE_ID,
-    REFUSALS,
     Listed,
     Newest,
     Paging,
@@ -111,7 +110,7 @@ class Occasions(Evaluations):
 
 @router.get(
     "/evaluations",
-    response={200: Listed[EvaluationOut], **REFUSALS},
+    response=Listed[EvaluationOut],
     summary="Evaluations by several sectors",
     url_name="evaluations",
 )
@@ -121,17 +120,13 @@ def evaluations(request: HttpRequest, response: HttpResponse, asked: Query[Evalu
     return page_by_id(request, response, found, asked, lambda rows: _describe_evaluations(request, rows))
 
 
-@router.get(
-    "/evaluations/{id}", response={200: EvaluationOut, **REFUSALS}, summary="One evaluation", url_name="evaluation"
-)
+@router.get("/evaluations/{id}", response=EvaluationOut, summary="One evaluation", url_name="evaluation")
 def evaluation(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one published evaluation."""
     return _describe_evaluations(request, [get_object_or_404(_evaluations_with_scores(), public_id=id)])[0]
 
 
-@router.get(
-    "/occasions", response={200: Listed[OccasionOut], **REFUSALS}, summary="Giving account", url_name="occasions"
-)
+@router.get("/occasions", response=Listed[OccasionOut], summary="Giving account", url_name="occasions")
 def occasions(request: HttpRequest, response: HttpResponse, asked: Query[Occasions]) -> Any:
     """List which public gatherings were about which commitments, in the order in which they were linked."""
     found = filter_rows(queries.public_occasions(), asked, kind="gathering__kind", **_ABOVE)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar
 
@@ -17,7 +16,6 @@ from tequio.people.vocab import Sector
 _OCCASION: Sources = {"commitment": SUBJECT, "gathering": "gathering"}
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringLinked(Fact):
     """A gathering was about a commitment. `gathering` is a urn that says nothing until the gathering is public."""
 
@@ -30,7 +28,6 @@ class GatheringLinked(Fact):
     gathering: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class GatheringUnlinked(Fact):
     """A gathering was not about a commitment after all."""
 
@@ -42,7 +39,6 @@ class GatheringUnlinked(Fact):
     gathering: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvaluationDrafted(Trace):
     """Somebody wrote an evaluation by several sectors that is not open yet, or words of its report."""
 
@@ -52,7 +48,6 @@ class EvaluationDrafted(Trace):
     evaluation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvaluationDeleted(Trace):
     """An evaluation was deleted before it opened."""
 
@@ -62,7 +57,6 @@ class EvaluationDeleted(Trace):
     evaluation: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvaluationOpened(Fact):
     """Evaluators may score; `text` is the SHA-256 of what is evaluated and by what criteria."""
 
@@ -78,7 +72,6 @@ class EvaluationOpened(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvaluationScored(Fact):
     """An evaluator gave its scores. `scores` is the SHA-256 of its document, salted until the report shows both.
 
@@ -99,7 +92,6 @@ class EvaluationScored(Fact):
     scores: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvaluationPublished(Fact):
     """The report is public, for ever; `text` is the SHA-256 of its JSON."""
 
@@ -125,7 +117,6 @@ class EvaluationPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvaluationRulesChanged(Fact):
     """A place decided how many sectors an evaluation needs, its usual scale, and how often it gives account."""
 

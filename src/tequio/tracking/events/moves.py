@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -12,7 +11,6 @@ from tequio.kit.shown import SUBJECT, Shown, actor, at
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class MoveProposed(Fact):
     """An office proposed other dates; `why` is the SHA-256 of the reason that the page shows."""
 
@@ -41,7 +39,6 @@ class MoveProposed(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MoveAccepted(Fact):
     """Proposed dates were accepted; the entry before it moved them (plans.milestone-moved, number `move`)."""
 
@@ -54,7 +51,6 @@ class MoveAccepted(Fact):
     move: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class MoveDeclined(Fact):
     """Proposed dates were declined, with a reason."""
 
@@ -67,7 +63,6 @@ class MoveDeclined(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MoveWithdrawn(Fact):
     """Whoever proposed other dates took the proposal back."""
 

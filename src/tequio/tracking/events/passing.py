@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -11,7 +10,6 @@ from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvidencePassedOn(Fact):
     """A successor answers for a piece that waits or was returned. Who handed it in stays what it was."""
 
@@ -28,7 +26,6 @@ class EvidencePassedOn(Fact):
     on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class WorkPassedOn(Trace):
     """Something that is not public, `thing`, passed to a successor."""
 

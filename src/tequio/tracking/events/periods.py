@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -18,7 +17,6 @@ from tequio.kit.shown import (
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class PeriodsLaid(Fact):
     """The reporting periods of a plan were fixed: their ids, in order."""
 
@@ -39,7 +37,6 @@ class PeriodsLaid(Fact):
     last: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class PeriodReported(Fact):
     """An institution sent its report of a period; `reasons` is how many milestones it explains."""
 
@@ -57,7 +54,6 @@ class PeriodReported(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PeriodClosed(Fact):
     """A period closed: `document` is the SHA-256 of its snapshot, `missing` who had not reported."""
 
@@ -81,7 +77,6 @@ class PeriodClosed(Fact):
     why: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class RulesChanged(Fact):
     """A place changed the rules by which it follows its plans."""
 
@@ -97,7 +92,6 @@ class RulesChanged(Fact):
     report_days: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class LinkRulesChanged(Fact):
     """A place changed how often links are followed and when one is called broken."""
 
@@ -113,7 +107,6 @@ class LinkRulesChanged(Fact):
     recheck_days: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class AnswerersChanged(Fact):
     """A place decided who answers for milestones, and so reports on them: codes of lists of a form and parts in it."""
 

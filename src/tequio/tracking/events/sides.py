@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
@@ -28,7 +27,6 @@ _SIDES: Mapping[str, Mapping[str, Any]] = {
 }
 
 
-@dataclass(frozen=True, kw_only=True)
 class CommitmentAssessed(Fact):
     """A side said how far a commitment got; `explanation` is the SHA-256 of the words that the page shows."""
 
@@ -65,7 +63,6 @@ class CommitmentAssessed(Fact):
     supersedes: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class AssessmentAnswered(Fact):
     """The assessed side answered an assessment; `reply` is the SHA-256 of its words."""
 

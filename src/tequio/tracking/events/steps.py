@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from typing import Any, ClassVar
@@ -118,7 +118,6 @@ def _show_lost_piece(cause: str, says: Sources, **counts: Plus) -> tuple[Shown, 
     )
 
 
-@dataclass(frozen=True, kw_only=True)
 class StatusReported(Fact):
     """An office said how a milestone stands.
 
@@ -179,7 +178,6 @@ def _if_ended(source: Source) -> Source:
 _LEAF_SHOWN, _CHANGE_SHOWN = StatusReported.shown
 
 
-@dataclass(frozen=True, kw_only=True)
 class DatedStatusReported(StatusReported):
     """An office said how a milestone stands, and on which day it came to stand so: a claim, told at the instant `at`.
 
@@ -207,7 +205,6 @@ class DatedStatusReported(StatusReported):
     begins: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvidenceSubmitted(Fact):
     """An office handed in a piece of evidence: `piece` is its urn, the leaf's evidence its hash."""
 
@@ -240,7 +237,6 @@ class EvidenceSubmitted(Fact):
     supersedes: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvidenceCopied(Fact):
     """Accepted evidence has another public copy than the last fact about it cites. The file as received is the same."""
 
@@ -257,7 +253,6 @@ class EvidenceCopied(Fact):
     kind: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvidenceAccepted(Fact):
     """A second person accepted a piece; `completes` tells that its milestone became finished with it."""
 
@@ -303,7 +298,6 @@ class EvidenceAccepted(Fact):
     completes: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvidenceReturned(Fact):
     """A second person returned a piece; neither the file nor the words of the reason are public."""
 
@@ -321,7 +315,6 @@ class EvidenceReturned(Fact):
     takes_back: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class EvidenceWithdrawn(Fact):
     """Whoever handed in a piece took it back before anybody reviewed it."""
 
@@ -339,7 +332,6 @@ class EvidenceWithdrawn(Fact):
     takes_back: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class StatusesReported(Trace):
     """An office reported on many milestones at once; each report is a fact of its own."""
 

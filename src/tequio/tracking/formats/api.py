@@ -22,7 +22,6 @@ from tequio.tracking.formats.vocab import FormatState
 from tequio.web.api import (
     ID,
     ONE_ID,
-    REFUSALS,
     Listed,
     Paging,
     Thing,
@@ -112,14 +111,14 @@ class OfAxis(Paging):
     commitment: str = Field("", pattern=ONE_ID, description="Only of the axis of this id")
 
 
-@router.get("/formats", response={200: Listed[FormatOut], **REFUSALS}, summary="Indicator formats", url_name="formats")
+@router.get("/formats", response=Listed[FormatOut], summary="Indicator formats", url_name="formats")
 def formats(request: HttpRequest, response: HttpResponse, asked: Query[Formats]) -> Any:
     """List the indicator formats that were proposed, with what each axis was asked."""
     found = filter_rows(_public_formats(), asked, plan="plan__public_id")
     return page_by_id(request, response, found, asked, lambda rows: _describe_formats(request, rows))
 
 
-@router.get("/formats/{id}", response={200: FormatOut, **REFUSALS}, summary="One format", url_name="format")
+@router.get("/formats/{id}", response=FormatOut, summary="One format", url_name="format")
 def format(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Give one indicator format."""
     return _describe_formats(request, [get_object_or_404(_public_formats(), public_id=id)])[0]
@@ -127,7 +126,7 @@ def format(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
 
 @router.get(
     "/filled-formats",
-    response={200: Listed[AnsweredFormatOut], **REFUSALS},
+    response=Listed[AnsweredFormatOut],
     summary="What axes answered",
     url_name="filled_formats",
 )
@@ -139,7 +138,7 @@ def filled_formats(request: HttpRequest, response: HttpResponse, asked: Query[Of
 
 @router.get(
     "/indicator-evidence",
-    response={200: Listed[IndicatorEvidenceOut], **REFUSALS},
+    response=Listed[IndicatorEvidenceOut],
     summary="Evidence of indicators",
     url_name="indicator_evidence",
 )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar
 
@@ -28,7 +27,6 @@ _FORMAT: Sources = {"urn": "format"}
 _PIECE: Sources = {"urn": "piece"}
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatDrafted(Trace):
     """Somebody opened an indicator format, or worded its questions for an axis, before anybody was shown it."""
 
@@ -38,7 +36,6 @@ class FormatDrafted(Trace):
     format: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatDeleted(Trace):
     """An indicator format was deleted before anybody was shown it."""
 
@@ -48,7 +45,6 @@ class FormatDeleted(Trace):
     format: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatProposed(Fact):
     """A format was sent to the members: `text` is the hash of its questions, `closes_on` the deadline as expressed."""
 
@@ -76,7 +72,6 @@ class FormatProposed(Fact):
     members: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatApproved(Fact):
     """A format is in force: hashes of its questions, of the words of each axis, and of the session's name."""
 
@@ -98,7 +93,6 @@ class FormatApproved(Fact):
     session: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatAsked(Fact):
     """Each axis was asked to fill the format for a period."""
 
@@ -113,7 +107,6 @@ class FormatAsked(Fact):
     period: str | None
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatFilled(Fact):
     """An institution filled the format of its axis: `text` is the SHA-256 of its answers."""
 
@@ -135,7 +128,6 @@ class FormatFilled(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatEvidenceSubmitted(Fact):
     """An institution handed in evidence of an indicator."""
 
@@ -163,7 +155,6 @@ class FormatEvidenceSubmitted(Fact):
     kind: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatEvidenceReviewed(Fact):
     """A second person accepted a piece of evidence of an indicator, or returned it."""
 
@@ -191,7 +182,6 @@ class FormatEvidenceReviewed(Fact):
     decision: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatEvidenceCopied(Fact):
     """Accepted evidence of an indicator has another public copy than the last fact about it cites."""
 
@@ -205,7 +195,6 @@ class FormatEvidenceCopied(Fact):
     piece: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class FormatPassedOn(Fact):
     """A successor fills a format that was not sent, and answers for its open evidence. The day due stays."""
 
@@ -221,7 +210,6 @@ class FormatPassedOn(Fact):
     on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class WindowPassedOn(Fact):
     """A successor is invited to observe a proposed format, until the same day."""
 

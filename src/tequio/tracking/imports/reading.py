@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from django.utils.translation import gettext as _
-from openpyxl.utils import get_column_letter
 
 from tequio.kit.month import Precision
+from tequio.kit.ordinal import name_column
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold, tidy
 from tequio.paper import workbook
@@ -114,16 +114,16 @@ def _name_unread(head: workbook.Row, below: Sequence[workbook.Row], columns: Map
     filled = sorted({cell.column for row in below for cell in row.cells} - known)
     names = {cell.column: cell.text for cell in head.cells}
     return [
-        _("the column %(letter)s “%(name)s”") % {"letter": get_column_letter(at), "name": names[at]}
+        _("the column %(letter)s “%(name)s”") % {"letter": name_column(at), "name": names[at]}
         if names.get(at)
-        else _("the column %(letter)s") % {"letter": get_column_letter(at)}
+        else _("the column %(letter)s") % {"letter": name_column(at)}
         for at in filled
     ]
 
 
 def _read_line(row: workbook.Row, columns: Mapping[str, Sequence[int]]) -> Line:
     said: dict[str, str] = dict.fromkeys(READ, "")
-    places = {key: f"{get_column_letter(found[0])}{row.number}" for key, found in columns.items()}
+    places = {key: f"{name_column(found[0])}{row.number}" for key, found in columns.items()}
     faults: dict[str, str] = {}
     for key in sorted(READ & set(columns)):
         cells = [cell for at in columns[key] if (cell := row.cell(at))]

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class CardsPrepared(Trace):
     """A card in draft was written or deleted, or cards were handed to teams."""
 
@@ -18,7 +15,6 @@ class CardsPrepared(Trace):
     sentence = _("%(actor)s prepared the data cards of a workshop.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class CardsPublished(Fact):
     """Some cards are public, by their ids."""
 
@@ -30,7 +26,6 @@ class CardsPublished(Fact):
     cards: tuple[str, ...]
 
 
-@dataclass(frozen=True, kw_only=True)
 class CardWithdrawn(Fact):
     """A public card was deleted, or is a draft again because it was changed."""
 
@@ -42,7 +37,6 @@ class CardWithdrawn(Fact):
     card: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PicturePublished(Fact):
     """An office publishes a picture, or other words for it, and answers for the consent that it names."""
 
@@ -55,7 +49,6 @@ class PicturePublished(Fact):
     consent: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PictureErased(Fact):
     """A picture was taken down, and its files erased."""
 
@@ -67,7 +60,6 @@ class PictureErased(Fact):
     picture: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class PictureErasedAgain(Trace):
     """An older backup brought back a picture that had been taken down."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
@@ -12,7 +11,6 @@ from tequio.kit.topic import Topic
 from tequio.training.certificates.vocab import Ground
 
 
-@dataclass(frozen=True, kw_only=True)
 class CertificatesIssued(Fact):
     """Certificates were issued: `text` cites what they say, with their keys and seals."""
 
@@ -24,7 +22,6 @@ class CertificatesIssued(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CertificateCorrected(Fact):
     """A certificate bears another name from here on."""
 
@@ -37,7 +34,6 @@ class CertificateCorrected(Fact):
     seal: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CertificateRevoked(Fact):
     """A certificate holds no more."""
 
@@ -51,7 +47,6 @@ class CertificateRevoked(Fact):
     ground: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class HoldersErased(Trace):
     """Some certificates lost their names and codes."""
 

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class ProfilesSet(Trace):
     """A place said which kinds of people it invites."""
 
@@ -17,7 +14,6 @@ class ProfilesSet(Trace):
     sentence = _("%(actor)s changed the profiles that are invited to workshops.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class PeopleMapped(Trace):
     """People were added to those to invite, or corrected."""
 
@@ -27,7 +23,6 @@ class PeopleMapped(Trace):
     people: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class InvitationsSent(Trace):
     """People were invited, or reminded of their invitation."""
 
@@ -38,7 +33,6 @@ class InvitationsSent(Trace):
     is_reminder: bool
 
 
-@dataclass(frozen=True, kw_only=True)
 class InviteeRegistered(Trace):
     """Somebody who was mapped joined the list."""
 
@@ -48,7 +42,6 @@ class InviteeRegistered(Trace):
     invitee: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class InviteesErased(Trace):
     """Names and addresses of people who were mapped are gone."""
 

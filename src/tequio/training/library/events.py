@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
@@ -14,7 +12,6 @@ from tequio.training.library.vocab import WORDS
 _TEXT = Text(says={name: name for name in ("jurisdiction", *WORDS)})
 
 
-@dataclass(frozen=True, kw_only=True)
 class MaterialDrafted(Trace):
     """Somebody wrote down a material, or changed one that is not public yet."""
 
@@ -22,7 +19,6 @@ class MaterialDrafted(Trace):
     sentence = _("%(actor)s wrote down a material.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class MaterialDeleted(Trace):
     """A material that was never public was deleted."""
 
@@ -30,7 +26,6 @@ class MaterialDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a material.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class MaterialsChosen(Trace):
     """Somebody said which materials a workshop uses; its report freezes that."""
 
@@ -38,7 +33,6 @@ class MaterialsChosen(Trace):
     sentence = _("%(actor)s chose the materials of a workshop.")
 
 
-@dataclass(frozen=True, kw_only=True)
 class MaterialPublished(Fact):
     """A material is in the public library."""
 
@@ -50,7 +44,6 @@ class MaterialPublished(Fact):
     text: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MaterialCorrected(Fact):
     """A public material was corrected; `why` is the SHA-256 of the reason."""
 
@@ -63,7 +56,6 @@ class MaterialCorrected(Fact):
     why: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class MaterialWithdrawn(Fact):
     """A material left the library; `why` is the SHA-256 of the reason, which its page keeps."""
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
@@ -11,7 +9,6 @@ from tequio.kit.shown import Shown, if_so, just, public_file
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class ReportIssued(Fact):
     """A version of a workshop's report is frozen; `why` is the SHA-256 of its reason, which the first lacks."""
 

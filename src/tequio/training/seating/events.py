@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class TablesArranged(Trace):
     """Everybody was seated anew."""
 
@@ -20,7 +17,6 @@ class TablesArranged(Trace):
     tables: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class LatecomersSeated(Trace):
     """Whoever had no seat got one."""
 
@@ -30,7 +26,6 @@ class LatecomersSeated(Trace):
     people: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PersonMoved(Trace):
     """Somebody was moved, swapped or left without a seat, by hand."""
 

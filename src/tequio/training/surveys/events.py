@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext_lazy as _
@@ -11,7 +10,6 @@ from tequio.kit.event import Fact, Trace
 from tequio.kit.topic import Topic
 
 
-@dataclass(frozen=True, kw_only=True)
 class SurveyOffered(Fact):
     """A workshop asks how it went, until this day from here on."""
 
@@ -24,7 +22,6 @@ class SurveyOffered(Fact):
     closes_on: date
 
 
-@dataclass(frozen=True, kw_only=True)
 class SurveyMailed(Trace):
     """Whoever attended was asked by mail to answer."""
 

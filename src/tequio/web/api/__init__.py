@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from http import HTTPStatus
 from typing import Any, Generic, TypeVar
 
 from django.db.models import Choices, Model, QuerySet
@@ -248,13 +249,17 @@ class Interface(NinjaAPI):
         return {}
 
     def _amend_schema(self, schema: Any) -> Any:
-        """Say problem+json where it answers so, and 304 on every operation; HEAD is taken for granted (RFC 9110)."""
+        """Say the refusals and 304 of every operation; HEAD is taken for granted (RFC 9110).
+
+        No operation declares them: ninja would build a model for each, at every start.
+        """
+        schema["components"]["schemas"]["Problem"] = Problem.json_schema()
+        content = {PROBLEM: {"schema": {"$ref": "#/components/schemas/Problem"}}}
         for path in schema["paths"].values():
             path.pop("head", None)
             for operation in path.values():
-                for status, said in operation["responses"].items():
-                    if int(status) >= 400 and "content" in said:
-                        said["content"] = {PROBLEM: said["content"].get("application/json", {})}
+                for status in REFUSALS:
+                    operation["responses"][status] = {"description": HTTPStatus(status).phrase, "content": content}
                 operation["responses"][304] = {"description": "Not modified: what you hold is still so"}
         return schema
 

@@ -13,7 +13,6 @@ from pydantic import create_model
 from tequio.kit.slot import Slot
 from tequio.web.api import (
     ID,
-    REFUSALS,
     Listed,
     OfPlace,
     Paging,
@@ -52,7 +51,7 @@ def add_list(router: Router, listing: PublicList, *columns: str, asks: type[Pagi
     told: dict[str, Any]
     with translation.override("en"):
         told = {"summary": str(listing.title), "description": str(listing.lede), "url_name": listing.rows_name}
-    router.get(f"/{listing.rows_name}", response={200: Listed[answer], **REFUSALS}, **told)(many)  # type: ignore[valid-type]
+    router.get(f"/{listing.rows_name}", response=Listed[answer], **told)(many)  # type: ignore[valid-type]
     _add_row(router, listing, answer)
 
 
@@ -63,7 +62,7 @@ def _add_row(router: Router, listing: PublicList, answer: type[Placed]) -> None:
     single.__annotations__ |= {"id": PathEx[str, P(pattern=ID)]}
     one = listing.programs.one
     told: dict[str, Any] = {"summary": f"One {one}", "description": f"Give one {one}.", "url_name": one}
-    router.get(f"/{listing.rows_name}/{{id}}", response={200: answer, **REFUSALS}, **told)(single)
+    router.get(f"/{listing.rows_name}/{{id}}", response=answer, **told)(single)
 
 
 def _question_of(listing: PublicList, asks: type[Paging], columns: Sequence[str]) -> type[Paging]:

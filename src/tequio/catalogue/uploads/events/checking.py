@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class CheckAdvanced(Trace):
     """The check of a file began a step."""
 
@@ -20,7 +17,6 @@ class CheckAdvanced(Trace):
     step: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class UploadChecked(Trace):
     """The check of a file ended in a stage."""
 
@@ -31,7 +27,6 @@ class UploadChecked(Trace):
     stage: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class UploadCompared(Trace):
     """A version that waits was compared again, because another one stands published now."""
 
@@ -41,7 +36,6 @@ class UploadCompared(Trace):
     upload: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class CheckAsked(Trace):
     """A file is to be checked again: with other decisions, on another sheet, or as it was."""
 
@@ -51,7 +45,6 @@ class CheckAsked(Trace):
     upload: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class UploadClosed(Trace):
     """A delivered file was forgotten; `losses` are the codes of what its publisher accepted that the version lacks."""
 

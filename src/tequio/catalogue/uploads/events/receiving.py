@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Trace
 
 
-@dataclass(frozen=True, kw_only=True)
 class UploadReceived(Trace):
     """A file is whole, and waits for its check; `upload` is its public id."""
 
@@ -19,7 +16,6 @@ class UploadReceived(Trace):
     upload: str
 
 
-@dataclass(frozen=True, kw_only=True)
 class TransferBegun(Trace):
     """A file was announced that comes by pieces."""
 
@@ -30,7 +26,6 @@ class TransferBegun(Trace):
     size: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class PieceReceived(Trace):
     """So many bytes of a file are here."""
 
@@ -41,7 +36,6 @@ class PieceReceived(Trace):
     received: int
 
 
-@dataclass(frozen=True, kw_only=True)
 class TransferDropped(Trace):
     """What had come of a file was removed: its sender gave up, or its time was over."""
 

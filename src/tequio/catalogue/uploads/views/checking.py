@@ -25,7 +25,6 @@ from tequio.catalogue.views.asked import find_dataset
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.tables.reports.marked import write_mending
 from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import keep_private, page
@@ -126,6 +125,8 @@ def download_report(request: Request, public_id: str, upload_id: str) -> HttpRes
     upload = _find_upload(request, public_id, upload_id)
     if "findings" not in upload.report:
         raise Http404
+    from tequio.tables.reports.marked import write_mending
+
     lines = [one | {"text": f"{one['text']} {one['advice']}".strip()} for one in list_findings(upload)]
     workbook = write_mending(lines, upload.faults, translation)
     return answer_file("xlsx", f"revision-{upload.public_id}", workbook, is_open=False)
