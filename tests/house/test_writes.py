@@ -33,6 +33,7 @@ EXCUSED = {
     ("people", "models"): "Django's own tools make accounts through the manager",
     **{("tables", one): "its own DuckDB in memory or in a version's file" for one in ("loading", "rules", "store")},
     ("config", "ops"): "restoring a backup puts back whole tables, whatever they hold",
+    ("config", "probes", "health"): "it asks whether the database can be written, by a statement that changes no row",
 }
 
 

@@ -35,11 +35,11 @@ class _Completing:
         self.name = name
 
     def __get__(self, instance: object, owner: type) -> Any:
-        _complete(owner)
+        _make_dataclass(owner)
         return vars(owner).get(self.name)
 
 
-def _complete(kind: type) -> None:
+def _make_dataclass(kind: type) -> None:
     with _completing:
         if isinstance(vars(kind).get(_FIELDS), _Completing):
             dataclass(frozen=True, kw_only=True)(kind)
@@ -56,7 +56,7 @@ class _LateDataclass:
             setattr(cls, _FIELDS, _Completing(_FIELDS))
 
     def __new__(cls, *args: Any, **kwargs: Any) -> Self:
-        _complete(cls)
+        _make_dataclass(cls)
         return super().__new__(cls)
 
 

@@ -58,7 +58,7 @@ def _replace_rows(find: Callable[[], tuple[Q, list[str]]]) -> int:
                 keys = list(held.values_list("pk", flat=True))
                 if is_last or _mark_record() == mark:
                     _delete_rows(keys)
-                    rows.save()
+                    rows.insert()
                     break
     return len(rows.findables)
 
@@ -135,12 +135,12 @@ def _delete_rows(keys: Sequence[int]) -> None:
 def index_documents(documents: Iterable[Document]) -> int:
     """Index some documents that are not there yet; return how many."""
     rows = _Rows(documents)
-    rows.save()
+    rows.insert()
     return len(rows.findables)
 
 
 class _Rows:
-    """All that the index keeps of some documents, ready to be saved."""
+    """All that the index keeps of some documents, ready to be inserted."""
 
     def __init__(self, documents: Iterable[Document]) -> None:
         ranks = {kind: rank for kind, (_name, rank) in findings.kinds().items()}
@@ -155,7 +155,7 @@ class _Rows:
         found = sorted(filter(spelling.may_be_misspelt, said))
         self.spellings = [Spelling(word=one, sound=its) for one, its in zip(found, spelling.sounds(found), strict=True)]
 
-    def save(self) -> None:
+    def insert(self) -> None:
         made = Findable.objects.bulk_create(self.findables)
         with connection.cursor() as cursor:
             # A key may have been used before, by rows that were emptied without this module: tests do.
