@@ -41,6 +41,7 @@ from tests.chance import tries
 from tests.standing import AT
 
 pytestmark = [pytest.mark.slow, pytest.mark.postgres]
+SHARES = 8  # of the operations, so that several processes can ask them
 
 
 @pytest.fixture
@@ -352,9 +353,10 @@ def kept_connection() -> Iterator[None]:
 @pytest.mark.one_database
 @pytest.mark.usefixtures("kept_connection")
 @pytest.mark.soak
-def test_no_question_breaks_it_or_gets_an_answer_that_is_not_declared(world: SimpleNamespace) -> None:
+@pytest.mark.parametrize("share", range(SHARES))
+def test_no_question_breaks_it_or_gets_an_answer_that_is_not_declared(world: SimpleNamespace, share: int) -> None:
     found = schemathesis.openapi.from_wsgi("/api/v1/openapi.json", application)
-    for operation in found.get_all_operations():
+    for operation in list(found.get_all_operations())[share::SHARES]:
         _hammer(operation.ok())
 
 
