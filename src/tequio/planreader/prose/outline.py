@@ -54,6 +54,11 @@ class Block:
         return {one.kind for one in self.fields if one.rows}
 
     @property
+    def is_called_by_number(self) -> bool:
+        """Whether its heading says "Compromiso 2" or the like, not just "2."."""
+        return bool(self.number and self.heading and not _COUNTED.match(self.heading.text))
+
+    @property
     def can_be_followed(self) -> bool:
         """Whether it has steps with dates, or somebody who answers for what it says."""
         steps = (row for one in self.fields if one.kind == "milestones" for row in one.rows)

@@ -29,6 +29,7 @@ from tequio.planreader.prose.labels import find_words, trim_heading
 from tequio.planreader.prose.outline import Block, find_blocks
 from tequio.planreader.responsible import responsible
 from tequio.planreader.schedule import read_milestones
+from tequio.planreader.sections import find_forms
 from tequio.planreader.tree import leaves, rewrite
 
 TEMPLATE = "plain"
@@ -42,8 +43,15 @@ def is_plain(document: Document, official: float) -> bool:
     """Say whether a document is a plan that fits no official form; `official` is the best score among those."""
     if official >= _OFFICIAL or document.kind in ("xlsx", "ods"):
         return False
-    blocks = find_blocks(document, split_letter(document.lines)[0])
-    return len(blocks) > 1 or any(one.number or official < _OFFICIAL_ALONE for one in blocks)
+    lines = split_letter(document.lines)[0]
+    blocks = find_blocks(document, lines)
+    if official < _OFFICIAL_ALONE or not blocks:
+        return bool(blocks)
+    forms = list(find_forms(document, lines))
+    if len(forms) == 1 and any(one.name == "title" for one in forms[0].sections):
+        # A bare number may be a field's or a list's, and a field may stand twice.
+        return sum(one.can_be_followed for one in blocks) > 1 or any(one.is_called_by_number for one in blocks)
+    return len(blocks) > 1 or bool(blocks[0].number)
 
 
 def read(document: Document) -> Iterator[tuple[DraftCommitment, Notes]]:

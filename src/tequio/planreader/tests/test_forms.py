@@ -64,6 +64,24 @@ def check_marks(fields: Sequence[forms.Field], reading: Reading, draft: DraftCom
         assert places or MARKS[field.name] in rest or field.name == "period", field
 
 
+ANSWERED = "Responsable: Secretaría del Agua\nCompromiso: Publicar.\n"
+
+
+@pytest.mark.parametrize(
+    "begins",
+    [
+        f"1. Acción\n\tMedir el agua del plan.\n\n{ANSWERED}",
+        f"Problemática: El plan dice dos causas.\n\n1. La primera.\n2. La segunda.\n{ANSWERED}",
+        f"Compromiso: Medir.\nVigencia: enero de 2031 a junio de 2032\n{ANSWERED}",
+    ],
+    ids=["a numbered field", "a list", "a field twice"],
+)
+def test_a_short_form_that_has_a_title_is_no_list_of_commitments(begins: str) -> None:
+    draft = only(read(f"{begins}Título: Agua que se mide\nPresupuesto: Un medidor".encode(), "ficha"))
+
+    assert (draft.template, told(draft)["title"]) == ("form-21", "Agua que se mide")
+
+
 def test_a_table_of_field_and_answer_with_merged_titles_in_capitals() -> None:
     made = docx.Document()
     rows = [
