@@ -24,6 +24,7 @@ $(BIN)/pip:
 	@$(PYTHON) -m venv $(VENV)
 
 $(STAMP): requirements/dev.txt pyproject.toml build_catalogue.py build_look.py $(CATALOGUES) | $(BIN)/pip
+	@echo "Installing the pinned packages in $(VENV)/…" >&2
 	@$(BIN)/python -c "import uv" 2>/dev/null || $(BIN)/pip install -q --require-hashes -r requirements/uv.txt
 	@# What a site runs is compiled, as pip leaves it: a shell may forbid Python to keep that, and every start would pay.
 	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --require-hashes --compile-bytecode -r requirements/base.txt
@@ -55,7 +56,7 @@ check: venv ## What CI runs: lint, types, the quick tests and the slow ones, als
 		$(BIN)/python tests/run.py --check $(ARGS); tests=$$?; \
 		wait $$! || { cat $(VENV)/lint.log; exit 1; }; exit $$tests
 
-lint: venv
+lint: venv ## Check format, imports, migrations and translations
 	$(BIN)/ruff format --check .
 	$(BIN)/ruff check .
 	$(BIN)/djlint --quiet --lint src
@@ -64,7 +65,7 @@ lint: venv
 	DATABASE_URL=sqlite:// $(BIN)/tequio manage makemigrations --check --dry-run
 	$(BIN)/python tests/catalogue.py --check
 
-types: venv
+types: venv ## Check the types
 	$(BIN)/mypy
 
 format: venv ## Format the code

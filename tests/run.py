@@ -155,7 +155,12 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--soak", action="store_true", help="run everything on each database, nothing shortened")
     parser.add_argument("--part", dest="parts", action="append", choices=PARTS, help="run only this part of the soak")
     parser.add_argument(
-        "--changed", dest="since", nargs="?", const="", metavar="REVISION", help="run what a change can reach"
+        "--changed",
+        dest="since",
+        nargs="?",
+        const="",
+        metavar="REVISION",
+        help="run what your changes can reach, committed or not, since this revision or the upstream branch",
     )
     parser.add_argument("--on", dest="databases", type=_databases, help="sqlite,postgres")
     parser.add_argument("-n", dest="workers", type=int, help="processes that share the tests (0: none)")
@@ -200,7 +205,8 @@ def _pytest(one: Pass, url: str, passed_on: list[str], tally: Tally, *, is_live:
         print(f"\n{f' {title} ':=^80}", file=None if is_live else held, flush=True)
         report, started = Path(folder, "report.xml"), time.time()
         command = [sys.executable, "-m", "pytest", "-q", "-p", "tests.slowest", "-m", one.marks, f"--junitxml={report}"]
-        command += [f"--basetemp={folder}/files", f"-n{one.workers}", "--dist=worksteal", *one.paths, *passed_on]
+        command += [f"--basetemp={folder}/files", f"-n{one.workers}", "--dist=worksteal", "-rfEs", *one.paths]
+        command += passed_on
         environment = os.environ | {"TEQUIO_TEST_DATABASE_URL": url}
         tests = subprocess.Popen(command, cwd=ROOT, env=environment, stdout=None if is_live else held)
         try:
@@ -235,6 +241,8 @@ def _sum_up(tally: Tally, seconds: float) -> int:
     print("", *tally.lines, sep="\n")
     for what in tally.skipped:
         print(f"{'FAILED, because it was' if IS_CI else 'WARNING:'} NOT RUN: {what}")
+    if code == NOTHING_COLLECTED:
+        print("No test was chosen: see that the path exists. Plain pytest also runs those that are slow.")
     counts = tally.counts
     failed = counts["failed"] or int(code != 0)
     skipped = f", {counts['skipped']} skipped" if counts["skipped"] else ""

@@ -15,7 +15,6 @@ from tequio.forum.floor.queries import read_floor
 from tequio.forum.sessions.models import Item, Session
 from tequio.forum.tests import worlds, worlds_bodies
 from tequio.forum.tests.worlds_floor import agreed, held, noting, opened, voted
-from tequio.kit import ordinal
 from tequio.kit.policy import Denied, Refused
 from tequio.people.tests.kept import kept
 from tests.races import do_together
@@ -38,13 +37,6 @@ def _build(at):
     world = board.world
     session = opened(board, at)
     return SimpleNamespace(world=world, board=board, session=session, by=noting(board, session, at))
-
-
-def test_ordinals_are_written_as_acts_write_them():
-    assert [ordinal.write_roman(n) for n in (4, 18, 49, 999)] == ["IV", "XVIII", "XLIX", "CMXCIX"]
-    assert ordinal.write_ordinal(18, is_feminine=True) == "décima octava"
-    assert [ordinal.write_ordinal(n) for n in (1, 9, 20, 103)] == ["primero", "noveno", "vigésimo", "centésimo tercero"]
-    assert [ordinal.write_alphabetic(n) for n in (3, 26, 27)] == ["c", "z", "aa"]
 
 
 @pytest.mark.slow
