@@ -16,7 +16,7 @@ def identify_build() -> str:
     found = sha256()
     for folder, inner, names in os.walk(home):
         inner[:] = sorted(set(inner) - {"tests", "__pycache__"})
-        for name in sorted(names):
+        for name in sorted(one for one in names if os.path.isfile(os.path.join(folder, one))):
             with open(os.path.join(folder, name), "rb") as file:
                 content = file.read()
             found.update(f"{folder.removeprefix(home)}/{name} {len(content)} ".encode() + content)

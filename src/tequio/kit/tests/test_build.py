@@ -22,6 +22,7 @@ def test_a_build_is_known_by_what_its_files_say(tmp_path: Path, monkeypatch: pyt
 
     (tmp_path / "web" / "tests").mkdir()
     (tmp_path / "web" / "tests" / "test_web.py").write_text("b")
+    (tmp_path / "web" / ".#tequio.css").symlink_to("an editor's lock")
     assert identify() == first
     style.write_text("b")
     assert identify() != first
