@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from unittest.mock import patch
 
-from tequio.tables import loading
+import duckdb
+
+from tequio.tables import engine, loading
 from tequio.tables.finding import Finding
 from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading.delimited import open_delimited
@@ -38,6 +43,24 @@ def read_file(path: Path) -> Read:
     """Read a file of any kind."""
     with TemporaryDirectory() as folder:
         return _hold(open_table(path, scratch=Path(folder)), Path(folder), DEFAULT)
+
+
+@contextmanager
+def share_database() -> Iterator[None]:
+    """Read all cases of a property in one DuckDB: a new one doubles the time of a small table."""
+
+    @contextmanager
+    def connect(**_options: object) -> Iterator[duckdb.DuckDBPyConnection]:
+        with shared.cursor() as connection:  # its temporary tables end with it
+            connection.execute("DROP TABLE IF EXISTS data; DROP TABLE IF EXISTS aside")
+            yield connection
+
+    with (
+        TemporaryDirectory() as folder,
+        engine.open_database(scratch=Path(folder), limits=Limits(threads=1)) as shared,
+        patch.object(engine, "open_database", connect),
+    ):
+        yield
 
 
 def _hold(source: Source, scratch: Path, limits: Limits) -> Read:

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from tequio.tables.finding import Severity
 from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.tests import planted
-from tequio.tables.tests.reading_text import read
+from tequio.tables.tests.reading_text import read, share_database
 from tests.chance import tries
 
 
@@ -205,6 +205,7 @@ lines = st.lists(st.lists(cells, max_size=5).map(",".join), min_size=1, max_size
 
 
 @pytest.mark.slow
+@share_database()
 @tries(40, soak=20_000)
 @given(lines=lines, end=st.sampled_from(["\n", "\r\n"]))
 @example(lines=["a,b", '"', "1,2", '"'], end="\n")
@@ -232,6 +233,7 @@ def test_nothing_that_a_file_says_is_lost(lines: list[str], end: str) -> None:
 
 
 @pytest.mark.slow
+@share_database()
 @tries(40, soak=20_000)
 @given(st.binary(max_size=400))
 @example(b"\t")
@@ -243,6 +245,7 @@ def test_any_bytes_give_a_table_or_a_clear_error(data: bytes) -> None:
 
 
 @pytest.mark.slow
+@share_database()
 @tries(40, soak=20_000)
 @given(
     st.lists(
@@ -298,6 +301,7 @@ LINES = st.sampled_from(
 
 
 @pytest.mark.slow
+@share_database()
 @tries(30, soak=20_000)
 @given(st.lists(LINES, max_size=10))
 @example(["León,1,2", ",,", "Silao,3,4", "a,b,c,d", "", "Año,Meta,", "7,8,9", ",,", "7,8,9", "a,b,c,d"])
