@@ -23,6 +23,7 @@ from tequio.jobs.models import SuspendedAddress
 from tequio.jobs.queries import Row, hash_address, mail_gates, meanwhile
 from tequio.jobs.vocab import ALIKE, ASKED, LONGEST_DOUBT, MAIL, POSTPONED, SECOND_TRY, Patience, Postponed
 from tequio.kit.clock import now
+from tequio.kit.journal import StillKept, empty_journal  # noqa: TID251 — its one caller
 from tequio.kit.smtp import AddressRefused
 from tequio.web.letters import Letter
 
@@ -68,6 +69,19 @@ def give_way() -> None:
 def wake_postponed() -> None:
     """Let the jobs that were postponed ask again now."""
     Row.objects.filter(status=TaskResultStatus.READY, exception_class_path=POSTPONED).update(run_after=now())
+
+
+def clear_journal() -> None:
+    """Empty SQLite's journal after an erasure; if a reader is in the way, such as a backup, leave that to a job."""
+    if not empty_journal():
+        retry_journal.enqueue()
+
+
+@job(attempts=60, longest=timedelta(minutes=30))
+def retry_journal() -> None:
+    """Empty SQLite's journal; tried for a day, which outlasts a backup."""
+    if not empty_journal():
+        raise StillKept("an older transaction, such as a backup, keeps erased rows in SQLite's files")
 
 
 def deliver_letter(letter: Letter, *, is_asked: bool = False) -> None:

@@ -56,13 +56,14 @@ def checkpoint(database: BaseDatabaseWrapper) -> bool:
     return not is_busy and pages == copied
 
 
-def empty_journal() -> None:
+def empty_journal() -> bool:
     """Empty the journal after something was erased; inside a transaction, and on PostgreSQL, do nothing.
 
     It waits for readers as long as a write waits for the lock, and lets others write meanwhile.
+    Returns False if a reader outlasts that.
     """
     if connection.vendor != "sqlite" or connection.in_atomic_block or not measure_journal(connection):
-        return
+        return True
     end = time.monotonic() + connection.settings_dict["OPTIONS"]["timeout"]
     with connection.cursor() as cursor:
         page, mark = cursor.execute("SELECT * FROM pragma_page_size, pragma_user_version").fetchone()
@@ -72,9 +73,9 @@ def empty_journal() -> None:
                 if checkpoint(connection):
                     cursor.execute(f"PRAGMA user_version={mark}")  # the first write after it cuts off all the rest
                     if measure_journal(connection) < 3 * page:
-                        return
+                        return True
                 if time.monotonic() > end:
-                    return
+                    return False
                 time.sleep(0.02)
         finally:
             cursor.execute(f"PRAGMA journal_size_limit={LONGEST_JOURNAL}")

@@ -13,9 +13,9 @@ from functools import partial
 from django.db import connection, transaction
 from django.db.models import Q
 
+from tequio.jobs.actions import clear_journal
 from tequio.kit import words
 from tequio.kit.finding import Document, sources
-from tequio.kit.journal import empty_journal
 from tequio.portal import spelling
 from tequio.portal.models import Findable, Spelling
 from tequio.portal.queries import findings
@@ -115,7 +115,7 @@ def forget_things(urns: Iterable[str]) -> None:
     with transaction.atomic():
         _delete_rows(list(Findable.objects.filter(urn__in=urns).values_list("pk", flat=True)))
     forget_for_good()
-    empty_journal()
+    clear_journal()
 
 
 def _empty_index() -> None:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from tequio.catalogue.erasure.events import ErasureRepeated
 from tequio.catalogue.events.versions import VersionErased
 from tequio.contributions.events import ContributionErased, CopiesErased
+from tequio.jobs.actions import clear_journal
 from tequio.kit import clock
 from tequio.kit.event import Fact
 from tequio.kit.heard import Heard, Reactions
-from tequio.kit.journal import empty_journal
 from tequio.people.events import PartsChosen
 from tequio.portal import dataset, index, tally
 from tequio.record.events import EntryErased
@@ -32,7 +32,7 @@ def forget_words(heard: Heard) -> None:
     said = heard.data.get("contribution")
     index.refresh_subject(heard.subject, contributions=[said] if said else None)
     index.forget_for_good()
-    empty_journal()
+    clear_journal()
 
 
 def forget_download(heard: Heard) -> None:

@@ -27,9 +27,9 @@ from tequio.catalogue.uploads import actions as uploads
 from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.vocab import Standing
 from tequio.files import actions as files
+from tequio.jobs.actions import clear_journal
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
-from tequio.kit.journal import empty_journal
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.urn import parse
@@ -91,7 +91,7 @@ def repeat_erasure(*, dataset: str, version: str, source: str, actor: Actor, at:
         forgetters.ask(found, True, actor, at)
     else:
         _give_up_waiting(source, [found] if found else [], actor, at)
-        transaction.on_commit(empty_journal, robust=True)
+        transaction.on_commit(clear_journal, robust=True)
     audit(ErasureRepeated(tenant=known.jurisdiction.urn, subject=dataset, version=version), actor=actor, at=at)
 
 
@@ -119,7 +119,7 @@ def _empty_version(version: Version, reason: str, actor: Actor, at: datetime) ->
     settle_current(version.dataset)
     files.drop_bytes(hashes=list_hashes(version), actor=actor, at=at)
     transaction.on_commit(partial(drop_spare_copies, among=[version.sha256]), robust=True)
-    transaction.on_commit(empty_journal, robust=True)
+    transaction.on_commit(clear_journal, robust=True)
 
 
 def _give_up_waiting(source: str, drafts: list[Version], actor: Actor, at: datetime) -> None:
