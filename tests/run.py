@@ -238,7 +238,8 @@ def _counted(report: Path) -> Counter[str]:
 
 def _sum_up(tally: Tally, seconds: float) -> int:
     code = tally.exit_code()
-    print("", *tally.lines, sep="\n")
+    if len(tally.lines) > 1:
+        print("", *tally.lines, sep="\n")
     for what in tally.skipped:
         print(f"{'FAILED, because it was' if IS_CI else 'WARNING:'} NOT RUN: {what}")
     if code == NOTHING_COLLECTED:
