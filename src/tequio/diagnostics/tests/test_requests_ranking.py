@@ -1,4 +1,4 @@
-"""What people ask for:…"""
+"""Requests for information are counted by topic, institution and period."""
 
 from __future__ import annotations
 
@@ -10,10 +10,12 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from django.db import connection
 from django.test import Client
 from lxml import html
 
 from tequio.diagnostics.requests import actions, demo, vocab
+from tequio.diagnostics.requests.models import InformationRequest
 from tequio.diagnostics.requests.queries import counting, rank_topics
 from tequio.diagnostics.tests.worlds_requests import (
     CULTURE,
@@ -62,6 +64,26 @@ def test_ranks_by_institution_and_period_as_a_plain_count_does(
     sample = counting.survey_topics(counting.find_rules(world.jurisdiction))
     assert sample.is_sample
     assert 700 < sample.read < 1300
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(connection.vendor != "postgresql", reason="SQLite plans without statistics")
+def test_no_request_is_compared_with_all_others_while_statistics_are_old(world: SimpleNamespace, at: datetime) -> None:
+    bring(world, at, make_rows(300, "beca"))
+    InformationRequest.objects.all().delete()
+    with connection.cursor() as cursor:
+        cursor.execute("SET LOCAL join_collapse_limit = 8; ANALYZE diagnostics_informationrequest")
+    rows = list(invent_rows(1000, [CULTURE], dice(161)))
+    bring(world, at, rows)
+    bring(world, at, rows)
+
+    standing = counting.standing_requests(world.jurisdiction)
+    steps = [json.loads(standing.explain(analyze=True, format="json"))[0]["Plan"]]
+
+    assert standing.count() == 1000
+    for step in steps:
+        steps += step.get("Plans", [])
+        assert (step["Actual Rows"] + step.get("Rows Removed by Filter", 0)) * step["Actual Loops"] < 20 * 1000, step
 
 
 def test_the_machine_suggests_and_people_decide(world: SimpleNamespace, at: datetime, client: Client) -> None:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, Exists, Max, Min, OuterRef, Q, QuerySet, Sum
+from django.db.models import Count, Exists, Max, Min, OuterRef, Q, QuerySet, Subquery, Sum
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -55,9 +55,13 @@ def list_terms(place: Jurisdiction) -> list[str]:
 
 def standing_requests(place: Jurisdiction | int) -> QuerySet[InformationRequest]:
     """Return each request once, as the newest import that stands brought it."""
-    done = InformationRequest.objects.filter(batch__stage=Stage.DONE, batch__jurisdiction=place)
-    later = done.filter(mark=OuterRef("mark"), batch__gt=OuterRef("batch"))
-    return done.filter(~Exists(later), addressee__is_left_out=False)
+    is_done = Q(batch__in=RequestImport.objects.filter(jurisdiction=place, stage=Stage.DONE))
+    # Found by the mark alone, and with no join: right after an import PostgreSQL's statistics are old, and it would
+    # compare each request with all the others.
+    same = InformationRequest.objects.filter(mark=OuterRef("mark")).values("mark")
+    newest = same.annotate(newest=Max("batch", filter=is_done)).values("newest")
+    left_out = RequestAddressee.objects.filter(jurisdiction=place, is_left_out=True)
+    return InformationRequest.objects.filter(is_done, batch=Subquery(newest)).exclude(addressee__in=left_out)
 
 
 def list_addressees(place: Jurisdiction) -> QuerySet[RequestAddressee]:
