@@ -12,7 +12,7 @@ import re
 from collections import Counter
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import islice
 
 DELIMITERS = (",", ";", "\t", "|")
@@ -24,6 +24,7 @@ _MOST = 0.9
 _UNUSUAL = "^~¬§¦"
 _JOINING = frozenset({"de", "del", "y", "o", "en", "of"})  # “Número de teléfono” is one name
 _PIECE = re.compile(r'"[^"]*"|\S+')
+_QUOTED = re.compile(r'(?<![^,;|\t\r\n])"(?:[^"]++|"")*+"(?![^,;|\t\r\n])')
 _AMOUNT = re.compile(r"[-+$]?\d[\d.,]*%?")
 _NONE = "\x1f"  # ASCII's own separator, which no file has
 
@@ -61,14 +62,28 @@ class Dialect:
 def detect(sample: str) -> Dialect:
     """Return the dialect of a file from its beginning, cut at the end of a line."""
     sample = sample[:_LETTERS]
-    quote = _quote(sample)
-    escape = _escape(sample, quote)
+    outside = _QUOTED.sub('""', sample)  # what a well-quoted cell holds says nothing of how the file is written
+    usual = _choose_delimiter(sample, '"', _escape(sample, outside, '"'))
+    if not _has_single_quotes(outside):
+        return usual
+    single = _choose_delimiter(sample, "'", _escape(sample, outside, "'"))
+    # An apostrophe that only begins a cell, as Excel's before a code, would join that cell to the next.
+    joins_cells = _count_uneven(sample, replace(single, delimiter=usual.delimiter)) > _count_uneven(sample, usual)
+    return usual if joins_cells else single
+
+
+def _choose_delimiter(sample: str, quote: str, escape: str) -> Dialect:
     if told := TOLD.match(sample):
         return Dialect(told[1], quote, escape, _skips(sample, told[1], quote))
     found = [Dialect(one, quote, escape, _skips(sample, one, quote)) for one in DELIMITERS]
     best = max(found, key=lambda one: _regularity(rows_of(sample, one)))
     # A column of sentences, some of which hold a comma, is one column.
     return best if _regularity(rows_of(sample, best)) >= _LEAST else Dialect(_NONE, quote, escape)
+
+
+def _count_uneven(sample: str, dialect: Dialect) -> int:
+    widths = Counter(len(row) for row in rows_of(sample, dialect) if row)
+    return widths.total() - max(widths.values(), default=0)
 
 
 def find_unusual(sample: str) -> str:
@@ -113,15 +128,16 @@ def _regularity(rows: Sequence[Sequence[str]]) -> float:
     return share * (1.5 if first == width else 1.0) + min(width, 100) / 1_000
 
 
-def _quote(sample: str) -> str:
+def _has_single_quotes(sample: str) -> bool:
+    """Tell whether apostrophes enclose far more cells than quotes do. Around no word, they are often a ditto."""
     whole = r"(?:^|[,;|\t]) ?{0}[^{0}\n]*{0}(?=$|[,;|\t\r])"
-    found = {mark: len(re.findall(whole.format(mark), sample, re.MULTILINE)) for mark in ('"', "'")}
-    return "'" if found["'"] > 3 * found['"'] and found["'"] > 1 else '"'
+    double, single = (re.findall(whole.format(mark), sample, re.MULTILINE) for mark in "\"'")
+    return len(single) > max(1, 3 * len(double)) and any(map(str.isalnum, "".join(single)))
 
 
-def _escape(sample: str, quote: str) -> str:
+def _escape(sample: str, outside: str, quote: str) -> str:
     """Return the backslash if quotes are escaped by it: before a quote that closes nothing, and none is doubled."""
-    escaped = len(re.findall(rf"\\{quote}(?![,;|\t\r\n]|$)", sample))
+    escaped = len(re.findall(rf"\\{quote}(?![,;|\t\r\n]|$)", outside))
     doubled = len(re.findall(rf"[^{quote},;|\t\n]{quote}{quote}[^{quote}]", sample))
     return "\\" if escaped > doubled else ""
 

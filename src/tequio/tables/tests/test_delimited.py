@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import csv
 import io
+import re
 from collections import Counter
 from contextlib import suppress
+from unicodedata import category
 
 import pytest
 from hypothesis import assume, example, given
@@ -83,6 +85,25 @@ def test_what_is_not_well_written_costs_no_other_row(
 
     assert table.rows == rows
     assert table.numbers == numbers
+
+
+@pytest.mark.parametrize(
+    ("header", "line", "cells"),
+    [
+        ("a,b,c", "León,'',''", ("León", "''", "''")),
+        ("a,b,c", "'001,25°40',7", ("'001", "25°40'", "7")),
+        ("a,b", """7,"['x', 'y', 'z', 'v', 'w', 'u']\"""", ("7", "['x', 'y', 'z', 'v', 'w', 'u']")),
+        ("a,b", r'7,"C:\datos\"""', ("7", 'C:\\datos\\"')),
+        ("a,b", r'7,"tubo de 5\" y codo"', ("7", 'tubo de 5" y codo')),
+        ("a,b", "7,'León, Gto.'", ("7", "León, Gto.")),
+        ("a;b", "7;'León'", ("7", "León")),
+        ("a", "'León, Gto.'", ("León, Gto.",)),
+    ],
+)
+def test_apostrophes_and_backslashes_are_text_unless_the_file_quotes_by_them(header, line, cells) -> None:
+    table = read("\n".join([header, *[line] * 3]).encode())
+
+    assert table.rows == [cells] * 3
 
 
 def test_a_quote_that_never_closes_in_a_long_file_spoils_one_row() -> None:
@@ -258,15 +279,18 @@ def test_any_bytes_give_a_table_or_a_clear_error(data: bytes) -> None:
 )
 @example([["", "AAA:", ""]])
 @example([["", "0", "0"]] * 2)
+@example([["", "\xa0", " "]])
 @example([["a\u2028b", "a\x0bb", "0"]] * 2)
 def test_what_was_written_well_comes_back_cell_by_cell(rows: list[list[str]]) -> None:
+    assume(not any(re.search(r"'.*\w.*'", cell) for row in rows for cell in row))  # that is how some programs quote
     out = io.StringIO()
     csv.writer(out, lineterminator="\r\n").writerows([["uno", "dos", "tres"], ["x", "y", "z"], *rows, ["x", "y", "z"]])
 
     table = read(out.getvalue().encode())
 
     written = enumerate([["x", "y", "z"], *rows, ["x", "y", "z"]], start=2)
-    expected = {number: tuple(cell or None for cell in row) for number, row in written if any(row)}
+    filled = [(number, row) for number, row in written if set(map(category, "".join(row))) - {"Zs"}]  # not all spaces
+    expected = {number: tuple(cell or None for cell in row) for number, row in filled}
     # One cell alone may be a heading, and words above numbers their units: that comes back aside, with a warning.
     told = {at.row: one.code for one in table.findings if one.is_loss for at in one.examples}
     for number, kept in table.aside:
