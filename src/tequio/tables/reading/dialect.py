@@ -24,7 +24,7 @@ _MOST = 0.9
 _UNUSUAL = "^~¬§¦"
 _JOINING = frozenset({"de", "del", "y", "o", "en", "of"})  # “Número de teléfono” is one name
 _PIECE = re.compile(r'"[^"]*"|\S+')
-_QUOTED = re.compile(r'(?<![^,;|\t\r\n])"(?:[^"]++|"")*+"(?![^,;|\t\r\n])')
+_QUOTED = re.compile(r'(?<![^,;|\t\r\n])"[^"]*(?:""[^"]*)*"(?![^,;|\t\r\n])')
 _AMOUNT = re.compile(r"[-+$]?\d[\d.,]*%?")
 _NONE = "\x1f"  # ASCII's own separator, which no file has
 
