@@ -39,12 +39,16 @@ class Bag:
         """Yield a file in pieces. Raises FileNotFoundError, and Malformed where it is damaged."""
         if name not in self.sizes:
             raise FileNotFoundError(name)
+        left = self.sizes[name]
         try:
             with self._open(name) as file:
                 while piece := file.read(_PIECE):
+                    left -= len(piece)
                     yield piece
         except (*DAMAGE, OSError) as error:
             raise Malformed(f"{name} cannot be read ({error})") from error
+        if left:  # Python accepts a member that ends before the size that its zip states
+            raise Malformed(f"{name} does not have the size that is listed")
 
     def read(self, name: str, most: int = LARGEST_READ) -> bytes:
         """Return a file of at most so many bytes."""

@@ -207,6 +207,16 @@ def test_a_damaged_zip_passes_only_with_all_its_files_whole(zipped: Path, back: 
             assert all(one.read(name) == other.read(name) for name in one.sizes)
 
 
+@pytest.mark.parametrize("more", [1, 1 << 28])
+def test_a_zip_that_overstates_a_size_is_damaged(zipped: Path, tmp_path: Path, more: int) -> None:
+    with zipfile.ZipFile(zipped) as whole, zipfile.ZipFile(tmp_path / "a.zip", "w", zipfile.ZIP_DEFLATED) as broken:
+        for name in whole.namelist():
+            broken.writestr(name, whole.read(name))
+        broken.getinfo("arca-nl-2023-06-12/data/indice/buscar.js").file_size += more
+
+    assert faults(tmp_path / "a.zip") == [("file-changed", "data/indice/buscar.js")]
+
+
 @tries(100)
 @given(st.text() | st.sampled_from(["con", "NUL.txt", "../a.b.", "ñ" * 300 + ".pdf"]))
 def test_any_name_becomes_one_that_every_disk_and_manifest_takes(called: str) -> None:
