@@ -70,7 +70,10 @@ def reopen_nomination(*, holder: Holder, actor: Actor, at: datetime) -> Holder:
         raise Refused(None, _("The seat has changed since: this accreditation cannot be taken back."))
     if body.term_months and holder.term_ends_on == end_term(body.jurisdiction.day_of(holder.since), body.term_months):
         holder.term_ends_on = None
-    earlier, holder.replaces, holder.since = holder.replaces, None, None
+    # By the dates: in what 0.2.0 stored, `replaces` skips whoever was written in between afterwards.
+    left = seat.holders.filter(capacity=holder.capacity, since__isnull=False, ended_at=holder.since)
+    earlier = left.order_by("since", "pk").last() if holder.replaces_id else None
+    holder.replaces, holder.since = None, None
     holder.save()
     if earlier:
         seat.holders.filter(pk=earlier.pk).update(ended_at=None)

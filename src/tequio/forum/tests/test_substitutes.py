@@ -73,6 +73,22 @@ def test_an_accreditation_by_mistake_is_taken_back(world: SimpleNamespace) -> No
     assert (named.is_waiting, named.term_ends_on, sitting(world.seat, AT)) == (True, None, ["Anterior"])
 
 
+@pytest.mark.postgres
+@pytest.mark.parametrize("is_stored_by_0_2", [False, True])
+def test_whoever_is_written_in_between_is_the_one_who_returns(world: SimpleNamespace, is_stored_by_0_2: bool) -> None:
+    named = actions.confirm_holder(holder=worlds.nominate(world, world.seat, AT), **world.who)
+    said = {"capacity": "substitute", "title": "Intermedia", "since": AT - 9 * DAY}
+    between = actions.seat_holder(seat=world.seat, values=said, **world.who)
+    if is_stored_by_0_2:
+        Holder.objects.filter(pk=named.pk).update(replaces=world.earlier)
+    else:
+        assert [Holder.objects.get(pk=one.pk).replaces for one in (between, named)] == [world.earlier, between]
+
+    actions.reopen_nomination(holder=named, **world.who)
+
+    assert [sitting(world.seat, AT - n * DAY) for n in (10, 5, 0)] == [["Anterior"], ["Intermedia"], ["Intermedia"]]
+
+
 def test_a_later_letter_replaces_one_that_waited_and_an_older_one_does_not(world: SimpleNamespace) -> None:
     first = worlds.nominate(world, world.seat, AT, "1")
     second = worlds.nominate(world, world.seat, AT + DAY, "2")
