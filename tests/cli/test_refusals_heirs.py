@@ -12,6 +12,7 @@ from tequio.ark.cli import write_ark
 from tequio.ark.heritage import cli as heritage
 from tequio.ark.heritage.actions import erase_relic
 from tequio.ark.heritage.models import Relic
+from tequio.ark.imports.bag import open_bag
 from tequio.ark.tests.worlds import walk_little
 from tequio.config.ops.continuing import continue_site, found_upon
 from tequio.config.ops.progress import silent
@@ -65,8 +66,8 @@ def test_needs_a_living_institution_and_rows_that_hold(db, at, tmp_path, monkeyp
         for file, pattern, lie, words in LIES:
             path = tmp_path / "arca" / (name := f"data/herencia/{file}")
             path.write_bytes(re.sub(pattern, lie, honest := path.read_bytes()))
-            sealed = replace(ark, manifest={**ark.manifest, name: sha256(path.read_bytes()).hexdigest()})
-            with refused(words):
-                found_upon(sealed, HEIR, line=LINE)
+            manifest = {**ark.manifest, name: sha256(path.read_bytes()).hexdigest()}
+            with open_bag(tmp_path / "arca") as bag, refused(words):
+                found_upon(replace(ark, bag=bag, manifest=manifest), HEIR, line=LINE)
             path.write_bytes(honest)
         assert not record.is_installed()
