@@ -64,7 +64,8 @@ def take_place(holder: Holder, since: datetime) -> None:
     if earlier:
         seat.holders.filter(pk=earlier.pk).update(ended_at=since)
     holder.save()
-    seat.holders.filter(replaces=earlier, replaces__isnull=False).exclude(pk=holder.pk).update(replaces=holder)
+    if earlier and later:
+        seat.holders.filter(replaces=earlier).exclude(pk=holder.pk).update(replaces=holder)
 
 
 def _has_left(holder: Holder, at: datetime) -> bool:
