@@ -20,11 +20,11 @@ from typing import Any, NamedTuple
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, ConsoleMessage, Page, sync_playwright
+from playwright.sync_api import Browser, ConsoleMessage, Page, expect, sync_playwright
 
 from tests.chance import IS_SOAK
 from tests.programs import need
-from tests.waiting import HANG
+from tests.waiting import HANG, until
 
 
 class Look(NamedTuple):
@@ -114,6 +114,7 @@ def chromium() -> Iterator[Browser]:
     """One headless Chromium for the whole run."""
     # Playwright runs a loop in this thread, and Django then refuses the database here: tests are not requests.
     os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "1"
+    expect.set_options(timeout=HANG * 1000)
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=need("chromium-headless-shell"), args=SWITCHES)
         yield browser
@@ -121,14 +122,15 @@ def chromium() -> Iterator[Browser]:
 
 
 def _patient(page: Page) -> Page:
-    """Let a click end when the page that it opens is there as a whole; by itself it ends when the first bytes are."""
-    click = page.click
+    """Wait where Playwright does not: it ends a click at the next page's first bytes, and takes any promise as true."""
+    click, wait = page.click, page.wait_for_function
 
     def whole(selector: str, **how: Any) -> None:
         click(selector, **how)
         page.wait_for_load_state()
 
     page.click = whole  # type: ignore[method-assign]
+    page.wait_for_function = lambda script: until(lambda: wait(script).json_value())
     return page
 
 

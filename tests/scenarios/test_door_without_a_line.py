@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import socket
 from collections.abc import Iterator
-from contextlib import closing, suppress
 from datetime import datetime
 from pathlib import Path
 from threading import Thread
@@ -44,17 +42,6 @@ CAMERA = """text => {
 }"""
 
 
-class Signal(Line):
-    """A line that hangs up at once when it is cut."""
-
-    def pass_on(self, one: socket.socket, other: socket.socket) -> None:
-        with suppress(OSError):
-            while (said := one.recv(65536)) and not self.is_cut:
-                other.sendall(said)
-        with suppress(OSError), closing(one):
-            other.shutdown(socket.SHUT_RDWR)
-
-
 @pytest.fixture
 def world(live_server: Any, at: datetime) -> Iterator[Any]:
     with clock.frozen(at):
@@ -65,7 +52,7 @@ def world(live_server: Any, at: datetime) -> Iterator[Any]:
             Registration(seating=world.seating, standing="placed", name=f"Ána Núñez {n:03}", code=code)
             for n, code in enumerate(world.codes)
         )
-        world.lines = [Signal(live_server.url), Signal(live_server.url)]
+        world.lines = [Line(live_server.url), Line(live_server.url)]
         world.doors = [one.url + world.seating.gathering.address("door") for one in world.lines]
         for one in world.lines:
             Thread(target=one.carry, daemon=True).start()

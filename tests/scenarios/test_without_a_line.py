@@ -10,10 +10,11 @@ from __future__ import annotations
 import re
 import socket
 from collections.abc import Iterator
-from contextlib import closing, suppress
+from contextlib import suppress
 from datetime import UTC, datetime
 from hashlib import sha256
 from pathlib import Path
+from selectors import EVENT_READ, DefaultSelector
 from threading import Event, Thread
 from types import SimpleNamespace
 from typing import Any
@@ -65,15 +66,18 @@ class Line:
         with suppress(OSError):
             while True:
                 caller, _address = self.listener.accept()
-                there = socket.create_connection(self.server)
-                for one, other in ((caller, there), (there, caller)):
-                    Thread(target=self.pass_on, args=(one, other), daemon=True).start()
+                Thread(target=self.pass_on, args=(caller,), daemon=True).start()
 
-    def pass_on(self, one: socket.socket, other: socket.socket) -> None:
-        """Carry one direction of a call, unless the line is cut."""
-        with suppress(OSError), closing(one), closing(other):
-            while (said := one.recv(65536)) and not self.is_cut:
-                other.sendall(said)
+    def pass_on(self, caller: socket.socket) -> None:
+        """Carry a call until the line is cut. In one thread: a socket that another is reading would not close."""
+        with suppress(OSError), caller, socket.create_connection(self.server) as there, DefaultSelector() as ends:
+            ends.register(caller, EVENT_READ, there)
+            ends.register(there, EVENT_READ, caller)
+            while True:
+                for end, _events in ends.select():
+                    if not (said := end.fileobj.recv(65536)) or self.is_cut:
+                        return
+                    end.data.sendall(said)
 
 
 @pytest.fixture
@@ -97,6 +101,14 @@ def cookies_of(actor: Any) -> dict[str, str]:
     client = Client()
     client.force_login(actor.user)
     return {"sessionid": client.cookies["sessionid"].value}
+
+
+def test_waiting_for_a_promise_ends_only_when_it_gives_true(world: SimpleNamespace, visit: Visit) -> None:
+    page = visit("/nl/")
+
+    page.wait_for_function("async () => (window.asked = (window.asked ?? 0) + 1) == 3")
+
+    assert page.evaluate("asked") == 3
 
 
 def test_a_section_left_half_written_is_put_back_and_forgotten_once_it_is_saved(
@@ -369,7 +381,7 @@ def test_what_took_long_to_save_is_not_offered_again(
     finally:
         may_end.set()
 
-    page.wait_for_url(f"**{BULK}", timeout=10000)
+    page.wait_for_url(f"**{BULK}")
 
     assert StatusChange.objects.filter(milestone=leaf).count() == 1
-    page.wait_for_function("() => Object.keys(localStorage).join() == 'account'", timeout=5000)
+    page.wait_for_function("() => Object.keys(localStorage).join() == 'account'")
