@@ -39,7 +39,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Begin with the tests that share dear installations: one process takes the first, and all divide the last."""
+    """Begin with the tests that share what is slow to build: one process takes the first, and all divide the last."""
     dear = [config.rootpath / "tests" / name for name in ("released", "interop", "cli")]
 
     def rank(item: pytest.Item) -> int:
@@ -47,6 +47,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         return dear.index(item.path.parent) if is_apart and item.path.parent in dear else len(dear)
 
     items.sort(key=rank)
+    if config.option.markexpr == "quick":  # few enough for one process: no other builds that world or parses the source
+        items.sort(key=lambda item: "standing" not in item.fixturenames and item.path.parent.name != "house")
 
 
 @pytest.fixture(scope="session")
