@@ -164,6 +164,7 @@ def test_gets_a_mentor_who_reads_it_and_does_not_write_for_it(world: SimpleNames
     assert [one.url for one in slots.lead_to_teams(world.monitoring.user)] == [roster]
     assert not queries.is_of_team(world.monitoring, team)
     assert "Cartógrafa" not in theirs.post(roster, {"step": f"release:{mentor.public_id}"}, follow=True).text
+    assert "ya no está" in theirs.post(roster, {"step": f"release:{mentor.public_id}"}, follow=True).text
 
 
 @pytest.mark.slow

@@ -128,6 +128,8 @@ def test_only_a_plain_draft_takes_other_sections_and_is_its_own_step_again(rich,
     assert [one.depth for one in made.phases.all()] == [0, 1, 0]
     with refused("only the plain form"):
         rebuild_commitment(replace(said, template="form-21"), plan=rich.plan, **rich.by)
+    with refused("form-99 is not loaded"):
+        rebuild_commitment(replace(said, template="form-99"), plan=rich.plan, **rich.by)
 
 
 def test_a_cell_takes_what_a_spreadsheet_holds_and_no_person():

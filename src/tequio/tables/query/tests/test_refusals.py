@@ -14,7 +14,7 @@ import pytest
 from tequio.tables.query import frames, gate, lanes, writing
 from tequio.tables.query.question import Filter, Measure, Question
 from tequio.tables.query.refused import Refused
-from tequio.tables.query.sandbox import Answer
+from tequio.tables.query.sandbox import Answer, Sandbox
 from tequio.tables.query.serving import Serving
 from tequio.tables.query.tests import versions
 
@@ -85,3 +85,9 @@ def test_a_process_that_does_not_listen_is_gone_or_sends_no_value() -> None:
             frames.send(ours, b"{}")
     with pytest.raises(frames.Broken):
         frames.value({"date": "2024-01-31", "decimal": "1"})
+
+
+def test_a_question_that_comes_while_the_server_stops(tmp_path: Path) -> None:
+    sandbox = Sandbox()
+    sandbox.close()
+    assert why_not(sandbox.ask, versions.make(tmp_path, query="SELECT 1 AS monto"), "FROM data") == "busy"

@@ -12,7 +12,8 @@ from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.reading import archive, geo, jsonfast, jsons, skimming, workbook
 from tequio.tables.reading.delimited import open_delimited
 from tequio.tables.reading.tests.makers import ods_cell, ods_of, package_of, raw_xlsx, whole
-from tequio.tables.reading.tests.test_xls import xls_of
+from tequio.tables.reading.tests.test_geo import geopackage
+from tequio.tables.reading.tests.test_xls import cells, record, xls_of
 from tequio.tables.reading.wkb import Wkb
 
 ROW = "<row><c><v>1</v></c><c><v>2</v></c></row>"
@@ -101,3 +102,28 @@ def test_a_layer_that_the_map_lacks_and_shapes_without_an_end(tmp_path: Path) ->
         Wkb(struct.pack("<BII", 1, 7, 1) * 22).geometry()
     with pytest.raises(ValueError, match="cut short"):
         Wkb(struct.pack("<BII", 1, 2, 1 << 31)).geometry()
+
+
+@pytest.mark.slow
+def test_a_map_that_is_too_wide(tmp_path: Path) -> None:
+    with pytest.raises(Unreadable, match="more than 3 columns"):
+        geo.read(geopackage(tmp_path / "m.gpkg", "calles"), limits=Limits(most_columns=3))
+
+
+@pytest.mark.slow
+def test_an_old_workbook_of_too_many_merged_cells(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    merged = record(0xE5, struct.pack("<5H", 1, 1, 1, 0, 1))
+    path = xls_of(tmp_path / "t.xls", {"Hoja": cells([["a", "b"], [1, None]]) + merged})
+    monkeypatch.setattr("tequio.tables.reading.xls._MOST_SPANS", 0)
+    with pytest.raises(Unreadable, match="workbook is too big"):
+        whole(workbook.read(path))
+
+
+@pytest.mark.slow
+def test_a_file_whose_reader_dies(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    layer, book = geopackage(tmp_path / "m.gpkg", "calles"), xls_of(tmp_path / "t.xls", {"Hoja": cells([["a"], [1]])})
+    monkeypatch.setattr("sys.executable", "false")
+    for read, path, code in ((geo.read, layer, "broken"), (workbook.read, book, "xls")):
+        with pytest.raises(Unreadable) as raised:
+            read(path)
+        assert raised.value.code == code
