@@ -56,8 +56,8 @@ class Module:
 
     @cached_property
     def nodes(self) -> tuple[ast.AST, ...]:
-        """Every node of the tree: many laws look at them."""
-        return tuple(ast.walk(self.tree))
+        """Every node of the tree but the countless Load and Store, which no test seeks."""
+        return tuple(node for node in ast.walk(self.tree) if not isinstance(node, ast.expr_context))
 
     @cached_property
     def where(self) -> str:

@@ -25,6 +25,8 @@ def luck(module: Module) -> Iterator[str]:
     """Return the lines of a test that hope."""
     calls = []
     known: dict[str, str] = {}
+    if not any(word in module.text for word in ("sleep", "random", "hypothesis", "wait_for_timeout")):
+        return
     for node in module.nodes:
         if isinstance(node, ast.Import):
             known |= {alias.asname or alias.name: alias.name for alias in node.names}

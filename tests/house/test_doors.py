@@ -12,14 +12,19 @@ from tests.house.sources import ROOT, Module, modules, nobody, own_modules, plac
 READ_WHOLE = {"events", "models"}
 
 
+@cache
+def list_module_names() -> frozenset[str]:
+    """Return the dotted name of every module."""
+    return frozenset(".".join(("tequio", *one.parts)) for one in modules())
+
+
 def handed_on(module: Module) -> Iterator[tuple[ast.stmt, str]]:
     """Yield the names that a package imports and does not use itself, by the address where others find them."""
     if module.path.name != "__init__.py" or module.step in READ_WHOLE:
         return
     here = {node.id for node in module.nodes if isinstance(node, ast.Name)}
-    names = {".".join(("tequio", *one.parts)) for one in modules()}
     for node, name, imported, called in module.imports:
-        is_for_others = called not in here and f"{name}.{imported}" not in names
+        is_for_others = called not in here and f"{name}.{imported}" not in list_module_names()
         if is_for_others and name != "__future__":
             yield node, ".".join(("tequio", *module.parts, called))
 

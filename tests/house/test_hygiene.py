@@ -27,7 +27,7 @@ TEXT = {
     ".cfg",
     "",
 }
-HOME = re.compile(r"(?<![\w.])/(?:home|Users|root)/(?!fulan[ao]\b)[\w.-]+")
+HOME = re.compile(r"/(?<![\w.]/)(?:home|Users|root)/(?!fulan[ao]\b)[\w.-]+")
 MAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@([\w-]+(?:\.[\w-]+)+)")
 # Reserved for examples (RFC 2606, RFC 6761), and the addresses of machines.
 EXAMPLE = re.compile(
@@ -47,7 +47,8 @@ def dirt(text: str) -> list[str]:
     """Return what ties a text to a machine or a person."""
     found = [match[0] for match in HOME.finditer(text)]
     found += [str(ROOT)] if len(ROOT.parts) > 2 and f"{ROOT}/" in text else []
-    return found + [match[0] for match in MAIL.finditer(text) if not EXAMPLE.search(match[1])]
+    with_at = "\n".join(line for line in text.splitlines() if "@" in line)
+    return found + [match[0] for match in MAIL.finditer(with_at) if not EXAMPLE.search(match[1])]
 
 
 def test_the_repository_names_no_machine_and_no_person() -> None:

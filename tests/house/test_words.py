@@ -134,7 +134,7 @@ def test_there_are_no_signals() -> None:
 
 def environment(module: Module) -> Iterator[str]:
     """Yield the places where a module reads the environment."""
-    for node in module.nodes:
+    for node in module.nodes if "env" in module.text else ():
         if isinstance(node, ast.Attribute) and ast.unparse(node) in {"os.environ", "os.getenv", "os.environb"}:
             yield place(module, node, ast.unparse(node))
     for node, name, imported, _ in module.imports:

@@ -15,6 +15,7 @@ import pickle
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import chain
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -31,6 +32,7 @@ Tables = dict[str, list[Any]]
 
 # What migrations leave, and the name of the site: a world may begin on these, and on nothing else.
 _BORN = frozenset({"auth_permission", "django_content_type", "django_migrations", "people_role", "record_installation"})
+_BATCH = 50  # rows in one INSERT
 _worlds: dict[tuple[Any, ...], _Kept | None] = {}
 
 
@@ -130,15 +132,23 @@ def _put_back(tables: Tables) -> None:
 
 
 def _read_sqlite(table: str) -> list[Any]:
+    return list(connection.connection.execute(_build_select(table)))
+
+
+@functools.cache
+def _build_select(table: str) -> str:
     columns = [name for _place, name, *_rest in connection.connection.execute(f'PRAGMA table_info("{table}")')]
     # A plus before a column hides its declared type, so that no converter touches the value.
     asked = ", ".join(f'+"{name}"' for name in columns)
-    return list(connection.connection.execute(f'SELECT {asked} FROM "{table}" ORDER BY rowid'))
+    return f'SELECT {asked} FROM "{table}" ORDER BY rowid'
 
 
 def _write_sqlite(table: str, rows: list[Any]) -> None:
-    marks = ", ".join("?" * len(rows[0]))
-    connection.connection.executemany(f'INSERT INTO "{table}" VALUES ({marks})', rows)
+    marks = f"({', '.join('?' * len(rows[0]))})"
+    for start in range(0, len(rows), _BATCH):
+        batch = rows[start : start + _BATCH]
+        values = ", ".join([marks] * len(batch))
+        connection.connection.execute(f'INSERT INTO "{table}" VALUES {values}', list(chain(*batch)))
 
 
 def _read_postgresql(table: str) -> list[Any]:
