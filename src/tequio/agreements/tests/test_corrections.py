@@ -68,6 +68,7 @@ def count_facts(pledge: Pledge) -> int:
     return record.feed().filter(subject=pledge.urn).count()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("practices", "published"),
     [
@@ -175,6 +176,7 @@ def test_a_withdrawn_pledge_does_not_come_back(world: SimpleNamespace) -> None:
         actions.publish_pledge(pledge=world.pledge, **by)
 
 
+@pytest.mark.slow
 def test_every_save_is_confirmed(world: SimpleNamespace, keeper: Client) -> None:
     new = "/nl/cartas-compromiso/nueva/"
     letter = {"institution": world.institutions.culture.pk, "topic": "Apoyos", "signatory": "Titular"}

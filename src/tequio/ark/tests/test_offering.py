@@ -170,6 +170,7 @@ def test_is_outdated_only_by_the_files_that_it_holds(world: Any) -> None:
     assert vocab.OF_FILES | vocab.OF_CONTRIBUTIONS | vocab.NEVER_SHOWN | {names.SEALED} <= set(BY_NAME)
 
 
+@pytest.mark.slow
 def test_is_not_sealed_if_something_is_withdrawn_meanwhile(world: Any, tmp_path: Path, monkeypatch: Any) -> None:
     monkeypatch.setattr(front, "pack_front", lambda *_given: withdraw(world))
 

@@ -196,6 +196,7 @@ def test_links_pipes_and_what_is_no_ark_are_refused(ark: Path) -> None:
     assert faults(ark / names.LOG) == [("no-ark", None)]
 
 
+@pytest.mark.slow
 @tries(40)
 @given(back=st.integers(1, 12_000), damage=st.binary(min_size=1, max_size=8))
 def test_a_damaged_zip_passes_only_with_all_its_files_whole(zipped: Path, back: int, damage: bytes) -> None:

@@ -152,6 +152,7 @@ def test_no_program_gets_the_rows_of_a_map_that_was_taken_back(
         assert not list((tmp_path / "copies").iterdir())
 
 
+@pytest.mark.slow
 def test_postgresql_writes_anew_every_table_that_held_a_leak(
     world: SimpleNamespace, at: datetime, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -258,6 +259,7 @@ def test_a_bucket_loses_the_bytes_at_once_or_when_it_answers_again(
     bucket._open_store.cache_clear()
 
 
+@pytest.mark.slow
 def test_a_backup_from_before_it_was_published_loses_the_file_too(
     world: SimpleNamespace, at: datetime, tmp_path: Path, django_capture_on_commit_callbacks: Any
 ) -> None:

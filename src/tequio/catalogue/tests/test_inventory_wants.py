@@ -116,6 +116,7 @@ def test_hidden_or_erased_words_vanish_and_were_never_in_the_record(
     assert Client().post(f"{want.get_absolute_url()}apoyar/").status_code == 403
 
 
+@pytest.mark.slow
 def test_each_supports_once_and_can_take_it_back(world: SimpleNamespace, at: datetime) -> None:
     want, newer = want_data(world, at), want_data(world, at, title="Baches")
     give, take = (f"{want.get_absolute_url()}{verb}/?de={LIST}" for verb in ("apoyar", "quitar-apoyo"))

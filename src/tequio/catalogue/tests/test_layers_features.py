@@ -127,6 +127,7 @@ def test_a_collection_is_what_the_list_says_and_the_list_makes_no_copy(client, w
     assert client.get(locate(shapes)).json() == listed[shapes.public_id] == list_collections()[shapes.public_id]
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_the_list_has_pages_which_cost_the_same_however_long(client, world, at, wells, monkeypatch) -> None:
     def count_queries() -> int:

@@ -79,6 +79,7 @@ def test_an_address_is_due_and_on_a_desk_while_its_dataset_takes_files(nl, sourc
     assert Source.objects.count() == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("status", "kind", "body", "outcome"),
     [

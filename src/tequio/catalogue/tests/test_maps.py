@@ -56,6 +56,7 @@ def shapes(world, at):
     return publish_layer(world, at, [(name, amount, json.dumps(shape)) for name, amount, shape in SHAPES])
 
 
+@pytest.mark.slow
 def test_it_is_drawn_with_north_above_and_told_in_a_table(client, shapes) -> None:
     answer = client.get(reverse("catalogue:map", args=shapes.address))
 

@@ -147,6 +147,7 @@ def test_the_standards_tell_the_csv_that_is_served(version: Version, settings: A
     }
 
 
+@pytest.mark.slow
 def test_dcat_leads_to_the_dataset_and_to_files_that_are_there(world: SimpleNamespace, settings: Any) -> None:
     dataset, draft = worlds.published(world, AT, covers_from=date(2022, 1, 1)), worlds.draft(world, AT)
 

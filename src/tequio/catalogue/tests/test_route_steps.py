@@ -209,6 +209,7 @@ def test_a_reserved_step_waits_on_the_desk_of_the_coordination(world: SimpleName
     assert paces(dataset)[step.code] == Pace.LACKING
 
 
+@pytest.mark.slow
 def test_a_step_with_a_day_is_owed_until_it_is_done(world: SimpleNamespace) -> None:
     dataset, day = worlds.draft(world, AT), AT.date() - timedelta(days=1)
 

@@ -197,6 +197,7 @@ def test_a_withdrawn_version_leaves_the_newest_that_stands(world: SimpleNamespac
     assert worlds.publish(world, dataset, evening, rows("Cine")).number == 3
 
 
+@pytest.mark.slow
 def test_a_withdrawn_dataset_keeps_its_page_and_leaves_every_list(world: SimpleNamespace, at: datetime) -> None:
     dataset, visitor = worlds.published(world, at), Client()
     lists = ("/nl/datos.csv", "/nl/datos.json", "/nl/versiones-de-datos.csv", "/api/v1/datasets")

@@ -159,6 +159,7 @@ def test_a_proposal_keeps_who_made_it_and_where_in_this_place(here: Any, at: dat
     }
 
 
+@pytest.mark.slow
 def test_a_corrected_answer_reaches_the_merged_ones_that_have_none_of_their_own(here: Any, at: datetime) -> None:
     call = open_call(here, at)
     kept = propose(call, at)[0]

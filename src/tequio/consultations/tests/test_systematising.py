@@ -63,6 +63,7 @@ def test_the_thousandth_answer_is_sorted_like_the_first(world, call, at, client_
     assert count_exactly(world, call) == {"Agua": 1}
 
 
+@pytest.mark.slow
 def test_two_who_sort_the_same_page_undo_nothing_of_each_other(world, call, at, by, client_of, that_day):
     worlds.answer(world, call, at, text="Agua y <b>luz</b>")
     key, client, url = queries.open_answers(call).get().pk, client_of(world.coordination), call.address("code")
@@ -168,6 +169,7 @@ def test_results_stay_as_published_until_they_are_corrected_with_a_reason(world,
     assert "Cambió el tema." in shown
 
 
+@pytest.mark.slow
 def test_a_purge_takes_the_quotations_and_leaves_the_mentions(world, call, at, by, client):
     for number in range(10):
         worlds.answer(world, call, at, text=f"Faltan pipas {number}")

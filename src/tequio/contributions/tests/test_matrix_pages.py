@@ -160,6 +160,7 @@ def test_a_large_matrix_costs_the_queries_of_a_small_one(world: SimpleNamespace,
     assert (last.count('<tr id="p-'), f"p-{points[-1].key}" in last) == (4, True)
 
 
+@pytest.mark.slow
 def test_an_office_answers_and_goes_on_within_its_filter(
     world: SimpleNamespace, at: datetime, client_of: Entering
 ) -> None:

@@ -119,6 +119,7 @@ def test_it_is_lost_when_its_own_words_are_gone(visit: Visit, web: Any, how: str
     assert bool(visit(7, 8, 9).lost_on) == is_lost
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_front_page_with_other_news_is_not_lost(visit: Visit, web: Any, at: datetime) -> None:
     TermDay.objects.update(source_url=SITE)

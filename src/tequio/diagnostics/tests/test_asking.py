@@ -53,6 +53,7 @@ def test_a_list_pasted_twice_adds_nobody_twice_and_finds_the_directory(world: Si
     assert area.recipients.count() == 5
 
 
+@pytest.mark.slow
 def test_nothing_leaves_until_the_comptroller_activates_and_only_its_own(world: SimpleNamespace, at: datetime) -> None:
     diagnosis = actions.open_diagnosis(diagnosis=worlds.draft(world, at), **world.by)
     area = diagnosis.areas.get()

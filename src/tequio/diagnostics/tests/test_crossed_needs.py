@@ -45,6 +45,7 @@ def want(world, at, title, supports):
     return made
 
 
+@pytest.mark.slow
 def test_five_kinds_of_sources_make_one_need_with_its_arithmetic(world, at, desk, monkeypatch):
     worlds_requests.published(world, at, {"Sueldos": 30, "Becas": 60})
     worlds.publish(world, diagnose(world, at, "Sueldos; Obras", "Obras", "Obras"), at)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tequio.contributions.models import Contribution, Point, Thread
 from tequio.drafting import queries
 from tequio.drafting.margins import queries as margins
@@ -36,6 +38,7 @@ def test_a_comment_keeps_all_that_was_said_with_it(reviews, at):
     assert Reader(None, guide, [], None).days_left == (guide.closes_on - at.date()).days
 
 
+@pytest.mark.slow
 def test_comments_are_placed_counted_and_sorted_in_the_next_draft(reviews, at, client):
     guide, anchor = reviews.guide, reviews.anchors[1]
     stays, edited = (comment(guide, at, quote=quote) for quote in ("elige", "tema y"))

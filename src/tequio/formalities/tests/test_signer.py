@@ -93,6 +93,7 @@ def sign_elsewhere(
     return run_apart(lambda: signers.sign_pdf(writer, said, who, new_field_spec=spec).getvalue())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "brought",
     [

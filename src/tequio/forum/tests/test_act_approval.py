@@ -53,6 +53,7 @@ def standing(w):
     return queries.find_approval(queries.find_act(w.session)).standing
 
 
+@pytest.mark.slow
 def test_whatever_of_substance_follows_the_vote_undoes_it(w):
     ask, vote = partial(standing, w), w.voting.vote
     later = clone(w.voting, number=90, key="a", kind="departure", vote=None)

@@ -84,6 +84,7 @@ def hold_eventful(world: Any, board: Any) -> Session:
     return worlds_acts.close(board, session, later(60 * 24 + 4))
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, board: Any) -> None:
     session = hold_eventful(world, board)

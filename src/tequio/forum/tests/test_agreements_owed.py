@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from functools import partial
 
+import pytest
+
 from tequio.formalities.tests.checks import (
     AT,
     TODAY,
@@ -80,6 +82,7 @@ def test_the_desk_follows_the_next_milestone_and_then_asks_the_keepers_to_close(
         assert queries.state_of(w.agreement) == kind
 
 
+@pytest.mark.slow
 def test_a_seat_is_asked_for_observations_until_the_last_day_or_its_own_answer(w):
     last, seat, asked = AT + 10 * DAY, put(w.seats[2], ends_on=TODAY), partial(desk, w.civil_society)
     unless(asked, seat, ends_on=TODAY - DAY, body=w.far.body)

@@ -151,6 +151,7 @@ def test_rules_return_to_each_agenda_until_a_session_approves_them(world: Any, c
     assert "Vigentes a partir del 12/03/2024" in page
 
 
+@pytest.mark.slow
 def test_the_agreement_by_which_rules_are_in_force_is_not_struck_out(world: Any) -> None:
     charter = propose_rules(world.board, AT)
     noted = vote_on(world, charter, "yes")

@@ -109,6 +109,7 @@ def test_its_page_leads_to_the_addenda_of_its_act(db, at, client):
     assert f'<a href="{addendum.get_absolute_url()}">{addendum}: Acuerdo Primero</a>' in after.text
 
 
+@pytest.mark.slow
 def test_an_observation_after_the_period_is_kept_and_marked_and_the_matter_enters_the_next_agenda(db, at):
     board = worlds.governed(at)
     world = board.world

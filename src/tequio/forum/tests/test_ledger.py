@@ -117,6 +117,7 @@ def test_a_seat_is_told_once_for_each_run_of_absences_and_not_of_justified_ones(
     assert "28/06/2024." in Client().get(world.board.body.address("attendance")).content.decode()
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_session_without_quorum_counts_and_a_vacant_seat_misses_nothing(world: SimpleNamespace) -> None:
     bodies.vacate_seat(holder=world.board.titulars[2], reason="Renunció.", **world.who)

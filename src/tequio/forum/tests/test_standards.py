@@ -138,6 +138,7 @@ def test_the_page_and_its_json_say_the_same_and_own_up_to_a_lapse(world: Any, cl
         assert words in shown
 
 
+@pytest.mark.slow
 def test_the_coordination_is_told_before_one_lapses(world: Any) -> None:
     hold(world.board, AT)
     later = AT + timedelta(days=150)

@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import date
 from functools import partial
 
+import pytest
+
 from tequio.formalities.tests.checks import (
     AT,
     TODAY,
@@ -39,6 +41,7 @@ def test_turns_are_counted_from_the_very_first_day():
     assert cut(date(2023, 3, 31)) == ["31/01-27/02", "28/02-30/03", "31/03-31/03"]
 
 
+@pytest.mark.slow
 def test_a_plan_has_its_limits_and_cuts_the_earlier_one_on_the_eve(w):
     for wrong, words, field in (
         ({"months": 49}, "between 1 and 48", "months"),

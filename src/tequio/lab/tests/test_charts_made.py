@@ -110,6 +110,7 @@ def test_each_choice_that_it_offers_is_answered_and_stays_chosen(world: Any, at:
         assert choice in read(f"{maker}?{urlencode([choice])}").find(".//main//form").form_values()
 
 
+@pytest.mark.slow
 def test_it_says_what_could_mislead(world: Any, at: datetime) -> None:
     maker = f"{make(world, at, CENSUS)}?agrupar=zona&medir=habitantes.suma"
 

@@ -107,6 +107,7 @@ def test_areas_as_the_census_writes_them_are_named_and_toned_by_their_amounts(wo
     assert drawn.sources[0].endswith("Censo inventado.")
 
 
+@pytest.mark.slow
 def test_points_and_their_legend_reach_a_pdf(world, at) -> None:
     (drawn,) = queries.draw_maps([publish_both(world, at, hue="green")])
 

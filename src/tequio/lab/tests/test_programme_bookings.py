@@ -126,6 +126,7 @@ def test_goes_to_one_of_those_who_book_at_once(transactional_db: None) -> None:
     assert Booking.objects.count() == 1
 
 
+@pytest.mark.slow
 def test_is_free_again_once_cancelled_and_forgets_who_came(world: SimpleNamespace) -> None:
     booking = book(world, needs="Rampa")
     read_mail()

@@ -128,6 +128,7 @@ def test_stops_naming_somebody_at_once_however_they_take_it_back(world: SimpleNa
         assert (after.status_code, "Cartógrafa" in after.text) == (200, False)
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_invites_by_a_link_that_ends(world: SimpleNamespace) -> None:
     world.team = team = make_team(world, AT, seeks="")
@@ -153,6 +154,7 @@ def test_goes_on_without_its_founder(world: SimpleNamespace) -> None:
     assert [browse(one).get(url).status_code for one in (world.citizen, world.liaison)] == [403, 200]
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_gets_a_mentor_who_reads_it_and_does_not_write_for_it(world: SimpleNamespace) -> None:
     team, roster, theirs = world.team, world.team.address("roster"), browse(world.monitoring)

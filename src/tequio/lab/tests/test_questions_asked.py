@@ -181,6 +181,7 @@ def test_is_answered_once_published_while_strangers_hold_every_seat(world, at, m
     assert (busy.status_code, busy["Retry-After"], busy.context["sql"]) == (503, "3", draft.sql)
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 @pytest.mark.parametrize("take_back", [withdraw_version, erase_version])
 def test_loses_its_answer_with_its_version(world: SimpleNamespace, at: datetime, take_back: Any) -> None:

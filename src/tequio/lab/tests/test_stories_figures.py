@@ -50,6 +50,7 @@ def make_cells(*rows):
     )
 
 
+@pytest.mark.slow
 def test_newer_data_change_some_figures_leave_others_and_break_the_rest(world, at, monkeypatch):
     version = worlds.publish_data(world, at)
     story = worlds.publish(world, at, Story, title="Fugas", text=write_text(version))

@@ -93,6 +93,7 @@ def test_a_draft_from_which_another_work_comes_is_not_deleted(world, at):
     assert not traces(work, "lab.work-deleted")
 
 
+@pytest.mark.slow
 def test_a_correction_gathers_its_changes_and_is_published_whole(world, at):
     work = worlds.publish(world, at, Initiative, world.citizen, **INITIATIVE, credit="Ana.", outcome="Uno\nDos")
     assert facts("lab.work-published")[-1] == {"text": work.write_text()[1]}

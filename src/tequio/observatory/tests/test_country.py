@@ -134,6 +134,7 @@ def test_a_large_tally_waits_for_its_job_and_names_nothing_that_was_retired(clie
     assert "Cifras del" not in html
 
 
+@pytest.mark.slow
 def test_the_workbook_has_the_sums_and_the_rows(client, country, monkeypatch):
     book = load_workbook(io.BytesIO(client.get(f"{HERE}pais.xlsx").content))
     for sheet, total in {"Estado por estado": 4, "Lugar por lugar": 4, "Agenda 2030": 5, "Por retraso": 2}.items():

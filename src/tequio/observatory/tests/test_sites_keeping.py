@@ -74,6 +74,7 @@ def test_a_finding_stays_until_a_look_could_have_seen_it_mended():
     assert judge(surveys[0], findings=[UNREAD], was_copied=False) == "unverified"
 
 
+@pytest.mark.slow
 def test_a_look_is_whole_once_a_day_and_every_six_hours_in_doubt(at):
     def errand(ago, **more):
         return keeper.write_errand(ObservedSite(**{"copied_at": at, "whole_at": at - ago} | more), at)

@@ -143,6 +143,7 @@ def test_a_headline_is_not_repeated_during_an_electoral_period_without_a_sign_of
     assert publish_item(item=item, **who).is_public
 
 
+@pytest.mark.slow
 def test_the_demo_has_the_accounts_of_the_axes_and_says_what_it_invents(db: None, at: datetime) -> None:
     world = worlds.nuevo_leon(at)
     demo = Path(__file__).parents[4] / "demo"

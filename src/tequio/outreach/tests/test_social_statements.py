@@ -55,6 +55,7 @@ def pairs(text: str) -> dict[str, str]:
     return dict(one.split("=") for one in text.split())
 
 
+@pytest.mark.slow
 def test_every_total_of_the_annual_report_is_read(annual: dict[str, Any]) -> None:
     assert annual["readings"][0].period == ["2019-01-01", "2019-12-31"]
     assert pick(annual, "facebook") == pairs(

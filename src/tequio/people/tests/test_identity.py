@@ -137,6 +137,7 @@ def test_the_same_subject_of_another_provider_is_another_person(
     assert client.session["_auth_user_id"] == str(world.other_liaison.user.pk)
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_known_subject_enters_whatever_became_of_its_address(world: SimpleNamespace, provider: Provider) -> None:
     enter(provider)

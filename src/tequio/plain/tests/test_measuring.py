@@ -120,6 +120,7 @@ def test_paragraphs_add_up(one: str, other: str) -> None:
     assert both.syllables >= both.words >= both.sentences
 
 
+@pytest.mark.slow
 def test_the_site_s_own_spanish_stays_fairly_easy() -> None:
     count, whole = measure_messages()
 

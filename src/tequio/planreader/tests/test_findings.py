@@ -99,6 +99,7 @@ def test_an_unknown_document_is_kept_whole() -> None:
     assert unaccounted(reading) == ()
 
 
+@pytest.mark.slow
 def test_an_old_encoding_reads_the_same() -> None:
     text = "\n".join(line.text for line in own("ficha-agua.txt").document.lines)
 

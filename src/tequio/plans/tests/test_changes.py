@@ -92,6 +92,7 @@ def test_no_change_is_made_unseen_or_by_an_office_that_only_watches(rich, at):
             act(**said, actor=rich.monitoring, at=at)
 
 
+@pytest.mark.slow
 def test_each_correction_is_a_version_with_its_reason_unless_nothing_changed(rich):
     full, acts = show(rich.full), corrections(rich)
     with refused("", "reason"):

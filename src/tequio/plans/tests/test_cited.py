@@ -71,6 +71,7 @@ def pick(world: SimpleNamespace, draft: Commitment, start: str) -> tuple[Any, st
     return client, address, read_chapter(page) | {field.html_name: key}
 
 
+@pytest.mark.slow
 def test_versions_stay_apart_and_spellings_are_one(world: SimpleNamespace, at: datetime) -> None:
     shouted = {key: LINE[key].upper() for key in ("text", "code")} | {"instrument": "PLAN DE EDUCACION"}
     cite(world, world.lab, at, LINE | shouted | {"axis": "gestion", "period": "2022–2027"}, LINE | {"text": ""}, LAW)

@@ -129,6 +129,7 @@ def test_the_template_reads_back_without_a_doubt(drafts: SimpleNamespace, langua
     assert meanings == "title text activity institution start end means status"
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_our_own_workbook_is_no_matrix_and_lists_its_drafts(client: Client, drafts: SimpleNamespace) -> None:
     send(client, upload(client, drafts, as_csv(ROWS)))

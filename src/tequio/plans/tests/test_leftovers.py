@@ -222,6 +222,7 @@ def test_only_the_row_that_was_added_is_taken_back(world: SimpleNamespace, secti
     assert "Falta dinero" not in [str(one) for one in getattr(world.lab, section).all()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("section", ["problem", "resources", "milestones"])
 def test_the_name_of_a_person_is_left_out_unless_somebody_keeps_it(world: SimpleNamespace, section: str) -> None:
     text = "Lo coordina la Lic. Juana Pérez López desde 2020.\nRegidora de Cultura Juana Pérez"

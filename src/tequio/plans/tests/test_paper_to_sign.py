@@ -52,6 +52,7 @@ def test_whoever_brings_it_back_is_told_which_file_to_bring(world, at):
         bring(world, at, body)
 
 
+@pytest.mark.slow
 def test_a_document_that_only_copies_our_headings_is_read_like_any_other(world, at):
     answers, written, body = {"title": "Agua", "period": "ene-25 a dic-26"}, docx.Document(), BytesIO()
     for one in world.lab.template.sections:

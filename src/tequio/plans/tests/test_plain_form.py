@@ -155,6 +155,7 @@ def test_is_corrected_in_one_version_with_its_reason(new_place: SimpleNamespace,
     assert [one.label for one in changes] == ["Hitos", "Otros apartados"]
 
 
+@pytest.mark.slow
 def test_shows_its_sections_to_everybody(new_place: SimpleNamespace, at: datetime) -> None:
     made = publish(new_place, worlds.plain(new_place, at), at)
 

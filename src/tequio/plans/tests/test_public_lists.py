@@ -155,6 +155,7 @@ def test_a_plans_workbook_and_followers_get_only_its_own_public_commitments(rich
     assert far.urn not in findable_plans().under(plan.urn)
 
 
+@pytest.mark.slow
 def test_the_newest_text_is_served_and_compared_with_the_one_before(rich, client):
     full = show(rich.full)
     for text in ("Uno", "Dos", "Tres"):

@@ -84,6 +84,7 @@ def test_what_is_read_is_what_was_shown_and_not_what_the_draft_says_since(
     assert "Otro problema que nadie ha visto." not in page_of(review, at).content.decode()
 
 
+@pytest.mark.slow
 def test_the_final_version_waits_for_the_last_day_and_for_every_answer(
     drafts: SimpleNamespace, review: PublicReview, at: datetime
 ) -> None:

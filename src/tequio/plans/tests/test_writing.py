@@ -98,6 +98,7 @@ def test_a_third_area_is_refused_beside_its_field(drafts: SimpleNamespace) -> No
     assert [str(pk) for pk in chosen] == three[:2]
 
 
+@pytest.mark.slow
 def test_two_people_in_one_section_see_both_texts_and_lose_nothing(drafts: SimpleNamespace) -> None:
     liaison, coordination = as_officer(drafts.liaison), as_officer(drafts.coordination)
     address = page_of(drafts.lab, "edit_section", "problem")

@@ -133,6 +133,7 @@ def test_a_file_of_data_keeps_its_name_when_it_is_remembered(world: SimpleNamesp
     assert second.headers["Content-Disposition"] == first.headers["Content-Disposition"]
 
 
+@pytest.mark.slow
 def test_every_teller_stands_for_an_address() -> None:
     from django.urls import get_resolver
 

@@ -17,6 +17,7 @@ def world(db, that_day):
     return worlds.nuevo_leon(that_day)
 
 
+@pytest.mark.slow
 def test_a_handover_comes_in_no_format_but_its_own(world, client_of):
     address = reverse("portal:take_handover", args=["nl", Tenure.objects.get(user=world.monitoring.user).public_id])
     client = client_of(world.coordination)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import UTC, date, datetime
 from types import SimpleNamespace
 
+import pytest
 from django.utils import translation
 
 from tequio.people.tests.rows import rewrite
@@ -96,6 +97,7 @@ def test_each_place_has_its_own_midnight_even_where_nothing_can_be_saved(country
         assert late.find_late(counted).count() == 5
 
 
+@pytest.mark.slow
 def test_a_fact_about_a_commitment_a_place_or_a_plan_is_counted(country, at):
     rewrite(country.leon, parent=country.jurisdiction)
     tally.catch_up(at)

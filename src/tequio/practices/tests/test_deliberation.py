@@ -82,6 +82,7 @@ def test_a_score_strays_from_the_median_of_three_and_severity_is_of_the_first_ro
     ] == [True, False, False]
 
 
+@pytest.mark.slow
 def test_ballots_open_without_the_absent(db: None, at: datetime) -> None:
     world = worlds_scoring.nearly_in(at)
     jury, (absent, juror, *_others), seats = world.jury, world.jurors, list(world.jury.seats.all())
@@ -137,6 +138,7 @@ def test_ballots_open_without_the_absent(db: None, at: datetime) -> None:
     assert (act.count("Member of the jury"), act.count("Ballot: ")) == (3, 3)
 
 
+@pytest.mark.slow
 def test_a_revision_is_of_one_juror_and_one_application(db: None, at: datetime) -> None:
     world = worlds_scoring.revealed(at)
     jury, best, seats = world.jury, world.applications[1], world.jury.seats.all()

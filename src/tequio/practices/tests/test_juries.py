@@ -84,6 +84,7 @@ def test_whoever_is_replaced_takes_their_drafts_along(at: datetime) -> None:
     assert "Cambió de empleo." in Client().get(world.jury.get_absolute_url()).text
 
 
+@pytest.mark.slow
 def test_it_approves_its_own_rubric_which_then_is_frozen(at: datetime) -> None:
     world = worlds.seated(at)
     jury, (one, two, three, four) = world.jury, map(enter, world.jurors)

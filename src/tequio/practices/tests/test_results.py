@@ -35,6 +35,7 @@ pytestmark = pytest.mark.django_db
 results = test_ruling_acts.results
 
 
+@pytest.mark.slow
 def test_are_owed_by_the_convener_once_the_order_is_final(at: datetime) -> None:
     world = test_ruling_acts.judged(at)
     for who, may in ((world.coordination, True), (world.liaison, False)):

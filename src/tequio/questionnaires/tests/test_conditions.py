@@ -209,6 +209,7 @@ def test_the_edges_of_a_rule(tree: dict[str, Any], value: Any, is_met: bool) -> 
     assert conditions.holds(tree, {"q": value}) is is_met
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 @pytest.mark.parametrize(
     ("tree", "cause"),

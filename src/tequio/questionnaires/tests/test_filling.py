@@ -61,6 +61,7 @@ def test_a_long_form_goes_page_by_page_skips_what_does_not_apply_and_resumes(
     assert [list_asked(client.get(f"{link}?pagina={one}"))[0] for one in ("0", "99", "²")] == ["q1", "q181", "q41"]
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_sending_leads_to_what_lacks_on_another_page(world: SimpleNamespace, at: datetime, client: Client) -> None:
     sections = write_long(80)

@@ -34,6 +34,7 @@ def answer_eleven_of_fifteen(world: SimpleNamespace, at: datetime) -> Version:
     return version
 
 
+@pytest.mark.slow
 def test_eleven_of_fifteen_are_not_all(world: SimpleNamespace, at: datetime, client: Client, client_of: Any) -> None:
     version = answer_eleven_of_fifteen(world, at)
 

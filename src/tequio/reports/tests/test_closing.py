@@ -125,6 +125,7 @@ def test_tell_each_milestone_once_in_its_phase_and_lose_nothing_that_falls_in_no
     assert len(read_figures(told)) == len(keep(Figure, told)), "no key twice"
 
 
+@pytest.mark.slow
 def test_keep_the_key_of_a_phase_that_is_renamed_and_in_every_language(world: Any) -> None:
     lay_phases(world)
     before = [one.key for one in keep(Subchapter, tell(world.scope, "final_phases"))]
@@ -275,6 +276,7 @@ def test_say_of_a_workshop_all_that_its_frozen_report_says(world: Any, at: datet
     assert [one.says for one in keep(Gap, told)] == ["Su galería no tiene imágenes."]
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_tell_of_a_milestone_only_what_fell_in_the_period(world: Any, at: datetime) -> None:
     leaf = promised.milestone(world.lab, "Reglas")

@@ -159,6 +159,7 @@ def test_civil_society_is_not_the_monitoring_body(world: SimpleNamespace, at: da
     assert "Limitado" in progress.facts_text
 
 
+@pytest.mark.slow
 def test_only_accepted_evidence_is_a_reference_with_its_whole_address(world: SimpleNamespace, at: datetime) -> None:
     leaf = worlds.milestone(world.lab, "Inventario")
     piece = worlds.hand_in(leaf, world.liaison, at, title="Inventario firmado")

@@ -8,6 +8,8 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
+
 from tequio.people.tests.rows import DAY, SECOND, elsewhere, read_fields, supposing, varying
 from tequio.plans.tests import worlds as planned
 from tequio.reports.partnership import queries, slots
@@ -24,6 +26,7 @@ def know(world: SimpleNamespace) -> Any:
     return Known(world.plan, queries.public_commitments(world.jurisdiction), DAWN + 30 * DAY)
 
 
+@pytest.mark.slow
 def test_a_plan_is_made_in_the_year_before_it_and_carried_out_from_the_next_day_on(world: SimpleNamespace) -> None:
     known, first = know(world), date(2021, 1, 1)
 

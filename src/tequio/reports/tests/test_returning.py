@@ -86,6 +86,7 @@ def test_undoes_nothing_that_was_written_here_meanwhile(
     assert words_of(report) == {"opening": "Del sitio.", "ending": "También del sitio."}
 
 
+@pytest.mark.slow
 def test_is_taken_whole_or_not_at_all(small: SimpleNamespace, report: Report, client: Client, at: datetime) -> None:
     file = retype(worlds.draft_file(report, "docx"), {"Así empezó.": "Uno.", "Así acabó.": "Dos."})
     shown = bring(client, report, file)

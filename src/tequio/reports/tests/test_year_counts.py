@@ -7,6 +7,7 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
 from django.utils import translation
 
 from tequio.kit.when import When
@@ -40,6 +41,7 @@ def test_what_happened_in_its_place_and_on_its_days(world: SimpleNamespace) -> N
     assert count() == [0] * 6
 
 
+@pytest.mark.slow
 def test_overdue_answers_failed_sessions_and_small_crowds(world: SimpleNamespace, at: datetime) -> None:
     read = partial(read_happenings, world.jurisdiction, TODAY, TODAY)
     assert [one.talk[0].note for one in varying(type(world.waiting).objects, read, "due_on", TODAY, TODAY - DAY)] == [
@@ -107,6 +109,7 @@ def test_a_commitment_from_its_beginning_until_it_is_kept(world: SimpleNamespace
     assert [len(judge_year(read(), year, date(2026, 3, 7)).kept_lines) for year in (2023, 2024)] == [1, 0]
 
 
+@pytest.mark.slow
 def test_a_moved_step_also_where_it_missed_its_new_day(world: SimpleNamespace, at: datetime) -> None:
     for end, days in ((date(2024, 11, 1), 1), (date(2025, 3, 1), 2), (date(2026, 11, 1), 730)):
         plans.move_milestone(

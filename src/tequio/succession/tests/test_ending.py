@@ -91,6 +91,7 @@ def test_its_place_keeps_a_coordination(w: Any, at: datetime, second: Any, stays
     assert [one.office.title for one in tenures_at(w.coordination.user, at)] == ["Coordinación interina"] * stays
 
 
+@pytest.mark.slow
 def test_a_day_to_come_begins_at_the_midnight_of_its_place_and_takes_what_came_meanwhile(w: Any) -> None:
     made = end(
         w.old, w.heir, w.other, on=TODAY + DAY, choices={"posts": w.other, f"posts:{w.post.public_id}": w.heir}, **w.by
@@ -150,6 +151,7 @@ def test_all_passes_or_nothing_does(w: Any, monkeypatch: pytest.MonkeyPatch) -> 
     assert not Institution.objects.exclude(ended_on=None)
 
 
+@pytest.mark.slow
 def test_one_that_fails_on_its_day_holds_back_no_other_place(w: Any, at: datetime, monkeypatch: Any) -> None:
     abroad = worlds.mexico(at).institutions
     end(w.old, w.heir, on=TODAY + DAY, at=at)
@@ -297,6 +299,7 @@ def test_what_is_wrong_is_said_beside_its_field_and_saves_nothing(w: Any) -> Non
     assert (Succession.objects.count(), Institution.objects.count()) == (0, known)
 
 
+@pytest.mark.slow
 def test_a_review_of_another_draft_confirms_nothing(w: Any) -> None:
     seen = queries.fingerprint_draft(draft(w.old, w.heir, **w.by))
     made = draft(w.old, w.other, **w.by)

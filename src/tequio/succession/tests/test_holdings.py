@@ -55,6 +55,7 @@ def pass_on(w, code):
     assert finder(w, code)() == []
 
 
+@pytest.mark.slow
 def test_what_is_withdrawn_or_over_is_not_held(w):
     for code, model, open_, closed in (
         ("pledges", others.Pledge, {}, GONE),
@@ -171,6 +172,7 @@ def test_it_holds_the_questions_that_came_before_its_end_and_the_points_assigned
     saved(point, assignee=w.heir)
 
 
+@pytest.mark.slow
 def test_what_stays_behind_is_counted_while_it_waits(w):
     def left():
         return sum(one.count for one in find([w.old], w.old.jurisdiction_id, TODAY))

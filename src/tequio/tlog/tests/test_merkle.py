@@ -114,6 +114,7 @@ def test_large_trees_are_proven_too(size: int, data: st.DataObject | None) -> No
     assert merkle.continues(index, root(index), size, root(size), merkle.consistency_proof(node, index, size))
 
 
+@pytest.mark.slow
 @given(size=large, more=st.integers(0, 600))
 def test_a_range_taken_up_again_grows_as_if_never_put_down(size: int, more: int) -> None:
     hashes, start = [], 0

@@ -129,6 +129,7 @@ def test_a_site_that_says_nothing_is_not_waited_for() -> None:
         remote.fetch(site.url, timeout=0.1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("part", ["headers", "body"])
 def test_a_site_that_drips_does_not_keep_us(part: str) -> None:
     def dripping(line: socket.socket, _request: bytes) -> bool:
@@ -224,6 +225,7 @@ def test_an_answer_without_a_valid_head_is_no_answer() -> None:
         remote.fetch(site.url)
 
 
+@pytest.mark.slow
 def test_https_does_not_take_just_any_certificate() -> None:
     with answering(lambda _line, _request: False) as site, pytest.raises(Unreachable):
         remote.fetch(site.url.replace("http:", "https:"), timeout=2)

@@ -13,6 +13,7 @@ import pytest
 from tequio.tlog.stopping import Stop
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
 @pytest.mark.parametrize("step", range(8))
 def test_a_signal_at_any_step_ends_the_wait(step: int, number: signal.Signals) -> None:

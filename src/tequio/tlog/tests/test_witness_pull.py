@@ -207,6 +207,7 @@ def test_a_rewritten_log_is_not_signed_and_the_file_that_shows_it_is_kept(
     }
 
 
+@pytest.mark.slow
 def test_the_same_lie_told_every_hour_is_kept_once(watcher: Witness, log: Log, site: Site) -> None:
     pulled(watcher)
     log.split(at=3, count=5).publish(site.folder)

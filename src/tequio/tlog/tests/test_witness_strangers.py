@@ -32,6 +32,7 @@ def watcher(tmp_path: Path, log: Log) -> Witness:
     return witness_of(log, tmp_path / "witness")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "begun",
     [
@@ -49,6 +50,7 @@ def test_whoever_never_ends_a_question_is_dropped(
         assert raw(server, begun) == b""
 
 
+@pytest.mark.slow
 def test_whoever_drips_is_dropped_too(watcher: Witness, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(witness_server, "SECONDS", 0.3)
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+import pytest
+
 from tequio.people.tests.rows import assert_has, put
 from tequio.tracking.tests.checks import read_api, sha256
 
@@ -83,6 +85,7 @@ def test_assessments_say_which_stands_and_periods_their_days(story):
     assert read_api("periods") == []
 
 
+@pytest.mark.slow
 def test_each_filter_narrows_its_list(story):
     put(story.evaluation, state="published")
     put(story.proof, state="accepted")

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import date
 
+import pytest
+
 from tequio.people import actions as people
 from tequio.people.models import Tenure
 from tequio.people.tests.rows import DAY, put
@@ -59,6 +61,7 @@ def test_civil_society_assesses_where_no_monitoring_body_can_and_it_does_not_ans
     assert not may(story.civil_society)
 
 
+@pytest.mark.slow
 def test_a_liaison_owes_open_steps_and_returned_pieces_and_the_coordination_its_decisions(story, at):
     put(story.moved, start=TODAY)
     put(worlds.standing(story.counted), status="incomplete")

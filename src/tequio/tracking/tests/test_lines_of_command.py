@@ -63,6 +63,7 @@ def test_is_kept_out_alike_by_the_rule_the_queue_and_the_list_of_reviewers(world
         assert answers == [name not in barred.get(reach, ())] * 3, (reach, name)
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_is_told_the_line_and_what_to_do(world: Any, at: datetime, client_of: Any) -> None:
     assert not unjudged_duties(world.coordination, at)

@@ -40,6 +40,7 @@ def version(world: Any, at: datetime) -> Any:
     return catalogue.published(world, at).current
 
 
+@pytest.mark.slow
 def test_a_card_counts_or_adds_the_rows_of_its_version(world: Any, version: Any, at: datetime) -> None:
     cards = [make_card(world, version, at, **how) for how in ({"size": 2}, {"adds": "dias"}, {"by": "fecha"})]
     catalogue.publish(world, version.dataset, at, catalogue.REQUESTS + "A-007,2024-01-01,Salud,Mujer,90\n")

@@ -105,6 +105,7 @@ def test_look_alikes_are_published_under_one_name(world):
     assert body("Servicios Generales").sector == "government"
 
 
+@pytest.mark.slow
 def test_a_name_that_may_mean_two_institutions_is_not_merged_unasked(world):
     bring(world, MATRIX + "Calles,Bachear,Secretaría de Obras Públicas,31/12/2023,\n")
     send(world, "institutions")
@@ -186,6 +187,7 @@ def test_all_that_is_past_is_noted_at_once_and_a_wrong_day_is_refused(world):
     assert not Standing.objects.filter(milestone=step("Revisar las tomas")).exists()
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_a_long_plan_is_noted_page_by_page(world, monkeypatch):
     monkeypatch.setattr(views, "PER_PAGE", 3)

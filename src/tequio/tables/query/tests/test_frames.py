@@ -63,6 +63,7 @@ def test_a_child_that_was_taken_over_can_only_fall_silent(says, tmp_path):
         assert sandbox._pool.idle == []
 
 
+@pytest.mark.slow
 def test_a_frame_that_comes_slowly_is_not_waited_for(tmp_path):
     says = "import time\nline.sendall(struct.pack('>I', 1_000_000))\nwhile True: line.sendall(b' '); time.sleep(0.05)"
 

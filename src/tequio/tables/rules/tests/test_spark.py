@@ -146,6 +146,7 @@ def test_what_spark_reads_python_reads_and_says_the_same(session: Any, name: str
         assert isinstance(value, float | type(expected) | datetime)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cell", ["0000-01-01", "1/1/0000", "1 de enero de 0000"])
 def test_there_is_no_year_0(session: Any, cell: str) -> None:
     language = Spark({"a": READINGS["day"]})

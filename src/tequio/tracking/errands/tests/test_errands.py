@@ -75,6 +75,7 @@ def test_only_who_shares_or_asked_it_closes_it_and_once(world: SimpleNamespace, 
         actions.finish_errand(errand=world.errand, actor=world.other_liaison, at=that_day)
 
 
+@pytest.mark.slow
 def test_a_task_needs_words_and_somebody_of_this_place(world: SimpleNamespace, that_day: datetime) -> None:
     by: dict[str, Any] = {"milestone": world.leaf, "actor": world.liaison, "at": that_day}
     with pytest.raises(Refused):

@@ -44,6 +44,7 @@ def brought(world: SimpleNamespace) -> list[queries.Brought]:
     return queries.brought_questions(world.plan, queries.standard_format()["sections"])
 
 
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_x07_a_question_of_another_institution_is_refused_until_it_is_mended(
     world: SimpleNamespace, at: datetime
