@@ -25,7 +25,8 @@ def luck(module: Module) -> Iterator[str]:
     """Return the lines of a test that hope."""
     calls = []
     known: dict[str, str] = {}
-    if not any(word in module.text for word in ("sleep", "random", "hypothesis", "wait_for_timeout")):
+    sought = [name.rpartition(".")[2] for name in DOORS] + ["random", "wait_for_timeout"]
+    if not any(word in module.text for word in sought):
         return
     for node in module.nodes:
         if isinstance(node, ast.Import):
