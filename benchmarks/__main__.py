@@ -6,7 +6,7 @@
    machine does falls on all of them.
 2. Requests per second of those pages at the largest size, as a part of those of a Django view that only says hello, on
    the same server: made anew at least 0.016, remembered 0.02, asked again by whoever holds them (304) 0.10.
-3. The search over 1,000 and over 100,000 subjects (searching.py), the desk of few and of many milestones (desk.py), an
+3. The search over 1,000 and over 100,000 subjects (searching.py), the desk of few and of many commitments (desk.py), an
    import of few and of many documents (importing.py), the public record with a million entries (recording.py), the
    data engine with 100 MB (tables.py), its commands as people type them (typed.py), the catalogue (catalogue.py)
    with its search (datasets.py), its harvests (harvesting.py), its layers (layers.py) and its tiles (tiles.py);
@@ -21,6 +21,7 @@
 10. The ark of a place with one plan and with ten, beside wget and bagit (ark.py).
 11. An observatory's round over 20 and 200 sites (observing.py).
 12. From the click to the PDF of a self-assessment of 20 pages, and of 30 and 300 commitments (reports.py).
+13. The usual pages and the desks of the demo, beside 0.2.0 and Wagtail (usual.py).
 
 Ends with 1 if a bound is broken.
 """
@@ -47,6 +48,7 @@ ROOT = Path(__file__).resolve().parent.parent
 # What grows, and the module that fills an installation with so many.
 SEEDS = {"plans": "benchmarks.seed", "places": "benchmarks.seed_places"}
 OTHERS = {
+    "usual": "usual",
     "search": "searching",
     "desk": "desk",
     "country": "country",

@@ -1,79 +1,76 @@
-"""The desk of an office that answers for 25 and for 500 milestones: the same number of queries, and its median time.
+"""Both desks with a plan of 30 and of 300 commitments, of 20 milestones each, all of one liaison.
 
-python -m benchmarks.desk            both sizes, each in an installation of its own; ends with 1 if a bound breaks
-python -m benchmarks.desk 500        one size, in the installation that the environment names
+Bounds: no more queries, and at most twice the time and bytes, when opened `again` and `after` a report of its owner.
+A `cold` desk finds nothing cached, as the first of a day.
 """
 
 from __future__ import annotations
 
 import json
 import os
-import statistics
 import subprocess
 import sys
 import tempfile
-import time
+from collections import defaultdict
+from contextlib import ExitStack
 from pathlib import Path
+from statistics import median
 
 import django
 
-from benchmarks import SETTINGS
+from benchmarks import SETTINGS, seed
+from benchmarks.usual import ROOT, open_site, report_status
 
-ROOT = Path(__file__).resolve().parent.parent
-FEW, MANY, ROUNDS = 25, 500, 11
+FEW, MANY, ROUNDS = 30, 300, 5
+BOUNDS = {"queries": 1, "seconds": 2, "bytes": 2}
+DESK = "/escritorio/"
 
 
 def main() -> int:
-    """Compare the sizes."""
-    said = {size: _child(size) for size in (FEW, MANY)}
-    print(f"{'desk':<12}{'milestones':>12}{'queries':>9}{'median ms':>11}")
-    for size, one in said.items():
-        print(f"{'':<12}{size:>12}{one['queries']:>9.0f}{one['seconds'] * 1000:>11.1f}")
-    return int(said[FEW]["queries"] != said[MANY]["queries"])
+    """Compare the sizes, by turns."""
+    kept = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "DATABASE_URL"))}
+    costs: dict[tuple[str, str], dict[int, list[dict[str, float]]]] = defaultdict(lambda: defaultdict(list))
+    with tempfile.TemporaryDirectory(prefix="tequio-bench-") as folder, ExitStack() as stack:
+        sites = []
+        for size in (FEW, MANY):
+            environment = kept | SETTINGS | {"TEQUIO_HOME": tempfile.mkdtemp(dir=folder)}
+            said = subprocess.check_output(
+                [sys.executable, "-m", "benchmarks.desk", str(size)], cwd=ROOT, env=environment
+            )
+            sites.append((size, stack.enter_context(open_site(Path(sys.executable), environment)), *json.loads(said)))
+        for size, ask, milestone, users in sites * ROUNDS:
+            for turn, (role, user) in enumerate(users.items()):
+                costs[role, "cold"][size].append(ask(DESK, user, is_cold=True))
+                costs[role, "again"][size].append(ask(DESK, user))
+                report_status(ask, milestone, user, turn)
+                costs[role, "after"][size].append(ask(DESK, user))
+    is_broken = False
+    for (role, how), sizes in costs.items():
+        few, many = ({name: median(one[name] for one in found) for name in BOUNDS} for found in sizes.values())
+        print(
+            f"{role:<13}{how:<6}",
+            *(f"{few[one]:.5g} → {many[one]:.5g} {one} ({many[one] / few[one]:.1f})" for one in BOUNDS),
+        )
+        is_broken |= any(
+            many[one] > most * few[one] for one, most in BOUNDS.items() if (how, one) != ("cold", "seconds")
+        )
+    return int(is_broken)
 
 
-def _child(size: int) -> dict[str, float]:
-    with tempfile.TemporaryDirectory(prefix="tequio-bench-") as home:
-        kept = {name: value for name, value in os.environ.items() if not name.startswith(("TEQUIO_", "DATABASE_URL"))}
-        environment = kept | {"TEQUIO_HOME": home, **SETTINGS}
-        command = [sys.executable, "-m", "benchmarks.desk", str(size)]
-        done = subprocess.run(command, cwd=ROOT, env=environment, check=True, capture_output=True, text=True)
-    answer: dict[str, float] = json.loads(done.stdout.splitlines()[-1])
-    return answer
-
-
-def ask(size: int) -> None:
-    """Seed one installation, open the desk, and say what it cost."""
+def fill(size: int) -> None:
+    """Seed the installation that the environment names; print a milestone's address, and who may report on it."""
     django.setup()
-    from django.core.management import call_command
-    from django.db import connection, transaction
-    from django.test import Client
-    from django.test.utils import CaptureQueriesContext
+    from tequio.config.ops.migrating import migrate
+    from tequio.people.models import Tenure
+    from tequio.tracking.models import StatusChange
 
-    from tequio.kit.clock import now
-    from tequio.plans.models import Milestone
-    from tequio.plans.tests import worlds
-
-    call_command("migrate", interactive=False, verbosity=0)
-    call_command("createcachetable", verbosity=0)
-    call_command("collectstatic", interactive=False, verbosity=0)
-    with transaction.atomic():
-        world = worlds.drafts(now())
-        worlds.publish(world, now())
-        lab = world.lab
-        Milestone.objects.bulk_create(Milestone(commitment=lab, title=f"Paso {n}", order=n) for n in range(size))
-    client = Client(SERVER_NAME="localhost")
-    client.force_login(world.liaison.user)
-    client.get("/escritorio/")
-    with CaptureQueriesContext(connection) as caught:
-        assert client.get("/escritorio/").status_code == 200
-    queries, times = len(caught), []
-    for _round in range(ROUNDS):
-        began = time.perf_counter()
-        client.get("/escritorio/")
-        times.append(time.perf_counter() - began)
-    print(json.dumps({"queries": queries, "seconds": statistics.median(times)}))
+    migrate()
+    seed.fill(1, each=size)
+    change = StatusChange.objects.filter(status="in-progress").earliest("pk")
+    coordinator = Tenure.objects.filter(office__role="coordination").earliest("pk").user
+    users = {"coordination": coordinator.email, "liaison": change.person.email}
+    print(json.dumps([change.milestone.get_absolute_url(), users]))
 
 
 if __name__ == "__main__":
-    sys.exit(ask(int(sys.argv[1])) if len(sys.argv) > 1 else main())
+    sys.exit(fill(int(sys.argv[1])) if len(sys.argv) > 1 else main())

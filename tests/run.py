@@ -44,6 +44,7 @@ GROUPS = {
     "tables-store": "src/tequio/tables/s*/",
     "tables-text": "src/tequio/tables/t*/",
     "contracts": "tests/contracts tests/house tests/security",
+    "cache": "tests/cache",
     "scenarios-a-r": "tests/scenarios/test_[a-r]*.py",
     "scenarios-s-z": "tests/scenarios/test_[!a-r]*.py",
     "commands": "tests/cli/test_[!o]*.py tests/cli/test_o[!p]*.py",

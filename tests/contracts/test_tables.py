@@ -16,7 +16,6 @@ from django.test import Client
 from django.urls import URLResolver, get_resolver
 
 from tequio.kit.table import MARK
-from tequio.portal import middleware
 from tequio.web import excel
 from tequio.web.downloads import TYPES
 from tests.contracts import world as worlds
@@ -118,7 +117,7 @@ def test_an_old_address_leads_to_the_workbook(standing: SimpleNamespace) -> None
 
 
 def test_a_remembered_csv_is_never_taken_for_the_workbook(standing: SimpleNamespace, monkeypatch) -> None:
-    monkeypatch.setattr(middleware, "caches", {"pages": LocMemCache("tables", {})})
+    monkeypatch.setattr("tequio.kit.cache.caches", {"pages": LocMemCache("tables", {})})
     url = f"{standing.lab.get_absolute_url()}hitos.csv"
 
     kinds = [Client().get(one)["Content-Type"] for one in (url, excel.workbook_address(url)) * 2]

@@ -43,6 +43,5 @@ def fill() -> None:
     people.abilities.add(
         lambda: [Ability(_("Write, publish and withdraw pledges"), policies.can_keep_pledges, PART.code)]
     )
-    people.place_pages.add(lambda: {"agreements:pledges_csv", "agreements:pledges_json", "agreements:pledges_xlsx"})
     pacts.fill(PART.code)
     citations.add(lambda: [Citation(Practice.objects.filter(pledge__state=State.PUBLISHED), "url", "pledge")])

@@ -26,7 +26,6 @@ from tequio.kit.part import Part, parts
 from tequio.people import queries as people
 from tequio.people.queries import Ability
 from tequio.record import queries as record
-from tequio.web.lists import SHAPES
 
 PART = Part(
     PART_CODE,
@@ -71,4 +70,3 @@ def _fill_datasets() -> None:
     open_tables.add(lambda: [one.open_table(part=PART.code) for one in lists])
     publishing = _("Publish, withdraw and erase the datasets of their institution")
     people.abilities.add(lambda: [Ability(publishing, can_draft_datasets, PART.code)])
-    people.place_pages.add(lambda: {f"catalogue:{one.name}_{shape}" for one in lists for shape in SHAPES})

@@ -104,6 +104,7 @@ MIDDLEWARE = [
 
 ROOT_URLCONF = "tequio.config.urls"
 WSGI_APPLICATION = "tequio.config.wsgi.application"
+FORM_RENDERER = "tequio.web.renderer.FormRenderer"
 _LOADERS: list[Any] = [
     "django.template.loaders.filesystem.Loader",
     "django.template.loaders.app_directories.Loader",
@@ -132,12 +133,8 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 CACHES = {
     # Counters that guard doors: nothing that may be forgotten.
     "default": {"BACKEND": "tequio.web.counters.LastingCache", "LOCATION": "tequio_cache"},
-    # Visitors' pages, in each process's memory (portal/middleware.py). Tests write rows that state no fact, so they do
-    # without; the middleware's own tests bring a real one.
-    "pages": {
-        "BACKEND": f"django.core.cache.backends.{'dummy.DummyCache' if TESTING else 'locmem.LocMemCache'}",
-        "OPTIONS": {"MAX_ENTRIES": 300},
-    },
+    # Visitors' pages and officers' duties. Tests read a page's context and replace functions: most do without.
+    "pages": {"BACKEND": "django.core.cache.backends.dummy.DummyCache" if TESTING else "tequio.kit.cache.BoundedCache"},
 }
 TASKS = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend", "QUEUES": ["default", "heavy", "mail"]}}
 

@@ -18,6 +18,7 @@ from tequio.contributions import actions, exports, queries, tasks
 from tequio.contributions.events import ContributionErased
 from tequio.contributions.matrix import slots as matrix
 from tequio.contributions.models import Contribution, ContributionQuerySet, Thread, thread_url
+from tequio.contributions.queries.speaking import find_answerable
 from tequio.contributions.vocab import ANNEX_COLUMNS, COLUMNS, SIGNATURE, WITHHELD, Purpose, State
 from tequio.contributions.voices import slots as voices
 from tequio.contributions.workbooks import slots as workbooks
@@ -37,7 +38,7 @@ from tequio.people.vocab import COORDINATION
 from tequio.record import queries as record
 from tequio.record.actions import erase_withheld
 from tequio.record.events import EntryErased
-from tequio.record.queries import beside
+from tequio.record.queries import Resolved, beside
 from tequio.web import page
 from tequio.web.ways import Link
 
@@ -71,22 +72,22 @@ def fill() -> None:
 
 def duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     """Say what waits for an officer's answer, and by when; of a review, a line for all its points."""
-    owed = queries.answerable_by(officer)
-    found = queries.join_things(owed.exclude(thread__purpose=Purpose.REVIEW), at=at)
+    owed, things = find_answerable(officer)
+    found = owed.exclude(thread__purpose=Purpose.REVIEW).prefetch_related(None).prefetch_related("points")
     return matrix.list_duties(officer, owed) + [
         Duty(
-            uid=f"{row.contribution.urn}:answer",
+            uid=f"{row.urn}:answer",
             kind=_("To answer"),
-            what=Truncator(row.contribution.text).chars(120),
-            url=row.contribution.get_absolute_url(),
-            due=row.contribution.due_on,
-            about=row.contribution.path if row.contribution.is_error else row.thing.title,
+            what=Truncator(row.text).chars(120),
+            url=row.get_absolute_url(),
+            due=row.due_on,
+            about=row.path if row.is_error else things.get(row.thread.thing, Resolved("")).title,
             step=_("Answer it"),
             is_awaited=True,
         )
         for row in found
         if officer.role == COORDINATION
-        or any(one.assignee_id in (None, officer.institution_id) for one in row.contribution.points.all())
+        or any(one.assignee_id in (None, officer.institution_id) for one in row.points.all())
     ]
 
 

@@ -18,6 +18,7 @@ from tequio.copies.queries import Citation, citations
 from tequio.copies.vocab import ON_THE_DESK, CopyState
 from tequio.jobs.queries import timetables
 from tequio.kit.actor import SYSTEM
+from tequio.kit.cache import compare_in_sql
 from tequio.kit.clock import now
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
@@ -39,7 +40,7 @@ def fill() -> None:
     """Speak in the slots below."""
     timetables.add(tasks.timetable)
     remarks.add(tell_of_copies)
-    people.duties.add(list_copy_duties)
+    people.duties.add_if_used(list_copy_duties)
     resolvers.add(queries.resolve_copies)
     beside.copies.add(queries.offer_to_bundles)
     beside.returned.add(decide_again)
@@ -80,8 +81,9 @@ def _write_remark(copy: LinkCopy) -> Remark:
 
 
 def list_copy_duties(actor: people.Officer, at: datetime) -> list[Duty]:
-    """Tell an office which of its links have no copy, and the coordination which copies wait for it; one query."""
-    mine = Q(state=CopyState.FAILED, office=actor.office, noticed_at__gte=at - ON_THE_DESK)
+    """Tell an office which of its links have no copy, and the coordination which copies wait for it."""
+    mine = Q(state=CopyState.FAILED, office=actor.office)
+    mine &= Q(noticed_at__gt=compare_in_sql(at, queries.all_copies().filter(mine), "noticed_at", after=ON_THE_DESK))
     if coordinates(actor, actor.jurisdiction_id):
         mine |= Q(state=CopyState.HELD, jurisdiction=actor.jurisdiction_id)
     held, failed = _("Review a copy that may hold personal data"), _("See why your link has no copy")

@@ -44,7 +44,7 @@ def fill() -> None:
     page.place_aspects.add(DIAGNOSES.aspect)
     page.closed_to_crawlers.add(lambda: ["/*/diagnosticos/enlace/"])
     people.abilities.add(lambda: [Ability(_("Write and publish diagnoses"), policies.can_keep_diagnoses, PART.code)])
-    people.duties.add(queries.list_duties)
+    people.duties.add_if_used(queries.list_duties)
     requests.fill(PART.code)
     owners.add(queries.find_owner)
     jobs.timetables.add(tasks.timetable)

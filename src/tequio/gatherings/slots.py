@@ -35,6 +35,7 @@ from tequio.record import queries as record
 from tequio.web import page
 from tequio.web.lists import SHAPES
 
+# Kept because 0.2.0 offered it.
 PLACE_PAGES = frozenset(
     f"gatherings:{name}_{shape}" for name in ("gatherings", "lessons") for shape in ("data", *SHAPES)
 )
@@ -55,10 +56,9 @@ def fill() -> None:
     parts.add(lambda: [PART])
     page.place_aspects.add(GATHERINGS.aspect, LESSONS.aspect)
     record.resolvers.add(queries.resolve_urns)
-    people.duties.add(duties)
+    people.duties.add_if_used(duties)
     contributions.responsible.add(queries.find_conveners)
     queries.panels.add(invite_comments)
-    people.place_pages.add(lambda: PLACE_PAGES)
     finding.sources.add(findable_gatherings)
     dictionaries.add(lambda: [*GATHERINGS.fields, *LESSONS.fields])
     open_tables.add(lambda: [one.open_table(part=PART.code) for one in (GATHERINGS, LESSONS)])

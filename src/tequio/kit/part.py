@@ -76,7 +76,8 @@ def find_part(url: str) -> Part | None:
 
 def leads_on(url: str) -> bool:
     """Tell whether an address leads to a part that its place uses, or to none."""
-    unused = _UNUSED.get(urlsplit(url).path.lstrip("/").partition("/")[0])
+    path = url if url.startswith("/") and "?" not in url else urlsplit(url).path
+    unused = _UNUSED.get(path.lstrip("/").partition("/")[0])
     if not unused:
         return True
     found = find_part(url)

@@ -15,6 +15,7 @@ class Slot(Generic[P, T]):
     def __init__(self, name: str) -> None:
         self.name = name
         self._fillers: list[Callable[P, T]] = []
+        self._apps: dict[Callable[P, T], str] = {}
 
     def fill(self, *fillers: Callable[P, T]) -> None:
         """Set who speaks here, replacing whoever did."""
@@ -24,10 +25,25 @@ class Slot(Generic[P, T]):
         """Let more speak here, after those who already do."""
         self._fillers += fillers
 
+    def add_if_used(self, filler: Callable[P, T]) -> None:
+        """Add one that has nothing to say while its app is switched off or has no rows: then it is not asked."""
+        self.add(filler)
+        self._apps[filler] = filler.__module__.split(".")[1]
+
+    def __iter__(self) -> Iterator[Callable[P, T]]:
+        if not self._apps:
+            return iter(self._fillers)
+        unused = set[str]().union(*unused_apps.ask({*self._apps.values()}))
+        return (one for one in self._fillers if self._apps.get(one) not in unused)
+
     def ask(self, *args: P.args, **kwargs: P.kwargs) -> list[T]:
         """Return the answers from the ground up."""
-        return [filler(*args, **kwargs) for filler in self._fillers]
+        return [filler(*args, **kwargs) for filler in self]
 
     def ask_lazily(self, *args: P.args, **kwargs: P.kwargs) -> Iterator[T]:
         """Yield the same answers one by one, for a caller that may not need them all."""
-        return (filler(*args, **kwargs) for filler in self._fillers)
+        return (filler(*args, **kwargs) for filler in self)
+
+
+# Given the names of some apps, answers those that are switched off or have no rows.
+unused_apps: Slot[[set[str]], set[str]] = Slot("kit.unused_apps")

@@ -11,16 +11,17 @@ from django.utils.translation import gettext_lazy
 
 from tequio.files import queries as files
 from tequio.jobs import queries as jobs
-from tequio.kit import finding
+from tequio.kit import cache, finding
 from tequio.kit.actor import Actor
 from tequio.kit.dataset import OpenTable, open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.language import paired_words
-from tequio.kit.part import Part, parts
+from tequio.kit.part import Part, list_off, parts
+from tequio.kit.slot import unused_apps
 from tequio.people import policies, queries, tasks
 from tequio.people.electoral import slots as electoral
 from tequio.people.lists import APPROACHES, LISTS
-from tequio.people.models import Ally
+from tequio.people.models import Ally, Jurisdiction, place_at_hand
 from tequio.people.oversight import slots as oversight
 from tequio.people.queries.findable import findable_directory
 from tequio.people.terms import slots as terms
@@ -61,8 +62,28 @@ PARTS = (
 )
 
 
+def _describe_place() -> object:
+    place = place_at_hand.get()
+    return place and [getattr(place, field.attname) for field in place._meta.concrete_fields]
+
+
+def _find_unused(apps: set[str]) -> set[str]:
+    """Keep the apps without rows, and those that are off in the place of the page or, outside one, everywhere."""
+    if not (used := cache.Results().apps_with_rows):
+        return set()
+    place = place_at_hand.get()
+    return apps - (set(used) - (list_off(place.unused_parts) if place else cache.cached(_list_off_everywhere)))
+
+
+def _list_off_everywhere() -> set[str]:
+    chosen = Jurisdiction.objects.order_by().values_list("unused_parts", flat=True).distinct()
+    return set.intersection(*map(list_off, chosen or [()]))
+
+
 def fill() -> None:
     """Speak in the slots of the rooms below."""
+    cache.contexts.add(_describe_place)
+    unused_apps.add(_find_unused)
     parts.add(lambda: PARTS)
     paired_words.add(lambda: [(es, en) for _code, es, en, _is_official in DEFAULT_ROLES])
     record.resolvers.add(queries.resolve_urns)

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.text import fold
 from tequio.portal import queries
+from tequio.portal.queries.desk import OLD
 from tequio.portal.states import name_state
 from tequio.web.fields import NumberField
 
@@ -24,6 +25,7 @@ class DutySearch(forms.Form):
     q = forms.CharField(label=_("Search"), required=False, max_length=120)
     kind = forms.ChoiceField(label=_("What it is"), required=False)
     about = forms.ChoiceField(label=_("Commitment"), required=False)
+    old = forms.BooleanField(label=_("Overdue for over a month"), required=False)
 
     def __init__(self, data: Any, *, desk: queries.Desk) -> None:
         super().__init__(data)
@@ -45,6 +47,7 @@ class DutySearch(forms.Form):
             line
             for line in lines
             if asked.get("kind", "") in ("", line.duty.kind)
+            and (line.group == OLD or not asked.get("old"))
             and asked.get("about", "") in ("", str(line.duty.about))
             and all(word in fold(f"{line.duty.what} {line.duty.about}") for word in words)
         ]

@@ -10,13 +10,13 @@ import logging
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, date, datetime, timedelta
-from zoneinfo import ZoneInfo
 
 from django.conf import settings
 from django.db import InternalError, OperationalError, connection, transaction
 from django.db.models import Count, Q, QuerySet, Sum
 from django.utils import translation
 
+from tequio.kit.clock import find_day
 from tequio.kit.text import fold
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
@@ -118,7 +118,7 @@ def _wait_for_turn() -> None:
 
 
 def _day_in(zone: str, at: datetime) -> date:
-    return at.astimezone(ZoneInfo(zone)).date()
+    return find_day(at, zone)
 
 
 def _find_outdated(sums: Iterable[StateTally], at: datetime) -> set[_Group]:

@@ -139,12 +139,13 @@ def write_rules(call: Call) -> dict[str, Any]:
 
 def invite_to_calls(place: Jurisdiction, _day: date) -> list[Invitation]:
     """Return the calls of a place that receive applications now."""
-    running = Q(state=CallState.PUBLISHED, opens_at__lte=now(), closes_at__gt=now() - timedelta(seconds=1))
+    at = now()
     return [
         Invitation(
             _("Call for practices"), one.title, one.get_absolute_url(), one.on_its_clock(one.closes_at).date(), one.urn
         )
-        for one in calls().filter(running, jurisdiction=place)
+        for one in calls().filter(state=CallState.PUBLISHED, jurisdiction=place)
+        if one.opens_at <= at < one.closes_at + timedelta(seconds=1)
     ]
 
 

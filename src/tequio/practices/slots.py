@@ -54,9 +54,8 @@ def fill() -> None:
     dictionaries.add(lambda: CALLS.fields)
     open_tables.add(lambda: [CALLS.open_table(part=PART.code)])
     page.place_aspects.add(CALLS.aspect)
-    page.place_invitations.add(queries.invite_to_calls)
+    page.place_invitations.add_if_used(queries.invite_to_calls)
     people.abilities.add(lambda: [Ability(_("Write a call for practices"), policies.can_draft_calls, PART.code)])
-    people.place_pages.add(lambda: {"practices:calls_csv", "practices:calls_json", "practices:calls_xlsx"})
     citations.add(lambda: [Citation(queries.public_calls(), "guide_url")])
 
 

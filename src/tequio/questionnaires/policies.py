@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from zoneinfo import ZoneInfo
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret
 from tequio.kit.actor import Actor, System
+from tequio.kit.clock import find_day
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
@@ -67,7 +67,7 @@ def can_answer_now(questionnaire: Questionnaire, owner: Owner | None, at: dateti
     """Answer at an instant: within the days of what asks with it, both included, in the time of its place."""
     if owner is None:
         return YES
-    day = at.astimezone(ZoneInfo(questionnaire.jurisdiction.time_zone)).date()
+    day = find_day(at, questionnaire.jurisdiction.time_zone)
     if owner.refusal:
         return no(owner.refusal)
     if owner.opens_on and day < owner.opens_on:

@@ -59,10 +59,9 @@ def fill() -> None:
     dictionaries.add(lambda: REPORTS.fields)
     open_tables.add(lambda: [REPORTS.open_table(part=PART_CODE)])
     page.place_aspects.add(REPORTS.aspect)
-    commitment_aspects.add(_lead_to_reports)
-    plan_aspects.add(_lead_to_reports)
+    commitment_aspects.add_if_used(_lead_to_reports)
+    plan_aspects.add_if_used(_lead_to_reports)
     training.panels.add(_lead_from_workshop)
     people.abilities.add(lambda: [Ability(_("Write and publish any report"), policies.can_keep_reports, PART_CODE)])
-    people.place_pages.add(lambda: {"reports:reports_csv", "reports:reports_json", "reports:reports_xlsx"})
     for subject in (partnership, proofs, yearbook):
         subject.fill()

@@ -47,7 +47,6 @@ def fill() -> None:
             people.Ability(_("Record the end of an institution, and who succeeds it"), policies.can_keep_successions)
         ]
     )
-    people.place_pages.add(lambda: {f"succession:successions_{shape}" for shape in ("csv", "json", "xlsx")})
     citations.add(lambda: [Citation(queries.public_successions(), "decree_url")])
 
 

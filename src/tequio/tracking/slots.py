@@ -59,6 +59,7 @@ from tequio.tracking.queries.word_page import commitments_within, say_words_in_s
 from tequio.tracking.vocab import LATE_UNREPORTED, STANDING_WORDS
 from tequio.web.printouts import printers
 
+# Kept because 0.2.0 offered it.
 PLACE_PAGES = frozenset(
     f"tracking:{one}" for one in ("plans", "place_ogp_csv", "place_ogp_json", "late", "unproven", "changes")
 )
@@ -121,7 +122,6 @@ def fill() -> None:
     people.word_pages.add(tell_word)
     people.short_words.add(say_words_in_short)
     people.abilities.add(lambda: ABILITIES)
-    people.place_pages.add(lambda: PLACE_PAGES)
     contributions.responsible.add(responsible_institutions)
     gatherings.concerned.add(evaluations.commitments_of_gathering)
     plans.answering.add(queries.is_answering)

@@ -24,7 +24,8 @@ from tequio.kit.language import find_language
 
 LONGEST = 240
 # These say where a reader came from, never what the page shows.
-_WHENCE = re.compile(r"utm_.*|fbclid|gclid|igshid|next|de")
+TRACKERS = re.compile(r"utm_.*|fbclid|gclid|igshid")
+_WHENCE = re.compile(f"{TRACKERS.pattern}|next|de")
 _OWN = re.compile(r'<meta name="description"\s+content="([^"]*)">')
 _TITLE = re.compile(r"<title>(.*?)</title>", re.DOTALL)
 _OPENING = re.compile(r'<p class="(?:answer|lede)\b[^>]*>(.*?)</p>', re.DOTALL)

@@ -24,7 +24,7 @@ def fill(part: str) -> None:
     citers.add(telling.cite_pacts)
     signing.kept_pages.add(telling.link_signed_pact)
     finding.sources.add(telling.findable_pacts)
-    people.duties.add(owing.list_pact_duties)
+    people.duties.add_if_used(owing.list_pact_duties)
     people.abilities.add(
         lambda: [people.Ability(_("Propose, publish and end data agreements"), policies.can_keep_pacts, part)]
     )

@@ -21,8 +21,8 @@ NEWEST_OF_INSTITUTION = 3
 def fill_finding() -> None:
     """Speak in the slots below."""
     page.place_aspects.add(_lead_to_catalogue)
-    people.institution_aspects.add(_lead_to_datasets)
-    people.duties.add(lists.datasets_to_update)
+    people.institution_aspects.add_if_used(_lead_to_datasets)
+    people.duties.add_if_used(lists.datasets_to_update)
     finding.sources.add(lists.findable_datasets)
     dictionaries.add(lambda: OVERDUE.fields)
 

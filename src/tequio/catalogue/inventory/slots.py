@@ -40,7 +40,7 @@ def fill_inventory() -> None:
     open_tables.add(lambda: [one.open_table(part="catalogue") for one in _TABLES])
     page.place_aspects.add(WANTED.aspect)
     people.abilities.add(lambda: [Ability(words, policy, "catalogue") for words, policy in _ABILITIES])
-    people.duties.add(list_promises)
+    people.duties.add_if_used(list_promises)
 
 
 def find_answer_page(contribution: Contribution) -> str:

@@ -19,7 +19,7 @@ def fill_machines() -> None:
     """Speak in the slots below."""
     bearers.add(admit_bearer)
     jobs.timetables.add(tasks.timetable)
-    people.duties.add(list_failures)
+    people.duties.add_if_used(list_failures)
 
 
 def admit_bearer(secret: str, public_id: str, at: datetime) -> Sender | None:

@@ -30,7 +30,7 @@ def fill_planning() -> None:
     finding.sources.add(queries.findable_plans)
     dictionaries.add(lambda: PUBLICATION_PLANS.fields)
     open_tables.add(lambda: [PUBLICATION_PLANS.open_table(part="catalogue")])
-    people.duties.add(list_plan_duties)
+    people.duties.add_if_used(list_plan_duties)
     people.abilities.add(
         lambda: [Ability(gettext_lazy("Say by when publication plans are due"), policies.can_set_deadline, "catalogue")]
     )

@@ -16,6 +16,7 @@ from tequio.catalogue.models import Dataset, Distribution, Version
 from tequio.catalogue.periods import find_due_day
 from tequio.catalogue.queries.datasets import of_institution, published_datasets
 from tequio.catalogue.vocab import Shape, Standing, State
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.part import keep_used
 from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
@@ -39,6 +40,7 @@ class Citation:
 citers: Slot[[Dataset], Sequence[Citation]] = Slot("catalogue.citers")
 
 
+@cached_in_pages
 def find_citations(dataset: Dataset) -> list[Citation]:
     """Return what cites a dataset, each once."""
     return keep_used(dict.fromkeys(one for answer in citers.ask(dataset) for one in answer))

@@ -20,7 +20,7 @@ from tequio.people.queries import Ability, Officer
 def fill_route() -> None:
     """Speak in the slots below."""
     obstacles.add(list_obstacles)
-    people.duties.add(list_steps_owed)
+    people.duties.add_if_used(list_steps_owed)
     people.abilities.add(
         lambda: [Ability(gettext_lazy("Change the steps of the opening route"), can_shape_route, "catalogue")]
     )

@@ -20,7 +20,7 @@ from tequio.people.queries import Officer
 def fill_uploads() -> None:
     """Speak in the slots of the rooms below."""
     jobs.timetables.add(tasks.timetable)
-    people.duties.add(upload_duties)
+    people.duties.add_if_used(upload_duties)
 
 
 def upload_duties(officer: Officer, at: datetime) -> Sequence[Duty]:

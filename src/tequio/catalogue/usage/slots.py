@@ -12,6 +12,6 @@ from tequio.people import queries as people
 
 def fill_usage() -> None:
     """Speak in the slots below."""
-    people.duties.add(queries.reuses_to_decide)
+    people.duties.add_if_used(queries.reuses_to_decide)
     dictionaries.add(exports.describe_use_fields)
     citations.add(lambda: [Citation(public_reuses().filter(dataset__state=State.PUBLISHED), "url", "dataset")])

@@ -9,6 +9,7 @@ from typing import Any
 from django.db.backends.postgresql import base, operations
 
 from tequio.config import compiler
+from tequio.config.versioning import VersioningDatabase
 
 PAUSE = 1.0  # seconds between two tries to reach a database that is away
 PATIENCE = 2.0  # seconds for the answer to an empty question
@@ -25,7 +26,7 @@ class _Operations(compiler.Operations, operations.DatabaseOperations):
     pass
 
 
-class DatabaseWrapper(base.DatabaseWrapper):
+class DatabaseWrapper(VersioningDatabase, base.DatabaseWrapper):
     """A connection that fails soon."""
 
     ops_class = _Operations

@@ -8,6 +8,7 @@ from typing import Any
 from django.db.backends.sqlite3 import base, operations
 
 from tequio.config import compiler
+from tequio.config.versioning import VersioningDatabase
 from tequio.kit import journal
 
 
@@ -23,7 +24,7 @@ class _Cursor(base.SQLiteCursorWrapper):
         return super().convert_query(query, param_names=param_names)
 
 
-class DatabaseWrapper(base.DatabaseWrapper):
+class DatabaseWrapper(VersioningDatabase, base.DatabaseWrapper):
     """A connection that notices when a restore has put another file in the place of its own."""
 
     ops_class = _Operations

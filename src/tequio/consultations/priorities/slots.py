@@ -19,7 +19,7 @@ from tequio.people import queries as people
 from tequio.people.queries import Ability
 from tequio.record import queries as record
 from tequio.web import page
-from tequio.web.lists import SHAPES, describe_columns
+from tequio.web.lists import describe_columns
 
 _PART = "consultations"
 _ABILITY = Ability(_("Score topics, and publish their ranking"), policies.can_keep_rankings, _PART)
@@ -35,7 +35,6 @@ def fill() -> None:
     open_tables.add(lambda: [RANKINGS.open_table(part=_PART), describe_topics(_PART)])
     page.place_aspects.add(RANKINGS.aspect)
     people.abilities.add(lambda: [_ABILITY])
-    people.place_pages.add(lambda: {f"consultations:rankings_{shape}" for shape in SHAPES})
 
 
 def tell_rankings(call: Consultation, actor: Actor, at: datetime) -> list[PagePart]:

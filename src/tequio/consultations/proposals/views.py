@@ -24,6 +24,7 @@ from tequio.contributions.models import thread_url
 from tequio.contributions.policies import can_moderate
 from tequio.kit import secret
 from tequio.kit.clock import now
+from tequio.kit.dependencies import forbid_caching
 from tequio.kit.policy import require
 from tequio.kit.text import tidy
 from tequio.people.queries import Officer, Request, account_of
@@ -229,6 +230,7 @@ def _choose_form(request: Request, call: Consultation, title: str) -> forms.Prop
 
 def _name_person(request: Request) -> list[str]:
     """Return the names that whoever asks goes by: their account, and their browser if it supported without one."""
+    forbid_caching()
     user, browser = account_of(request.actor), request.COOKIES.get(COOKIE)
     return ([f"account {user.pk}"] if user else []) + ([f"browser {browser}"] if browser else [])
 

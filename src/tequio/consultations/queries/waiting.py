@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 
 from tequio.consultations.models import Consultation
 from tequio.contributions.models import Contribution, thread_url
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
 from tequio.record import queries as record
@@ -37,6 +38,7 @@ class Unanswered:
 unanswered: Slot[[Jurisdiction, Consultation | None], Sequence[Unanswered]] = Slot("consultations.unanswered")
 
 
+@cached_in_pages
 def list_unanswered(place: Jurisdiction, at: datetime, call: Consultation | None = None) -> list[Unanswered]:
     """Return all that waits in a place, or in one of its calls, the oldest first."""
     found = [one for answer in unanswered.ask(place, call) for one in answer]

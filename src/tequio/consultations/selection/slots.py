@@ -36,7 +36,7 @@ def fill() -> None:
     proposals.proposal_pages.add(lead_to_dossier)
     contributions.author_pages.add(offer_dossier)
     contributions.erasers.add(erase_dossier)
-    people.duties.add(list_scores_owed)
+    people.duties.add_if_used(list_scores_owed)
     dictionaries.add(lambda: describe_columns(RANKING, "dictamen.csv"))
     open_tables.add(lambda: [describe_rulings("consultations")])
 

@@ -249,18 +249,27 @@ def _public_contributions(threads: QuerySet[Thread]) -> ContributionQuerySet:
 
 def answerable_by(actor: Actor, jurisdiction: Jurisdiction | None = None) -> ContributionQuerySet:
     """Return what waits for an answer that an actor may give, as policies.can_answer tells of one; first due first."""
+    return find_answerable(actor, jurisdiction)[0]
+
+
+def find_answerable(
+    actor: Actor, jurisdiction: Jurisdiction | None = None
+) -> tuple[ContributionQuerySet, dict[str, Resolved]]:
+    """Return the same, and the things that it is about."""
     waiting = contributions_with_details().waiting().order_by(F("due_on").asc(nulls_last=True), "pk")
     if not isinstance(actor, Officer):
-        return waiting.none()
+        return waiting.none(), {}
     about = Thread.objects.filter(Exists(Contribution.objects.waiting().filter(thread=OuterRef("pk"))))
     threads = list(about.filter(jurisdiction=jurisdiction) if jurisdiction else about)
+    if not threads:
+        return waiting.none(), {}
     public = record.resolve(one.thing for one in threads)
-    behind = answering_institutions(one.thing for one in threads)
+    behind = answering_institutions(one.thing for one in threads if not _may_answer(actor, one, public, {}))
     theirs = Q(thread__in=[one.pk for one in threads if _may_answer(actor, one, public, behind)])
     assigned = Point.objects.filter(assignee=actor.institution_id, ruling="").values("contribution")
     asked = waiting.filter(theirs | Q(thread__in=[one.pk for one in threads if one.thing in public], pk__in=assigned))
     own = Q(office__isnull=False) & own_work(actor, day=OuterRef("day"), within=Reach.INSTITUTION)
-    return asked.alias(day=TruncDate("submitted_at", tzinfo=UTC)).exclude(~Q(kind=Kind.ERROR) & own)
+    return asked.alias(day=TruncDate("submitted_at", tzinfo=UTC)).exclude(~Q(kind=Kind.ERROR) & own), public
 
 
 def _may_answer(

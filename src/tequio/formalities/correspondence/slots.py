@@ -54,7 +54,7 @@ def fill() -> None:
     record.resolvers.add(queries.resolve_urns)
     printers.add(lambda: {"formalities:letter": papers.print_letter})
     finding.sources.add(queries.findable_letters)
-    people.duties.add(list_turned_letters)
+    people.duties.add_if_used(list_turned_letters)
     people.abilities.add(
         lambda: [people.Ability(_("Register and write official letters"), policies.can_register_letters)]
     )

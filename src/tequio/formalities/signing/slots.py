@@ -39,7 +39,7 @@ def _describe_duty(line: Signatory, officer: people.Officer) -> Duty:
 def fill() -> None:
     """Speak in the slots below."""
     record.resolvers.add(queries.resolve_urns)
-    people.duties.add(list_duties)
+    people.duties.add_if_used(list_duties)
     files.visibility.add(queries.scans_visible)
     files.originals.add(queries.scans_kept)
     files.judges.add(queries.scans_kept)

@@ -25,9 +25,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.policy import Refused
-from tequio.people import queries as people
 from tequio.record import queries as record
-from tequio.web.lists import SHAPES
 from tequio.web.printouts import printers
 
 
@@ -43,7 +41,6 @@ def fill() -> None:
     record.resolvers.add(names.resolve_urns)
     printers.add(lambda: {"forum:reform": print_reform})
     finding.sources.add(names.findable_rules)
-    people.place_pages.add(lambda: {f"forum:{name}_{shape}" for name in ("charters", "reforms") for shape in SHAPES})
     dictionaries.add(lambda: [*CHARTERS.fields, *REFORMS.fields])
     open_tables.add(lambda: [one.open_table(part="forum") for one in (CHARTERS, REFORMS)])
 

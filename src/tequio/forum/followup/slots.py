@@ -46,11 +46,11 @@ def fill() -> None:
     page.place_aspects.add(AGREEMENTS.aspect)
     dictionaries.add(lambda: [field for one in _LISTS for field in one.fields])
     open_tables.add(lambda: [one.open_table(part="forum") for one in _LISTS])
-    people.duties.add(list_agreements_owed)
+    people.duties.add_if_used(list_agreements_owed)
     waiting_matters.add(list_open_matters)
     session_panels.add(show_agreed)
     body_panels.add(show_pending)
-    commitment_aspects.add(tell_suggestions)
+    commitment_aspects.add_if_used(tell_suggestions)
     undoers.add(reopen_what_it_closed)
     citations.add(lambda: [Citation(queries.all_notes(), "proof", place="agreement__session__body__jurisdiction")])
 

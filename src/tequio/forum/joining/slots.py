@@ -33,11 +33,11 @@ def fill() -> None:
     outlets.add(lambda: OUTLET)
     bodies.body_panels.add(show_appeals)
     waiting_matters.add(list_waiting_interests)
-    people.duties.add(list_owed_interests)
+    people.duties.add_if_used(list_owed_interests)
     record.resolvers.add(queries.resolve_urns)
     jobs.timetables.add(tasks.timetable)
     page.place_aspects.add(APPEALS.aspect)
-    page.place_invitations.add(list_open_appeals)
+    page.place_invitations.add_if_used(list_open_appeals)
     dictionaries.add(lambda: [*APPEALS.fields, *INTERESTS.fields])
     open_tables.add(lambda: [one.open_table(part="forum") for one in (APPEALS, INTERESTS)])
 

@@ -13,6 +13,7 @@ from tequio.forum.models import Body, Holder, Seat
 from tequio.forum.vocab import KEEPERS, Capacity
 from tequio.gatherings.queries import Panel
 from tequio.kit.actor import Actor
+from tequio.kit.cache import compare_in_sql
 from tequio.kit.clock import now
 from tequio.kit.slot import Slot
 from tequio.people.models import Jurisdiction
@@ -50,8 +51,9 @@ def bodies_led(officer: Officer, at: datetime, place: Jurisdiction | None = None
     Days are those of a place; unless one is given, of the office's own.
     """
     day = (place or officer.office.institution.jurisdiction).day_of(at)
-    presiding = Holder.objects.filter(office=officer.office, seat__presides=True, since__lte=at)
-    sitting = presiding.exclude(ended_at__lte=at).exclude(term_ends_on__lt=day)
+    presiding = Holder.objects.filter(office=officer.office, seat__presides=True)
+    at = compare_in_sql(at, presiding, "since", "ended_at")
+    sitting = presiding.filter(since__lte=at).exclude(ended_at__lte=at).exclude(term_ends_on__lt=day)
     own = Q(secretary=officer.office) | Q(pk__in=sitting.values("seat__body"))
     for condition in keepers.ask(officer, day):
         own |= condition

@@ -22,16 +22,14 @@ from tequio.kit.duty import Duty
 from tequio.people import queries as people
 from tequio.people.queries import Officer
 from tequio.record import queries as record
-from tequio.web.lists import SHAPES
 
 
 def fill() -> None:
     """Speak in the slots below."""
     bodies.keepers.add(queries.coordinated_by)
     bodies.body_panels.add(tell_coordination)
-    people.duties.add(list_duties)
+    people.duties.add_if_used(list_duties)
     record.resolvers.add(queries.resolve_urns)
-    people.place_pages.add(lambda: {f"forum:rotations_{shape}" for shape in SHAPES})
     dictionaries.add(lambda: ROTATIONS.fields)
     open_tables.add(lambda: [ROTATIONS.open_table(part="forum")])
 

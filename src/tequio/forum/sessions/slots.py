@@ -18,6 +18,7 @@ from tequio.forum.sessions.models import Paper, Session
 from tequio.forum.sessions.vocab import BADGES, ENDED, SessionState
 from tequio.kit import finding
 from tequio.kit.actor import Actor
+from tequio.kit.cache import compare_in_sql
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
@@ -38,8 +39,8 @@ def fill() -> None:
     page.place_aspects.add(SESSIONS.aspect)
     record.resolvers.add(queries.resolve_sessions)
     finding.sources.add(queries.findable_sessions)
-    people.duties.add(list_session_duties)
-    people.appointments.add(list_appointments)
+    people.duties.add_if_used(list_session_duties)
+    people.appointments.add_if_used(list_appointments)
     files.visibility.add(queries.paper_files_visible)
     files.originals.add(queries.paper_files_kept)
     files.judges.add(queries.paper_files_kept)
@@ -70,8 +71,9 @@ def list_unended(body: Body) -> list[str]:
 
 def list_session_duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     """Say which sessions an office is called to, and which it has to call."""
-    is_open = ~Q(state__in=ENDED) & Q(starts_at__gt=at - _DAY, is_retold=False)
-    lacked = Q(state=SessionState.NOT_HELD, first_call=None, second_call=None, starts_at__gt=at - 30 * _DAY)
+    day, month = (compare_in_sql(at, Session.objects.all(), "starts_at", after=days * _DAY) for days in (1, 30))
+    is_open = ~Q(state__in=ENDED) & Q(starts_at__gt=day, is_retold=False)
+    lacked = Q(state=SessionState.NOT_HELD, first_call=None, second_call=None, starts_at__gt=month)
     found = queries.sessions_near(officer, at=at).filter(is_open | lacked)
     return [duty for one in found if (duty := _find_duty(one, at, is_kept=one.is_kept))]
 

@@ -26,7 +26,7 @@ def fill() -> None:
     gatherings.door_counts.add(queries.count_for_report)
     tables.arrivals.add(queries.count_arrivals)
     jobs.timetables.add(tasks.timetable)
-    page.place_invitations.add(list_open_registrations)
+    page.place_invitations.add_if_used(list_open_registrations)
 
 
 def list_open_registrations(place: Jurisdiction, on: date) -> list[Invitation]:

@@ -14,8 +14,6 @@ from tequio.gatherings.tables.models import Table
 from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
-from tequio.people import queries as people
-from tequio.web.lists import SHAPES
 
 _HEARD = "gatherings/tables/_heard.html"
 
@@ -24,7 +22,6 @@ def fill() -> None:
     """Speak in the slots below."""
     gatherings.panels.add(list_tables, tell_heard)
     queries.table_panels.add(tell_table_heard)
-    people.place_pages.add(lambda: {f"gatherings:tables_{shape}" for shape in SHAPES})
     dictionaries.add(lambda: TABLES.fields)
     open_tables.add(lambda: [TABLES.open_table(part="gatherings")])
 

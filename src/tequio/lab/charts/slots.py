@@ -18,7 +18,7 @@ from tequio.lab.queries import Panel, panels
 from tequio.lab.questions.models import Asking
 from tequio.lab.vocab import LONGEST_LINE
 from tequio.people.models import Jurisdiction
-from tequio.people.queries import Request, place_pages
+from tequio.people.queries import Request
 from tequio.web.forms import posted
 from tequio.web.ways import Link
 
@@ -66,7 +66,6 @@ def fill() -> None:
     shelves.add(lambda: _SHELF)
     panels.add(lambda place, _actor, _at: _offer_button(0, "lab:choose_data", place, _SHELF.new))
     panels.add(lambda place, _actor, _at: _offer_button(8, "lab:gallery", place, _("Gallery of charts")))
-    place_pages.add(lambda: ["lab:choose_data", "lab:make_chart", "lab:gallery"])
 
 
 def _offer_button(order: int, name: str, place: Jurisdiction, text: object) -> Panel:

@@ -61,9 +61,9 @@ def fill() -> None:
     programme_panels.add(lambda programme, _actor, _at: _show_pilots(team__challenge__programme=programme))
     team_panels.add(lambda team, _actor, _at: _show_pilots(team=team))
     priorities.sequels.add(lead_from_ranking)
-    tracking.commitment_aspects.add(telling.lead_to_lab)
-    tracking.milestone_aspects.add(telling.lead_to_lab)
-    people.duties.add(telling.list_handover_duties)
+    tracking.commitment_aspects.add_if_used(telling.lead_to_lab)
+    tracking.milestone_aspects.add_if_used(telling.lead_to_lab)
+    people.duties.add_if_used(telling.list_handover_duties)
     citations.add(
         lambda: [
             Citation(published_works(Prototype), "repository"),

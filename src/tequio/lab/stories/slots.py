@@ -12,7 +12,6 @@ from tequio.lab.stories.answering import draft_story, read_story, write_story
 from tequio.lab.stories.marks import list_addresses
 from tequio.lab.stories.models import Story
 from tequio.lab.stories.queries.claims import cite_claims
-from tequio.people.queries import place_pages
 
 _SHELF = Shelf(
     Story,
@@ -30,4 +29,3 @@ def fill() -> None:
     shelves.add(lambda: _SHELF)
     citers.add(cite_claims)
     citations.add(lambda: [Citation(published_works(Story).filter(text__contains="://"), "text", read=list_addresses)])
-    place_pages.add(lambda: ["lab:rerun_story", "lab:story_file", "lab:claims"])

@@ -19,8 +19,10 @@ from tequio.tracking.queries import commitment_aspects
 def fill() -> None:
     """Speak in the slots below."""
     panels.add(lambda place, _actor, _at: Panel(20, "outreach/_way.html", {"way": HANDLES.aspect(place)}))
-    institution_aspects.add(lambda one: _name_handles(Handle.answered_by(institution_and_merged(one.pk)), one.name))
-    commitment_aspects.add(lambda one, _actor, _at: _name_handles(Q(commitment=one), one.title))
+    institution_aspects.add_if_used(
+        lambda one: _name_handles(Handle.answered_by(institution_and_merged(one.pk)), one.name)
+    )
+    commitment_aspects.add_if_used(lambda one, _actor, _at: _name_handles(Q(commitment=one), one.title))
 
 
 def _name_handles(which: Q, search: str) -> Aspect | None:

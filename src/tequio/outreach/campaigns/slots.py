@@ -50,7 +50,7 @@ def fill() -> None:
     """Speak in the slots of the rooms below."""
     outlets.add(lambda: _BULLETINS, lambda: _LAUNCHES)
     timetables.add(tasks.timetable)
-    duties.add(list_unreleased)
+    duties.add_if_used(list_unreleased)
     panels.add(show_newest)
     kinds = {"outreach": (_("Spreading the word"), 7)}
     finding.sources.add(lambda: finding.Source(kinds=kinds, read=_read_told, under=_keep_told, every=_list_told))

@@ -30,7 +30,7 @@ def fill() -> None:
     outreach.holders.add(lambda place: Message.objects.filter(jurisdiction=place).exists())
     outreach.panels.add(show_replies)
     resolvers.add(queries.resolve_tallies)
-    duties.add(list_owed_replies)
+    duties.add_if_used(list_owed_replies)
     heard_topics.add(queries.list_heard_topics)
     timetables.add(lambda: [Appointment(tasks.keep_inboxes, daily("03:30", zone="America/Mexico_City"))])
 

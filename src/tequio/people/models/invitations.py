@@ -7,6 +7,7 @@ from datetime import datetime
 from django.db import models
 
 from tequio.kit import ids
+from tequio.kit.cache import compare_in_sql
 from tequio.people.models.people import Office
 from tequio.record import queries as record
 
@@ -16,7 +17,7 @@ class InvitationQuerySet(models.QuerySet["Invitation"]):
 
     def open(self, *, at: datetime) -> InvitationQuerySet:
         """Keep those that may still be accepted."""
-        return self.pending().filter(expires_at__gt=at)
+        return self.pending().filter(expires_at__gt=compare_in_sql(at, self.pending(), "expires_at"))
 
     def pending(self) -> InvitationQuerySet:
         """Keep those neither accepted nor withdrawn, expired or not."""

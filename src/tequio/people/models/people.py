@@ -5,7 +5,6 @@ from __future__ import annotations
 from contextvars import ContextVar
 from datetime import date, datetime, timedelta
 from typing import Any
-from zoneinfo import ZoneInfo
 
 from django.db import models
 from django.db.models import Q
@@ -80,7 +79,7 @@ class Jurisdiction(models.Model):
 
     def day_of(self, at: datetime) -> date:
         """Return the day that an instant belongs to here."""
-        return at.astimezone(ZoneInfo(self.time_zone)).date()
+        return clock.find_day(at, self.time_zone)
 
     def is_working_day(self, day: date) -> bool:
         """Tell whether deadlines counted in working days advance on a day."""

@@ -90,7 +90,6 @@ from tequio.people.queries.people import (
     name_site,
     personal_data,
     place_called,
-    place_pages,
     read_holdings,
     retention_limits,
     role_names,

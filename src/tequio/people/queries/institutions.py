@@ -13,6 +13,7 @@ from django.db.models.fields.reverse_related import ForeignObjectRel
 from django.urls import reverse
 
 from tequio.kit.aspect import Aspect
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.part import keep_used
 from tequio.kit.slot import Slot
 from tequio.kit.text import fold
@@ -179,6 +180,7 @@ def offices_of(institution: Institution) -> QuerySet[Office]:
     return institution.offices.select_related("role").order_by("role__order", "title")
 
 
+@cached_in_pages
 def find_aspects(institution: Institution) -> list[Aspect]:
     """Return the ways to what an institution has in the rooms above."""
     return keep_used(one for one in institution_aspects.ask(institution) if one)

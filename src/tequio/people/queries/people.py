@@ -21,6 +21,7 @@ from django.utils.dates import WEEKDAYS
 from tequio.jobs.queries import suspended_since
 from tequio.kit import ids, secret
 from tequio.kit.actor import Actor
+from tequio.kit.cache import cached_each
 from tequio.kit.duty import Duty
 from tequio.kit.part import every_part, keep_used
 from tequio.kit.prepared import prepared
@@ -86,8 +87,7 @@ duties: Slot[[Officer, datetime], Sequence[Duty]] = Slot("people.duties")
 # The same, of where she is expected at an hour: for her calendar, which keeps those that were cancelled.
 appointments: Slot[[Officer, datetime], Sequence[Meeting]] = Slot("people.appointments")
 
-# Filled by the rooms above: the names of their addresses whose answer shows nothing but public facts of its place.
-# Caches keep it until one of those moves.
+# Kept because 0.2.0 offered it: a page needs no line here to be cached.
 place_pages: Slot[[], Collection[str]] = Slot("people.place_pages")
 
 # Filled by the rooms above: what else the table of who may do what asks.
@@ -387,5 +387,5 @@ def retention_limits(at: datetime) -> dict[str, datetime]:
 
 def duties_of(officer: Officer, at: datetime) -> list[Duty]:
     """Return everything that an officer owes, each thing once."""
-    found = {one.uid: one for answer in duties.ask(officer, at) for one in keep_used(answer)}
+    found = {one.uid: one for answer in cached_each(duties, officer, at) for one in keep_used(answer)}
     return sorted(found.values(), key=lambda one: (one.due is None, one.due or date.max, str(one.about), str(one.what)))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tequio.kit.clock import now
+from tequio.kit.clock import now, today
 from tequio.kit.term import Term, changed_terms
 from tequio.people.models import place_at_hand
 
@@ -15,4 +15,4 @@ def fill() -> None:
 def has_changed_here(term: Term) -> bool:
     """Tell whether a term has changed by today in the place of the page; outside any, by the general law."""
     place = place_at_hand.get()
-    return place.has_new_term(term, place.day_of(now())) if place else term.since <= now().date()
+    return place.has_new_term(term, place.day_of(now())) if place else term.since <= today("UTC")

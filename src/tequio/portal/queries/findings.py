@@ -16,6 +16,7 @@ from django.db import connection
 
 from tequio.kit import words
 from tequio.kit.actor import SYSTEM
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.finding import Document, sources
 from tequio.kit.part import keep_used
 from tequio.kit.term import list_wordings
@@ -74,6 +75,9 @@ def documents(urns: Iterable[str]) -> dict[str, Document]:
     return found
 
 
+_read_documents = cached_in_pages(documents)
+
+
 def find(text: str, *, kind: str = "", place: Jurisdiction | None = None, start: int = 0) -> Findings:
     """Return the things that hold every word, from a hit on; a constant number of queries for each kind shown."""
     looked_for = words.parse_search(text)
@@ -92,7 +96,7 @@ def find(text: str, *, kind: str = "", place: Jurisdiction | None = None, start:
         by_kind = Counter(dict(cursor.fetchall()))
         cursor.execute(" ".join(listed), [*given, *values, *([kind] if kind else []), *titles, PER_PAGE, start])
         urns = [row[0] for row in cursor.fetchall()]
-    read = documents(urns)
+    read = _read_documents(list(urns))
     named = kinds()
     rows = [_make_finding(read[urn], named, looked_for) for urn in urns if urn in read]
     total = by_kind.total()
@@ -172,5 +176,5 @@ def newest_documents(place: Jurisdiction | None, most: int) -> list[Document]:
     if place:
         found = found.filter(jurisdiction=place)
     urns = list(found.order_by("-pk").values_list("urn", flat=True)[:most])
-    read = documents(urns)
+    read = _read_documents(list(urns))
     return [read[urn] for urn in urns if urn in read]

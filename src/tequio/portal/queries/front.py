@@ -11,6 +11,7 @@ from django.db.models import Q, QuerySet
 
 from tequio.drafting import queries as drafting
 from tequio.drafting.models import Document
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.part import keep_used
 from tequio.kit.prepared import prepared
 from tequio.people.models import Jurisdiction
@@ -47,6 +48,7 @@ class OpenReview:
     closes_on: date
 
 
+@cached_in_pages
 def open_reviews(jurisdiction: Jurisdiction, on: date) -> list[OpenReview]:
     """Return the plans, commitments and documents of a place that anybody may comment on that day, by last day."""
     keys = [key for key, first, last in _select_reviews(jurisdiction.pk) if first <= on <= last]

@@ -359,3 +359,14 @@ def test_the_desk_of_a_place_without_a_plan_says_what_comes_first(
 
     assert "Launch your plan" in said
     assert said.index("/nl/importar/") < said.index("/nl/personas/")
+
+
+def test_a_desk_shows_a_page_of_its_old_delays_and_leads_to_the_rest(world, client_of: Enter, monkeypatch, at) -> None:
+    monkeypatch.setattr("tequio.portal.views.desk.PER_PAGE", 1)
+    with clock.frozen(at + timedelta(days=400)):
+        first, rest = (client_of(world.liaison).get(f"/escritorio/{one}") for one in ("", "?old=on&page=2"))
+
+    ((shown,), (following,)) = first.context["folded"][0].lines, rest.context["groups"][0].lines
+    assert 'href="?old=on"' in first.text
+    assert (following.group, following != shown) == ("old", True)
+    assert rest.context["shown"].paginator.count == first.context["desk"].counts["old"]

@@ -4,21 +4,16 @@ from __future__ import annotations
 
 from datetime import date
 from functools import partial
-from types import SimpleNamespace
 
 import pytest
-from django.http import HttpResponse
 
 from tequio.drafting.models import Document
 from tequio.people.tests.rows import DAY, rewrite
-from tequio.people.tests.worlds import STRANGER
 from tequio.plans import actions as plans
-from tequio.portal.middleware import RecordCacheMiddleware
 from tequio.portal.picture import draw_card
 from tequio.portal.queries import cards, front, place, told
 from tequio.portal.queries.joined import find_joined
 from tequio.portal.queries.summary import summarise_commitment
-from tequio.record import queries as record
 from tequio.tracking.models import Standing
 from tequio.tracking.tests import worlds
 
@@ -74,54 +69,25 @@ def test_a_front_scores_all_commitments_and_shows_the_most_delayed_and_its_own_n
     assert (other.inside, other.children) == (2, [country.celaya, country.leon])
 
 
-def test_a_place_takes_part_only_in_public_commitments_of_others_and_its_pages_move_with_them(country):
+def test_a_place_takes_part_only_in_public_commitments_of_others(country):
     here, culture = country.jurisdiction, country.institutions.culture
-    request = SimpleNamespace(jurisdiction=here)
-    assert "2023-06-12" not in told.of_institutions(request, {}).beside
     shares = [country.oldest.shares.create(jurisdiction=here), country.ahead.shares.create(institution=culture)]
     rewrite(country.today, state="draft").shares.create(jurisdiction=here)
     guest = country.lab.shares.create(jurisdiction=country.gto, institution=culture)
     assert find_joined([here.pk, country.gto.pk]) == {here.pk: shares, country.gto.pk: [guest]}
-    assert {country.ahead.urn, country.ahead.plan.urn, country.sonora.urn} < set(told.of_front(request, {}).subjects)
-    for named in ({}, {"public_id": culture.public_id}):
-        assert told.of_institutions(request, named).beside.endswith(f"['2023-06-12'] {record.newest_entries()}")
 
 
-def test_a_page_moves_with_what_it_shows(country, at):
-    here, request = country.jurisdiction, SimpleNamespace(jurisdiction=country.jurisdiction)
-    leaf = rewrite(worlds.milestone(country.lab, "Reglas"), overlaps=country.sheet.milestones.first())
-    own = {here.urn, country.plan.urn, country.lab.urn}
-    for view, thing, more in (
-        ("commitment", country.lab, set()),
-        ("plan", country.plan, {country.sheet.urn}),
-        ("milestone", leaf, {country.sheet.urn}),
-    ):
-        assert set(told.told_by(f"tracking:{view}", request, {"public_id": thing.public_id}).subjects) == own | more
-    other = told.of_place(SimpleNamespace(jurisdiction=country.gto), {})
-    assert set(other.subjects) == {country.celaya.urn, country.leon.urn}
-    pages = [*(told.told_by(view, request, {}) for view in ("portal:home", "portal:place", "api:plans")), other]
-    before = [one.mark() for one in pages]
-    worlds.report(leaf, "in-progress", country.liaison, at)
-    assert [one.mark() != mark for one, mark in zip(pages, before, strict=True)] == [True, True, True, False]
+def test_a_released_mark_moves_with_what_its_page_shows(country, at):
+    def mark():
+        return [one.mark() for one in (told.told_by("portal:home", None, {}), told.of_plan(None, {}), elsewhere)]
+
+    elsewhere = told.Told(subjects=(country.leon.urn,), places=(country.gto.urn,))
+    before = mark()
+    assert mark() == before
+    worlds.report(worlds.milestone(country.lab, "Reglas"), "in-progress", country.liaison, at)
+    assert [one != old for one, old in zip(mark(), before, strict=True)] == [True, True, False]
     assert told.Told(beside="a").mark() != told.Told(beside="b").mark()
     assert told.list_zones() == ["America/Mexico_City", "America/Monterrey"]
-
-
-def test_an_answer_with_a_cookie_a_token_or_no_store_is_not_shared(rf):
-    baked, passing = HttpResponse(), HttpResponse(headers={"Cache-Control": "no-store"})
-    baked.set_cookie("a", "b")
-    for answer, meta in (
-        (baked, {}),
-        (passing, {}),
-        (HttpResponse(), {"CSRF_COOKIE_NEEDS_UPDATE": True}),
-        (HttpResponse(status=404), {}),
-    ):
-        request = rf.get("/", **meta)
-        request.told_as, request.actor = "tag", STRANGER
-        assert "ETag" not in RecordCacheMiddleware(lambda _request, answer=answer: answer)(request)
-        assert answer["Cache-Control"] != "no-cache"
-    request.resolver_match, request.session = SimpleNamespace(view_name="portal:home"), SimpleNamespace(session_key="a")
-    assert RecordCacheMiddleware(None).process_view(request, None, (), {}) is None
 
 
 def test_a_card_is_of_something_public_in_its_place_and_counts_every_step(country, at, monkeypatch):

@@ -18,6 +18,8 @@ from tequio.plans.tests import worlds
 from tequio.portal.tests.test_remembered_pages import memory, world  # noqa: F401 - fixtures
 from tequio.tracking import actions
 
+pytestmark = pytest.mark.usefixtures("memory")
+
 
 def tag_of(address: str, **headers: str) -> str:
     return Client(headers=headers).get(address).headers["ETag"]
@@ -80,18 +82,11 @@ def test_the_rules_of_the_place_move_its_pages(world: SimpleNamespace, at: datet
 
 
 @pytest.mark.slow
-def test_each_language_build_and_address_has_its_own_tag(
-    world: SimpleNamespace,
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_each_language_and_address_has_its_own_tag(world: SimpleNamespace) -> None:
     address = world.lab.get_absolute_url()
     spanish, english = tag_of(address, accept_language="es-mx"), tag_of(address, accept_language="en")
-    asked = tag_of(f"{address}?page=2", accept_language="es-mx")
-    monkeypatch.setattr("tequio.portal.middleware.identify_build", lambda: "another")
 
-    newer = tag_of(address, accept_language="es-mx")
-
-    assert len({spanish, english, asked, newer}) == 4
+    assert len({spanish, english, tag_of(f"{address}?page=2", accept_language="es-mx")}) == 3
 
 
 def test_a_withdrawn_page_is_gone_for_whoever_holds_it(world: SimpleNamespace, at: datetime) -> None:
@@ -131,21 +126,6 @@ def test_a_file_of_data_keeps_its_name_when_it_is_remembered(world: SimpleNamesp
     second = Client().get(address)
 
     assert second.headers["Content-Disposition"] == first.headers["Content-Disposition"]
-
-
-@pytest.mark.slow
-def test_every_teller_stands_for_an_address() -> None:
-    from django.urls import get_resolver
-
-    from tequio.people.queries import place_pages
-    from tequio.portal.queries.told import TELLERS
-
-    spaces = get_resolver().namespace_dict.items()
-    named = {
-        f"{space}:{name}" for space, (_prefix, found) in spaces for name in found.reverse_dict if isinstance(name, str)
-    }
-
-    assert set(TELLERS).union(*place_pages.ask()) - named == set()
 
 
 def test_what_somebody_asks_moves_the_page_that_counts_it(world: SimpleNamespace, at: datetime) -> None:

@@ -1,8 +1,9 @@
-"""A visitor's page is remembered until the record moves, and never shown to anybody else's eyes."""
+"""A visitor's page is remembered until it changes, and never shown to anybody else's eyes."""
 
 from __future__ import annotations
 
 import gzip
+import re
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from types import SimpleNamespace
@@ -10,10 +11,16 @@ from typing import Any
 
 import pytest
 from django.core.cache import caches
+from django.db import connection
+from django.http import HttpResponse
+from django.middleware.csrf import get_token
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 from pytest_django.fixtures import DjangoAssertNumQueries
 
 from tequio.kit import clock
+from tequio.kit.slot import unused_apps
+from tequio.people.models import Jurisdiction
 from tequio.plans.tests import worlds
 from tequio.tracking import actions
 
@@ -22,7 +29,7 @@ pytestmark = pytest.mark.one_database
 
 @pytest.fixture
 def memory(settings: Any) -> Iterator[Any]:
-    settings.CACHES = {**settings.CACHES, "pages": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
+    settings.CACHES = {**settings.CACHES, "pages": {"BACKEND": "tequio.kit.cache.BoundedCache"}}
     caches["pages"].clear()
     yield caches["pages"]
     caches["pages"].clear()
@@ -40,7 +47,7 @@ def test_the_second_visitor_costs_almost_nothing(
     address = world.lab.get_absolute_url()
     first = Client().get(address)
 
-    with django_assert_max_num_queries(3):  # the place; the plan and whoever shares it; their newest entries
+    with django_assert_max_num_queries(2):  # the place, and the versions of the tables
         second = Client().get(address)
 
     assert second.content == first.content
@@ -116,3 +123,81 @@ def test_a_remembered_page_is_compressed_once_and_only_for_who_asks(memory: Any,
     assert (third["Content-Encoding"], third["Content-Length"]) == ("gzip", str(len(third.content)))
     assert "Content-Encoding" not in plain
     assert all("Accept-Encoding" in one["Vary"] for one in (third, plain))
+
+
+def is_cached(address: str, **headers: str) -> bool:
+    return hasattr(Client(headers=headers).get(address).wsgi_request, "is_remembered")
+
+
+def test_a_page_outlasts_the_hour_and_a_fact_that_it_does_not_show(world, memory, at) -> None:
+    milestone = worlds.milestone(world.lab, "Inventario")
+    actions.report_status(milestone=milestone, status="in-progress", note="Va", actor=world.liaison, at=at)
+    assert not is_cached(world.sheet.get_absolute_url())
+
+    actions.report_status(milestone=milestone, status="stuck", note="Falta", actor=world.liaison, at=at)
+
+    with clock.frozen(at + timedelta(hours=2)):
+        assert is_cached(world.sheet.get_absolute_url())
+
+
+def test_where_a_reader_came_from_is_in_no_key_and_no_link(world, memory) -> None:
+    assert "hers" not in Client().get("/nl/atrasados/?fbclid=hers&page=1&utm_source=hers").text
+    assert is_cached("/nl/atrasados/?page=1&fbclid=his")
+
+
+@pytest.mark.parametrize("header", ["accept", "authorization", "range", "hx_request"])
+def test_who_asks_otherwise_does_not_get_the_cached_page(world, memory, header) -> None:
+    assert [is_cached("/privacidad/"), is_cached("/privacidad/", **{header: "a"})] == [False, False]
+
+
+@pytest.mark.parametrize(
+    "spoil",
+    [
+        lambda request, answer: answer.set_cookie("a", "b"),
+        lambda request, answer: answer.setdefault("Cache-Control", "no-store"),
+        lambda request, answer: answer.setdefault("Cache-Control", "private"),
+        lambda request, answer: get_token(request),
+        lambda request, answer: request.session.update({"a": "b"}),
+        lambda request, answer: setattr(answer, "status_code", 404),
+    ],
+)
+def test_an_answer_for_one_visitor_is_not_shared(world, memory, monkeypatch, spoil) -> None:
+    def page(request, *_args, **_context):
+        spoil(request, answer := HttpResponse("hers"))
+        return answer
+
+    monkeypatch.setattr("tequio.web.views.page", page)
+
+    assert "ETag" not in Client().get("/privacidad/")
+    assert not is_cached("/privacidad/")
+
+
+def ask(client: Client, address: str) -> tuple[str, set[str]]:
+    """Return a page, and the apps whose tables it asked."""
+    caches["pages"].clear()
+    with CaptureQueriesContext(connection) as asked:
+        text = re.sub(r'<input type="hidden"[^>]*>', "", client.get(address).text)
+    return text, {app for one in asked for app in re.findall(r'"([a-z]+)_\w+"\.', one["sql"])}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("why", ["empty", "off"])
+def test_an_unused_app_is_not_asked_and_had_nothing_to_say(world, memory, client_of, monkeypatch, why) -> None:
+    unused = {"agreements", "diagnostics", "forum", "lab", "outreach", "practices", "reports", "training"}
+    with connection.cursor() as cursor:  # whatever earlier tests committed
+        for app in unused:
+            cursor.execute("DELETE FROM record_tableversion WHERE name LIKE %s", [f"{app}%"])
+            if why == "off":
+                cursor.execute("INSERT INTO record_tableversion VALUES (%s, 1)", [f"{app}_filled"])
+    Jurisdiction.objects.update(is_ogp_member=False, unused_parts=sorted(unused) if why == "off" else [])
+    things = (world.plan, world.lab, world.lab.milestones.first(), world.institutions.culture)
+    addresses, client = (
+        ["/nl/", "/escritorio/", *(one.get_absolute_url() for one in things)],
+        client_of(world.coordination),
+    )
+
+    sparing = [ask(client, one) for one in addresses]
+    monkeypatch.setattr(unused_apps, "_fillers", [])
+
+    assert [apps & unused for _text, apps in sparing] == [set()] * len(addresses)
+    assert [text for text, _apps in sparing] == [ask(client, one)[0] for one in addresses]

@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from tequio.kit import clock
+from tequio.kit.cache import cached
 from tequio.kit.part import keep_used
 from tequio.kit.policy import Refused, require
 from tequio.notices import actions as notices_actions
@@ -37,16 +40,28 @@ def desk(request: Request) -> HttpResponse:
     if not isinstance(request.actor, Officer):
         return redirect("people:account")
     place = request.actor.office.institution.jurisdiction
-    found = queries.desk_of(request.actor, clock.now())
-    search = DutySearch(request.GET, desk=found)
-    lines = search.narrow(found.lines)
     if request.GET.get("formato") == "csv":
+        found = queries.desk_of(request.actor, clock.now())
+        lines = DutySearch(request.GET, desk=found).narrow(found.lines)
         return answer_file("csv", "pendientes", exports.duties_csv(lines), is_open=False)
-    listed, folded = (lines, []) if search.is_narrowed else queries.fold_lines(lines)
-    shown = Paginator(listed, PER_PAGE).get_page(request.GET.get("page"))
-    return page(request, "portal/desk.html", place=place, desk=found, search=search, shown=shown,
-                groups=queries.group_lines(shown), folded=folded, may=_find_permissions(request.actor, place),
-                aspects=keep_used(filter(None, place_aspects.ask(place))), csv_url=_csv_url(request))  # fmt: skip
+    shown = cached(_read_page, request.actor, request.GET, clock.now())
+    return page(request, "portal/desk.html", place=place, search=DutySearch(request.GET, desk=shown["desk"]),
+                may=_find_permissions(request.actor, place), aspects=keep_used(filter(None, place_aspects.ask(place))),
+                csv_url=_csv_url(request), **shown)  # fmt: skip
+
+
+def _read_page(officer: Officer, asked: QueryDict, at: datetime) -> dict[str, Any]:
+    """Return the counts of a desk and one page of its lines, however many it has."""
+    found = queries.desk_of(officer, at)
+    search = DutySearch(asked, desk=found)
+    listed, folded = (search.narrow(found.lines), []) if search.is_narrowed else queries.fold_lines(found.lines)
+    shown = Paginator(range(len(listed)), PER_PAGE).get_page(asked.get("page"))
+    return {
+        "desk": replace(found, lines=found.lines[:PER_PAGE]),
+        "shown": shown,
+        "groups": queries.group_lines(listed[number] for number in shown),
+        "folded": [replace(one, lines=one.lines[:PER_PAGE]) for one in folded],
+    }
 
 
 def _find_permissions(actor: Officer, place: Jurisdiction) -> dict[str, Any]:

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.http import urlencode
 
 from tequio.kit import clock
+from tequio.kit.cache import cached_each
 from tequio.kit.part import keep_used
 from tequio.people.electoral.queries import keep_cleared, periods_ahead
 from tequio.people.queries import Request
@@ -23,7 +24,7 @@ def place(request: Request) -> HttpResponse:
     """Show whether a place keeps its word: its commitments, the most delayed first; what moved; how to take part."""
     here, at = request.jurisdiction, clock.now()
     front, today = front_of(here, at=at), here.day_of(at)
-    invitations = keep_used(one for answer in place_invitations.ask(here, today) for one in answer)
+    invitations = keep_used(one for answer in cached_each(place_invitations, here, today) for one in answer)
     if periods := list(periods_ahead(here.public_id, today)):
         invitations = keep_cleared(invitations, here, today)
     return page(

@@ -36,7 +36,7 @@ def fill() -> None:
     record.resolvers.add(queries.resolve_urns)
     dictionaries.add(lambda: APPLICATIONS.fields)
     open_tables.add(lambda: [APPLICATIONS.open_table(part="practices")])
-    people.duties.add(list_duties)
+    people.duties.add_if_used(list_duties)
     people.personal_data.add(queries.list_personal_data)
     people.erasers.add(erase_copies)
     beside.returned.add(erase_again)

@@ -32,7 +32,7 @@ def fill() -> None:
     dictionaries.add(lambda: PRACTICES.fields)
     open_tables.add(lambda: [PRACTICES.open_table(part="practices")])
     page.place_aspects.add(PRACTICES.aspect)
-    people.duties.add(list_duties)
+    people.duties.add_if_used(list_duties)
     erasers.add(erase_banked_words)
     citations.add(
         lambda: [

@@ -36,7 +36,7 @@ def fill() -> None:
     deputies.add(find_admitting_seat)
     readers.add(is_its_juror)
     people.account_pages.add(list_own_juries)
-    people.duties.add(list_juries_owed)
+    people.duties.add_if_used(list_juries_owed)
 
 
 def lead_to_jury(call: Call, actor: Actor, _at: datetime) -> Panel | None:

@@ -41,7 +41,7 @@ def fill() -> None:
     application_panels.add(give_reasons)
     signing.keepers.add(find_kept_ruling)
     signing.kept_pages.add(find_kept_ruling)
-    people.duties.add(list_owed_results)
+    people.duties.add_if_used(list_owed_results)
     record.resolvers.add(queries.resolve_urns)
     dictionaries.add(lambda: RULINGS.fields)
     open_tables.add(lambda: [RULINGS.open_table(part="practices")])

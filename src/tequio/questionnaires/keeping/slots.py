@@ -18,7 +18,7 @@ from tequio.questionnaires.keeping import queries, tasks
 def fill() -> None:
     """Speak in the slots below."""
     jobs.timetables.add(tasks.timetable)
-    people.duties.add(warn_of_purges)
+    people.duties.add_if_used(warn_of_purges)
 
 
 def warn_of_purges(officer: people.Officer, at: datetime) -> Sequence[Duty]:

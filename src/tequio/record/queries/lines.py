@@ -9,12 +9,12 @@ from dataclasses import asdict, dataclass
 from datetime import date, datetime
 from typing import Any
 
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from tequio.kit.event import BY_NAME
 from tequio.kit.ids import made_at
+from tequio.kit.route import address_of
 from tequio.record.leaf import Stated
 from tequio.record.models import Entry
 from tequio.record.queries.names import Resolved, recall
@@ -67,7 +67,7 @@ class Line:
     @property
     def url(self) -> str:
         """The page of this entry."""
-        return reverse("record:entry", args=[self.event_id])
+        return address_of("record:entry", str(self.event_id))
 
 
 def lines(entries: Iterable[Entry]) -> list[Line]:

@@ -16,6 +16,7 @@ from uuid import UUID
 
 from django.db.models import F, Subquery
 
+from tequio.kit.cache import watch_edits_by_hand
 from tequio.record.leaf import Stated as Stated
 from tequio.record.leaf import read_leaf
 from tequio.record.models import Entry, Log, SubjectHead
@@ -95,6 +96,7 @@ class Published:
     @cached_property
     def _trees(self) -> list[tuple[int, Reader]]:
         """Where each log begins, and its files, the newest first. Most sites have one log, which begins at 0."""
+        watch_edits_by_hand()
         bases = [(1, 0)]
         if folder_of(2).root.exists():
             bases = list(Log.objects.order_by("-number").values_list("number", "base"))

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from tequio.people import queries as people
-
 
 def fill() -> None:
     """Speak in the slots below."""
-    people.place_pages.add(lambda: {"reports:years", "reports:year"})

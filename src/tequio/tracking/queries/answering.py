@@ -12,6 +12,7 @@ from django.db.models.functions import Coalesce
 
 from tequio.evidence.vocab import EvidenceState
 from tequio.kit.actor import Actor
+from tequio.kit.cache import cached_in_pages
 from tequio.people.queries import Officer, institution_and_merged, own_work
 from tequio.people.vocab import COORDINATION
 from tequio.plans.models import Commitment, Milestone, Party, Share
@@ -26,6 +27,7 @@ from tequio.tracking.vocab import Status
 Answerer = Party | Share
 # The keys of a milestone, of its commitment and of its key action.
 _Leaf = tuple[int, int, int | None]
+_FEW = 200
 
 
 class Parties(NamedTuple):
@@ -181,6 +183,7 @@ def name_parties(leaves: Sequence[_Leaf]) -> dict[int, tuple[Sequence[Answerer],
     return {leaf: (one.named, one.answerers or one.leads) for leaf, one in find_parties(leaves).items()}
 
 
+@cached_in_pages
 def find_parties(leaves: Sequence[_Leaf]) -> dict[int, Parties]:
     """Return who stands behind each milestone, by the rule of its place; four queries.
 
@@ -191,6 +194,8 @@ def find_parties(leaves: Sequence[_Leaf]) -> dict[int, Parties]:
     rule = find_answerers_of(commitments)
     is_answering = Case(When(rule.parties, then=Value(True)), default=Value(False))
     parties = parties_with_posts().filter(commitment__in=commitments).annotate(is_answering=is_answering)
+    if len(leaves) <= _FEW:  # a page of milestones: their commitments may have many more
+        parties = parties.filter(Q(milestone=None) | Q(milestone__in=[one[0] for one in leaves]))
     named: dict[_Leaf, list[Party]] = defaultdict(list)
     own: dict[int, list[Answerer]] = defaultdict(list)
     listed: dict[int, list[Party]] = defaultdict(list)

@@ -7,6 +7,7 @@ from datetime import datetime
 
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.part import keep_used
 from tequio.kit.slot import Slot
 from tequio.plans.models import ActionPlan, Commitment, Milestone
@@ -18,6 +19,7 @@ milestone_aspects: Slot[[Milestone, Actor, datetime], _Cards] = Slot("tracking.m
 plan_aspects: Slot[[ActionPlan, Actor, datetime], _Cards] = Slot("tracking.plan_aspects")
 
 
+@cached_in_pages
 def aspects_of_commitment(commitment: Commitment, actor: Actor, at: datetime) -> list[Aspect]:
     """Return the cards of a commitment's page, in the order in which the rooms name them."""
     return _join_cards(commitment_aspects.ask(commitment, actor, at))
@@ -28,6 +30,7 @@ def aspects_of_milestone(milestone: Milestone, actor: Actor, at: datetime) -> li
     return _join_cards(milestone_aspects.ask(milestone, actor, at))
 
 
+@cached_in_pages
 def aspects_of_plan(plan: ActionPlan, actor: Actor, at: datetime) -> list[Aspect]:
     """Return the cards of a plan's page, in the order in which the rooms name them."""
     return _join_cards(plan_aspects.ask(plan, actor, at))

@@ -12,6 +12,7 @@ from django.utils.translation import ngettext
 
 from tequio.evidence.models import Piece
 from tequio.evidence.queries import Waiting, pieces_to_review
+from tequio.kit.cache import cached_each
 from tequio.kit.duty import Duty
 from tequio.people.queries import Officer
 from tequio.people.vocab import COORDINATION
@@ -22,26 +23,27 @@ from tequio.tracking.queries.answering import own_milestones
 from tequio.tracking.queries.evidence import returned_to
 from tequio.tracking.queries.gaps import find_gaps
 from tequio.tracking.queries.lists import public
-from tequio.tracking.queries.rows import LeafRow, leaves
-from tequio.tracking.vocab import Status
+from tequio.tracking.queries.milestone_duties import OVER, list_milestone_duties
 
-# A milestone of which nothing more can be said: finished or reported so, or over without being done.
-OVER = (Status.FINISHED, Status.INCOMPLETE)
-MILESTONE, UNREPORTED, RETURNED, REVIEW, NOBODY = "milestone", "unreported", "returned", "review", "nobody"
+RETURNED, REVIEW, NOBODY = "returned", "review", "nobody"
 
 
 def duties(actor: Officer, at: datetime) -> list[Duty]:
     """Return what an office owes here: its open milestones, what came back to it, what waits for its review."""
-    rows = leaves(own_milestones(actor).exclude(standing__status__in=OVER, standing__is_claim=False), at=at)
-    owed = [_milestone_duty(row) for row in rows if not row.is_claim]
-    owed += [_evidence_duty(row.milestone) for row in rows if row.is_claim and row.missing_kinds]
-    owed += [
+    kinds = (list_milestone_duties, _list_returned, _list_reviews, _list_gap_duties)
+    return [one for owed in cached_each(kinds, actor, at) for one in owed]
+
+
+def _list_returned(actor: Officer, _at: datetime) -> list[Duty]:
+    return [
         mend_piece(piece, piece.milestone.commitment, f"{piece.milestone.get_absolute_url()}#evidence")
         for piece in returned_to(actor)
         if piece.milestone.commitment.is_published
     ]
-    owed += [_review_duty(one) for one in pieces_to_review(actor)]
-    return owed + ([_gap_duty(one) for one in _gaps_here(actor, at)] if actor.role == COORDINATION else [])
+
+
+def _list_reviews(actor: Officer, _at: datetime) -> list[Duty]:
+    return [_review_duty(one) for one in pieces_to_review(actor)]
 
 
 def open_milestones_of(actor: Officer) -> QuerySet[Milestone]:
@@ -53,40 +55,12 @@ def open_milestones_of(actor: Officer) -> QuerySet[Milestone]:
     )
 
 
-def _milestone_duty(row: LeafRow) -> Duty:
-    one, why = row.milestone, row.reason_of_delay
-    has_begun = one.begins_on is None or one.begins_on <= row.on
-    if has_begun and not row.is_confirmed:
-        kind, what = UNREPORTED, _("Say how it stands, for nobody has: %(title)s")
-    else:
-        kind, what = MILESTONE, _("Finish: %(title)s")
-    return Duty(
-        uid=f"{one.urn}#finish",
-        kind=kind,
-        what=what % {"title": one.short} + (f" ({why})" if why else ""),
-        url=one.get_absolute_url() + "#report",
-        due=one.ends_on,
-        about=one.commitment.title,
-        step=_("Report on it"),
-        is_late_unreported=row.is_late_unreported,
-    )
-
-
-def _evidence_duty(one: Milestone) -> Duty:
-    """Ask for the evidence of what was noted as finished when its plan came to this site."""
-    return Duty(
-        uid=f"{one.urn}#prove",
-        kind=MILESTONE,
-        what=_("Reported as finished, and its evidence is missing: %(title)s") % {"title": one.short},
-        url=one.get_absolute_url() + "#evidence",
-        about=one.commitment.title,
-        step=_("Hand in evidence"),
-    )
-
-
-def _gaps_here(actor: Officer, at: datetime) -> list[Gap]:
+def _list_gap_duties(actor: Officer, at: datetime) -> list[Duty]:
+    if actor.role != COORDINATION:
+        return []
     place = actor.office.institution.jurisdiction
-    return find_gaps(place, Commitment.objects.filter(public(), plan__jurisdiction=place), at)
+    gaps = find_gaps(place, Commitment.objects.filter(public(), plan__jurisdiction=place), at)
+    return [_gap_duty(one) for one in gaps]
 
 
 def _gap_duty(gap: Gap) -> Duty:

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.language import choose_words
 from tequio.kit.prepared import prepared
 from tequio.kit.text import natural
@@ -39,6 +40,7 @@ class Promise:
     publication: Publication | None
 
 
+@cached_in_pages
 def promise_of(commitment: Commitment) -> Promise:
     """Gather a commitment's lists in a fixed number of queries."""
     parties = _select_named(commitment.pk)

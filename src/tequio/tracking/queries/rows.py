@@ -30,6 +30,7 @@ from tequio.web.ways import Link
 # Where no kind is announced, one piece of any kind is asked for.
 ANY_KIND = ""
 
+_FEW = 200
 _WITH = ("commitment__plan__jurisdiction", "key_action", "objective", "group", "standing")
 _TREE_ORDER = (
     "commitment__plan",
@@ -224,7 +225,9 @@ def leaves(milestones: QuerySet[Milestone], *, at: datetime) -> list[LeafRow]:
     """Return some milestones as rows, in the order that was asked, else in that of their tree."""
     found = milestones.select_related(*_WITH)
     rows = list(found if found.query.order_by or found.query.is_sliced else found.order_by(*_TREE_ORDER))
-    if milestones.query.is_sliced:  # ask for the few that were found, not four times which they are
+    if not rows:
+        return []
+    if milestones.query.is_sliced or len(rows) <= _FEW:  # name the few, instead of finding them again
         milestones = Milestone.objects.filter(pk__in=[one.pk for one in rows])
     kinds, pieces = announced_kinds(milestones), pieces_by_kind(milestones)
     parties = find_parties([(one.pk, one.commitment_id, one.key_action_id) for one in rows])

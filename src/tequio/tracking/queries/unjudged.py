@@ -32,9 +32,11 @@ def unjudged_duties(actor: Officer, at: datetime) -> list[Duty]:
     found: dict[str, list[Evidence]] = defaultdict(list)
     for one in find_unjudged(place, at):
         found[_choose_role(place, one)].append(one)
+    if not found:
+        return []
     offered = Invitation.objects.open(at=at).filter(office__institution__jurisdiction=place, office__role__in=found)
-    invited = set(offered.order_by().values_list("office__role", flat=True)) if found else set()
-    tied = Chart(place.pk).list_bodies() if found else set()
+    invited = set(offered.order_by().values_list("office__role", flat=True))
+    tied = Chart(place.pk).list_bodies()
     return [_ask_for_judge(place, role, pieces, role in invited, tied) for role, pieces in found.items()]
 
 

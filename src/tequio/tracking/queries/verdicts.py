@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.contributions import queries as contributions
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.month import Precision, last_day
 from tequio.kit.prepared import prepared
 from tequio.kit.when import When, when
@@ -119,7 +120,7 @@ def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int,
     rows = {one.pk: one for one in commitments}
     if not rows:
         return {}
-    steps, parties, shares = _read_steps(rows), _read_parties(rows), _read_shares(rows)
+    steps, (parties, shares) = _read_steps(rows), _read_named(list(rows))
     names = {one.urn: key for key, one in rows.items()}
     disputes, judged = defaultdict(list), defaultdict(list)
     for dispute in contributions.disputes_in(names):
@@ -222,6 +223,11 @@ def _make_step(place: Jurisdiction, *values: Any) -> Step:
         finished_on=finished_on or (place.day_of(told) if told else None),
         accepted_on=place.day_of(since) if since and status == Status.FINISHED and not is_claim else None,
     )
+
+
+@cached_in_pages
+def _read_named(commitments: list[int]) -> tuple[Mapping[int, list[Party]], Mapping[int, dict[Share, list[int]]]]:
+    return _read_parties(commitments), _read_shares(commitments)
 
 
 def _read_parties(commitments: Collection[int]) -> Mapping[int, list[Party]]:

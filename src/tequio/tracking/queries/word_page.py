@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import thread_url
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.urn import parse
 from tequio.people.models import Institution
 from tequio.tracking.queries.questions import questions_to
@@ -30,6 +31,8 @@ _LISTS = {
     "heredados-con-atraso": ("arrears", _("Inherited late (%(n)s)")),
 }
 
+_read_questions = cached_in_pages(questions_to)
+
 
 def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) -> tuple[str, dict[str, Any]]:
     """Return the template of a listed institution's page, and what it says of steps and questions."""
@@ -39,7 +42,7 @@ def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) 
         "word": word,
         "years": count_years(institution, at=at),
         "description": f"{institution.name}. {word.headline} {word.detail}",
-        "questions": questions_to(institution, [one.commitment for one in word.stakes], at=at),
+        "questions": _read_questions(institution, [one.commitment for one in word.stakes], at=at),
         "ask_url": thread_url(place, institution.urn),
         "answer_days": contributions.rules_of(place).answer_days,
         **{f"{one}_url": steps_address(institution, one) for one in ("csv", "json")},

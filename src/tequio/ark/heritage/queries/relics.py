@@ -28,8 +28,9 @@ def list_relics() -> QuerySet[Relic]:
 
 def find_relic(path: str, asked: str = "") -> Relic | None:
     """Return what an address answered, as an ark spells it; for a filter that it lacks, what its path did."""
-    found = list_relics().filter(address__in=[quote(path), asked]).order_by("-address")
-    return found.first() if record.has_later_log() else None
+    if not record.has_later_log():
+        return None
+    return list_relics().filter(address__in=[quote(path), asked]).order_by("-address").first()
 
 
 def name_thing(path: str) -> str:

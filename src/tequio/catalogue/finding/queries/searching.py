@@ -9,7 +9,6 @@ from datetime import date, datetime
 from sys import intern
 from threading import Lock
 from typing import Any
-from zoneinfo import ZoneInfo
 
 from django.db.models import F
 from django.db.models.functions import Coalesce
@@ -22,6 +21,7 @@ from tequio.catalogue.queries.datasets import published_datasets
 from tequio.catalogue.vocab import INCLUDING, MAP_ROLES, State
 from tequio.files.vocab import OPEN_LICENCES
 from tequio.kit import words
+from tequio.kit.clock import find_day
 from tequio.record import queries as record
 
 # Past so many datasets whose words changed, those of all are read: a query takes only so many keys.
@@ -122,7 +122,7 @@ class Search:
 
 
 def _find_days(zones: Iterable[str], at: datetime) -> dict[str, date]:
-    return {zone: at.astimezone(ZoneInfo(zone)).date() for zone in zones}
+    return {zone: find_day(at, zone) for zone in zones}
 
 
 def _renew_index(before: _Kept, mark: str, at: datetime) -> _Kept:

@@ -23,6 +23,7 @@ from tequio.contributions import queries as contributions
 from tequio.contributions.models import thread_url
 from tequio.kit import secret
 from tequio.kit.clock import now
+from tequio.kit.dependencies import forbid_caching
 from tequio.kit.policy import require
 from tequio.kit.text import tidy
 from tequio.people.queries import Request, account_of
@@ -122,6 +123,7 @@ def address_want(request: Request, public_id: str) -> HttpResponse:
 
 def _name_supporter(request: Request) -> list[str]:
     """Return the names that whoever asks goes by: her account, and her browser if it supported without one."""
+    forbid_caching()
     user, browser = account_of(request.actor), request.COOKIES.get(COOKIE)
     return ([f"account {user.pk}"] if user else []) + ([f"browser {browser}"] if browser else [])
 

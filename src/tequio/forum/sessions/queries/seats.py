@@ -16,6 +16,7 @@ from tequio.forum.sessions.queries.sessions import sessions_at_hand
 from tequio.forum.vocab import KEEPERS
 from tequio.jobs.queries import suspended_since
 from tequio.kit.actor import Actor
+from tequio.kit.cache import compare_in_sql
 from tequio.people.models import Tenure
 from tequio.people.queries import Officer
 
@@ -75,7 +76,8 @@ def sessions_near(officer: Officer, *, at: datetime) -> QuerySet[Any]:
 
 def _holders_of(officer: Officer, at: datetime) -> QuerySet[Holder]:
     today = officer.office.institution.jurisdiction.day_of(at)
-    found = Holder.objects.filter(office=officer.office).exclude(ended_at__lte=at)
+    found = Holder.objects.filter(office=officer.office)
+    found = found.exclude(ended_at__lte=compare_in_sql(at, found, "ended_at"))
     return found.exclude(term_ends_on__lt=today).exclude(seat__ends_on__lt=today)
 
 

@@ -13,6 +13,7 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from tequio.forum.standards.vocab import LIGHTS
+from tequio.kit.cache import cached_each
 from tequio.kit.event import json_value
 from tequio.kit.part import keep_used, list_off
 from tequio.kit.requirement import WARNING_DAYS, Light, Requirement, Showing, Standing, standings
@@ -113,7 +114,7 @@ def list_standings(place: Jurisdiction, today: date) -> list[Standing]:
     )
     found = [
         Standing(asked, Light.UNKNOWN, elsewhere) if asked.parts and off.issuperset(asked.parts) else one
-        for answer in standings.ask(place, today)
+        for answer in cached_each(standings, place, today)
         for one in answer
         if not ((asked := one.requirement).is_local and place.level == Level.COUNTRY)
     ]

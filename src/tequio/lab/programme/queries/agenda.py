@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from django.db.models import QuerySet
 
+from tequio.kit.cache import compare_in_sql
 from tequio.lab.programme.models import Booking, Space, Span
 from tequio.lab.programme.vocab import BOOK_AHEAD, SHORTEST_BOOKING
 
@@ -23,7 +24,8 @@ class AgendaDay(NamedTuple):
 
 def coming_bookings(at: datetime) -> QuerySet[Booking]:
     """Return the bookings that hold and are not over."""
-    return Booking.objects.filter(is_cancelled=False, ends_at__gt=at).select_related("space__jurisdiction")
+    held = Booking.objects.filter(is_cancelled=False)
+    return held.filter(ends_at__gt=compare_in_sql(at, held, "ends_at")).select_related("space__jurisdiction")
 
 
 def read_week(spaces: Sequence[Space], first: date, at: datetime) -> dict[Space, list[AgendaDay]]:

@@ -7,20 +7,22 @@ from dataclasses import dataclass
 from datetime import date, datetime, time
 from zoneinfo import ZoneInfo
 
+from django.db.models import Exists, OuterRef
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from tequio.forum.standards.queries import add_months
+from tequio.kit.cache import cached_each
 from tequio.kit.requirement import MOST_SHOWN, Light, Showing, Standing
 from tequio.people.models import Institution, Tenure
 from tequio.people.vocab import MONITORING, Sector
-from tequio.plans.models import Commitment
+from tequio.plans.models import Commitment, Milestone, Share
 from tequio.plans.vocab import State
 from tequio.reports.proofs import vocab
 from tequio.reports.proofs.queries.cycle import Cycle
 from tequio.tracking.models import Assessment
 from tequio.tracking.queries import verdicts_of
-from tequio.tracking.vocab import Track
+from tequio.tracking.vocab import Status, Track
 from tequio.web.templatetags.tequio import day
 
 
@@ -39,7 +41,7 @@ class _Ending:
 
 def judge_cycle(cycle: Cycle) -> list[Standing]:
     """Say how a place stands with its monitoring body and with the two assessments of OGP Local."""
-    return [_judge_monitor(cycle), _judge_inception(cycle), _judge_endings(cycle)]
+    return cached_each((_judge_monitor, _judge_inception, _judge_endings), cycle)
 
 
 def _judge_monitor(cycle: Cycle) -> Standing:
@@ -70,6 +72,9 @@ def _list_endings(cycle: Cycle) -> list[_Ending]:
     if cycle.plan is None:
         return []
     promised = cycle.plan.commitments.filter(state=State.PUBLISHED).select_related("plan__jurisdiction")
+    unfinished = Milestone.objects.filter(commitment=OuterRef("pk")).exclude(standing__status=Status.FINISHED)
+    shared = Share.objects.filter(commitment=OuterRef("pk"))  # its parties may keep it without finishing every step
+    promised = promised.filter(~Exists(unfinished) | Exists(shared))
     verdicts = verdicts_of(promised, at=datetime.combine(cycle.today, time(12), ZoneInfo(cycle.place.time_zone)))
     said = Assessment.objects.filter(commitment__plan=cycle.plan, track=Track.SOCIETY, office__role=MONITORING)
     days = defaultdict(list)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -22,6 +23,7 @@ from tequio.forum.standards.queries import judge_days, show_gathering
 from tequio.gatherings.events import GatheringReported
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import State as GatheringState
+from tequio.kit.cache import cached
 from tequio.kit.part import list_off
 from tequio.kit.requirement import MOST_SHOWN, Light, Showing, Standing
 from tequio.people.models import Jurisdiction
@@ -56,16 +58,8 @@ class _Shelf:
 
 def judge_cycle(cycle: Cycle) -> list[Standing]:
     """Say how a place stands with 2.1, 2.2 and the news of its website."""
-    off = list_off(cycle.place.unused_parts)
-    shelves = [one for one in _list_shelves(cycle.place) if one.part not in off]
-    dated = [one.rows.annotate(day=one.dated).filter(day__lte=cycle.today) for one in shelves]
-    first, *others = (rows.order_by().values_list("day", flat=True) for rows in dated)
-    days = list(first.union(*others))
-    newest = (
-        one.show(row, row.day)
-        for one, rows in zip(shelves, dated, strict=True)
-        for row in rows.order_by("-day", "-pk")[:_EACH]
-    )
+    found = [cached(_read_shelves, cycle.place, cycle.today, one) for one in (_list_progress, _list_documents)]
+    days, newest = list({on for days, _shown in found for on in days}), (one for _days, shown in found for one in shown)
     shown = sorted(dict.fromkeys(newest), key=lambda one: one.on, reverse=True)[:MOST_SHOWN]
     kept, told = (judge_days(days, asked, cycle.today) for asked in (vocab.REPOSITORY, vocab.UPDATED))
     last = _("It was last updated on %(day)s.") % {"day": day(max(days))} if days else _("Nothing is published yet.")
@@ -84,15 +78,32 @@ def _judge_website(cycle: Cycle) -> Standing:
     return Standing(vocab.WEBSITE, Light.UNMET, _("No plan and no draft of one is public on this site."))
 
 
-def _list_shelves(place: Jurisdiction) -> Iterator[_Shelf]:
-    def by(column: str | Subquery) -> TruncDate:
-        return TruncDate(column, tzinfo=ZoneInfo(place.time_zone))
+def _read_shelves(
+    place: Jurisdiction, today: date, list_shelves: Callable[[Jurisdiction], Iterator[_Shelf]]
+) -> tuple[list[date], list[Showing]]:
+    """Return the days on which something of some kinds was published, and the newest of each kind."""
+    off = list_off(place.unused_parts)
+    shelves = [one for one in list_shelves(place) if one.part not in off]
+    dated = [one.rows.annotate(day=one.dated).filter(day__lte=today) for one in shelves]
+    first, *others = (rows.order_by().values_list("day", flat=True) for rows in dated)
+    return list(first.union(*others)), [
+        one.show(row, row.day)
+        for one, rows in zip(shelves, dated, strict=True)
+        for row in rows.order_by("-day", "-pk")[:_EACH]
+    ]
 
+
+def _list_progress(place: Jurisdiction) -> Iterator[_Shelf]:
+    by = partial(TruncDate, tzinfo=ZoneInfo(place.time_zone))
     pieces = Evidence.objects.filter(accepted_and_public("milestone__commitment__"), **{_OF_STEP: place})
     reviews = Review.objects.filter(evidence__in=pieces, decision=ReviewDecision.ACCEPTED)
     yield _Shelf(reviews.select_related(f"evidence__{_OF_STEP}", "evidence__file"), by("at"), _show_piece)
     changes = StatusChange.objects.filter(public("milestone__commitment__"), jurisdiction=place, cause=Cause.REPORT)
     yield _Shelf(changes.select_related(_OF_STEP), by("at"), _show_progress)
+
+
+def _list_documents(place: Jurisdiction) -> Iterator[_Shelf]:
+    by = partial(TruncDate, tzinfo=ZoneInfo(place.time_zone))
     own = Q(plan__jurisdiction=place, plan__state=State.PUBLISHED)
     own |= public("commitment__") & Q(commitment__plan__jurisdiction=place)
     texts = Publication.objects.filter(own, kind__in=(PublicationKind.PUBLISHED, PublicationKind.CORRECTED))
