@@ -31,7 +31,7 @@ log = logging.getLogger("tequio.ark")
 
 @dataclass
 class _Pulse:
-    """Once a second: says how far the walk is, lets mail leave, and stops if the ark is no longer wanted."""
+    """Once a second: says how far the walk is, and stops if the ark is no longer wanted."""
 
     ark: Ark
     last: float = 0

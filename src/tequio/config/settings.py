@@ -136,7 +136,8 @@ CACHES = {
     # Visitors' pages and officers' duties. Tests read a page's context and replace functions: most do without.
     "pages": {"BACKEND": "django.core.cache.backends.dummy.DummyCache" if TESTING else "tequio.kit.cache.BoundedCache"},
 }
-TASKS = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend", "QUEUES": ["default", "heavy", "mail"]}}
+_QUEUES = ["default", "heavy", "mail", "checks", "reports"]
+TASKS = {"default": {"BACKEND": "django_tasks_db.DatabaseBackend", "QUEUES": _QUEUES}}
 
 LANGUAGE_CODE = "es-mx"
 # Each further language is a folder of words in the home; what Django reads is made of them, and again where it is lost.

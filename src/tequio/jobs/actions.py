@@ -62,7 +62,10 @@ def mail_job(function: Callable[P, T]) -> Job[P, T]:
 
 
 def give_way() -> None:
-    """Let reactions, mail and light jobs have a turn: for a heavy job that only waits, outside any transaction."""
+    """Mark where a long job may be interrupted, outside any transaction.
+
+    A worker that must stop ends the job here and puts it back in line. `run_once` does light jobs here.
+    """
     meanwhile.ask()
 
 

@@ -36,7 +36,7 @@ class Appointment:
 
 # Filled by the rooms. Chores: what the worker does on each round; each returns how many things it did.
 chores: Slot[[], int] = Slot("jobs.chores")
-# Filled by the worker while it is at a heavy job: a round of all that is light. See `actions.give_way`.
+# Filled by the worker: what it does when a long job pauses. See `actions.give_way`.
 meanwhile: Slot[[], bool] = Slot("jobs.meanwhile")
 # Filled by the rooms: each may keep a letter from leaving now, by raising Postponed.
 mail_gates: Slot[[Letter], None] = Slot("jobs.mail_gates")

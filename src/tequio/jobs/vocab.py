@@ -19,6 +19,10 @@ LONGEST_DOUBT = timedelta(days=4)  # as long as a mail is tried
 ALIKE = 3  # so many addresses refused with one code point to a fault of the server
 MAIL = "mail"  # the queue of the jobs that send one
 HEAVY = "heavy"  # the queue of those that may take minutes: one of them at a time
+CHECKS = "checks"  # the queue of the checks of uploads
+REPORTS = "reports"  # the queue of the reports whose data somebody waits for
+LONG = (HEAVY, CHECKS, REPORTS)
+APART = (MAIL, *LONG)  # a worker does each of these queues in a thread of its own
 ASKED = 50  # the priority of a mail whose link somebody waits for; everything else has 0, and less after each failure
 POSTPONED = "postponed"  # how a task that waits for leave to run is marked, where others have their last error
 

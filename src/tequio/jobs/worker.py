@@ -1,27 +1,32 @@
-"""The worker: takes tasks one by one, tries failed ones again, rescues those of killed workers, keeps appointments.
+"""The worker: takes tasks, tries failed ones again, rescues those of killed workers, keeps appointments.
 
 `run()` is the child of `tequio serve`; tests call `run_once()` or `drain()`. Any number may run beside each other.
+Its main thread does reactions and short jobs. Each queue of `APART` has another, only while it has work.
 """
 
 from __future__ import annotations
 
 import logging
+import math
 import os
 import signal
+import sys
 import threading
 import time
+from contextlib import closing
 from datetime import datetime
 from traceback import format_exception
 from types import FrameType
 from typing import Any
 
-from django.db import DatabaseError, close_old_connections, connection, transaction
+from django.db import DatabaseError, Error, close_old_connections, connection, transaction
+from django.db.models import Q
 from django_tasks.base import TASK_MIN_PRIORITY, TaskContext, TaskResultStatus
 
 from tequio.jobs import queries
 from tequio.jobs.models import Due, Pulse
 from tequio.jobs.queries import Row
-from tequio.jobs.vocab import BEAT, HEAVY, KILLED, KILLS, MAIL, POSTPONED, SILENCE, Patience, Postponed
+from tequio.jobs.vocab import APART, BEAT, KILLED, KILLS, LONG, MAIL, POSTPONED, SILENCE, Patience, Postponed
 from tequio.kit import ids
 from tequio.kit.clock import now
 from tequio.kit.renames import present_address
@@ -30,15 +35,26 @@ log = logging.getLogger("tequio.jobs")
 
 ROUND = 1.0  # seconds between two looks at an empty queue
 UPKEEP = 60.0  # seconds between two looks at appointments and dead workers
+# Seconds that a thread computes while another waits. The other waits so long for each row that it reads, also under the
+# write lock: Python's own 5 ms would make seconds of a short transaction.
+SWITCH = 0.0002
 
 
 class WorkerKilled(Exception):
     """The worker died in the middle of the task, as often as is borne."""
 
 
-def run(*, with_parent: bool = False) -> None:
-    """Work until SIGTERM or SIGINT, finishing the task at hand; `with_parent` also stops when the parent is gone."""
-    _Loop(parent=os.getppid() if with_parent else None).run()
+class _Interrupted(BaseException):
+    """The worker must stop. Not an Exception, so that no job takes it for a failure of its own."""
+
+
+def run(*, with_parent: bool = False, grace: float = math.inf) -> None:
+    """Work until SIGTERM or SIGINT, finishing the tasks at hand; `with_parent` also stops when the parent is gone.
+
+    A long job that has not ended `grace` seconds after that goes back in line.
+    """
+    sys.setswitchinterval(SWITCH)
+    _Loop(parent=os.getppid() if with_parent else None, grace=grace).run()
 
 
 def run_once(worker: str = "once") -> bool:
@@ -46,8 +62,8 @@ def run_once(worker: str = "once") -> bool:
     done = sum(_do_chores())
     task = _claim(worker)
     if task is not None:
-        if task.queue_name == HEAVY:
-            queries.meanwhile.fill(_Timekeeper(), lambda: _run_light(worker))
+        if task.queue_name in LONG:
+            queries.meanwhile.fill(_Timekeeper(), lambda: _run_others(worker, LONG))
         try:
             _attempt(task)
         finally:
@@ -68,9 +84,9 @@ class _Timekeeper:
         return bool(keep_appointments(self.looked))
 
 
-def _run_light(worker: str) -> bool:
+def _run_others(worker: str, queues: tuple[str, ...]) -> bool:
     done = sum(_do_chores())
-    task = _claim(worker, is_light=True)
+    task = _claim(worker, ~Q(queue_name__in=queues))
     if task is not None:
         _attempt(task)
     return bool(done) or task is not None
@@ -148,9 +164,9 @@ def _do_chores() -> list[int]:
         return []
 
 
-def _claim(worker: str, *, is_light: bool = False) -> Row | None:
+def _claim(worker: str, *among: Q) -> Row | None:
     """Take the next task that is due, so that no other worker does."""
-    due = queries.due(now()).exclude(queue_name=HEAVY) if is_light else queries.due(now())
+    due = queries.due(now()).filter(*among)
     if not due.exists():  # a read first: looking with a lock each second would make every writer wait
         return None
     with transaction.atomic():
@@ -175,6 +191,9 @@ def _attempt(row: Row) -> None:
             row.delete()  # it may hold an address and a secret link: nothing is kept of a mail that left
         else:
             row.set_successful(answer)
+    except _Interrupted:
+        row.worker_ids = row.worker_ids[:-1]
+        _schedule_retry(row, now())
     except Postponed as wait:
         row.worker_ids, row.exception_class_path = row.worker_ids[:-1], POSTPONED
         _schedule_retry(row, wait.until)
@@ -203,25 +222,33 @@ def _give_up(row: Row, error: Exception) -> None:
 
 
 class _Loop:
-    def __init__(self, parent: int | None) -> None:
+    def __init__(self, parent: int | None, grace: float = math.inf) -> None:
         self.worker = f"{os.getpid()}-{ids.public_id()}"
         self.parent = parent
+        self.grace = grace
         self.stopping = False
+        self.interrupt_at = math.inf
+        self.threads: dict[str, threading.Thread] = {}
         self.next_upkeep = 0.0
         self.is_alone = False  # without a database
 
     def run(self) -> None:
         for name in (signal.SIGTERM, signal.SIGINT):
             signal.signal(name, self.stop)
-        heart = _Heart(self.worker)
+        queries.meanwhile.fill(self.interrupt_late)
+        heart = _Heart(self)
         heart.start()
         log.info("worker %s is ready", self.worker)
         while not self.stopping:
             busy = self.round()
             if self.parent is not None and os.getppid() != self.parent:
-                break
+                self.stop()
             if not busy and not self.stopping:
                 time.sleep(ROUND)
+        with heart.starting:
+            begun = [one for one in self.threads.values() if one.is_alive()]
+        for thread in begun:
+            thread.join()
         heart.stop()
         log.info("worker %s leaves", self.worker)
 
@@ -231,7 +258,7 @@ class _Loop:
             if time.monotonic() >= self.next_upkeep:
                 self.next_upkeep = time.monotonic() + UPKEEP
                 upkeep()
-            is_busy = run_once(self.worker)
+            is_busy = _run_others(self.worker, APART)
         except DatabaseError as error:
             # The database is away or locked: wait for it, as for anything else.
             if not self.is_alone:
@@ -241,29 +268,62 @@ class _Loop:
         self.is_alone = False
         return is_busy
 
-    def stop(self, signum: int, frame: FrameType | None) -> None:
+    def start_queues(self, waiting: set[str]) -> None:
+        """Give a thread to each of these queues that has none."""
+        for queue in waiting - {name for name, thread in self.threads.items() if thread.is_alive()}:
+            self.threads[queue] = threading.Thread(target=self.work_off, args=[queue], name=queue, daemon=True)
+            self.threads[queue].start()
+
+    def work_off(self, queue: str) -> None:
+        with closing(connection):
+            try:
+                while not self.stopping and (task := _claim(self.worker, Q(queue_name=queue))):
+                    _attempt(task)
+                    close_old_connections()
+            except DatabaseError as error:
+                log.info("the queue %s waits for the database: %s", queue, error)
+
+    def interrupt_late(self) -> bool:
+        if time.monotonic() >= self.interrupt_at and threading.current_thread() in self.threads.values():
+            raise _Interrupted
+        return False
+
+    def stop(self, signum: int = 0, frame: FrameType | None = None) -> None:
         self.stopping = True
+        self.interrupt_at = min(self.interrupt_at, time.monotonic() + self.grace)
 
 
 class _Heart(threading.Thread):
-    """Beats while the worker's process lives, also during a long task."""
+    """Beats while the worker's process lives, and starts the queues that have work, whatever the other threads do."""
 
-    def __init__(self, worker: str) -> None:
+    def __init__(self, loop: _Loop) -> None:
         super().__init__(name="heart", daemon=True)
-        self.worker = worker
+        self.loop = loop
+        self.starting = threading.Lock()
         self.stopped = threading.Event()
 
     def run(self) -> None:
-        started = now()
+        started, next_beat = now(), 0.0
         while not self.stopped.is_set():
             try:
-                Pulse.objects.update_or_create(
-                    worker=self.worker, defaults={"beat_at": now()}, create_defaults=_birth_times(started)
-                )
-            except DatabaseError:
-                log.info("a beat was missed: the database did not answer")
-            self.stopped.wait(BEAT.total_seconds())
+                if time.monotonic() >= next_beat:
+                    next_beat = time.monotonic() + BEAT.total_seconds()
+                    Pulse.objects.update_or_create(
+                        worker=self.loop.worker, defaults={"beat_at": now()}, create_defaults=_birth_times(started)
+                    )
+                self.start_queues()
+            except (Error, RuntimeError) as error:  # no database, or no room for a thread
+                log.debug("a beat or a look at the queues was missed: %s", error)
+                connection.close()
+            self.stopped.wait(ROUND)
         connection.close()
+
+    def start_queues(self) -> None:
+        due = queries.due(now()).filter(queue_name__in=APART).order_by()
+        waiting = set(due.values_list("queue_name", flat=True).distinct())
+        with self.starting:
+            if not self.loop.stopping:
+                self.loop.start_queues(waiting)
 
     def stop(self) -> None:
         self.stopped.set()

@@ -6,7 +6,8 @@ from time import monotonic
 
 from django.utils import translation
 
-from tequio.jobs.actions import job
+from tequio.jobs.actions import give_way, job
+from tequio.jobs.vocab import REPORTS
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused
@@ -17,7 +18,7 @@ from tequio.reports.queries.collecting import collect_data
 QUIET_SECONDS = 0.5  # between two notes of progress
 
 
-@job(attempts=2)
+@job(attempts=2, queue=REPORTS)
 def collect_report(report_id: int) -> None:
     """Give a draft the data that somebody asked for."""
     draft = Draft.objects.filter(report=report_id, asked_at__isnull=False).defer("data", "words").first()
@@ -28,6 +29,7 @@ def collect_report(report_id: int) -> None:
     def tell(done: int, step: str) -> None:
         if monotonic() - told_at[0] >= QUIET_SECONDS:
             actions.note_progress(report=report, done=done, step=step, actor=SYSTEM, at=now())
+            give_way()
             told_at[0] = monotonic()
 
     with translation.override(report.language):

@@ -69,7 +69,7 @@ class Walk:
         return address
 
     def tell_progress(self, done: int) -> None:
-        """Say how many addresses were asked. A worker does its other work then, or stops."""
+        """Say how many addresses were asked. A worker may stop then."""
         self.progress(_("Reading the public pages"), done, len(self._known))
 
     def ask_all(self) -> None:

@@ -23,7 +23,7 @@ from tequio.catalogue.uploads.vocab import MOST_TRIES, Stage
 from tequio.files import queries as files
 from tequio.jobs.actions import give_way, job
 from tequio.jobs.queries import Appointment
-from tequio.jobs.vocab import HEAVY, every
+from tequio.jobs.vocab import CHECKS, every
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.tables.store import apart
@@ -35,7 +35,7 @@ _FOLDER = "check-"
 _DEAD_AFTER = timedelta(seconds=2 * apart.SECONDS)
 
 
-@job(queue=HEAVY, wait=timedelta(seconds=10))
+@job(queue=CHECKS, wait=timedelta(seconds=10))
 def run_check(upload: str) -> None:
     """Check the file of an upload, unless that was done or is wanted no more."""
     for one in queries.uploads().filter(public_id=upload):
@@ -104,7 +104,7 @@ def _keep_outcome(upload: Upload, outcome: apart.Outcome, at: datetime) -> None:
     actions.keep_check(upload=upload, outcome=outcome, actor=SYSTEM, at=at)
 
 
-@job(queue=HEAVY)
+@job(queue=CHECKS)
 def compare_again(upload: str) -> None:
     """Compare a version that waits with the one that stands published now, if that is another."""
     found = queries.uploads().filter(public_id=upload).first()

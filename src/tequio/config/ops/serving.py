@@ -90,7 +90,7 @@ def serve(site: Site, *, ready: Callable[[], None], beside: Iterable[tuple[str, 
     """
     _require_free_port(site)
     helpers = [
-        _Beside("worker", partial(worker.run, with_parent=True)),
+        _Beside("worker", partial(worker.run, with_parent=True, grace=GRACE / 2)),
         _Beside("keeper", partial(record.keep, with_parent=True)),
         *(_Beside(name, partial(become_command, *words)) for name, words in beside),
     ]

@@ -41,7 +41,7 @@ def queue_import(*, jurisdiction: Jurisdiction, file: IO[bytes], actor: Actor, a
 
 @job(queue=HEAVY)
 def run_import(batch: str) -> None:
-    """Read a sealed file; mail has its turns meanwhile."""
+    """Read a sealed file."""
     for one in RequestImport.objects.filter(public_id=batch):
         intake.read_import(one, tell=lambda _count: give_way())
 

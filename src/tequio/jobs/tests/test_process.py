@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tequio.jobs.actions import job
+from tequio.jobs.actions import give_way, job
 from tests.installation import Installation
 from tests.waiting import HANG, until
 
@@ -33,6 +33,12 @@ def take_long(diary: str, gate: str) -> None:
     write(diary, "began")
     until(Path(gate).exists)
     write(diary, "ended")
+
+
+@job(queue="heavy")
+def never_end(diary: str) -> None:
+    write(diary, "began")
+    until(give_way)
 
 
 @job()
@@ -69,6 +75,28 @@ def test_a_polite_stop_lets_the_task_at_hand_finish(installation: Installation, 
         "from tequio.jobs.queries import *; s = state(); print('[%d, %d]' % (s.running, s.last_beat_at is not None))"
     )
     assert installation.ask(state) == [0, 1]
+
+
+def test_no_queue_waits_for_another_and_a_stop_puts_a_long_job_back(installation: Installation, tmp_path: Path) -> None:
+    diary, gate = tmp_path / "diary", tmp_path / "gate"
+    code = f"""
+from tequio.jobs import queries, worker
+from tequio.jobs.tests.test_process import *
+for _twice in range(2):
+    never_end.enqueue(diary={str(diary)!r})
+for queue in ("default", "mail", "checks", "reports"):
+    take_long.using(queue_name=queue).enqueue(diary={str(diary)!r}, gate={str(gate)!r})
+worker.run(grace=0)
+print(list(queries.Row.objects.exclude(status="SUCCESSFUL").values_list("queue_name", "status", "worker_ids")))
+"""
+    with installation.start(code) as worker:
+        until(lambda: len(words(diary)) >= 5)
+
+        worker.send_signal(signal.SIGTERM)
+        gate.touch()
+
+        assert (worker.communicate(timeout=HANG)[0].strip(), worker.returncode) == (str([("heavy", "READY", [])] * 2), 0)
+    assert words(diary) == ["began"] * 5 + ["ended"] * 4
 
 
 def test_a_kill_in_the_middle_of_a_task_loses_nothing(installation: Installation, tmp_path: Path) -> None:
