@@ -153,12 +153,12 @@ def test_a_site_that_is_here_is_replaced_only_by_force_and_new_rows_follow_the_o
     refusal = other.run("restore", str(kept), code=1)
     still = other.tell(PLACES)
     other.tell("from django.test import Client; Client(SERVER_NAME='localhost').get('/datos/todo.zip').close()")
-    assert list(other.home.rglob("*.zip"))
+    assert list(other.home.rglob("*.whole"))
     other.run("restore", str(kept), "--force")
 
     assert "--force" in refusal
     assert still == "México\n"
-    assert not list(other.home.rglob("*.zip")), "the download of everything told of the site that went"
+    assert not list(other.home.rglob("*.whole")), "the download of everything told of the site that went"
     assert same(other, kept)
     other.tell("from tequio.people.tests import worlds; worlds.mexico(at)")
 

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import csv
 import errno
-import fcntl
 import io
 import json
+import os
 import zipfile
 from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
+from time import time
 from types import SimpleNamespace
 from typing import Any
 
@@ -31,6 +32,7 @@ from tequio.plans.models import Commitment
 from tequio.portal import dataset
 from tequio.portal.reactions import REACTIONS, forget_download, forget_words
 from tequio.tracking.tests import worlds as following
+from tequio.web import keeper
 from tests.standing import AT
 
 pytestmark = pytest.mark.slow
@@ -145,7 +147,7 @@ def test_what_is_withdrawn_or_hidden_leaves_it_at_once(world: SimpleNamespace) -
 @pytest.mark.postgres
 def test_what_is_public_no_more_does_not_stay_in_the_kept_file(world: SimpleNamespace, tmp_path: Path) -> None:
     download()
-    (kept,) = tmp_path.rglob("*.zip")
+    (kept,) = tmp_path.rglob("*.whole")
     written = kept.read_bytes()
 
     for fact in dataset.TAKEN_BACK:
@@ -153,7 +155,7 @@ def test_what_is_public_no_more_does_not_stay_in_the_kept_file(world: SimpleName
         for react in REACTIONS[fact]:
             react(SimpleNamespace(subject=world.lab.urn, data={}))  # type: ignore[arg-type]
 
-        assert list(tmp_path.rglob("*.zip")) == [], fact
+        assert list(tmp_path.rglob("*.whole")) == [], fact
 
 
 def test_a_place_gives_no_rows_of_what_it_does_without(world: SimpleNamespace) -> None:
@@ -168,15 +170,15 @@ def test_a_place_gives_no_rows_of_what_it_does_without(world: SimpleNamespace) -
 
 
 def test_it_is_written_once_and_by_one_at_a_time(
-    world: SimpleNamespace, tmp_path: Path, django_assert_max_num_queries
+    world: SimpleNamespace, monkeypatch, django_assert_max_num_queries
 ) -> None:
     first = download()
     with django_assert_max_num_queries(4):
         assert download() == first
 
     dataset.discard_download()
-    with (tmp_path / "downloads" / "datos.lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
+    monkeypatch.setattr("tequio.web.large.PATIENCE", 0)
+    with keeper.take_turn(dataset.SHELF, is_office=False):
         busy = Client().get(ADDRESS)
     assert (busy.status_code, busy["Retry-After"]) == (503, "60")
 
@@ -197,15 +199,15 @@ def test_a_full_disk_is_not_left_with_half_of_it(world: SimpleNamespace, tmp_pat
     monkeypatch.setattr(dataset, "_describe_package", fill_disk)
 
     assert Client(raise_request_exception=False).get(ADDRESS).status_code == 503
-    assert [one.name for one in (tmp_path / "downloads").iterdir()] == ["datos.lock"]
+    assert [one.stat().st_size for one in keeper.find_shelf(dataset.SHELF).iterdir()] == [0, 0]  # lock and failure
 
 
 @pytest.fixture
 def large(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(dataset, "LARGE", 0)
     # A thread would not see this test's transaction.
-    monkeypatch.setattr(dataset, "connection", io.StringIO())
-    monkeypatch.setattr(dataset, "Thread", lambda target, args, daemon: SimpleNamespace(start=lambda: target(*args)))
+    monkeypatch.setattr(keeper, "connection", io.StringIO())
+    monkeypatch.setattr(keeper, "Thread", lambda target, args, daemon: SimpleNamespace(start=lambda: target(*args)))
 
 
 @pytest.mark.usefixtures("large")
@@ -214,6 +216,7 @@ def test_nobody_waits_for_that_of_a_large_site_which_is_kept_for_an_hour(world: 
     first = download()
     following.report(world.milestone, "stuck", world.liaison, AT, note="Falta una firma.")
     assert download() == first
+    os.utime(next(keeper.find_shelf(dataset.SHELF).glob("*.whole")), (0, time() - 3600))
     with clock.frozen(AT + timedelta(hours=1)):
         assert Client().get(ADDRESS).status_code == 503
         assert len(rows(download(), "cambios")) == len(rows(first, "cambios")) + 1

@@ -6,20 +6,19 @@ It is written to a file a place at a time, by one process at a time, and kept wh
 from __future__ import annotations
 
 import csv
-import fcntl
 import io
 import json
 import zipfile
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import closing, suppress
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
-from threading import Thread
+from functools import partial
+from time import monotonic
 from typing import IO, Any
 
 from django.conf import settings
-from django.db import connection
+from django.http import FileResponse, HttpResponseBase
 from django.template.loader import render_to_string
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
@@ -37,10 +36,12 @@ from tequio.formalities.correspondence.events import LetterWithdrawn
 from tequio.forum.joining.events import InterestRemoved
 from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
+from tequio.kit.build import identify_build
 from tequio.kit.dataset import PAGE, OpenTable, every_table
 from tequio.kit.dictionary import DICTIONARY_FIELDS, Field, column, explain
+from tequio.kit.event import BY_NAME
 from tequio.kit.part import list_off
-from tequio.kit.zips import GuardedZip, ZipLimits
+from tequio.kit.route import address_of
 from tequio.lab.events import WorkWithdrawn
 from tequio.outreach.events import ItemWithdrawn
 from tequio.people.events import (
@@ -57,15 +58,17 @@ from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
 from tequio.plans.events import CommitmentWithdrawn, PlanWithdrawn
 from tequio.plans.models import ActionPlan
+from tequio.portal.queries.told import list_zones
 from tequio.practices.bank.events import CopyRemoved, SheetWithdrawn
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
 from tequio.reports.events import ReportWithdrawn
 from tequio.training.library.events import MaterialWithdrawn
+from tequio.web import keeper, large
 from tequio.web.page import demo_notice
 
-# With more places and plans than LARGE nobody waits while it is written, and it is kept for STALE, unless something is
-# TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
+# With more places and plans than LARGE no program waits while it is written, and it is kept for STALE, unless something
+# is TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
     CopyRemoved, SheetWithdrawn, WorkWithdrawn,
@@ -76,6 +79,11 @@ TAKEN_BACK = (
     ReportWithdrawn, RequestReportWithdrawn,
     VersionErased, VersionWithdrawn, BriefWithdrawn,
 )  # fmt: skip
+_TAKING_BACK = (
+    "eras", "withdr", "hidden", "removed", "deleted", "undone", "forgotten", "revoked", "taken-back", "copy-unlisted",
+    "copy-renewed", "file-screened", "sharing-decided",
+)  # fmt: skip
+SHELF = "everything"
 
 _PLACE_FIELDS = (
     column("place", "id", "Identificador del lugar", "Place's id"),
@@ -103,80 +111,97 @@ PLACES = OpenTable(
 )
 
 
-def open_download(tag: str, *, site: str, at: datetime) -> IO[bytes] | None:
-    """Open the file that tells of a state of the site, writing it if need be; None while it is being written."""
-    kept = _find_folder() / "datos.zip"
-    if found := _open_current(kept, tag, site, at):
-        return found
-    kept.parent.mkdir(parents=True, exist_ok=True)
-    lock = kept.with_suffix(".lock").open("w")
-    try:
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        lock.close()
-        return None
-    if Jurisdiction.objects.count() + ActionPlan.objects.count() > LARGE:
-        Thread(target=_write_aside, args=(kept, lock, tag, site, at), daemon=True).start()
-        return None
-    with lock:
-        for _try in range(3):
-            with suppress(FileNotFoundError):  # discarded meanwhile
-                _write_download(kept, tag, site, at, grace=timedelta())
-                return kept.open("rb")
+def is_large() -> bool:
+    """Tell whether the site's file takes too long for a program to wait."""
+    return Jurisdiction.objects.count() + ActionPlan.objects.count() > LARGE
+
+
+def describe_download(
+    tag: str, *, site: str, at: datetime, send: Callable[[IO[bytes]], HttpResponseBase] = FileResponse
+) -> large.Download:
+    """Describe the file of a state of the site; without a tag, the one that is given for an hour whatever changes."""
+    return large.Download(
+        shelf=SHELF,
+        name=large.hash_words(site),
+        state=large.hash_words(tag),
+        is_pinned=bool(tag),
+        mark=_mark_download,
+        seconds=int(STALE.total_seconds()),
+        write=partial(_write_download, site, at),
+        send=send,
+        context={"title": _("Open data"), "back_url": address_of("portal:data")},
+    )
+
+
+def open_current(tag: str, *, site: str) -> IO[bytes] | None:
+    """Open the file of the site's present state, under any mark: taking something back makes another state."""
+    for path in keeper.find_shelf(SHELF).glob(f"*-{large.hash_words(site)}{large.hash_words(tag)}.whole"):
+        with suppress(FileNotFoundError):
+            return path.open("rb")
     return None
 
 
-def _write_aside(kept: Path, lock: IO[str], tag: str, site: str, at: datetime) -> None:
-    """Write it beside the process that serves it: a worker may be on another machine."""
-    with lock, closing(connection), suppress(FileNotFoundError):
-        _write_download(kept, tag, site, at, grace=STALE)
+def open_download(tag: str, *, site: str, at: datetime) -> IO[bytes] | None:
+    """Open the file that tells of a state of the site, writing it if need be; None while it is being written."""
+    is_aside = is_large()
+    download = describe_download("" if is_aside else tag, site=site, at=at)
+    copy = download.name_copy(download.state)
+    if not copy.is_whole and (turn := keeper.take_turn(SHELF, is_office=False)):
+        if is_aside:
+            keeper.begin_copy(copy, download.write, turn)
+            return None
+        keeper.write_copy(copy, download.write, turn)
+    return copy.open()
 
 
-def _write_download(kept: Path, tag: str, site: str, at: datetime, *, grace: timedelta) -> None:
-    part, said = kept.with_suffix(".part"), {"tag": tag, "site": site, "taken_back": _count_taken_back()}
-    kept.unlink(missing_ok=True)  # nobody gets it any more
-    try:
-        with translation.override("es"), zipfile.ZipFile(part, "w", zipfile.ZIP_DEFLATED) as book:
-            _write_files(book, site, at)
-            until = (clock.now() + grace).timestamp() if grace else 0
-            book.comment = json.dumps(said | {"until": until}).encode()
-        part.replace(kept)
-    finally:
-        part.unlink(missing_ok=True)  # half a file must not keep a disk full
+def _write_download(site: str, at: datetime, file: IO[bytes], tell: large.Tell) -> None:
+    with translation.override("es"), zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as book:
+        _write_files(book, site, at, tell=tell)
 
 
-def _count_taken_back() -> list[int]:
+def _mark_download() -> str:
+    return large.hash_words(_count_events([one.name for one in TAKEN_BACK]))
+
+
+def count_taken_back() -> list[int]:
+    """Count all that was taken back, public or not: other large files also hold evidence and drafts."""
+    named = [name for name in BY_NAME if any(word in name for word in _TAKING_BACK)]
+    return _count_events([*named, *(one.name for one in TAKEN_BACK)])
+
+
+def _count_events(names: Sequence[str]) -> list[int]:
     """Count the facts; of traces, which do not last, also name the newest."""
-    names = [one.name for one in TAKEN_BACK]
     return [record.count_entries(*names), *record.count_traces(*names)]
 
 
+def describe_state() -> tuple[str, list[str]]:
+    """Return what changes with anything that a file may tell, and the day in each of the places' zones."""
+    days = [clock.today(zone).isoformat() for zone in list_zones()]
+    return f"{identify_build()} {record.newest_entries()} {record.newest_trace()} {days}", days
+
+
 def discard_download() -> None:
-    """Delete the file, and one that is being written: they may hold what was erased or withdrawn since."""
-    for name in ("datos.part", "datos.zip"):
-        (_find_folder() / name).unlink(missing_ok=True)
+    """Delete this and the other large files, also half written: they may hold what was erased or withdrawn since."""
+    for shelf in (SHELF, *large.list_kept()):
+        keeper.sweep_copies("", shelf)
+    for name in ("datos.part", "datos.zip"):  # where 0.2.0 kept it
+        keeper.find_shelf(name).unlink(missing_ok=True)
 
 
-def _find_folder() -> Path:
-    return Path(settings.HOME) / "downloads"
+class Sweeper:
+    """Deletes this machine's large files that nobody gets any more. A reaction reaches one machine only."""
 
+    next_at = 0.0
 
-def _open_current(kept: Path, tag: str, site: str, at: datetime) -> IO[bytes] | None:
-    try:
-        file = kept.open("rb")
-    except FileNotFoundError:
-        return None
-    with suppress(zipfile.BadZipFile), GuardedZip(file, ZipLimits(entries=10_000, unpacked=0)) as book:
-        said = json.loads(book.comment)
-        if said["site"] == site and (said["tag"] == tag or _is_in_grace(said, at)):
-            file.seek(0)
-            return file
-    file.close()
-    return None
-
-
-def _is_in_grace(said: Mapping[str, Any], at: datetime) -> bool:
-    return bool(at.timestamp() < said["until"] and said.get("taken_back") == _count_taken_back())
+    def sweep_downloads(self) -> int:
+        """Look every few seconds; a chore of the worker."""
+        if monotonic() >= self.next_at:
+            self.next_at = monotonic() + 5
+            for shelf in large.list_kept():
+                keeper.sweep_copies(large.mark_taken_back(), shelf)
+            if any(keeper.find_shelf(SHELF).glob("*-*")):
+                keeper.sweep_copies(_mark_download(), SHELF, int(STALE.total_seconds()))
+        return 0
 
 
 def write_place(book: zipfile.ZipFile, place: Jurisdiction, *, site: str, at: datetime) -> None:
@@ -185,11 +210,16 @@ def write_place(book: zipfile.ZipFile, place: Jurisdiction, *, site: str, at: da
         _write_files(book, site, at, only=place)
 
 
-def _write_files(book: zipfile.ZipFile, site: str, at: datetime, only: Jurisdiction | None = None) -> None:
+def _write_files(
+    book: zipfile.ZipFile, site: str, at: datetime, only: Jurisdiction | None = None, tell: large.Tell = int
+) -> None:
     head = record.head()  # before the tables: they hold at least what it does
     places = [only] if only else list(Jurisdiction.objects.select_related("parent").order_by("pk"))
     tables = [replace(one, fields=(*_PLACE_FIELDS, *one.fields, _PAGE_FIELD)) for one in every_table()]
-    counts = [_write_table(book, one.name, one.fields, _read_places(one, places, site, at)) for one in tables]
+    counts = [
+        _write_table(book, one.name, one.fields, _read_places(one, places, site, at))
+        for one in large.count_off(tables, tell)
+    ]
     fields = [_spell_codes(replace(field, where=f"{one.name}.csv")) for one in tables for field in one.fields]
     _write_table(book, "diccionario", DICTIONARY_FIELDS, explain(fields))
     told = {

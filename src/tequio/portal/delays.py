@@ -20,6 +20,7 @@ from tequio.tracking import queries as tracking
 from tequio.tracking.models import Evidence
 from tequio.tracking.vocab import LATE_UNREPORTED, LATE_UNREPORTED_FIELD, STANDING_CODES, Alert, Outcome
 from tequio.web.downloads import Record
+from tequio.web.large import Tell, count_off
 
 BATCH = 200
 PARENTS = "plan__jurisdiction__parent__parent"  # by which the state of a place is known
@@ -88,9 +89,9 @@ STEP_FIELDS = in_files("pasos-atrasados.csv, atrasados.xlsx", (
 # fmt: on
 
 
-def describe_commitments(keys: Sequence[int], *, site: str, at: datetime) -> Iterator[Record]:
+def describe_commitments(keys: Sequence[int], *, site: str, at: datetime, tell: Tell = int) -> Iterator[Record]:
     """Tell of some late commitments, in the order of their keys; `site` is what makes an address whole."""
-    for start in range(0, len(keys), BATCH):
+    for start in count_off(range(0, len(keys), BATCH), tell):
         rows = late.read_late(keys[start : start + BATCH], at=at)
         prefetch_related_objects([row.verdict.commitment for row in rows], PARENTS)
         for row in rows:
@@ -115,9 +116,9 @@ def describe_commitments(keys: Sequence[int], *, site: str, at: datetime) -> Ite
             }
 
 
-def describe_steps(keys: Sequence[int], *, site: str, at: datetime) -> Iterator[Record]:
+def describe_steps(keys: Sequence[int], *, site: str, at: datetime, tell: Tell = int) -> Iterator[Record]:
     """Tell of the late steps of some commitments, in the order of their keys."""
-    for start in range(0, len(keys), BATCH):
+    for start in count_off(range(0, len(keys), BATCH), tell):
         order = {key: number for number, key in enumerate(keys[start : start + BATCH])}
         found = tracking.late_milestones(at=at).filter(commitment__in=list(order)).order_by()
         pieces: dict[int, list[Evidence]] = defaultdict(list)
@@ -154,11 +155,15 @@ def _say_where(commitment: Commitment) -> dict[str, Any]:
     }
 
 
-def write_workbook(keys: Sequence[int], *, site: str, source: str, at: datetime) -> bytes:
+def write_workbook(keys: Sequence[int], *, site: str, source: str, at: datetime, tell: Tell = int) -> bytes:
     """Write both tables for people: headings and words instead of names and codes, and what each column means."""
     sheets = [
-        _lay_sheet(_("Late commitments"), FIELDS, describe_commitments(keys, site=site, at=at)),
-        _lay_sheet(_("Late steps"), STEP_FIELDS, describe_steps(keys, site=site, at=at)),
+        _lay_sheet(
+            _("Late commitments"), FIELDS, describe_commitments(keys, site=site, at=at, tell=lambda n: tell(n // 5))
+        ),
+        _lay_sheet(
+            _("Late steps"), STEP_FIELDS, describe_steps(keys, site=site, at=at, tell=lambda n: tell(20 + n // 2))
+        ),
     ]
     meanings = dict.fromkeys(f"{one.title} ({one.name}): {one.meaning}" for one in (*FIELDS, *STEP_FIELDS))
     notes = [_("The same list, as it stands today: %(address)s") % {"address": source}, *meanings]

@@ -8,6 +8,7 @@ from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.erasure.queries import quoting_tables
+from tequio.jobs import queries as jobs
 from tequio.kit import finding
 from tequio.kit.aspect import Aspect
 from tequio.kit.dataset import open_tables
@@ -16,11 +17,11 @@ from tequio.kit.part import leads_on
 from tequio.kit.route import address_of
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
-from tequio.portal import delays, index
+from tequio.portal import dataset, delays, index
 from tequio.portal.dataset import PLACES
 from tequio.portal.exports import GROUP_FIELDS
 from tequio.portal.queries.findable import findable_places
-from tequio.web import page
+from tequio.web import large, page
 
 
 def fill() -> None:
@@ -31,6 +32,9 @@ def fill() -> None:
     page.place_aspects.add(groups_aspect)
     open_tables.add(lambda: [PLACES])
     quoting_tables.add(lambda: ["portal_findable", "portal_spelling", "portal_words"])
+    large.states.add(dataset.describe_state)
+    large.taken_back.add(dataset.count_taken_back)
+    jobs.chores.add(dataset.Sweeper().sweep_downloads)
     page.menu.add(menu)
     page.footer.add(footer)
     dictionaries.add(lambda: [*delays.FIELDS, *delays.STEP_FIELDS])

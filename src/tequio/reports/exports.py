@@ -28,6 +28,7 @@ from tequio.reports.queries.documents import (
 )
 from tequio.reports.queries.reports import find_edition
 from tequio.reports.vocab import MOST_OUTSIDE
+from tequio.web.large import Tell
 
 _WRITERS: dict[str, Callable[[Paper], bytes]] = {
     "pdf": typeset.pdf,
@@ -38,10 +39,12 @@ _LONGEST_HEADER = 90
 _LEAST_FOR_CONTENTS = 4  # chapters
 
 
-def write_file(report: Report, document: Document, shape: str) -> bytes:
+def write_file(report: Report, document: Document, shape: str, tell: Tell = int) -> bytes:
     """Return a document as a file, in its own language whoever asks."""
     with translation.override(document["language"]):
-        return _WRITERS[shape](lay_paper(report, document))
+        paper = lay_paper(report, document)
+        tell(20)
+        return _WRITERS[shape](paper)
 
 
 def find_outside(draft: Draft, returned: Returned) -> list[str]:

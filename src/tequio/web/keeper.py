@@ -11,7 +11,9 @@ import logging
 import os
 from collections.abc import Callable
 from contextlib import closing, suppress
+from contextvars import copy_context
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from threading import Thread
 from time import time
@@ -19,13 +21,16 @@ from typing import IO
 
 from django.conf import settings
 from django.db import connection
-from django.utils import translation
+from django.utils import timezone, translation
+
+from tequio.kit.policy import Refused
 
 log = logging.getLogger("tequio.web")
 
 KEPT_SECONDS, FAILED_SECONDS, MOST_FILES = 900, 30, 20
+MOST_BYTES = 500_000_000  # on a shelf: what is older than so many goes
 MATRICES = "matrices"  # the shelf of whoever names none
-Writer = Callable[[IO[bytes], Callable[[int], None]], None]  # is given a file, and whom to tell how many rows it has
+Writer = Callable[[IO[bytes], Callable[[int], None]], None]  # is given a file, and whom to tell how far it is
 
 
 @dataclass(frozen=True)
@@ -35,6 +40,7 @@ class Copy:
     taken_back: str
     name: str
     shelf: str = MATRICES
+    seconds: int = KEPT_SECONDS
 
     def find_path(self, ending: str) -> Path:
         """Return where the file stands, or what is kept beside it."""
@@ -58,12 +64,19 @@ class Copy:
     @property
     def is_whole(self) -> bool:
         """Whether it is written, and still given."""
-        return _is_young(self.find_path("whole"), KEPT_SECONDS)
+        return _is_young(self.find_path("whole"), self.seconds)
 
     @property
     def has_failed(self) -> bool:
         """Whether writing it failed a moment ago."""
         return _is_young(self.find_path("failed"), FAILED_SECONDS)
+
+    def read_refusal(self) -> str:
+        """Return why its writer refused; nothing if it broke down."""
+        try:
+            return self.find_path("failed").read_text(encoding="utf-8")
+        except FileNotFoundError:
+            return ""
 
 
 def take_turn(shelf: str = MATRICES, *, is_office: bool) -> IO[bytes] | None:
@@ -77,47 +90,70 @@ def take_turn(shelf: str = MATRICES, *, is_office: bool) -> IO[bytes] | None:
 
 
 def begin_copy(copy: Copy, write: Writer, turn: IO[bytes]) -> None:
-    """Begin to write a file, unless the other turn has; the turn ends with it."""
+    """Begin to write a file in another thread, unless the other turn has; the turn ends with it."""
+    language, zone = translation.get_language(), timezone.get_current_timezone()
+
+    def write_aside(count: IO[bytes]) -> None:
+        with closing(connection), translation.override(language), timezone.override(zone):
+            _fill_copy(copy, write, turn, count)
+
+    if count := _claim_copy(copy, turn):
+        Thread(target=partial(copy_context().run, write_aside), args=(count,), daemon=True).start()
+
+
+def write_copy(copy: Copy, write: Writer, turn: IO[bytes]) -> None:
+    """Do the same in this thread."""
+    if count := _claim_copy(copy, turn):
+        _fill_copy(copy, write, turn, count)
+
+
+def _claim_copy(copy: Copy, turn: IO[bytes]) -> IO[bytes] | None:
     count = copy.find_path("count").open("wb", buffering=0)
     if not _take_lock(count):
         count.close()
         turn.close()
-        return
-    sweep_copies(copy.taken_back, copy.shelf)
-    Thread(target=_write_copy, args=(copy, write, turn, count, translation.get_language()), daemon=True).start()
+        return None
+    sweep_copies(copy.taken_back, copy.shelf, copy.seconds)
+    return count
 
 
-def _write_copy(copy: Copy, write: Writer, turn: IO[bytes], count: IO[bytes], language: str) -> None:
+def _fill_copy(copy: Copy, write: Writer, turn: IO[bytes], count: IO[bytes]) -> None:
     part = copy.find_path("part")
 
-    def tell(rows: int) -> None:
-        os.pwrite(count.fileno(), b"%12d" % rows, 0)
+    def tell(done: int) -> None:
+        os.pwrite(count.fileno(), b"%12d" % done, 0)
+        os.utime(file.fileno())  # or a sweep would take it for abandoned
 
-    with turn, count, closing(connection), translation.override(language):
+    with turn, count:
         try:
             with part.open("wb") as file:
                 write(file, tell)
             with suppress(FileNotFoundError):  # discarded meanwhile
                 part.replace(copy.find_path("whole"))
+        except Refused as no:
+            copy.find_path("failed").write_text(str(no.reason), encoding="utf-8")
         except Exception:
             log.exception("a large file could not be written")
-            copy.find_path("failed").touch()
+            copy.find_path("failed").write_bytes(b"")
         finally:
             part.unlink(missing_ok=True)
             copy.find_path("count").unlink(missing_ok=True)
 
 
-def sweep_copies(taken_back: str, shelf: str = MATRICES) -> None:
+def sweep_copies(taken_back: str, shelf: str = MATRICES, seconds: int = KEPT_SECONDS) -> None:
     """Delete what nobody gets any more, even while it is being written, and the oldest of too many."""
     whole = []
     for path in find_shelf(shelf).glob("*-*"):
         with suppress(FileNotFoundError):
-            if not path.name.startswith(f"{taken_back}-") or not _is_young(path, KEPT_SECONDS):
+            if not path.name.startswith(f"{taken_back}-") or not _is_young(path, seconds):
                 path.unlink()
             elif path.suffix == ".whole":
-                whole.append((path.stat().st_mtime, path))
-    for _made, path in sorted(whole, reverse=True)[MOST_FILES - 1 :]:
-        path.unlink(missing_ok=True)
+                whole.append((path.stat().st_mtime, path.stat().st_size, path))
+    held = 0
+    for number, (_made, size, path) in enumerate(sorted(whole, reverse=True), start=1):
+        if number >= MOST_FILES or held > MOST_BYTES:
+            path.unlink(missing_ok=True)
+        held += size
 
 
 def _take_lock(file: IO[bytes]) -> bool:

@@ -51,6 +51,7 @@ from tequio.plans.queries.reviews import (
 )
 from tequio.plans.queries.shares import answering, answering_bodies, joiners
 from tequio.plans.queries.sheet import leaf_states, parts_of, progress_told, with_sheet
+from tequio.plans.queries.sizes import are_many, count_steps
 from tequio.plans.queries.tables import shares_of
 from tequio.plans.queries.texts import (
     documents_open_to,

@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from django.contrib import messages
-from django.http import HttpResponse
-from django.shortcuts import redirect
+from django.db.models import OuterRef, Q, QuerySet
+from django.http import HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.kit import clock
+from tequio.kit.policy import Refused
 from tequio.paper import typeset, word
 from tequio.paper.writing import Paper
 from tequio.people.queries import Request
 from tequio.plans import queries
-from tequio.plans.models import Commitment
+from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.papers import comments, contents, editable, printed, workbook
-from tequio.plans.views.asked import plan_of, sheet_of
+from tequio.plans.views.asked import sheet_of
+from tequio.web import large
 from tequio.web.page import canonical
 
 PDF = "application/pdf"
@@ -61,31 +64,58 @@ def signing_docx(request: Request, public_id: str, slug: str) -> HttpResponse:
 
 
 @require_safe
-def plan_xlsx(request: Request, public_id: str, slug: str) -> HttpResponse:
+def plan_xlsx(request: Request, public_id: str, slug: str) -> HttpResponseBase:
     """Hand over a plan, with all of it that whoever asks may see, as a workbook."""
-    found = plan_of(request, public_id)
-    if moved := canonical(request, found, slug):
-        return moved
-    visible = queries.commitments_of(request.jurisdiction, request.actor).filter(plan=found)
-    said = contents.list_contents(visible.order_by("order", "pk"))
-    try:
-        made = workbook.write_workbook(found.name, said)
-    except ValueError:
-        messages.error(request, _("One text is longer than an Excel cell holds. Take the Word forms instead."))
-        return redirect(found)
-    return _file_response(made, EXCEL, f"plan-{found.public_id}.xlsx")
+    return _answer_plan(request, public_id, slug, _make_workbook)
 
 
 @require_safe
-def plan_pdf(request: Request, public_id: str, slug: str) -> HttpResponse:
+def plan_pdf(request: Request, public_id: str, slug: str) -> HttpResponseBase:
     """Hand over a plan, with all of it that whoever asks may see, as an accessible PDF."""
-    found = plan_of(request, public_id)
+    return _answer_plan(request, public_id, slug, _make_pdf)
+
+
+def _answer_plan(request: Request, public_id: str, slug: str, make: Callable[..., HttpResponse]) -> HttpResponseBase:
+    plans = queries.plans_of(request.jurisdiction, request.actor).select_related("jurisdiction__form_rules")
+    steps = queries.count_steps(Q(commitment__plan=OuterRef("pk")))
+    found = get_object_or_404(plans.annotate(steps=steps), public_id=public_id)
     if moved := canonical(request, found, slug):
         return moved
-    visible = queries.commitments_of(request.jurisdiction, request.actor).filter(plan=found)
-    commitments = queries.with_sheet(visible).order_by("order", "pk")
-    paper = printed.build_plan(found, commitments, dated=_today(request), comments=comments.annex(found))
-    return _file_response(typeset.pdf(paper), PDF, f"plan-{found.public_id}.pdf")
+    is_large = queries.are_many(found.steps)
+
+    def write(tell: large.Tell) -> HttpResponse:
+        return make(request, found, _cut_commitments(request, found, tell if is_large else None))
+
+    try:
+        return large.answer_by_size(
+            request, write, is_large=is_large, title=found.name, back_url=found.get_absolute_url()
+        )
+    except Refused as no:
+        messages.error(request, no.reason)
+        return redirect(found)
+
+
+def _cut_commitments(request: Request, plan: ActionPlan, tell: large.Tell | None) -> Iterable[QuerySet[Commitment]]:
+    """Return the commitments that somebody may see: ten at a time, where their progress is told."""
+    visible = queries.commitments_of(request.jurisdiction, request.actor).filter(plan=plan).order_by("order", "pk")
+    if tell is None:
+        return [visible]
+    keys = list(visible.values_list("pk", flat=True))
+    return (visible.filter(pk__in=some) for some in large.count_batches(keys, 10, tell, last=50))
+
+
+def _make_workbook(request: Request, plan: ActionPlan, parts: Iterable[QuerySet[Commitment]]) -> HttpResponse:
+    said = [one for some in parts for one in contents.list_contents(some)]
+    try:
+        return _file_response(workbook.write_workbook(plan.name, said), EXCEL, f"plan-{plan.public_id}.xlsx")
+    except ValueError:
+        raise Refused(None, _("One text is longer than an Excel cell holds. Take the Word forms instead.")) from None
+
+
+def _make_pdf(request: Request, plan: ActionPlan, parts: Iterable[QuerySet[Commitment]]) -> HttpResponse:
+    commitments = (one for some in parts for one in queries.with_sheet(some))
+    paper = printed.build_plan(plan, commitments, dated=_today(request), comments=comments.annex(plan))
+    return _file_response(typeset.pdf(paper), PDF, f"plan-{plan.public_id}.pdf")
 
 
 def _pdf_response(

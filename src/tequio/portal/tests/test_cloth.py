@@ -272,6 +272,7 @@ def test_long_files_are_written_one_at_a_time(world: SimpleNamespace, monkeypatc
         return write(*given, **named)
 
     monkeypatch.setattr(views, "LONG", 2)
+    monkeypatch.setattr(views.large, "PATIENCE", 0)
     monkeypatch.setattr(views.delays, "write_workbook", write_slowly)
 
     assert Client().get("/atrasados.xlsx").status_code == 200

@@ -7,6 +7,7 @@ import json
 import zipfile
 from datetime import timedelta
 from functools import partial
+from time import time
 from types import SimpleNamespace
 
 import pytest
@@ -17,6 +18,7 @@ from tequio.people.tests.rows import rewrite
 from tequio.plans import actions as plans
 from tequio.portal import dataset, reactions
 from tequio.record import queries as record
+from tequio.web import keeper
 
 SITE = "https://example.org"
 
@@ -31,6 +33,7 @@ def fetch(country, settings, tmp_path, monkeypatch, at):
     monkeypatch.setattr(dataset, "every_table", lambda: [dataset.PLACES, guides])
 
     def read(tag, site=SITE, minutes=0):
+        monkeypatch.setattr(keeper, "time", lambda: time() + 60 * minutes)
         if (file := dataset.open_download(tag, site=site, at=at + timedelta(minutes=minutes))) is None:
             return None
         with file, zipfile.ZipFile(file) as book:
@@ -67,8 +70,8 @@ def test_it_is_kept_until_its_tag_or_site_changes_or_something_is_taken_back(fet
 
 def test_a_large_site_keeps_it_for_an_hour_unless_something_is_withdrawn(country, fetch, monkeypatch):
     monkeypatch.setattr(dataset, "LARGE", 9)
-    monkeypatch.setattr(dataset, "connection", io.BytesIO())  # the writer closes its own
-    monkeypatch.setattr(dataset, "Thread", lambda target, args, **_: SimpleNamespace(start=partial(target, *args)))
+    monkeypatch.setattr(keeper, "connection", io.BytesIO())  # the writer closes its own
+    monkeypatch.setattr(keeper, "Thread", lambda target, args, **_: SimpleNamespace(start=partial(target, *args)))
     assert [bool(fetch(tag, minutes=n)) for tag, n in (("a", 0), ("b", 59), ("b", 60), ("c", 0))] == [
         False,
         True,

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
-from threading import Lock
+from functools import partial
 from typing import Any
 
 from django.core.paginator import Page, Paginator
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -20,14 +20,12 @@ from tequio.people.queries import Request
 from tequio.portal import delays, queries, states, tally
 from tequio.portal.forms import LateSearch, PlaceSearch
 from tequio.portal.queries import cloth, late
-from tequio.portal.views.data import ask_for_patience
+from tequio.web import large
 from tequio.web.downloads import Record, answer_file, hand_over
 from tequio.web.excel import put_mark
 from tequio.web.page import page
 
-# A file of more commitments takes seconds or minutes. A process writes one at a time: pages need threads too.
-LONG = 500
-_writing = Lock()
+LONG = 50  # a file of more commitments takes seconds or minutes
 
 
 def home(request: Request) -> HttpResponse:
@@ -96,7 +94,7 @@ def late_list(request: Request) -> HttpResponse:
 
 
 @require_safe
-def late_file(request: Request, shape: str, of_steps: bool = False) -> HttpResponse:
+def late_file(request: Request, shape: str, of_steps: bool = False) -> HttpResponseBase:
     """Hand over all that the list of what is late shows; if it was asked wrongly, lead to the list, which says why."""
     at = clock.now()
     counted, is_behind = tally.read_sums(at)
@@ -106,25 +104,23 @@ def late_file(request: Request, shape: str, of_steps: bool = False) -> HttpRespo
     if form.errors:
         return redirect(f"{reverse('portal:late')}?{request.GET.urlencode()}")
     keys = list(late.find_late(counted, **form.asked))
-    turn = _writing if len(keys) > LONG else Lock()
-    if not turn.acquire(blocking=False):
-        return ask_for_patience(request)
-    try:
-        return _write_late(request, keys, form.query, shape=shape, of_steps=of_steps, at=at)
-    finally:
-        turn.release()
+    make = partial(_write_late, request, keys, form.query, shape=shape, of_steps=of_steps, at=at)
+    title, back = _("Everything late or unreported"), reverse("portal:late") + form.query
+    return large.answer_by_size(request, make, is_large=len(keys) > LONG, title=title, back_url=back, shelf="late")
 
 
 def _write_late(
-    request: Request, keys: Sequence[int], query: str, *, shape: str, of_steps: bool, at: datetime
+    request: Request, keys: Sequence[int], query: str, tell: large.Tell, *, shape: str, of_steps: bool, at: datetime
 ) -> HttpResponse:
     site = request.build_absolute_uri("/").rstrip("/")
     if shape == "xlsx":
         source = f"{site}{reverse('portal:late')}{query}"
-        return answer_file(shape, "atrasados", delays.write_workbook(keys, site=site, source=source, at=at))
+        return answer_file(shape, "atrasados", delays.write_workbook(keys, site=site, source=source, at=at, tell=tell))
     if of_steps:
-        return _hand_over_csv("pasos-atrasados", delays.STEP_FIELDS, delays.describe_steps(keys, site=site, at=at))
-    return _hand_over_csv("atrasados", delays.FIELDS, delays.describe_commitments(keys, site=site, at=at))
+        return _hand_over_csv(
+            "pasos-atrasados", delays.STEP_FIELDS, delays.describe_steps(keys, site=site, at=at, tell=tell)
+        )
+    return _hand_over_csv("atrasados", delays.FIELDS, delays.describe_commitments(keys, site=site, at=at, tell=tell))
 
 
 def _hand_over_csv(name: str, fields: Sequence[Field], records: Iterable[Record]) -> HttpResponse:

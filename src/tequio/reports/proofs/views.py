@@ -1,13 +1,16 @@
-"""The evidence pack, for anybody. One is written at a time; none is kept, so none outlasts an erasure."""
+"""The evidence pack, for anybody. A browser watches it being written; for a program none is kept."""
 
 from __future__ import annotations
 
+import os
 from dataclasses import replace
+from functools import partial
 from tempfile import TemporaryFile
 from typing import IO, BinaryIO, cast
 
 from django.conf import settings
 from django.http import Http404, HttpResponseBase, StreamingHttpResponse
+from django.urls import reverse
 from django.utils import translation
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
@@ -17,7 +20,7 @@ from tequio.kit.clock import now
 from tequio.people.queries import Officer, Request
 from tequio.reports.proofs.exports.packing import write_pack
 from tequio.reports.proofs.vocab import MEGABYTE, MOST_MEGABYTES, MOST_PACKS, SHELF
-from tequio.web import keeper, rate
+from tequio.web import keeper, large, rate
 from tequio.web.downloads import answer_file
 from tequio.web.problems import Unavailable, answer_problem
 from tequio.web.turns import wait_for_turn
@@ -38,7 +41,29 @@ def download_pack(request: Request) -> HttpResponseBase:
     if not (language and limit):
         says = _("Ask for one of these languages: %(codes)s; and for a whole number of MB from 1 to %(most)s.")
         return answer_problem(400, "Bad Request", says % {"codes": ", ".join(offered), "most": MOST_MEGABYTES})
-    return _write_in_turn(request, language, limit)
+    return (_watch_pack if large.is_browser(request) else _write_in_turn)(request, language, limit)
+
+
+def _watch_pack(request: Request, language: str, limit: int) -> HttpResponseBase:
+    place, is_office = request.jurisdiction, isinstance(request.actor, Officer)
+    with translation.override(language):
+        board = _choose_board(request)
+
+    def write(file: IO[bytes], tell: large.Tell) -> None:
+        (scratch := keeper.find_shelf(SHELF)).mkdir(exist_ok=True)
+        with translation.override(language):
+            write_pack(board, cast(BinaryIO, file), limit=limit, scratch=scratch, tell=tell)
+
+    download = large.Download(
+        shelf=f"{large.SHELVES}/{SHELF}",
+        name=large.hash_words(place.pk, request.GET.get("requisito") or "", language, limit),
+        write=write,
+        send=partial(_send_pack, request, board, language),
+        context={"title": _("Minimum requirements"), "back_url": reverse("forum:standards", args=[place.slug])},
+        is_office=is_office,
+        is_spent=lambda: not is_office and rate.is_spent(request, "evidence-packs", most=MOST_PACKS),
+    )
+    return large.answer_download(request, download)
 
 
 def _name_language(code: str) -> str:
@@ -62,7 +87,7 @@ def _write_in_turn(request: Request, language: str, limit: int) -> HttpResponseB
 
 
 def _send_pack(request: Request, board: Board, language: str, file: IO[bytes]) -> HttpResponseBase:
-    size = file.tell()
+    size = file.seek(0, os.SEEK_END)
     file.seek(0)
     words = ("evidencia", board.place.slug, request.GET.get("requisito"), str(board.today), _name_language(language))
     named = answer_file("zip", "-".join(filter(None, words)), b"").headers

@@ -4,20 +4,21 @@ from __future__ import annotations
 
 from typing import Any
 
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.views.decorators.http import require_safe
 
 from tequio.people.queries import Request
 from tequio.people.vocab import Publicity
 from tequio.record import queries as record
-from tequio.reports import exports, policies
+from tequio.reports import policies
 from tequio.reports.lists import REPORTS
 from tequio.reports.models import Edition, Report
 from tequio.reports.queries.documents import name_licence, say_stamp, say_version
 from tequio.reports.queries.reports import find_edition
 from tequio.reports.queries.showing import show_parts
 from tequio.reports.queries.signed import read_signed
+from tequio.reports.views.files import answer_document
 from tequio.reports.views.finding import find_report
 from tequio.web.downloads import answer_file
 from tequio.web.page import canonical, page
@@ -49,12 +50,14 @@ def download_text(request: Request, public_id: str, slug: str) -> HttpResponse:
 
 
 @require_safe
-def download_version(request: Request, public_id: str, number: str, shape: str) -> HttpResponse:
+def download_version(request: Request, public_id: str, number: str, shape: str) -> HttpResponseBase:
     """Hand over a version as a file."""
     report = find_report(request, public_id)
     edition = _need_edition(report, int(number))
-    body = edition.text if shape == "json" else exports.write_file(report, edition.document, shape)
-    return answer_file(shape, f"{report.slug}-v{edition.number}", body)
+    name = f"{report.slug}-v{edition.number}"
+    if shape == "json":
+        return answer_file(shape, name, edition.text)
+    return answer_document(request, report, edition.document, shape, name=name, is_open=True)
 
 
 def _need_edition(report: Report, number: int | None = None) -> Edition:

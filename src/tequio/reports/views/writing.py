@@ -7,7 +7,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
@@ -15,16 +15,16 @@ from django.views.decorators.http import require_POST, require_safe
 from tequio.kit.clock import now
 from tequio.paper.typeset import find_unprintable
 from tequio.people.queries import Request
-from tequio.reports import actions, exports, forms, tasks
+from tequio.reports import actions, forms, tasks
 from tequio.reports.lists import REPORTS
 from tequio.reports.models import Draft
 from tequio.reports.queries import passages
 from tequio.reports.queries.documents import is_news, mark_draft, say_stamp, write_document
 from tequio.reports.queries.reports import find_edition
 from tequio.reports.queries.showing import show_parts
+from tequio.reports.views.files import answer_document
 from tequio.reports.views.finding import find_own_report
 from tequio.reports.vocab import PATIENT_SECONDS
-from tequio.web.downloads import answer_file
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import keep_private, page
 from tequio.web.views.forms import answer_form
@@ -113,10 +113,10 @@ def _need_chapter(request: Request, draft: Draft, key: str) -> passages.Chapter:
 
 @login_required
 @require_safe
-def download_draft(request: Request, public_id: str, shape: str) -> HttpResponse:
+def download_draft(request: Request, public_id: str, shape: str) -> HttpResponseBase:
     """Hand over the draft; a file to edit also has the chapters that wait for words."""
     report = find_own_report(request, public_id)
     if not report.draft.data_on:
         return redirect(report.draft_url)
-    body = exports.write_file(report, write_document(report.draft, with_prompts=shape != "pdf"), shape)
-    return answer_file(shape, f"{report.slug}-borrador", body, is_open=False)
+    document = write_document(report.draft, with_prompts=shape != "pdf")
+    return answer_document(request, report, document, shape, name=f"{report.slug}-borrador", is_open=False)

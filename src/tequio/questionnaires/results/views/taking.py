@@ -1,23 +1,18 @@
-"""All answers as a file: a small one at once, a large one row by row, while a page tells coordination how far it is."""
+"""All answers as a file: a small one at once, a large one row by row, while a page tells how far it is."""
 
 from __future__ import annotations
 
 import os
-import re
 from dataclasses import dataclass
 from functools import partial
-from hashlib import sha256
-from tempfile import TemporaryFile
 from typing import IO
 
 from django.db.models import QuerySet
 from django.http import HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import get_language
-from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from tequio.kit.build import identify_build
 from tequio.people.queries import Request
 from tequio.questionnaires import exports
 from tequio.questionnaires.models import Question, Questionnaire, Response
@@ -26,14 +21,9 @@ from tequio.questionnaires.queries import questionnaires_of, responses_of
 from tequio.questionnaires.results import queries
 from tequio.questionnaires.results.vocab import AT_ONCE, SHELF
 from tequio.questionnaires.vocab import Naming
-from tequio.web import excel, keeper
+from tequio.web import excel, large
 from tequio.web.downloads import answer_file, describe_table
-from tequio.web.page import keep_private, page
-from tequio.web.problems import Unavailable, accepts_page
 from tequio.web.turns import wait_for_turn
-
-# In an address: which state of the answers somebody waits for, while more arrive; and that they watch it.
-_COPY, _WATCHING = "copia", "avance"
 
 
 @dataclass(frozen=True)
@@ -61,10 +51,7 @@ def take_responses(request: Request, public_id: str, form: str) -> HttpResponseB
         return _send_small(request, wish)
     if form == "csv" and f"{excel.WORD}=xlsx" in request.META["QUERY_STRING"]:
         return redirect("questionnaires:responses", request.jurisdiction.slug, public_id, "xlsx")
-    if may_manage and accepts_page(request):
-        return _take_kept(request, wish)
-    wish.write(file := TemporaryFile())  # noqa: SIM115 - whoever sends it closes it
-    return _send_large(request, wish, file)
+    return _take_kept(request, wish, may_manage=may_manage)
 
 
 def _read_wish(request: Request, public_id: str, shape: str, *, may_manage: bool) -> _Wish:
@@ -90,34 +77,22 @@ def _name_answer(request: Request, wish: _Wish, body: str | bytes) -> HttpRespon
 def _send_large(request: Request, wish: _Wish, file: IO[bytes]) -> HttpResponseBase:
     size = file.seek(0, os.SEEK_END)
     file.seek(0)
-    headers = {**_name_answer(request, wish, b"").headers, "Content-Length": str(size)}
+    headers = {"Cache-Control": "no-store", **_name_answer(request, wish, b"").headers, "Content-Length": str(size)}
     return StreamingHttpResponse(wait_for_turn(file, size), headers=headers)
 
 
-def _take_kept(request: Request, wish: _Wish) -> HttpResponseBase:
-    """Hand over a file that is written, or have it written and tell how far that is."""
-    copy, state = _choose_copy(request, wish)
-    if _WATCHING not in request.GET and (file := copy.open()):
-        return _send_large(request, wish, file)
-    if copy.has_failed:
-        raise Unavailable(_("The file could not be written"), _("Try again in a minute."))
-    if not copy.is_whole and copy.count_written() is None and (turn := keeper.take_turn(copy.shelf, is_office=True)):
-        keeper.begin_copy(copy, wish.write, turn)
-    written, is_whole = copy.count_written(), copy.is_whole
-    again = f"{request.path}?{_COPY}={state}" + ("" if is_whole else f"&{_WATCHING}=1")
-    told = {"questionnaire": wish.asked, "total": wish.total, "written": written, "is_whole": is_whole, "again": again}
-    answer = keep_private(page(request, "questionnaires/results/writing.html", status=202, **told))
-    answer["Refresh"] = f"{int(not is_whole)}; url={again}"
-    return answer
-
-
-def _choose_copy(request: Request, wish: _Wish) -> tuple[keeper.Copy, str]:
-    """Return the file that somebody waits for, unless answers were merged or erased since; else that of all now."""
-    shelf, revision = f"{SHELF}/{wish.asked.public_id}", str(queries.snapshot_of(wish.asked).revision)
-    name = f"{wish.shape}{get_language()}"
-    if re.fullmatch("[0-9a-f]{24}", state := request.GET.get(_COPY, "")):
-        copy = keeper.Copy(revision, name + state, shelf)
-        if copy.count_written() is not None or copy.is_whole or copy.has_failed:
-            return copy, state
-    state = sha256(repr((identify_build(), wish.total, wish.named)).encode()).hexdigest()[:24]
-    return keeper.Copy(revision, name + state, shelf), state
+def _take_kept(request: Request, wish: _Wish, *, may_manage: bool) -> HttpResponseBase:
+    """Hand over a file that is written, or have it written. Whoever reads only some answers has a file of those."""
+    shown = None if may_manage else list(wish.responses.values_list("pk", flat=True))
+    download = large.Download(
+        shelf=f"{SHELF}/{wish.asked.public_id}",
+        name=large.hash_words(wish.shape, get_language(), shown),
+        state=large.hash_words(large.states.ask(), wish.total, wish.named),
+        mark=lambda: str(queries.snapshot_of(wish.asked).revision),
+        write=wish.write,
+        send=partial(_send_large, request, wish),
+        template="questionnaires/results/writing.html",
+        context={"questionnaire": wish.asked, "total": wish.total},
+        is_office=may_manage,
+    )
+    return large.answer_download(request, download)

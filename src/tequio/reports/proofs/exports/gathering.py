@@ -21,6 +21,7 @@ from tequio.reports.proofs.vocab import MEGABYTE, MOST_MEGABYTES
 from tequio.tlog import bundle
 from tequio.tlog.checkpoint import Checkpoint
 from tequio.tlog.note import Note
+from tequio.web.large import Tell, count_off
 from tequio.web.stranger import Stranger
 
 RECORD = "record.zip"
@@ -80,10 +81,10 @@ def prove_board(board: Board) -> Proven | None:
     return Proven(packed.getvalue(), stated, holds, record.entries_of(*subjects).count())
 
 
-def gather_files(board: Board, folder: Path, room: int) -> dict[str, Item]:
+def gather_files(board: Board, folder: Path, room: int, tell: Tell = int) -> dict[str, Item]:
     """Fetch the files of a board, each once, while they fit in so many bytes; one that is not public is not named."""
     stranger, found, spent = Stranger(), {}, 0
-    for number, (address, stem) in enumerate(_list_wanted(board).items()):
+    for number, (address, stem) in enumerate(count_off(_list_wanted(board).items(), tell, 90)):
         if room <= _PER_FILE or spent > 2 * MOST_MEGABYTES * MEGABYTE:  # also what does not fit had to be written
             found[address] = Item(address, why=_("It does not fit."))
         elif item := _fetch_file(stranger, address, stem, folder / str(number), room - _PER_FILE):

@@ -12,19 +12,20 @@ from tequio.forum.standards.queries import Board
 from tequio.reports.proofs.exports.gathering import RECORD, gather_files, prove_board
 from tequio.reports.proofs.exports.index import SUMS, Index, write_index_pdf, write_page
 from tequio.tlog import bundle
+from tequio.web.large import Tell
 
 _STYLE = Path(__file__).with_name("style.css")
 _SPARE = 50_000  # bytes for the ZIP's own list, and for what the index says of the files
 
 
-def write_pack(board: Board, target: BinaryIO, *, limit: int, scratch: Path) -> None:
+def write_pack(board: Board, target: BinaryIO, *, limit: int, scratch: Path, tell: Tell = int) -> None:
     """Write the pack of a board in at most so many bytes: its index, then the record, then the files that fit."""
     proven = prove_board(board)
     bare = _write_texts(Index(board, {}, proven, has_record=True, limit=limit))
     room = limit - limit // 100 - _SPARE - sum(map(len, bare.values()))  # what cannot be compressed grows a little
     record = {RECORD: proven.content} if proven and len(proven.content) <= room else {}
     with TemporaryDirectory(dir=scratch) as folder:
-        items = gather_files(board, Path(folder), room - sum(map(len, record.values())))
+        items = gather_files(board, Path(folder), room - sum(map(len, record.values())), tell)
         index = Index(board, items, proven, bool(record), limit)
         bundle.write_zip(_lay_out(index, _write_texts(index) | record), target)
 
