@@ -103,11 +103,12 @@ def _is_answering(port: int, address: str) -> bool:
 
 def _find_web(pid: int) -> int:
     """Return the web process of `tequio serve`: the largest child of its web server."""
-    (server,) = [one for one in _list_children(pid) if Path(f"/proc/{one}/comm").read_text() == "tequio-web\n"]
-    return max(_list_children(server), key=lambda one: Server(0, one).megabytes_held())
+    (server,) = [one for one in list_children(pid) if Path(f"/proc/{one}/comm").read_text() == "tequio-web\n"]
+    return max(list_children(server), key=lambda one: Server(0, one).megabytes_held())
 
 
-def _list_children(pid: int) -> list[int]:
+def list_children(pid: int) -> list[int]:
+    """Return the processes that one has started."""
     found = []
     for told in Path("/proc").glob("[0-9]*/stat"):
         try:

@@ -29,6 +29,7 @@ from tequio.jobs.queries import Row
 from tequio.jobs.vocab import APART, BEAT, KILLED, KILLS, LONG, MAIL, POSTPONED, SILENCE, Patience, Postponed
 from tequio.kit import ids
 from tequio.kit.clock import now
+from tequio.kit.memory import release_memory
 from tequio.kit.renames import present_address
 
 log = logging.getLogger("tequio.jobs")
@@ -282,6 +283,8 @@ class _Loop:
                     close_old_connections()
             except DatabaseError as error:
                 log.info("the queue %s waits for the database: %s", queue, error)
+        if queue in LONG:
+            release_memory()
 
     def interrupt_late(self) -> bool:
         if time.monotonic() >= self.interrupt_at and threading.current_thread() in self.threads.values():

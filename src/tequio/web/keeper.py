@@ -23,6 +23,7 @@ from django.conf import settings
 from django.db import connection
 from django.utils import timezone, translation
 
+from tequio.kit.memory import release_memory
 from tequio.kit.policy import Refused
 
 log = logging.getLogger("tequio.web")
@@ -138,6 +139,7 @@ def _fill_copy(copy: Copy, write: Writer, turn: IO[bytes], count: IO[bytes]) -> 
         finally:
             part.unlink(missing_ok=True)
             copy.find_path("count").unlink(missing_ok=True)
+    release_memory()
 
 
 def sweep_copies(taken_back: str, shelf: str = MATRICES, seconds: int = KEPT_SECONDS) -> None:

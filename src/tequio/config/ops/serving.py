@@ -33,6 +33,7 @@ from django.utils.translation import gettext as _
 
 from tequio.config.given import hosts, logs
 from tequio.jobs import worker
+from tequio.kit.memory import limit_spare_memory, release_memory
 from tequio.kit.policy import Refused
 from tequio.record import cli as record
 
@@ -113,8 +114,10 @@ def read_addresses() -> None:
 def _load_site() -> None:
     """Load all that the children share. It must start no thread: what is forked loses them."""
     gc.disable()
+    limit_spare_memory()
     read_addresses()
     import_module("tequio.config.wsgi")  # ends by leaving all of it out of the search for rubbish
+    release_memory()
 
 
 def _require_free_port(site: Site) -> None:
