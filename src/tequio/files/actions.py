@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-from django.conf import settings
 from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
@@ -24,11 +24,21 @@ from tequio.files.events import (
     SharingDecided,
     UploadHeld,
 )
+from tequio.files.examining import (
+    examine_ahead as examine_ahead,
+)
+from tequio.files.examining import (
+    examine_first as examine_first,
+)
+from tequio.files.examining import (
+    examine_upload,
+    receive_upload,
+)
 from tequio.files.models import Blob, File, Screening
 from tequio.files.screening.finding import Screened
 from tequio.files.screening.scans import find_scans
 from tequio.files.sniff import names
-from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Consent, Licence, Sharing
+from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Cause, Consent, Licence, Sharing
 from tequio.kit import ids, text
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
@@ -66,12 +76,12 @@ def keep_file(
     _check_description(title=title, credit=credit, licence=licence, dated_on=dated_on, at=at)
     name = names.tidy(upload.name or "")
     with storage.incoming() as received, storage.incoming() as copy:
-        _receive_upload(upload, received)
+        receive_upload(upload, received)
         kind = sniff.identify(name, received.file)
         if consent or (consent is not None and (has_pictures or kind.media_type.startswith("image/"))):
             _check_consent(consent)
-        found = screening.screen(kind, received.path, lists_people=lists_people)
-        found, shown = publiccopy.make_screened(kind, received.file, found)
+        found, shown = examine_upload(upload, kind, received)
+        found = replace(found, cause=Cause.PEOPLE) if lists_people and not found.cause else found
         copy.write(shown)
         # Bytes first, then rows: a crash or a failed transaction leaves bytes without a row, swept after a day.
         original, public = _place_blob(received, kind), _place_blob(copy, kind)
@@ -118,7 +128,7 @@ def hold_upload(*, upload: UploadedFile[bytes], actor: Actor, at: datetime, tena
     """
     require(policies.can_keep_file(actor))
     with storage.incoming() as received:
-        _receive_upload(upload, received)
+        receive_upload(upload, received)
         received.place()
     audit(
         UploadHeld(tenant=tenant or record.urn("site", record.site()), subject=actor.handle, size=received.size),
@@ -337,22 +347,6 @@ def _check_description(*, title: str, credit: str, licence: str, dated_on: date 
 def _check_consent(consent: str) -> None:
     if consent not in Consent.values:
         raise Refused("consent", _("Say whether the people in the picture agreed. If they did not, leave it out."))
-
-
-def _receive_upload(upload: UploadedFile[bytes], received: storage.Incoming) -> None:
-    """Write an upload to the disk while counting and hashing it."""
-    upload.seek(0)
-    for chunk in upload.chunks():
-        received.write(chunk)
-        if received.size > settings.FILES_LIMIT:
-            limit = {"limit": settings.FILES_LIMIT // (1024 * 1024)}
-            too_large = _("The file is larger than %(limit)s MB. Reduce its pictures or divide it in parts.")
-            raise Refused("upload", too_large % limit)
-    received.flush()
-    if received.size == 0:
-        raise Refused("upload", _("The file is empty. Check that you chose the right one."))
-    if upload.size is not None and upload.size != received.size:
-        raise Refused("upload", _("The upload was cut short. Send the file again."))
 
 
 def _place_blob(incoming: storage.Incoming, kind: sniff.Kind) -> Blob:

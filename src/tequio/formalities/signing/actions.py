@@ -149,6 +149,7 @@ def take_signed_pdf(*, signatory: Signatory, pdf: bytes, actor: Actor, at: datet
     return line
 
 
+@files.examine_first
 @transaction.atomic
 def add_scan(
     *,

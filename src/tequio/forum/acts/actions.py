@@ -10,7 +10,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.actions import keep_file
+from tequio.files.actions import examine_first, keep_file
 from tequio.files.models import File
 from tequio.files.vocab import Licence
 from tequio.formalities.correspondence import actions as correspondence
@@ -131,6 +131,7 @@ def keep_paper_act(*, session: Session, file: File, legal_basis: str = "", actor
     return _publish_paper(act, file, actor, at, tidy(legal_basis).strip())
 
 
+@examine_first
 @transaction.atomic
 def bring_paper_act(*, session: Session, upload: UploadedFile[bytes], actor: Actor, at: datetime) -> Act:
     """Keep the file of an act that was signed on paper, and publish it as the act: both, or nothing."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from django.db import transaction
+from django.db import connection, transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
@@ -13,6 +13,7 @@ from tequio.people import policies, queries
 from tequio.people.actions.institutions import _lock_institution
 from tequio.people.events import InstitutionRemoved, PostRemoved, UnlistedRemoved
 from tequio.people.models import Institution, Post
+from tequio.people.queries.institutions import is_pointed_at
 from tequio.record.actions import audit, record
 
 
@@ -31,7 +32,7 @@ def remove_institution(*, institution: Institution, actor: Actor, at: datetime) 
     posts.update(merged_into=None)
     posts.delete()
     urn, is_listed = gone.urn, gone.is_listed
-    gone.delete()
+    _delete_institution(gone)
     if is_listed:
         record(InstitutionRemoved(tenant=place, subject=place, institution=urn), actor=actor, at=at)
     else:
@@ -56,6 +57,15 @@ def remove_post(*, post: Post, actor: Actor, at: datetime) -> None:
         record(PostRemoved(tenant=place, subject=place, institution=body.urn, post=urn), actor=actor, at=at)
     else:
         audit(UnlistedRemoved(tenant=place, subject=place, thing=urn), actor=actor, at=at)
+
+
+def _delete_institution(gone: Institution) -> None:
+    """Django asks a hundred tables one by one, and undoing an import removes many institutions in one transaction."""
+    if is_pointed_at(gone):
+        gone.delete()
+        return
+    with connection.cursor() as cursor:
+        cursor.execute("DELETE FROM people_institution WHERE id = %s", [gone.pk])
 
 
 def _check_unused(thing: Institution | Post) -> None:

@@ -6,8 +6,10 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime
 from functools import cached_property
+from itertools import compress
 from typing import Any
 
+from django.db import connection
 from django.db.models import CASCADE, ForeignKey, Model, Prefetch, Q, QuerySet
 from django.db.models.fields.reverse_related import ForeignObjectRel
 from django.urls import reverse
@@ -231,12 +233,37 @@ def _link_to_change(one: Any, column: str) -> Link:
 
 def _rows_naming(kind: type[Model], things: Iterable[Model]) -> Iterator[tuple[str, QuerySet[Any]]]:
     """Yield each column that points at some rows, and what names them there; what is erased with them is not asked."""
-    for relation in kind._meta.get_fields(include_hidden=True):
-        if not isinstance(relation, ForeignObjectRel) or relation.related_model._meta.auto_created:
-            continue
-        if relation.on_delete is not CASCADE:
-            rows = relation.related_model._base_manager.filter(**{f"{relation.field.name}__in": things})
-            yield relation.field.name, _find_wholes(rows)
+    keys = [one.pk for one in things]
+    relations = [
+        one
+        for one in kind._meta.get_fields(include_hidden=True)
+        if isinstance(one, ForeignObjectRel)
+        and not one.related_model._meta.auto_created
+        and one.on_delete is not CASCADE
+    ]
+    for relation in compress(relations, _probe_columns(relations, keys)) if keys else ():
+        rows = relation.related_model._base_manager.filter(**{f"{relation.field.name}__in": keys})
+        yield relation.field.name, _find_wholes(rows)
+
+
+def is_pointed_at(institution: Institution) -> bool:
+    """Tell whether any row at all names an institution, also one that would be deleted with it."""
+    relations = [one for one in Institution._meta.get_fields(include_hidden=True) if isinstance(one, ForeignObjectRel)]
+    return any(_probe_columns(relations, [institution.pk]))
+
+
+def _probe_columns(relations: Iterable[ForeignObjectRel], keys: list[int]) -> Iterable[bool]:
+    """Tell of each relation whether it names any of some keys. Written out: the ORM takes seconds for so many."""
+    quote, listed, asked = connection.ops.quote_name, ", ".join(f"{key:d}" for key in keys), []
+    for one in relations:
+        fields: list[Any] = [one.field]
+        if one.many_to_many:  # between institutions both of its columns are asked: a yes too many does no harm
+            fields = [key for key in fields[0].remote_field.through._meta.fields if key.related_model is one.model]
+        where = " OR ".join(f"{quote(field.column)} IN ({listed})" for field in fields)
+        asked.append(f"EXISTS (SELECT 1 FROM {quote(fields[0].model._meta.db_table)} WHERE {where})")  # noqa: S608
+    with connection.cursor() as cursor:
+        cursor.execute(f"SELECT {', '.join(asked)}")
+        return [bool(found) for found in cursor.fetchone()]
 
 
 def _find_wholes(rows: QuerySet[Any]) -> QuerySet[Any]:

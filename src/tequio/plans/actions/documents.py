@@ -27,6 +27,7 @@ from tequio.plans.actions.leftovers import keep_leftovers
 from tequio.plans.actions.plans import open_plan
 from tequio.plans.models import ActionPlan, Commitment, ImportedDocument
 from tequio.plans.papers.matrix import read_own_upload
+from tequio.plans.papers.received import Received
 from tequio.plans.papers.workbook import describe_faults
 from tequio.record.actions import audit
 
@@ -35,53 +36,60 @@ ALREADY = _("This document was imported before, with these same bytes: nothing w
 MOST_LINES = 20_000  # the preview shows every line: a million of them would take the server's memory
 
 
-@transaction.atomic
 def keep_document(
     *, jurisdiction: Jurisdiction, body: bytes, name: str, actor: Actor, at: datetime
 ) -> ImportedDocument:
     """Keep an uploaded document, private and whole, so that it can be previewed; the same bytes are kept once.
 
     Raises Refused if it is empty, above 5 MB or MOST_LINES, cannot be read, or was imported before.
+    The file is read before the transaction begins.
     """
     require(policies.can_import(actor, jurisdiction))
     account = _describe_upload(body, name)
-    # The lock on the place makes two uploads of the same bytes take turns.
-    Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
-    digest = hashlib.sha256(body).hexdigest()
-    twin = ImportedDocument.objects.filter(jurisdiction=jurisdiction, sha256=digest).first()
-    if twin:
-        if twin.confirmed_at:
-            raise Refused("document", ALREADY)
-        require(policies.can_confirm_document(actor, twin))
-        return twin
-    kept = ImportedDocument.objects.create(
-        jurisdiction=jurisdiction,
-        name=" ".join(name.split())[:200] or "documento.txt",
-        sha256=digest,
-        account=account,
-        body=body,
-        office=actor.handle,
-        uploaded_at=at,
-    )
-    audit(
-        events.DocumentKept(tenant=jurisdiction.urn, subject=jurisdiction.urn, sha256=kept.sha256), actor=actor, at=at
-    )
-    return kept
+    with transaction.atomic():
+        # The lock on the place makes two uploads of the same bytes take turns.
+        Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+        digest = hashlib.sha256(body).hexdigest()
+        twin = ImportedDocument.objects.filter(jurisdiction=jurisdiction, sha256=digest).first()
+        if twin:
+            if twin.confirmed_at:
+                raise Refused("document", ALREADY)
+            require(policies.can_confirm_document(actor, twin))
+            return twin
+        kept = ImportedDocument.objects.create(
+            jurisdiction=jurisdiction,
+            name=" ".join(name.split())[:200] or "documento.txt",
+            sha256=digest,
+            account=account,
+            body=body,
+            office=actor.handle,
+            uploaded_at=at,
+        )
+        audit(
+            events.DocumentKept(tenant=jurisdiction.urn, subject=jurisdiction.urn, sha256=kept.sha256),
+            actor=actor,
+            at=at,
+        )
+        return kept
 
 
-@transaction.atomic
 def change_layout(*, document: ImportedDocument, layout: Layout, actor: Actor, at: datetime) -> ImportedDocument:
-    """Store how a waiting matrix is read: its preview shows that, and confirming it writes that."""
-    document = _lock_document(document)
+    """Store how a waiting matrix is read: its preview shows that, and confirming it writes that.
+
+    The file is read before the transaction begins.
+    """
     require(policies.can_confirm_document(actor, document))
-    document.account = _describe_upload(bytes(document.body), document.name, layout)
-    document.save(update_fields=["account"])
-    place = document.jurisdiction.urn
-    audit(events.DocumentLayoutChanged(tenant=place, subject=place), actor=actor, at=at)
-    return document
+    account = _describe_upload(bytes(document.body), document.name, layout)
+    with transaction.atomic():
+        document = _lock_document(document)
+        require(policies.can_confirm_document(actor, document))
+        document.account = account
+        document.save(update_fields=["account"])
+        place = document.jurisdiction.urn
+        audit(events.DocumentLayoutChanged(tenant=place, subject=place), actor=actor, at=at)
+        return document
 
 
-@transaction.atomic
 def confirm_document(
     *, document: ImportedDocument, plan: ActionPlan | Mapping[str, Any], actor: Actor, at: datetime
 ) -> list[Commitment]:
@@ -89,32 +97,38 @@ def confirm_document(
 
     `plan` is one that exists, or what open_plan takes for a new one. Whoever confirms it for an institution is its
     author. Raises Refused if the document says no commitment, or if its plan is of another place.
+    The file is read before the transaction begins.
     """
-    shown, document = document.account.get("layout"), _lock_document(document)
     require(policies.can_confirm_document(actor, document))
-    if shown != document.account.get("layout"):
-        raise Refused(None, _("Somebody changed how the columns are read. Open the preview again before you confirm."))
-    if not isinstance(plan, ActionPlan):
-        plan = open_plan(jurisdiction=document.jurisdiction, values=plan, actor=actor, at=at)
-    if plan.jurisdiction_id != document.jurisdiction_id:
-        raise Refused("plan", _("Choose a plan of the same place."))
-    made = _write_commitments(document, plan, actor, at)
-    if isinstance(actor, Officer):
-        own = Commitment.objects.filter(pk__in=[one.pk for one in made], author=None)
-        own.update(author=actor.institution_id)
-    document.confirmed_at = at
-    document.plan = plan
-    document.formats = _read_formats(document, made)
-    document.save()
-    document.commitments.set(made)
-    trace = events.DocumentConfirmed(
-        tenant=plan.jurisdiction.urn,
-        subject=plan.urn,
-        commitments=len(made),
-        after={"document": document.sha256, "commitments": [one.urn for one in made]},
-    )
-    audit(trace, actor=actor, at=at)
-    return made
+    read = read_own_upload(bytes(document.body)) or queries.read_document(document)
+    with transaction.atomic():
+        shown, document = document.account.get("layout"), _lock_document(document)
+        require(policies.can_confirm_document(actor, document))
+        if shown != document.account.get("layout"):
+            raise Refused(
+                None, _("Somebody changed how the columns are read. Open the preview again before you confirm.")
+            )
+        if not isinstance(plan, ActionPlan):
+            plan = open_plan(jurisdiction=document.jurisdiction, values=plan, actor=actor, at=at)
+        if plan.jurisdiction_id != document.jurisdiction_id:
+            raise Refused("plan", _("Choose a plan of the same place."))
+        made = _write_commitments(document, read, plan, actor, at)
+        if isinstance(actor, Officer):
+            own = Commitment.objects.filter(pk__in=[one.pk for one in made], author=None)
+            own.update(author=actor.institution_id)
+        document.confirmed_at = at
+        document.plan = plan
+        document.formats = _read_formats(document, read, made)
+        document.save()
+        document.commitments.set(made)
+        trace = events.DocumentConfirmed(
+            tenant=plan.jurisdiction.urn,
+            subject=plan.urn,
+            commitments=len(made),
+            after={"document": document.sha256, "commitments": [one.urn for one in made]},
+        )
+        audit(trace, actor=actor, at=at)
+        return made
 
 
 @transaction.atomic
@@ -134,13 +148,11 @@ def _lock_document(document: ImportedDocument) -> ImportedDocument:
     return ImportedDocument.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=document.pk)
 
 
-def _read_formats(document: ImportedDocument, made: Sequence[Commitment]) -> list[dict[str, Any]]:
+def _read_formats(
+    document: ImportedDocument, read: Received | recognise.Reading, made: Sequence[Commitment]
+) -> list[dict[str, Any]]:
     """Return the questions of the indicator formats that came with each axis, with the words that the document says."""
-    drafts = (
-        recognise.read(bytes(document.body), document.name).drafts
-        if "layout" not in document.account and read_own_upload(bytes(document.body)) is None
-        else ()
-    )
+    drafts = read.drafts if isinstance(read, recognise.Reading) and "layout" not in document.account else ()
     return [
         {
             "commitment": one.public_id,
@@ -186,16 +198,16 @@ def _describe_upload(body: bytes, name: str, layout: Layout | None = None) -> di
     return {"template": reading.template or "", "commitments": len(reading.drafts) + bool(reading.roadmap), **counts}
 
 
-def _write_commitments(document: ImportedDocument, plan: ActionPlan, actor: Actor, at: datetime) -> list[Commitment]:
+def _write_commitments(
+    document: ImportedDocument, reading: Received | recognise.Reading, plan: ActionPlan, actor: Actor, at: datetime
+) -> list[Commitment]:
     """Write what a document says: to the last value where it is a form or workbook of ours, else as understood."""
-    own = read_own_upload(bytes(document.body))
-    if own is not None:
-        if own.faults:
-            raise Refused(None, describe_faults(own.faults))
-        made = [rebuild_commitment(said, plan=plan, actor=actor, at=at) for said in own.contents]
-        comments = [said.comments for said in own.contents]
+    if isinstance(reading, Received):
+        if reading.faults:
+            raise Refused(None, describe_faults(reading.faults))
+        made = [rebuild_commitment(said, plan=plan, actor=actor, at=at) for said in reading.contents]
+        comments = [said.comments for said in reading.contents]
     else:
-        reading = queries.read_document(document)
         if reading.matrix and not reading.drafts:
             raise Refused(None, f"{document.name}: {reading.findings[0].sentence}")
         made = [build_commitment(draft, reading.findings, plan=plan, actor=actor, at=at) for draft in reading.drafts]

@@ -74,6 +74,7 @@ def change_application(
     return application
 
 
+@files.examine_first
 @transaction.atomic
 def attach_evidence(
     *,

@@ -13,6 +13,7 @@ from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import find_cited_file, write_address
 from tequio.evidence import checks
 from tequio.evidence.vocab import EvidenceState
+from tequio.files.actions import examine_first
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.plans.models import Milestone
@@ -31,6 +32,7 @@ from tequio.tracking.models import Evidence, Review, Standing
 from tequio.tracking.vocab import Cause, Status
 
 
+@examine_first
 @transaction.atomic
 def submit_evidence(
     *,

@@ -12,6 +12,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
+from tequio.files.actions import examine_ahead
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Denied, Refused, require
 from tequio.plans.models import Milestone
@@ -85,6 +86,8 @@ def report_statuses(
     refused: dict[str, Refused] = {}
     kept: list[Standing] = []
     for one in reports:
+        for upload in filter(None, (piece.upload for piece in one.evidence)):
+            examine_ahead(upload)
         try:
             kept.append(_keep_row(one, is_rehearsal, actor=actor, at=at))
         except Refused as refusal:

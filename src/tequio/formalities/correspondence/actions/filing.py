@@ -30,6 +30,7 @@ from tequio.people.queries import Officer
 from tequio.record.actions import audit, record
 
 
+@files.examine_first
 @transaction.atomic
 def register_letter(
     *,
@@ -91,6 +92,7 @@ def change_letter(
     return letter
 
 
+@files.examine_first
 @transaction.atomic
 def attach_file(
     *, letter: Letter, upload: UploadedFile[bytes], title: str = "", is_scan: bool = False, actor: Actor, at: datetime

@@ -76,7 +76,7 @@ class Retelling:
         self.pages: dict[int, list[Paper]] = {}
         self.seated: dict[str, Attendee | None] = {}
 
-    def tell(self) -> Session:
+    def tell(self, original: SimpleUploadedFile) -> Session:
         """Write all of it, and return the session."""
         self._write_agenda()
         self._write_papers()
@@ -91,7 +91,7 @@ class Retelling:
             floor.close_session(**closing)
         else:
             floor.declare_not_held(**closing)
-        self._keep_original()
+        self._keep_original(original)
         self.session.refresh_from_db()
         return self.session
 
@@ -208,9 +208,9 @@ class Retelling:
         if row["came"]:
             self._note_holder(row, holder)
 
-    def _keep_original(self) -> None:
+    def _keep_original(self, original: SimpleUploadedFile) -> None:
         file = keep_file(
-            upload=SimpleUploadedFile(self.brought.name, bytes(self.brought.data)),
+            upload=original,
             title=str(self.session),
             credit=self.brought.body.name[:CREDIT_LENGTH],
             licence=Licence.OFFICIAL_TEXT,

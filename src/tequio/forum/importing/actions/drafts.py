@@ -8,9 +8,11 @@ from datetime import datetime
 from pathlib import PurePath
 from typing import Any
 
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from tequio.files.actions import examine_ahead
 from tequio.forum.importing import events, policies, queries
 from tequio.forum.importing.actions._retelling import Retelling
 from tequio.forum.importing.models import BroughtAct
@@ -24,26 +26,27 @@ from tequio.planreader.acts.source import NoAct
 from tequio.record.actions import audit
 
 
-@transaction.atomic
 def bring_act(*, body: Body, data: bytes, name: str, actor: Actor, at: datetime) -> BroughtAct:
     """Keep the file of an act for its review; the same file again is the same one, imported or not.
 
     Raises Refused, with the cause, where no act can be read in it.
+    The file is read before the transaction begins.
     """
     require(policies.can_bring_acts(actor, body))
     try:
         kind = read_act(data).document.kind
     except NoAct as no:
         raise Refused("document", no.reason) from None
-    Body.objects.select_for_update().get(pk=body.pk)
-    digest = hashlib.sha256(data).hexdigest()
-    if twin := queries.brought_acts().filter(body=body, sha256=digest).first():
-        return twin
-    stem = " ".join(PurePath(tidy(name)).stem.split())[:150] or "acta"
-    name = f"{stem}.{'txt' if kind == 'text' else kind}"
-    brought = BroughtAct.objects.create(body=body, name=name, sha256=digest, data=data, brought_at=at)
-    audit(events.ActBrought(**_name_body(body), sha256=digest), actor=actor, at=at)
-    return brought
+    with transaction.atomic():
+        Body.objects.select_for_update().get(pk=body.pk)
+        digest = hashlib.sha256(data).hexdigest()
+        if twin := queries.brought_acts().filter(body=body, sha256=digest).first():
+            return twin
+        stem = " ".join(PurePath(tidy(name)).stem.split())[:150] or "acta"
+        name = f"{stem}.{'txt' if kind == 'text' else kind}"
+        brought = BroughtAct.objects.create(body=body, name=name, sha256=digest, data=data, brought_at=at)
+        audit(events.ActBrought(**_name_body(body), sha256=digest), actor=actor, at=at)
+        return brought
 
 
 @transaction.atomic
@@ -56,22 +59,26 @@ def save_review(*, brought: BroughtAct, typed: Mapping[str, str], actor: Actor, 
     audit(events.ReviewSaved(**_name_body(brought.body)), actor=actor, at=at)
 
 
-@transaction.atomic
 def import_act(*, brought: BroughtAct, values: Mapping[str, Any], actor: Actor, at: datetime) -> Session:
     """Publish the session that a reviewed act tells of, whole or not at all, with the file as its act.
 
     `values` are those of `forms.ReviewForm`, and the rows of each of vocab.TABLES. Raises Refused where the body's
     seats or rules contradict them; the field of a row is named "<table>-<row>-<field>".
+    The file is read before the transaction begins.
     """
-    brought = _lock_brought(brought)
     require(policies.can_import_act(actor, brought))
-    if queries.find_twin(brought.body, values["on"], values["opens"]):
-        raise Refused("on", _("This body has a session on that day at that hour already."))
-    session = Retelling(brought, values, {"actor": actor, "at": at}).tell()
-    brought.session, brought.data, brought.typed, brought.name = session, b"", {}, ""
-    brought.save()
-    audit(events.ActImported(**_name_body(brought.body), session=session.urn), actor=actor, at=at)
-    return session
+    original = SimpleUploadedFile(brought.name, bytes(brought.data))
+    examine_ahead(original)
+    with transaction.atomic():
+        brought = _lock_brought(brought)
+        require(policies.can_import_act(actor, brought))
+        if queries.find_twin(brought.body, values["on"], values["opens"]):
+            raise Refused("on", _("This body has a session on that day at that hour already."))
+        session = Retelling(brought, values, {"actor": actor, "at": at}).tell(original)
+        brought.session, brought.data, brought.typed, brought.name = session, b"", {}, ""
+        brought.save()
+        audit(events.ActImported(**_name_body(brought.body), session=session.urn), actor=actor, at=at)
+        return session
 
 
 @transaction.atomic

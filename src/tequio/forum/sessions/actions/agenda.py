@@ -13,7 +13,7 @@ from django.db.models import Q
 from django.urls import is_valid_path
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.actions import keep_file
+from tequio.files.actions import examine_first, keep_file
 from tequio.files.models import File
 from tequio.files.vocab import CREDIT_LENGTH, Licence
 from tequio.formalities.correspondence.models import Letter
@@ -129,6 +129,7 @@ def remove_item(*, item: Item, reason: str = "", actor: Actor, at: datetime) -> 
     _state_change(session, Change.WITHDRAWN, item=item, reason=reason, actor=actor, at=at)
 
 
+@examine_first
 @transaction.atomic
 def add_paper(
     *,

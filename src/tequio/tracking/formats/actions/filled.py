@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence import checks
 from tequio.evidence.vocab import EvidenceState
+from tequio.files.actions import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
@@ -43,6 +44,7 @@ def submit_format(*, filled: FilledFormat, actor: Actor, at: datetime) -> Filled
     return filled
 
 
+@examine_first
 @transaction.atomic
 def prove_indicator(
     *,
