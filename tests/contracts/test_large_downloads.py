@@ -10,6 +10,7 @@ import pytest
 from django.test import Client
 from openpyxl import load_workbook
 
+from tequio.catalogue.models import Dataset
 from tequio.kit import clock
 from tequio.plans import actions as plans
 from tequio.plans.queries import sizes
@@ -147,3 +148,14 @@ def test_whoever_waits_reads_why_a_file_is_refused(world, writers, monkeypatch):
     waiting = ask("plans:plan_xlsx", world)
     writers.pop()()
     assert "celda de Excel" in waiting.client.get(follow(waiting).url).text
+
+
+def test_a_browser_watches_the_workbook_of_a_dataset_only_the_first_time(
+    world, writers, monkeypatch, settings, tmp_path
+):
+    settings.COPIES_ROOT = tmp_path / "copies"
+    monkeypatch.setattr("tequio.catalogue.reading.views.downloads._MOST_AT_ONCE", 0)
+    url = f"{Dataset.objects.get(pk=world.dataset.pk).current.get_absolute_url()}datos.xlsx"
+    waiting = Client(headers=BROWSER).get(url)
+    writers.pop()()
+    assert b"".join(follow(follow(waiting))) == b"".join(waiting.client.get(url))

@@ -45,6 +45,7 @@ _LONGEST_WORD = 24
 _ARMS_HEIGHT, _ARMS_WIDTH = 1.7, 5.0
 _WHOLE_PAGE = 3000  # characters, in a column as wide as the page
 _FONTS = Path(font_source_sans_pro.__file__).with_name("files")
+_LONG_PAPER = 200_000  # letters of its data
 _TEMPLATE = Path(__file__).with_name("typst") / "paper.typ"
 
 
@@ -113,7 +114,16 @@ def _run_typst(template: Path, data: str) -> bytes:
     )
     made = compiler.compile(format="pdf", pdf_standards=["ua-1", "a-2a"])
     assert isinstance(made, bytes)  # noqa: S101 - one document makes one file
+    if len(data) > _LONG_PAPER:
+        del compiler
+        _forget_layouts()
     return made
+
+
+def _forget_layouts() -> None:
+    """Typst keeps what it has set until ten more documents were: of a long one, hundreds of megabytes."""
+    for _blank in range(11):
+        typst.Compiler(input=b"", font_paths=_find_fonts()).compile(format="pdf")
 
 
 def paint_drawing(svg: str, width: int, height: int = 0) -> bytes:

@@ -91,6 +91,11 @@ def is_browser(request: HttpRequest) -> bool:
     return accepted == "text/html" or "application/xhtml+xml" in accepted
 
 
+def is_watching(request: HttpRequest) -> bool:
+    """Tell whether the page of progress asks, which is told that the file is ready before it gets it."""
+    return _WATCHING in request.GET
+
+
 def answer_download(request: HttpRequest, download: Download) -> HttpResponseBase:
     """Hand over a file that is written, or have it written. Raises the Refused that its writer raised."""
     # A state that another machine named is taken as it is: what is written now is at least as new.
@@ -99,7 +104,7 @@ def answer_download(request: HttpRequest, download: Download) -> HttpResponseBas
     if FROM_WITHIN in request.META or not (is_browser(request) or download.retry_after):
         return _wait_for_file(request, download, state)
     copy = download.name_copy(state)
-    if _WATCHING not in request.GET and (file := copy.open()):
+    if not is_watching(request) and (file := copy.open()):
         return download.send(file)
     if refusal := _begin_writing(request, download, copy, keeper.begin_copy):
         return refusal

@@ -5,34 +5,55 @@ from __future__ import annotations
 import hashlib
 import json
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
+from typing import Any
 
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.citing import write_source
-from tequio.catalogue.queries.copies import provide_copy
+from tequio.catalogue.queries.copies import copies_folder, provide_copy
 from tequio.catalogue.reading.vocab import JSON, XLSX
 from tequio.kit.table import MARK
 from tequio.tables.query import writing
 from tequio.tables.store import exporting
+from tequio.web.large import Tell
 
 
-def provide_file(version: Version, columns: Sequence[Column], ending: str) -> Path:
+def provide_file(version: Version, columns: Sequence[Column], ending: str, tell: Tell = int) -> Path:
     """Return a version as JSON, as a workbook, or as the CSV that a spreadsheet opens. Raises Unavailable."""
     if ending == JSON:
-        return provide_copy(version, f"rows.{ending}", exporting.write_json)
+        return provide_copy(version, _name_copy(ending), exporting.write_json)
     headings, source = _write_headings(columns), write_source(version) if ending == XLSX else []
 
     def write(parquet: Path, to: Path) -> None:
         with to.open("wb") as file:
             if ending == XLSX:
-                writing.write_xlsx(file, headings, exporting.read_rows(parquet), source)
+                writing.write_xlsx(file, headings, _read_rows(version, parquet, tell), source)
             else:
                 file.write(MARK.encode())
-                writing.write_csv(file, headings, exporting.read_rows(parquet))
+                writing.write_csv(file, headings, _read_rows(version, parquet, tell))
 
+    return provide_copy(version, _name_copy(ending, headings, source), write)
+
+
+def has_file(version: Version, columns: Sequence[Column], ending: str) -> bool:
+    """Tell whether this machine has made that file."""
+    name = _name_copy(ending, _write_headings(columns), write_source(version) if ending == XLSX else [])
+    return (copies_folder(version) / name).exists()
+
+
+def _read_rows(version: Version, parquet: Path, tell: Tell) -> Iterator[Any]:
+    for number, row in enumerate(exporting.read_rows(parquet)):
+        if not number % 1000:
+            tell(95 * number // max(1, version.rows))
+        yield row
+
+
+def _name_copy(ending: str, headings: object = (), source: object = ()) -> str:
+    if ending == JSON:
+        return f"rows.{ending}"
     words = hashlib.sha256(json.dumps([headings, source]).encode()).hexdigest()[:16]  # corrected words: another file
-    return provide_copy(version, f"rows-{words}.{ending}", write)
+    return f"rows-{words}.{ending}"
 
 
 def _write_headings(columns: Sequence[Column]) -> list[str]:
