@@ -15,6 +15,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
 from django.db.models import ManyToOneRel, Q
 
 from tequio.files import screening, storage
+from tequio.files.examining import examine_ahead as examine_ahead
+from tequio.files.examining import examine_first as examine_first
 from tequio.files.models import Blob, File, Screening
 from tequio.files.screening.finding import WHOLE, Screened
 from tequio.files.screening.scans import find_scans

@@ -13,7 +13,6 @@ from collections.abc import Callable
 from contextlib import closing, suppress
 from contextvars import copy_context
 from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
 from threading import Thread
 from time import time
@@ -99,7 +98,7 @@ def begin_copy(copy: Copy, write: Writer, turn: IO[bytes]) -> None:
             _fill_copy(copy, write, turn, count)
 
     if count := _claim_copy(copy, turn):
-        Thread(target=partial(copy_context().run, write_aside), args=(count,), daemon=True).start()
+        Thread(target=copy_context().run, args=(write_aside, count), daemon=True).start()
 
 
 def write_copy(copy: Copy, write: Writer, turn: IO[bytes]) -> None:

@@ -8,19 +8,18 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from tequio.files import actions, screening
+from tequio.files.queries import examine_first
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
-from tequio.people.tests import worlds
 
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(("is_visitor", "order"), [(False, ["search", "act"]), (True, ["act", "search"])])
-def test_an_upload_is_searched_once(monkeypatch, is_visitor, order):
-    worlds.nuevo_leon(now())
+def test_an_upload_is_searched_once(site, monkeypatch, is_visitor, order):
     steps, screen = [], screening.screen
     monkeypatch.setattr(screening, "screen", lambda *given: steps.append("search") or screen(*given))
 
-    @actions.examine_first
+    @examine_first
     def act(*, upload, actor):
         steps.append("act")
         said = {"title": "Lista", "credit": "Cultura", "licence": "cc-by-4.0", "dated_on": None}

@@ -14,7 +14,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
 from tequio.files.models import Blob
-from tequio.files.queries import open_incoming
+from tequio.files.queries import examine_first, open_incoming
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Licence
 from tequio.formalities.signing import events, policies, queries, signer
 from tequio.formalities.signing.models import Instrument, Signatory
@@ -149,7 +149,7 @@ def take_signed_pdf(*, signatory: Signatory, pdf: bytes, actor: Actor, at: datet
     return line
 
 
-@files.examine_first
+@examine_first
 @transaction.atomic
 def add_scan(
     *,

@@ -10,8 +10,9 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.actions import examine_first, keep_file
+from tequio.files.actions import keep_file
 from tequio.files.models import File
+from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.formalities.correspondence import actions as correspondence
 from tequio.formalities.signing import actions as signing

@@ -70,7 +70,7 @@ def keep_document(
             actor=actor,
             at=at,
         )
-        return kept
+    return kept
 
 
 def change_layout(*, document: ImportedDocument, layout: Layout, actor: Actor, at: datetime) -> ImportedDocument:
@@ -87,7 +87,7 @@ def change_layout(*, document: ImportedDocument, layout: Layout, actor: Actor, a
         document.save(update_fields=["account"])
         place = document.jurisdiction.urn
         audit(events.DocumentLayoutChanged(tenant=place, subject=place), actor=actor, at=at)
-        return document
+    return document
 
 
 def confirm_document(
@@ -128,7 +128,7 @@ def confirm_document(
             after={"document": document.sha256, "commitments": [one.urn for one in made]},
         )
         audit(trace, actor=actor, at=at)
-        return made
+    return made
 
 
 @transaction.atomic

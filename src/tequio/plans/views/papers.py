@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from typing import Any
 
 from django.contrib import messages
 from django.db.models import OuterRef, Q, QuerySet
@@ -78,7 +79,7 @@ def plan_pdf(request: Request, public_id: str, slug: str) -> HttpResponseBase:
 def _answer_plan(request: Request, public_id: str, slug: str, make: Callable[..., HttpResponse]) -> HttpResponseBase:
     plans = queries.plans_of(request.jurisdiction, request.actor).select_related("jurisdiction__form_rules")
     steps = queries.count_steps(Q(commitment__plan=OuterRef("pk")))
-    found = get_object_or_404(plans.annotate(steps=steps), public_id=public_id)
+    found: Any = get_object_or_404(plans.annotate(steps=steps), public_id=public_id)
     if moved := canonical(request, found, slug):
         return moved
     is_large = queries.are_many(found.steps)

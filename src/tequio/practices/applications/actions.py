@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence.checks import check_address
 from tequio.files import actions as files
+from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Refused, require
@@ -74,7 +75,7 @@ def change_application(
     return application
 
 
-@files.examine_first
+@examine_first
 @transaction.atomic
 def attach_evidence(
     *,

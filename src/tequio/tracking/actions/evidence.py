@@ -13,7 +13,7 @@ from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import find_cited_file, write_address
 from tequio.evidence import checks
 from tequio.evidence.vocab import EvidenceState
-from tequio.files.actions import examine_first
+from tequio.files.queries import examine_first
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.plans.models import Milestone

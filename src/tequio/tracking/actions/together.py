@@ -12,7 +12,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.actions import examine_ahead
+from tequio.files.queries import examine_ahead
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Denied, Refused, require
 from tequio.plans.models import Milestone

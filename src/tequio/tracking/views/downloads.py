@@ -50,7 +50,7 @@ def _answer_plan(
     plans = plans_of(request.jurisdiction, request.actor).annotate(
         steps=count_steps(Q(commitment__plan=OuterRef("pk")))
     )
-    found = get_object_or_404(plans, public_id=public_id)
+    found: Any = get_object_or_404(plans, public_id=public_id)
     return canonical(request, found, slug) or large.answer_by_size(
         request,
         partial(make, found),

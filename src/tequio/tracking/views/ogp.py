@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.db.models import OuterRef, Q, QuerySet, Subquery
 from django.http import HttpResponse, HttpResponseBase
 
@@ -38,10 +40,7 @@ def _hand_over_ogp(request: Request, name: str, form: str, rows: QuerySet[Commit
         "plan", "order", "pk"
     )
     place, base = request.jurisdiction, request.build_absolute_uri("/").rstrip("/")
-    published = Publication.objects.filter(plan=OuterRef("pk"), kind=PublicationKind.PUBLISHED)
-    first = Subquery(published.order_by("at").values("at")[:1])
-    steps = count_steps(Q(commitment__plan=OuterRef("pk")))
-    made = ActionPlan.objects.filter(pk__in=rows.values("plan")).values("pk", first=first, steps=steps)
+    made = _measure_plans(rows)
     years = {one["pk"]: place.day_of(one["first"]).year for one in made if one["first"]}
 
     def make(tell: large.Tell) -> HttpResponse:
@@ -50,3 +49,11 @@ def _hand_over_ogp(request: Request, name: str, form: str, rows: QuerySet[Commit
 
     is_large = are_many(sum(one["steps"] for one in made) // 4)  # it has a row for each commitment only
     return large.answer_by_size(request, make, is_large=is_large, title=place.name, back_url=f"/{place.slug}/")
+
+
+def _measure_plans(rows: QuerySet[Commitment]) -> Any:
+    """Return when the plan of each commitment was first published, and its number of milestones."""
+    published = Publication.objects.filter(plan=OuterRef("pk"), kind=PublicationKind.PUBLISHED)
+    first = Subquery(published.order_by("at").values("at")[:1])
+    steps = count_steps(Q(commitment__plan=OuterRef("pk")))
+    return ActionPlan.objects.filter(pk__in=rows.values("plan")).values("pk", first=first, steps=steps)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from django.db.models import Q
 from django.http import HttpResponse, HttpResponseBase
@@ -27,7 +28,7 @@ def institution_steps(request: Request, public_id: str, slug: str, form: str) ->
     rows = Institution.objects.listed().select_related("jurisdiction", "merged_into__jurisdiction")
     named = Party.objects.filter(institution__public_id=public_id).values("commitment")
     counted = rows.annotate(steps=count_steps(Q(commitment__in=named)))
-    asked = get_object_or_404(counted, public_id=public_id, jurisdiction=request.jurisdiction)
+    asked: Any = get_object_or_404(counted, public_id=public_id, jurisdiction=request.jurisdiction)
     found = asked.current
     if request.path != (address := steps_address(found, form)):
         return redirect(address)

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
 from tequio.files.models import File
+from tequio.files.queries import examine_first
 from tequio.files.vocab import CREDIT_LENGTH, Licence
 from tequio.formalities.correspondence import events, policies, queries
 from tequio.formalities.correspondence.actions._keeping import _fill_letter, _lock_letter, _state_change, _take_words
@@ -30,7 +31,7 @@ from tequio.people.queries import Officer
 from tequio.record.actions import audit, record
 
 
-@files.examine_first
+@examine_first
 @transaction.atomic
 def register_letter(
     *,
@@ -92,7 +93,7 @@ def change_letter(
     return letter
 
 
-@files.examine_first
+@examine_first
 @transaction.atomic
 def attach_file(
     *, letter: Letter, upload: UploadedFile[bytes], title: str = "", is_scan: bool = False, actor: Actor, at: datetime

@@ -12,7 +12,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from tequio.files.actions import examine_ahead
+from tequio.files.queries import examine_ahead
 from tequio.forum.importing import events, policies, queries
 from tequio.forum.importing.actions._retelling import Retelling
 from tequio.forum.importing.models import BroughtAct
@@ -46,7 +46,7 @@ def bring_act(*, body: Body, data: bytes, name: str, actor: Actor, at: datetime)
         name = f"{stem}.{'txt' if kind == 'text' else kind}"
         brought = BroughtAct.objects.create(body=body, name=name, sha256=digest, data=data, brought_at=at)
         audit(events.ActBrought(**_name_body(body), sha256=digest), actor=actor, at=at)
-        return brought
+    return brought
 
 
 @transaction.atomic
@@ -78,7 +78,7 @@ def import_act(*, brought: BroughtAct, values: Mapping[str, Any], actor: Actor, 
         brought.session, brought.data, brought.typed, brought.name = session, b"", {}, ""
         brought.save()
         audit(events.ActImported(**_name_body(brought.body), session=session.urn), actor=actor, at=at)
-        return session
+    return session
 
 
 @transaction.atomic

@@ -13,8 +13,9 @@ from django.db.models import Q
 from django.urls import is_valid_path
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.actions import examine_first, keep_file
+from tequio.files.actions import keep_file
 from tequio.files.models import File
+from tequio.files.queries import examine_first
 from tequio.files.vocab import CREDIT_LENGTH, Licence
 from tequio.formalities.correspondence.models import Letter
 from tequio.forum.sessions import policies, queries

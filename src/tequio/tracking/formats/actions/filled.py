@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence import checks
 from tequio.evidence.vocab import EvidenceState
-from tequio.files.actions import examine_first
+from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
