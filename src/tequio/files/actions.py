@@ -24,16 +24,7 @@ from tequio.files.events import (
     SharingDecided,
     UploadHeld,
 )
-from tequio.files.examining import (
-    examine_ahead as examine_ahead,
-)
-from tequio.files.examining import (
-    examine_first as examine_first,
-)
-from tequio.files.examining import (
-    examine_upload,
-    receive_upload,
-)
+from tequio.files.examining import examine_upload, receive_upload
 from tequio.files.models import Blob, File, Screening
 from tequio.files.screening.finding import Screened
 from tequio.files.screening.scans import find_scans

@@ -78,7 +78,6 @@ def change_layout(*, document: ImportedDocument, layout: Layout, actor: Actor, a
 
     The file is read before the transaction begins.
     """
-    require(policies.can_confirm_document(actor, document))
     account = _describe_upload(bytes(document.body), document.name, layout)
     with transaction.atomic():
         document = _lock_document(document)
@@ -99,7 +98,6 @@ def confirm_document(
     author. Raises Refused if the document says no commitment, or if its plan is of another place.
     The file is read before the transaction begins.
     """
-    require(policies.can_confirm_document(actor, document))
     read = read_own_upload(bytes(document.body)) or queries.read_document(document)
     with transaction.atomic():
         shown, document = document.account.get("layout"), _lock_document(document)
