@@ -95,7 +95,10 @@ print(list(queries.Row.objects.exclude(status="SUCCESSFUL").values_list("queue_n
         worker.send_signal(signal.SIGTERM)
         gate.touch()
 
-        assert (worker.communicate(timeout=HANG)[0].strip(), worker.returncode) == (str([("heavy", "READY", [])] * 2), 0)
+        assert (worker.communicate(timeout=HANG)[0].strip(), worker.returncode) == (
+            str([("heavy", "READY", [])] * 2),
+            0,
+        )
     assert words(diary) == ["began"] * 5 + ["ended"] * 4
 
 
