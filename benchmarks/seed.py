@@ -23,7 +23,10 @@ def main(plans: int) -> None:
     from django.core.management import call_command
     from django.db import transaction
 
-    call_command("migrate", interactive=False, verbosity=0)
+    from tequio.config.ops import building
+
+    if not building.build():
+        call_command("migrate", interactive=False, verbosity=0)
     call_command("createcachetable", verbosity=0)
     call_command("collectstatic", interactive=False, verbosity=0)
     if plans:

@@ -14,10 +14,11 @@ from tequio.kit import dependencies
 from tequio.kit.cache import LONGEST, Results
 from tequio.web.head import TRACKERS, is_for_everybody
 from tequio.web.page import let_frame
+from tequio.web.rate import FROM_WITHIN
 
 AT_MOST = LONGEST
 _MARKS = ("_csp_", "xframe_")  # the attributes by which decorators ask for another content policy
-_PARTICULAR = ("HTTP_AUTHORIZATION", "HTTP_RANGE", "HTTP_TUS_RESUMABLE")
+_PARTICULAR = ("HTTP_AUTHORIZATION", "HTTP_RANGE", "HTTP_TUS_RESUMABLE", FROM_WITHIN)
 
 
 class RecordCacheMiddleware:
@@ -59,6 +60,7 @@ class RecordCacheMiddleware:
         """Answer before the page is made, where nothing changed."""
         is_public = is_for_everybody(request) and request.resolver_match.namespace and not request.session.session_key
         if not is_public or any(one in request.META for one in _PARTICULAR):
+            dependencies.forbid_caching()
             return None
         results, key = request.cache_entry = Results(), _make_key(request)
         if (kept := results.get(key)) is None:

@@ -22,6 +22,7 @@ from django.conf import settings
 from django.db import connection
 from django.utils import timezone, translation
 
+from tequio.kit import dependencies
 from tequio.kit.memory import release_memory
 from tequio.kit.policy import Refused
 
@@ -94,7 +95,7 @@ def begin_copy(copy: Copy, write: Writer, turn: IO[bytes]) -> None:
     language, zone = translation.get_language(), timezone.get_current_timezone()
 
     def write_aside(count: IO[bytes]) -> None:
-        with closing(connection), translation.override(language), timezone.override(zone):
+        with closing(connection), dependencies.ignore(), translation.override(language), timezone.override(zone):
             _fill_copy(copy, write, turn, count)
 
     if count := _claim_copy(copy, turn):

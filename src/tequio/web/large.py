@@ -21,6 +21,7 @@ from django.utils.crypto import constant_time_compare, salted_hmac
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from tequio.kit.dependencies import forbid_caching
 from tequio.kit.policy import Refused
 from tequio.kit.slot import Slot
 from tequio.web import excel, keeper
@@ -98,6 +99,7 @@ def is_watching(request: HttpRequest) -> bool:
 
 def answer_download(request: HttpRequest, download: Download) -> HttpResponseBase:
     """Hand over a file that is written, or have it written. Raises the Refused that its writer raised."""
+    forbid_caching()
     # A state that another machine named is taken as it is: what is written now is at least as new.
     asked = request.GET.get(_COPY, "")
     state = asked if download.is_pinned and constant_time_compare(asked, _sign(asked[:16])) else download.state
