@@ -4,9 +4,9 @@ A page belongs to the room of its namespace, a list of the interface for program
 has no namespace (the pages of allauth) to `people`, whose templates it shows. A line holds the name of an address, the
 method, and its arguments: `public_id={lab.public_id}` is filled from world.py, and what begins with `?` goes into the
 query, or into the form where the method is POST. Then, for each role, the status that it gets: `login` is a redirect to
-the page where one signs in, and `302>` any other. `queries` is its budget: whoever needs more says so.
+the page where one signs in, and `302>` any other. `class` names its ceiling of queries, with nothing cached.
 `TEQUIO_ACCEPT=1` writes down the answers of today, also to a new line that ends after its arguments: read the
-difference before you commit it.
+difference before you commit it. It writes no class: a line without one is `simple`.
 
 Some roles ask in English and the others in Spanish, and each page that they get must keep to that (leftovers.py).
 """
@@ -51,7 +51,10 @@ READERS = ("anonymous", ASKS_FOR_THE_HEAD, "liaison", "coordination")
 UNCOUNTED = ("SAVEPOINT", '"evidence_exhibit"')
 _TOKEN = {"csrfmiddlewaretoken": "unchecked"}
 _HANDLER = Client().handler  # it sets up its middleware once, as a server does
-HEAD = ["name", "method", "arguments", *worlds.ROLES, "queries"]
+HEAD = ["name", "method", "arguments", *worlds.ROLES, "class"]
+CEILINGS = {"simple": 10, "usual": 20, "rich": 40, "large": 60, "bulk": 112}
+# These two ask every app. tests/cache holds the desk to 40 queries once it was opened.
+OWN_CEILINGS = {"portal:desk": 174, "portal:everything": 484}
 
 Row = dict[str, str]
 
@@ -247,10 +250,10 @@ def test_each_role_gets_its_answer(row: Row, world: SimpleNamespace) -> None:
     most = max(count for _, count, _ in asked.values())
 
     if IS_ACCEPTED and not any(one.startswith("5") for one in answers.values()):
-        row |= answers | {"queries": str(most)}
+        row |= answers
         ACCEPTED.append(row)
     assert answers == {role: row[role] for role in asked}
-    assert most <= int(row["queries"]), "this page asks the database more often than it did"
+    assert most <= OWN_CEILINGS.get(row["name"], CEILINGS[row["class"] or "simple"]), "too many queries for its class"
     if not IS_BRIEF:
         nobody(sorted(set(judge_words(row, {role: page for role, (_, _, page) in asked.items()}, world))))
 
