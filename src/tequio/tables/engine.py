@@ -7,6 +7,7 @@ import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from threading import Event, Thread
 
 import duckdb
@@ -14,6 +15,7 @@ import duckdb
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
 
+Readable = Path | duckdb.DuckDBPyConnection
 MEMORY = ":memory:"
 _BLOCK, _LEAST_BLOCK = 262_144, 16_384  # bytes: the largest that DuckDB knows, and the smallest
 _VECTOR, _GROUP = 2_048, 122_880  # rows that it handles at once, and that it stores together
@@ -54,6 +56,19 @@ def open_database(
         raise
     finally:
         connection.close()
+
+
+@contextmanager
+def read_database(database: Readable) -> Iterator[duckdb.DuckDBPyConnection]:
+    """Open a database to read it, unless it is open: opening takes longer than all that a small table is asked."""
+    if isinstance(database, duckdb.DuckDBPyConnection):
+        yield database
+        return
+    with (
+        TemporaryDirectory(prefix="tequio-data-") as scratch,
+        open_database(database, scratch=Path(scratch), read_only=True) as connection,
+    ):
+        yield connection
 
 
 def _refuse_for_room(error: duckdb.Error, limits: Limits) -> Unreadable | None:

@@ -19,6 +19,7 @@ _SPANISH = frozenset("áéíóúüñÁÉÍÓÚÜÑ¿¡ºª°")
 _ALSO = frozenset("€“”‘’–—…•«»·´²³½¼¾×÷§©®ç\u00a0")
 # Latin letters and punctuation in UTF-8: bytes that stand side by side in no other encoding.
 _SURELY_UTF8 = re.compile(rb"[\xc2\xc3][\x80-\xbf]|\xe2[\x80-\x84][\x80-\xbf]")
+_BEYOND_ASCII = re.compile(r"[^\x00-\x7f]")
 _ESCAPED = re.compile("[\udc80-\udcff]")
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
@@ -83,9 +84,8 @@ def guess_encoding(lines: Iterable[bytes]) -> Encoding:
 def score(text: str) -> int:
     """Tell how much like Spanish the letters beyond ASCII are; more is better."""
     total = 0
-    for before, letter in zip(" " + text, text, strict=False):
-        if letter.isascii():
-            continue
+    for found in _BEYOND_ASCII.finditer(f" {text}"):
+        before, letter = found.string[found.start() - 1], found[0]
         if letter in _SPANISH:
             # “MÈXICO” in one reading is “MÉXICO” in another: inside a word, an accent keeps the case of its neighbour.
             total += 1 if letter.isupper() == before.isupper() or not before.isalpha() else -1

@@ -108,15 +108,17 @@ def prepare_version(
         tell("writing")
         source = "" if screened.is_treated else asked.source or files.hash_file(file)
         version = publish(screened.table, screened.found, into, source=source)
-    hashes, columns = _finish_files(version, into)
+    hashes = _finish_files(version, into)
+    with engine.read_database(version.database) as opened:
+        columns = _tell_columns(version, opened)
+        if not any(one["role"] == KEY for one in columns):
+            repeated = find_repeated_key(opened, [one["name"] for one in columns])
+            version = replace(version, findings=(*version.findings, *repeated))
+        preview = [list(map(_cell_text, row)) for row in opened.execute(f"FROM data LIMIT {_PREVIEW}").fetchall()]
     key = list(asked.key) or [one["name"] for one in columns if one["role"] == KEY]
-    if not any(one["role"] == KEY for one in columns):
-        repeated = find_repeated_key(version.database, [one["name"] for one in columns])
-        version = replace(version, findings=(*version.findings, *repeated))
     tell("comparing")
     changes, examples = compare_versions(before, version.database, key) if before else ({}, [])
     report |= _tell_findings(findings, screened, version.findings)
-    preview = [list(map(_cell_text, row)) for row in _read_rows(version.database, f"FROM data LIMIT {_PREVIEW}")]
     report |= {"preview": preview, "changes": changes, "changed": examples}
     told = _tell_quality(screened, version, decided, len(held.table.columns))
     return Prepared(into, version.id, source, version.rows, hashes, columns, told, changes, report)
@@ -177,19 +179,22 @@ def _tell_screening(held: checked.Held, screened: Screened, decided: Decisions) 
     return told | ({"problem": mending.say_in_both(screened.problem)} if screened.problem else {})
 
 
-def _finish_files(version: Version, into: Path) -> tuple[dict[str, str], list[dict[str, Any]]]:
-    """Write the CSV of a version; return the hashes of its files, and its columns."""
+def _finish_files(version: Version, into: Path) -> dict[str, str]:
+    """Write the CSV of a version; return the hashes of its files."""
     as_csv(version.database, into / "version.csv", has_t=True)
     files.place_file(into / "version.csv", into / f"{version.id}.csv")
     hashes = {one: files.hash_file(into / f"{version.id}.{one}") for one in ("csv", "rows.parquet", "cells.parquet")}
-    summaries = summarise_columns(version.database)
-    roles = find_roles(version.database, [one.name for one in version.columns])
-    columns = [
+    return {"parquet": version.id, **hashes}
+
+
+def _tell_columns(version: Version, opened: engine.Readable) -> list[dict[str, Any]]:
+    summaries = summarise_columns(opened)
+    roles = find_roles(opened, [one.name for one in version.columns])
+    return [
         {"name": one.name, "kind": str(one.kind), "type": one.type}
         | {"role": roles.get(one.name, ""), "summary": summaries[one.name]}
         for one in version.columns
     ]
-    return {"parquet": version.id, **hashes}, columns
 
 
 def _tell_scores(screened: Screened, unread: int = 0) -> list[dict[str, Any]]:

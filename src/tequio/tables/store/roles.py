@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from tequio.kit.tongue import ngettext
 from tequio.tables import engine
@@ -36,13 +34,10 @@ _ROLES = (
 _SEXES = "bool_or(regexp_matches(lower(CAST({cell} AS VARCHAR)), '^(mujer|hombre|fem|masc|male|[fhm]$)'))"
 
 
-def find_roles(database: Path, columns: Sequence[str]) -> dict[str, str]:
+def find_roles(database: engine.Readable, columns: Sequence[str]) -> dict[str, str]:
     """Return the role of each column of a version that has an evident one."""
     roles: dict[str, str] = {}
-    with (
-        TemporaryDirectory(prefix="tequio-data-") as scratch,
-        engine.open_database(database, scratch=Path(scratch), read_only=True) as connection,
-    ):
+    with engine.read_database(database) as connection:
         for role, called, proof in _ROLES:
             for name in (one for one in columns if one not in roles and re.search(called, words(one))):
                 asked = f"{proof} AND {_SEXES}" if role == "sex" and "sex" not in words(name) else proof
@@ -54,16 +49,13 @@ def find_roles(database: Path, columns: Sequence[str]) -> dict[str, str]:
     return {name: role for name, role in roles.items() if role not in lone}
 
 
-def find_repeated_key(database: Path, columns: Sequence[str]) -> list[Finding]:
+def find_repeated_key(database: engine.Readable, columns: Sequence[str]) -> list[Finding]:
     """Of a version without a key, warn of the first column that is called like one and nearly is."""
     says = ngettext(
         "Column “%(column)s” seems to tell the rows apart, but 1 row repeats the value of another.",
         "Column “%(column)s” seems to tell the rows apart, but %(n)s rows repeat the value of another.",
     )
-    with (
-        TemporaryDirectory(prefix="tequio-data-") as scratch,
-        engine.open_database(database, scratch=Path(scratch), read_only=True) as connection,
-    ):
+    with engine.read_database(database) as connection:
         for name in (one for one in columns if re.search(_KEY_NAMES, words(one))):
             cell = engine.quote_name(name)
             ((filled, distinct),) = connection.execute(

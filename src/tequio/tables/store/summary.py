@@ -15,8 +15,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from itertools import count, pairwise
-from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any
 
 import duckdb
@@ -37,13 +35,10 @@ _SHAPES_AT_ONCE = 16
 Span = tuple[Any, Any]
 
 
-def summarise_columns(database: Path) -> dict[str, dict[str, Any]]:
+def summarise_columns(database: engine.Readable) -> dict[str, dict[str, Any]]:
     """Return plain JSON by the name of each column."""
     found: dict[str, dict[str, Any]] = {}
-    with (
-        TemporaryDirectory(prefix="tequio-data-") as scratch,
-        engine.open_database(database, scratch=Path(scratch), read_only=True) as connection,
-    ):
+    with engine.read_database(database) as connection:
         columns = [(str(one[0]), str(one[1])) for one in connection.execute("DESCRIBE data").fetchall()]
         first = max(_FEWEST_ROWS, _FIRST_CELLS // len(columns))
         for at in range(0, len(columns), _TOGETHER):
