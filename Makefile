@@ -4,6 +4,13 @@ PYTHON ?= $(shell /usr/bin/python3.11 -c "import ensurepip" 2>/dev/null && echo 
 VENV := .venv
 BIN := $(VENV)/bin
 STAMP := $(VENV)/.ready
+SITE_STAMP := $(VENV)/.site
+# Python compiles what it imports, once: some shells forbid it to keep that, and every start would pay.
+KEEP_BYTECODE := PYTHONDONTWRITEBYTECODE=
+INSTALL := $(KEEP_BYTECODE) UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python
+# The wheel of pip that Python brings, or Debian for it. It only fetches uv: to install it first would take longer than that.
+FIND_PIP := import ensurepip, glob, sysconfig; folders = sysconfig.get_config_var("WHEEL_PKG_DIR"), ensurepip.__path__[0] + "/_bundled"; \
+	print(next(wheel for one in folders for wheel in glob.glob(f"{one}/pip-*.whl")))
 COMPILE := UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11
 # mypy does not wait for workers that start so slowly.
 LINT_WHEN_IDLE = MYPY_NUM_WORKERS=0 nice -n 19 $(MAKE) --no-print-directory -k lint types
@@ -16,34 +23,41 @@ help: ## List the commands
 
 venv: $(STAMP) ## Make the virtual environment with the pinned dependencies
 
-# By pip, not python: without python3-venv, Debian leaves an environment that has only the latter.
-$(BIN)/pip:
+$(BIN)/uv:
 	@$(PYTHON) -c "import ensurepip" 2>/dev/null || { test "$$(id -u)" = 0 && echo "Installing python3-venv…" && apt-get -qq update && \
 		DEBIAN_FRONTEND=noninteractive apt-get -qq -y install python3-venv >/dev/null; } || \
 		{ echo "Python 3.11 or later with venv is missing. On Debian, as root: apt-get install python3-venv" >&2; exit 1; }
-	@$(PYTHON) -m venv $(VENV)
+	@$(PYTHON) -m venv --without-pip $(VENV)
+	@$(PYTHON) -m zipfile -e "$$($(PYTHON) -c '$(FIND_PIP)')" $(VENV)/pip
+	@PYTHONPATH=$(VENV)/pip $(BIN)/python -m pip install -q --disable-pip-version-check --require-hashes -r requirements/uv.txt
+	@rm -r $(VENV)/pip
 
-$(STAMP): requirements/dev.txt pyproject.toml build_catalogue.py build_look.py $(CATALOGUES) | $(BIN)/pip
-	@echo "Installing the pinned packages in $(VENV)/…" >&2
-	@$(BIN)/python -c "import uv" 2>/dev/null || $(BIN)/pip install -q --require-hashes -r requirements/uv.txt
-	@# What a site runs is compiled, as pip leaves it: a shell may forbid Python to keep that, and every start would pay.
-	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --require-hashes --compile-bytecode -r requirements/base.txt
-	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --require-hashes -r requirements/dev.txt
+$(SITE_STAMP): requirements/base.txt requirements/build.txt pyproject.toml build_catalogue.py build_look.py $(CATALOGUES) | $(BIN)/uv
+	@echo "Installing what a site needs in $(VENV)/…" >&2
+	@$(INSTALL) --require-hashes -r requirements/base.txt -r requirements/build.txt
+	@$(INSTALL) --no-deps --no-build-isolation -e .
+	@touch $@
+
+$(STAMP): requirements/dev.txt $(SITE_STAMP)
+	@echo "Installing what the tests need in $(VENV)/…" >&2
+	@# What a site runs is compiled, as pip leaves it, before the other packages come.
+	@test -e $@ || $(BIN)/python -m compileall -qq -j 0 $(VENV)/lib || true
+	@$(INSTALL) --require-hashes -r requirements/dev.txt
 	@$(BIN)/python -m compileall -q -j 0 -x /tests/ src/tequio
-	@UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python --no-deps --no-build-isolation -e .
 	@touch $@
 
 pins: ## Pin what pyproject.toml declares, with hashes; versions stay (ARGS="-P django" upgrades one)
 	@$(COMPILE) $(ARGS) pyproject.toml --all-extras --group dev -o requirements/dev.txt
 	@$(COMPILE) pyproject.toml --extra postgres --extra s3 -c requirements/dev.txt --no-annotate -o requirements/base.txt
+	@$(COMPILE) --group build -c requirements/dev.txt --no-annotate -o requirements/build.txt
 	@$(COMPILE) $(ARGS) --group ckan --no-emit-package psycopg2 --no-emit-package mypy -o requirements/ckan.txt
 	@echo uv | $(COMPILE) -c requirements/dev.txt - -o requirements/uv.txt
 
-demo: venv ## Set up the demo and serve it at http://127.0.0.1:8000 (ARGS=--no-serve stops before serving)
-	@$(BIN)/tequio demo $(ARGS)
+demo: $(SITE_STAMP) ## Set up the demo and serve it at http://127.0.0.1:8000 (ARGS=--no-serve stops before serving)
+	@$(KEEP_BYTECODE) $(BIN)/tequio demo $(ARGS)
 
-serve: venv ## Serve this installation: web and worker in one command
-	@$(BIN)/tequio serve $(ARGS)
+serve: $(SITE_STAMP) ## Serve this installation: web and worker in one command
+	@$(KEEP_BYTECODE) $(BIN)/tequio serve $(ARGS)
 
 test: venv ## Run the quick tests: some minutes, on SQLite, without root (ARGS go to pytest)
 	@$(BIN)/python tests/run.py $(ARGS)

@@ -1,12 +1,13 @@
 """Compile the gettext catalogues, and build the look, when a wheel or an editable install is built."""
 
+import gc
 import json
 import runpy
+import struct
 from pathlib import Path
 from typing import Any
 
 from babel.messages.catalog import Catalog
-from babel.messages.mofile import write_mo
 from babel.messages.pofile import read_po
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
@@ -31,12 +32,27 @@ def compile_catalogues(package: Path = PACKAGE) -> list[Path]:
     for language, whole in languages.items():
         target = package / "locale" / language / "LC_MESSAGES" / "django.mo"
         target.parent.mkdir(parents=True, exist_ok=True)
-        with target.open("wb") as handle:
-            write_mo(handle, whole)
+        target.write_bytes(pack_catalogue(whole))
         written.append(target)
     if "es" in languages:
         write_messages(package / "locale" / "messages.json", languages["es"], rooms)
     return written
+
+
+def pack_catalogue(catalogue: Catalog) -> bytes:
+    """Return a .mo file. Babel's own writer copies all the text again for each message, which takes seconds."""
+    pairs = []
+    for one in catalogue:
+        if one.string and not (one.id and one.fuzzy):
+            ids, said = (one.id, one.string) if one.pluralizable else ([one.id], [one.string])
+            key = (f"{one.context}\x04" if one.context else "") + "\0".join(ids)
+            pairs.append((key.encode(), "\0".join(text or ids[min(n, 1)] for n, text in enumerate(said)).encode()))
+    texts = [text for side in zip(*sorted(pairs), strict=True) for text in side]
+    numbers, offset = [0x950412DE, 0, len(pairs), 28, 28 + 8 * len(pairs), 0, 0], 28 + 16 * len(pairs)
+    for text in texts:
+        numbers += [len(text), offset]
+        offset += len(text) + 1
+    return struct.pack(f"<{len(numbers)}I", *numbers) + b"\0".join([*texts, b""])
 
 
 def write_messages(target: Path, spanish: Catalog, rooms: dict[tuple[Any, Any], list[str]]) -> None:
@@ -51,6 +67,7 @@ def write_messages(target: Path, spanish: Catalog, rooms: dict[tuple[Any, Any], 
 
 def build_all() -> None:
     """Make every file that the package has and the repository has not."""
+    gc.set_threshold(1_000_000)  # fonts and catalogues are millions of objects, all in use
     compile_catalogues()
     runpy.run_path(str(Path(__file__).with_name("build_look.py")))["build_look"]()  # a hook's folder is on no path
 

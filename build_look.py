@@ -1,6 +1,7 @@
 """Cut the fonts, draw the sharing picture and take MapLibre when the package is built (decision 0024)."""
 
 import shutil
+from functools import cache
 from hashlib import sha256
 from importlib.metadata import distribution
 from io import BytesIO
@@ -55,16 +56,26 @@ FACES = {
 }
 
 
-def cut_font(face: Face, flavor: str | None = "woff2") -> bytes:
-    """Return a font of one weight, with its copyright, its licence and only the characters that are asked for."""
-    font = TTFont(face.source, recalcTimestamp=False)
+@cache
+def _keep_characters(source: bytes, characters: str) -> bytes:
+    font = TTFont(BytesIO(source), recalcTimestamp=False)
     features = ["ccmp", "kern", "mark", "mkmk", "tnum"]
     cutter = subset.Subsetter(subset.Options(layout_features=features, hinting=False, name_IDs=[*range(7), 13, 14]))
-    cutter.populate(unicodes=subset.parse_unicodes(face.characters))
+    cutter.populate(unicodes=subset.parse_unicodes(characters))
     cutter.subset(font)
+    font.save(written := BytesIO())
+    return written.getvalue()
+
+
+def cut_font(face: Face) -> bytes:
+    """Return a font of one weight, with its copyright, its licence and only the characters that are asked for."""
+    source = face.source.read_bytes()
+    if face.source == TEXT:  # to read the whole font takes longest: once for its four files
+        source = _keep_characters(source, f"{COMMON},{LATIN}")
+    font = TTFont(BytesIO(_keep_characters(source, face.characters)), recalcTimestamp=False)
     instantiateVariableFont(font, face.axes, inplace=True)
     del font["STAT"]
-    font.flavor = flavor
+    font.flavor = "woff2"
     font.save(written := BytesIO())
     return written.getvalue()
 
@@ -107,8 +118,10 @@ def build_look(folder: Path = BUILT) -> None:
         (folder / f"{name}.woff2").write_bytes(cut_font(face))
     shutil.copy(fontpkg_noto_sans.ROOT / "LICENSE", folder / "OFL-noto-sans.txt")
     shutil.copy(fontpkg_bricolage_grotesque.ROOT / "LICENSE", folder / "OFL-bricolage-grotesque.txt")
-    heading = cut_font(FACES["heading"], flavor=None)
+    font = TTFont(folder / "heading.woff2")
+    font.flavor = None
+    font.save(heading := BytesIO())
     for language, words in WORDS.items():
-        draw_picture(*words, heading).save(folder / f"share-{language}.png", optimize=True)
+        draw_picture(*words, heading.getvalue()).save(folder / f"share-{language}.png", optimize=True)
     take_maplibre(folder)
     stamp.write_text(sources)

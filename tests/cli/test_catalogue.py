@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import gettext
 import json
+from io import BytesIO
 from pathlib import Path
 
 import allauth
 import pytest
 from babel.messages.catalog import Catalog
+from babel.messages.mofile import write_mo
 
-from build_catalogue import compile_catalogues
+from build_catalogue import compile_catalogues, pack_catalogue
 from tequio.config.languages.compiling import MESSAGES
 from tests import catalogue
 
@@ -118,6 +120,19 @@ def test_a_build_puts_the_words_of_all_rooms_into_one_file(tmp_path: Path) -> No
     assert compile_catalogues(tmp_path) == [tmp_path / "locale" / "es" / "LC_MESSAGES" / "django.mo"]
     spanish = gettext.translation("django", tmp_path / "locale", ["es"])
     assert [spanish.gettext(word) for word in ("Save", "Plan", "Office")] == ["Guardar", "Plan", "Oficina"]
+
+
+def test_a_packed_catalogue_says_what_one_of_babel_says() -> None:
+    words = catalogue_with(Save="Guardar", Year="Año", Lacking="")
+    words.add("Published", "Publicada", context="session")
+    words.add(("day", "days"), ("día", "días"))
+    words.add(("hour", "hours"), ("hora", ""))
+    words.add("Doubtful", "Dudoso", flags=["fuzzy"])
+    write_mo(theirs := BytesIO(), words)
+
+    read = [gettext.GNUTranslations(BytesIO(one)) for one in (pack_catalogue(words), theirs.getvalue())]
+
+    assert vars(read[0])["_catalog"] == vars(read[1])["_catalog"]
 
 
 def test_writing_twice_gives_the_same_bytes_with_two_plural_forms_and_no_line_numbers(room: Path) -> None:

@@ -96,7 +96,7 @@ def test_the_readme_from_a_clone(server: Container) -> None:
 def test_make_sets_up_all_that_the_demo_and_the_tests_need(server: Container) -> None:
     demo, test = name_blocks("README.md")["make"].splitlines()
     server.run("apt-get update && apt-get install git make curl\ngit clone file:///opt/origin clone", online=True)
-    server.run("cd clone\nmake venv", online=True)
+    server.run("cd clone\nmake .venv/.site", online=True)
     server.run(f"cd clone\n{demo} ARGS=--no-serve")
     start_unit(server, "cd clone", demo)
     assert "Guanajuato" in read_page(server, LOCAL)

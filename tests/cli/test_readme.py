@@ -88,6 +88,7 @@ def test_a_clone_installs_with_exactly_the_tested_versions(tmp_path: Path, envir
     base, dev = (read_pins((ROOT / "requirements" / name).read_text()) for name in ("base.txt", "dev.txt"))
     assert read_pins(frozen) == base
     assert base < dev
+    assert read_pins((ROOT / "requirements" / "build.txt").read_text()) < dev
     check_site(clone, environment)
 
 
