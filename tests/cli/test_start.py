@@ -10,6 +10,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.cli.installation import Installation
+
 pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 
 _CHECK = """
@@ -45,6 +47,21 @@ def test_a_site_starts_without_the_libraries_that_write_office_files_and_calenda
 
     assert "tequio.paper.spreadsheet" in loaded
     assert not loaded & {"docx", "icalendar", "openpyxl"}
+
+
+def test_doctor_asks_no_slot_and_loads_none(tmp_path: Path) -> None:
+    site = Installation(tmp_path / "home")
+    site.run(
+        "init", "--site=valle", "--name=Valle", "--slug=va", "--level=state", "--institution=C", "--email=a@b.example"
+    )
+    script = f"from tequio.kit.slot import Slot\ndel Slot.ask, Slot.ask_lazily\n{_CHECK}"
+
+    done = subprocess.run(
+        [sys.executable, "-c", script, "doctor"], capture_output=True, text=True, env=site.environment
+    )
+
+    assert "valle" in done.stdout, done.stderr
+    assert not set(done.stderr.split()) & {"ninja", "tequio.config.slots", "tequio.planreader.recognise"}
 
 
 @pytest.mark.parametrize(

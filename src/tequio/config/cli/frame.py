@@ -66,7 +66,7 @@ def command(
     def add(function: Callable[P, int | None]) -> Callable[P, None]:
         @wraps(function)
         def run(*args: P.args, **kwargs: P.kwargs) -> None:
-            raise typer.Exit(_run_command(function, lambda: function(*args, **kwargs)))
+            raise typer.Exit(run_command(function, lambda: function(*args, **kwargs)))
 
         run.__annotations__["return"] = None
         group.command(help=help, **settings)(run)
@@ -75,7 +75,8 @@ def command(
     return add
 
 
-def _run_command(function: Callable[..., Any], work: Callable[[], int | None]) -> int:
+def run_command(function: Callable[..., Any], work: Callable[[], int | None]) -> int:
+    """Do the work of a command, say why if it is refused, and return the exit code."""
     try:
         return work() or 0
     except Refused as no:
@@ -132,8 +133,11 @@ def read_settings() -> None:
         raise trouble.refuse_setting(error) from error
 
 
-def set_up(*, begins: bool = False) -> None:
-    """Set Django up, in the shell's language. Where nothing is installed, only what `begins` one goes on."""
+def set_up(*, begins: bool = False, wires: bool = True) -> None:
+    """Set Django up, in the shell's language. Where nothing is installed, only what `begins` one goes on.
+
+    Unless it `wires`, no reaction hears a fact and every slot is empty.
+    """
     read_settings()
     os.umask(0o027)  # what an installation keeps is nobody else's on this machine
     import django
@@ -147,16 +151,27 @@ def set_up(*, begins: bool = False) -> None:
     act_as_owner(Path(settings.HOME))
     if not begins and (missing := explaining.find_missing_installation()):
         raise missing
-    # Thousands of modules come in and none goes: to look for rubbish among them takes a fifth of the start.
-    gc.disable()
-    django.setup()
-    gc.freeze()
-    gc.enable()
+    from tequio.config.apps import TequioConfig
+
+    TequioConfig.wires_at_start = wires
+    load_modules(django.setup)
     atexit.register(gc.unfreeze)
     atexit.register(connections.close_all)  # SQLite then puts all that it wrote in its one file
     translation.activate("es-mx" if _shell_language() == "es" else "en")
     if begins:
         _begin_home()
+
+
+def load_modules(load: Callable[[], object]) -> None:
+    """Load what stays for good without the garbage collector, which would take a fifth of the time."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        load()
+        gc.freeze()
+    finally:
+        if was_enabled:
+            gc.enable()
 
 
 def _begin_home() -> None:

@@ -112,7 +112,7 @@ def doctor(
     every_file: Annotated[bool, typer.Option(help=_("Hash every stored file, not a sample."))] = False,
     as_json: Json = False,
 ) -> int:
-    set_up()
+    set_up(wires=False)
     from tequio.config.ops import doctor as examining
 
     findings = examining.examine(every_file=every_file)

@@ -25,8 +25,6 @@ from tequio.config.rooms import FLOORS
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused
-from tequio.plans import actions as plans
-from tequio.portal import cli as search
 from tequio.record import queries as record
 
 # The tables that PostGIS puts into every database.
@@ -78,6 +76,9 @@ def migrate(progress: Progress = silent) -> None:
 
     Raises Refused, having changed nothing, if the database is not this version's to change.
     """
+    from tequio.plans import actions as plans
+    from tequio.portal import cli as search
+
     refuse_other_databases()
     progress(_("Bringing the tables up to date"))
     schemas.drop_replaced()

@@ -14,7 +14,6 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.datasets import pick_ids, public_versions
 from tequio.consultations.priorities.models import Candidate
-from tequio.consultations.priorities.queries import find_standing
 from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
 from tequio.kit.event import json_value
@@ -29,8 +28,6 @@ from tequio.lab.vocab import LONGEST_SUMMARY, LONGEST_TEXT, State, Writer
 from tequio.people.models import Inheritable, Institution, User
 from tequio.plans.models import Commitment, Milestone
 from tequio.tracking.evaluations.models import LEAST_SECTORS, Evaluation
-from tequio.tracking.evaluations.queries import sectors_heard
-from tequio.tracking.queries import is_public
 
 WEB_ADDRESS = URLValidator(schemes=("http", "https"))
 
@@ -83,10 +80,14 @@ class Pilot(WorkKind):
     @property
     def shown_evaluation(self) -> Evaluation | None:
         """Its evaluation, which is public as long as the commitment is that it belongs to."""
+        from tequio.tracking.queries import is_public
+
         return self.evaluation if self.evaluation and is_public(self.evaluation.commitment) else None
 
     def was_evaluated(self) -> bool:
         """Tell whether three sectors judged it in public, even in a place that asks fewer of other evaluations."""
+        from tequio.tracking.evaluations.queries import sectors_heard
+
         held = self.shown_evaluation
         return bool(held and held.is_published and len(sectors_heard(held)) >= LEAST_SECTORS)
 
@@ -105,6 +106,8 @@ class Pilot(WorkKind):
         return super().narrow_offer(table)
 
     def clean(self) -> None:
+        from tequio.consultations.priorities.queries import find_standing
+
         if not self.why and not (self.topic and find_standing(self.topic).place == 1):
             raise Refused("why", _("This topic did not come first in a ranking: say in public why it gets a pilot."))
         for before, after in pairwise(vocab.DAYS):
@@ -241,6 +244,8 @@ class Handover(PilotWork, Inheritable):
     @property
     def is_promised(self) -> bool:
         """Whether everybody can follow what it became."""
+        from tequio.tracking.queries import is_public
+
         return bool(self.promise and self.commitment and is_public(self.commitment))
 
     @property

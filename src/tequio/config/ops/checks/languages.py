@@ -8,6 +8,7 @@ from django.conf import settings
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from tequio.config.apps import wire_rooms
 from tequio.config.languages import compiling, folders, translating
 from tequio.config.ops.finding import Finding, fine, warning
 from tequio.kit.tongue import sentence
@@ -16,6 +17,7 @@ from tequio.kit.tongue import sentence
 def check_languages() -> Iterator[Finding]:
     """Say of each folder whether it is offered, and how much of it is used."""
     for folder in folders.list_folders(settings.LANGUAGES_ROOT):
+        wire_rooms()  # some words come from a slot
         try:
             found = translating.measure_language(folder)
         except folders.Unusable as no:
