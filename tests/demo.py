@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import json
 import shutil
+import signal
 from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
+import requests
 
 from tests.cli.installation import Installation
 from tests.ports import free_port
 from tests.programs import build_once
+from tests.waiting import until
 
 DATASETS = 12
 
@@ -41,12 +44,36 @@ def _build_demo(folders: pytest.TempPathFactory, datasets: int) -> Told:
         # Its witness answers while it is set up: not at the port of a demo that somebody has open here.
         home, real = folder / "home", Installation(folder / "real", "postgres://nobody/real")
         told = Told(home, free_port()) if datasets == DATASETS else _copy(_build_demo(folders, DATASETS), home)
+        if datasets == DATASETS:  # so every test of the demo also holds that an interrupted one is finished
+            _look_and_interrupt(real, told)
         said = real.run(*told.command(datasets))
         assert not real.home.exists()
         (folder / "said.json").write_text(json.dumps([told.port, said]))
 
     folder = build_once(folders, f"demo-{datasets}", build)
     return Told(folder / "home", *json.loads((folder / "said.json").read_text()))
+
+
+def _look_and_interrupt(shell: Installation, told: Told) -> None:
+    """Read the plans while the rest is being built, and press Ctrl-C."""
+    url = f"http://127.0.0.1:{told.port}"
+    with shell.start("demo", "--port", str(told.port), "--home", str(told.home)) as demo, requests.Session() as web:
+        try:
+            assert demo.stdout
+            assert url in demo.stdout.readline()
+            until(lambda: ": 0 %" not in web.get(f"{url}/nl/").text)
+            page = web.get(f"{url}/nl/")
+            assert 'id="demo-progress"' in page.text
+            assert "/nl/planes/" in page.text
+            assert "no-store" in page.headers["Cache-Control"]
+            door = web.get(f"{url}/cuenta/login/")
+            refused = web.post(door.url, {"csrfmiddlewaretoken": web.cookies["csrftoken"]})
+            assert (refused.status_code, "todavía se está armando" in refused.text) == (403, True)
+        finally:
+            demo.send_signal(signal.SIGINT)
+            print(complained := demo.communicate()[1])  # noqa: T201
+    assert (demo.returncode, "The same command finishes it" in complained) == (130, True)
+    assert not (told.home / "preview").exists()
 
 
 def _copy(told: Told, home: Path) -> Told:

@@ -7,11 +7,13 @@ import json
 from pathlib import Path
 
 import pytest
+import requests
 
 from tests import golang
 from tests.cli.installation import Installation
 from tests.cli.test_backup import contents
 from tests.demo import Told, copy_demo
+from tests.ports import free_port
 from tests.released.conftest import ask
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("the_database"), pytest.mark.one_database]
@@ -222,6 +224,30 @@ def test_progress_is_told_a_line_per_stage(told: tuple[Installation, str]) -> No
 
     assert "\x1b" not in told[1]
     assert sum(line.endswith("…") for line in lines) < 10
+
+
+@pytest.mark.soak
+def test_a_killed_build_is_finished_by_the_next_run_which_then_serves_it(tmp_path: Path) -> None:
+    site, port = Installation(tmp_path / "home"), free_port()
+    words, url = ("demo", "--home", str(site.home), "--port", str(port)), f"http://127.0.0.1:{port}"
+    with site.start(*words) as killed:
+        try:
+            assert "México…\n" in (killed.stderr or ())
+        finally:
+            killed.kill()
+            killed.communicate()  # until its children have ended too
+
+    with site.start(*words) as again:
+        try:
+            assert any(f"Serving at {url}" in line for line in again.stdout or ())
+            page = requests.get(f"{url}/nl/")
+        finally:
+            again.terminate()
+            again.communicate()
+
+    assert (page.status_code, "demo-progress" in page.text, again.returncode) == (200, False, 0)
+    assert json.loads(site.tell(CATALOGUED))["by_month"] == 11
+    assert site.answer("record", "check") == []
 
 
 @pytest.mark.soak

@@ -1,7 +1,7 @@
 """The demo: the real plans of Nuevo León, Guanajuato and México, told through the same actions that people use.
 
-All of it is one transaction: a demo is whole or it is not there. What is known comes from the published documents, in
-our own words; the progress is invented, and every page of the demo says so.
+The plans are one transaction, and all that happens to them another: a run tells whichever is missing. What is known
+comes from the published documents, in our own words; the progress is invented, and every page of the demo says so.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from django.conf import settings
 from django.contrib.auth.hashers import get_hasher
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
+from django.utils.translation import gettext as _
 
 from tequio.config.living import TELLERS, Living, read_day
 from tequio.config.telling import read_dates, teller_of
@@ -132,15 +133,12 @@ def load_demo(progress: Progress) -> list[Login]:
 
     `progress` is told the stage, how much is done and how much there is.
     """
+    load_plans(progress)
+    if is_unfinished():
+        with transaction.atomic(), _hash_quickly():
+            _tell_stories(progress)
+            search.catch_up()
     passwords = _demo_passwords()
-    if not record.is_installed():
-        try:
-            with transaction.atomic(), _hash_quickly():
-                _tell_stories(passwords, progress)
-                search.catch_up()
-        except BaseException:
-            record.forget_site()
-            raise
     names = {row[2]: (row[0], row[5]) for row in PEOPLE} | {CITIZEN: ("nl", "Ciudadanía")}
     # Whose institution ended in the story goes by the office that they got afterwards.
     moved = Tenure.objects.filter(office__institution__ended_on__isnull=False, user__email__in=names).values("user")
@@ -149,6 +147,24 @@ def load_demo(progress: Progress) -> list[Login]:
     return [
         Login(names[email][0], titles.get(email, names[email][1]), email, word) for email, word in passwords.items()
     ]
+
+
+def load_plans(progress: Progress) -> None:
+    """Found the site and publish its plans, unless there is a site."""
+    if record.is_installed():
+        return
+    try:
+        with transaction.atomic(), _hash_quickly():
+            _tell_plans(_demo_passwords(), progress)
+            search.catch_up()
+    except BaseException:
+        record.forget_site()
+        raise
+
+
+def is_unfinished() -> bool:
+    """Tell whether the demo lacks what happens to its plans, which brings the first evidence."""
+    return not record.is_installed() or (record.site() == "demo" and not Evidence.objects.exists())
 
 
 def fill_catalogue(count: int, progress: Progress) -> None:
@@ -172,7 +188,7 @@ def _hash_quickly() -> Iterator[None]:
 def _demo_passwords() -> dict[str, str]:
     """Return the passwords made at the first run; only the owner of the installation may read the file."""
     kept = Path(settings.HOME) / "demo-passwords.json"
-    if kept.exists():
+    if kept.exists() and record.is_installed():
         known: dict[str, str] = json.loads(kept.read_text(encoding="utf-8"))
         return known
     made = {email: secrets.token_urlsafe(12) for email in [*(row[2] for row in PEOPLE), CITIZEN]}
@@ -199,31 +215,42 @@ def read_stories() -> list[dict[str, Any]]:
     return found
 
 
-def _tell_stories(passwords: Mapping[str, str], progress: Progress) -> None:
+def _tell_plans(passwords: Mapping[str, str], progress: Progress) -> None:
     told = read_stories()
-    total = sum(len(story["commitments"]) + len(story["story"]) for story in told) + 1
-    done = 0
+    done, total = 0, sum(len(story["commitments"]) for story in told)
     coordination = _found_places(passwords)
     plans.load_reference(actor=SYSTEM, at=BORN)
-    done += 1
     for story in told:
         place = Jurisdiction.objects.get(slug=story["jurisdiction"])
         at = FOUNDED[place.slug]
         chief = coordination[place.slug]
-        people_of = _add_people(place, story, passwords, chief, at)
+        _add_people(place, story, passwords, chief, at)
         plan = plans.open_plan(jurisdiction=place, values=read_dates(story["plan"]), actor=chief, at=at)
         plan = plans.publish_plan(plan=plan, actor=chief, at=at)
-        commitments = []
         for told_commitment in story["commitments"]:
-            commitments.append(teller_of(plan, told_commitment, chief, at).write_commitment())
+            commitment = teller_of(plan, told_commitment, chief, at).write_commitment()
             done += 1
-            progress(f"{place.name}: {commitments[-1].title}", done, total)
-        living = Living(plan, commitments, people_of)
+            progress(_("Plans") + f": {commitment.title}", done, total)
+
+
+def _tell_stories(progress: Progress) -> None:
+    told = read_stories()
+    done, total = 0, sum(len(story["story"]) for story in told)
+    for story in told:
+        plan = ActionPlan.objects.filter(jurisdiction__slug=story["jurisdiction"]).earliest("pk")
+        place = plan.jurisdiction
+        people_of = {row[1]: _find_officer(row[2]) for row in PEOPLE if row[0] == place.slug}
+        living = Living(plan, list(plan.commitments.order_by("pk")), people_of)
         # Each thing in its order: a period closes on what was true that day.
         for line in sorted(story["story"], key=lambda line: read_day(line[0])):
             _enact_line(line, living)
             done += 1
             progress(f"{place.name}: {line[0]}", done, total)
+
+
+def _find_officer(email: str) -> Officer:
+    tenure = Tenure.objects.filter(user__email=email).earliest("pk")
+    return Officer(tenure.user, tenure.office)
 
 
 def _found_places(passwords: Mapping[str, str]) -> dict[str, Officer]:
@@ -285,7 +312,7 @@ def _add_coordination(place: Jurisdiction, passwords: Mapping[str, str]) -> Offi
 
 def _add_people(
     place: Jurisdiction, story: Mapping[str, Any], passwords: Mapping[str, str], chief: Officer, at: datetime
-) -> dict[str, Officer]:
+) -> None:
     """Add the institutions of a plan and whoever acts for them."""
     for name, short, sector in story["institutions"]:
         if people_queries.institution_called(place, name) is None:
@@ -293,12 +320,10 @@ def _add_people(
             people.add_institution(
                 jurisdiction=place, name=name, short_name=short, sector=sector, branch=branch, actor=chief, at=at
             )
-    found = {"coordination": chief}
     for row in PEOPLE:
         if row[0] == place.slug and row[1] != "coordination":
             body = Institution.objects.listed().get(jurisdiction=place, name=row[4])
-            found[row[1]] = _add_officer(body, row, passwords, chief, at)
-    return found
+            _add_officer(body, row, passwords, chief, at)
 
 
 def _add_officer(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date, timedelta
@@ -19,12 +20,13 @@ from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.copies import provide_database
 from tequio.catalogue.route import actions as route
 from tequio.catalogue.route.models import RouteStep
-from tequio.catalogue.uploads.actions import hand_in_file
-from tequio.catalogue.uploads.tasks import check_upload
+from tequio.catalogue.uploads.actions import begin_check, hand_in_file, keep_check
 from tequio.files import queries as files
+from tequio.kit.actor import SYSTEM
 from tequio.people.models import Institution
+from tequio.tables.store.apart import Outcome
 from tequio.tables.store.files import hash_file
-from tequio.tables.store.preparing import prepare_version
+from tequio.tables.store.preparing import Undecided, prepare_version
 
 Told = Mapping[str, Any]
 _OF_THE_STORY = ("institution", "columns", "versions", "until")
@@ -99,5 +101,16 @@ def _keep_file(dataset: Dataset, file: Path, who: Told) -> Version | None:
 
 
 def _hand_in(dataset: Dataset, file: Path, who: Told) -> Version | None:
+    copy = Path(shutil.copy(file, file.with_name("copia")))
     upload = hand_in_file(dataset=dataset, path=file, sha256=hash_file(file), name=f"{dataset.slug}.csv", **who)
-    return check_upload(upload, at=who["at"]).version
+    # As its job does, but in this process: the file is ours, and another process takes longer than the check.
+    by = {**who, "actor": SYSTEM}
+    upload = begin_check(upload=upload, **by) or upload
+    try:
+        made = prepare_version(copy, file.parent)
+        outcome = Outcome(made.report, made)
+    except Undecided as undecided:
+        outcome = Outcome(undecided.report)
+    keep_check(upload=upload, outcome=outcome, **by)
+    upload.refresh_from_db()
+    return upload.version

@@ -7,7 +7,9 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from pathlib import Path
 from random import Random
+from typing import TypeVar
 
+T = TypeVar("T")
 HEADER = (
     "folio",
     "fecha_recepcion",
@@ -46,10 +48,18 @@ MUNICIPALITIES = {
     ("19048", "Santa Catarina"): 7,
     ("19033", "Linares"): 3,
 }
-_SEXES = {"Mujer": 46, "Hombre": 44, "No lo dijo": 10}
-_MEANS = {"Plataforma": 81, "Correo": 12, "Ventanilla": 7}
-_OUTCOMES = {"Entregada": 71, "Entregada en parte": 11, "Inexistente": 9, "Reservada": 5, "No compete": 4}
-_FAULTS = {"": 985, "day": 3, "days": 4, "capitals": 4, "space": 3, "twice": 1}
+
+
+def _list_lots(weights: dict[T, int]) -> list[T]:
+    """Return each as often as it weighs."""
+    return [one for one, weight in weights.items() for _each in range(weight)]
+
+
+_PLACES = _list_lots(MUNICIPALITIES)
+_SEXES = _list_lots({"Mujer": 46, "Hombre": 44, "No lo dijo": 10})
+_MEANS = _list_lots({"Plataforma": 81, "Correo": 12, "Ventanilla": 7})
+_OUTCOMES = _list_lots({"Entregada": 71, "Entregada en parte": 11, "Inexistente": 9, "Reservada": 5, "No compete": 4})
+_FAULTS = _list_lots({"": 985, "day": 3, "days": 4, "capitals": 4, "space": 3, "twice": 1})
 
 
 def write_requests(to: Path, rows: int = 100_000) -> None:
@@ -58,19 +68,21 @@ def write_requests(to: Path, rows: int = 100_000) -> None:
     with to.open("w", encoding="cp1252", newline="") as file:
         lines = csv.writer(file, delimiter=";")
         lines.writerows([["Solicitudes de información recibidas, 2021 a 2023"], [], HEADER])
+        topics = {year: _list_lots({name: one[1][n] for name, one in TOPICS.items()}) for n, year in enumerate(YEARS)}
         for number in range(rows):
-            row = _invent_request(chance, number, YEARS[number * len(YEARS) // rows])
-            _spoil_request(row, _draw(chance, _FAULTS), number)
+            year = YEARS[number * len(YEARS) // rows]
+            row = _invent_request(chance, number, year, _draw(chance, topics[year]))
+            if fault := _draw(chance, _FAULTS):
+                _spoil_request(row, fault, number)
             lines.writerow(row)
 
 
-def _draw(chance: Random, weights: dict[str, int]) -> str:
-    return chance.choices(list(weights), list(weights.values()))[0]
+def _draw(chance: Random, lots: Sequence[T]) -> T:
+    return lots[int(chance.random() * len(lots))]
 
 
-def _invent_request(chance: Random, number: int, year: int) -> list[str]:
-    topic = _draw(chance, {name: asked[YEARS.index(year)] for name, (_who, asked) in TOPICS.items()})
-    place: Sequence[str] = chance.choices(list(MUNICIPALITIES), list(MUNICIPALITIES.values()))[0]
+def _invent_request(chance: Random, number: int, year: int, topic: str) -> list[str]:
+    place = _draw(chance, _PLACES)
     day = date(year, 1, 1) + timedelta(days=chance.randrange(365))
     return [
         _write_folio(number),
@@ -92,7 +104,6 @@ def _write_folio(number: int) -> str:
 
 def _spoil_request(row: list[str], fault: str, number: int) -> None:
     column, cell = {
-        "": ("folio", row[0]),
         "day": ("fecha_recepcion", "31/02/2022"),
         "days": ("dias_de_respuesta", "pendiente"),
         "capitals": ("municipio", row[5].upper()),

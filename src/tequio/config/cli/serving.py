@@ -2,16 +2,33 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import socket
+import sys
+from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from importlib import reload
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from tequio.config.cli.frame import Host, Port, _, command, complain, read_settings, require_ready, set_up
+from tequio.config.cli.frame import (
+    INTERRUPTED,
+    REFUSED,
+    Host,
+    Port,
+    _,
+    command,
+    complain,
+    load_modules,
+    read_settings,
+    require_ready,
+    run_command,
+    set_up,
+)
 from tequio.kit.policy import Refused
 
 
@@ -24,13 +41,12 @@ def serve(
     witness: Annotated[Path | None, typer.Option(hidden=True)] = None,  # the folder of the demo's
 ) -> int:
     _set_up_site(host, port, threads)
-    require_ready()
-    from tequio.config.ops import migrating, neighbour, progress
+    load_modules(require_ready)
+    from tequio.config.ops import migrating, progress
 
     with progress.show_progress() as shown:
         migrating.collect_static(shown)  # a new version brings new ones, also when the tables stay
-    words = ("witness", "serve", str(witness), "--host", host, "--port", str(neighbour.witness_port(port)))
-    return _serve_site(host, port, workers, threads, (("witness", words),) if witness else ())
+    return _serve_site(host, port, workers, threads, witness)
 
 
 def _set_up_site(host: str, port: int, threads: int) -> None:
@@ -46,12 +62,10 @@ def _set_up_site(host: str, port: int, threads: int) -> None:
         reload(settings)
 
 
-def _serve_site(
-    host: str, port: int, workers: int, threads: int, beside: tuple[tuple[str, tuple[str, ...]], ...] = ()
-) -> int:
+def _serve_site(host: str, port: int, workers: int, threads: int, witness: Path | None = None) -> int:
     from django.conf import settings
 
-    from tequio.config.ops import serving
+    from tequio.config.ops import neighbour, serving
     from tequio.kit.address import find_site
     from tequio.people import queries as people
     from tequio.record import queries as record
@@ -67,7 +81,8 @@ def _serve_site(
         if not record.is_installed():
             typer.echo(_("Found the site there with this code: %(code)s") % {"code": people.setup_code()})
 
-    code = serving.serve(site, ready=ready, beside=beside)
+    words = ("witness", "serve", str(witness), "--host", host, "--port", str(neighbour.witness_port(port)))
+    code = serving.serve(site, ready=ready, beside=[("witness", words)] if witness else [])
     if code:
         complain(_("The web process ended by itself; its reason is above."))
     return code
@@ -99,7 +114,7 @@ def demo(
     port: Port = 8000,
     home: Annotated[Path, typer.Option(help=_("Where the demo lives."))] = Path("var/demo"),
     datasets: Annotated[int, typer.Option(min=0, help=_("Add so many invented datasets, for tests."))] = 0,
-) -> None:
+) -> int:
     # A place and a database of its own, whatever the shell is set to: the demo must never meet a real installation.
     os.environ |= {"TEQUIO_DEMO": "1", "TEQUIO_HOME": str(home.resolve()), "TEQUIO_BASE_URL": f"http://{host}:{port}"}
     apart = ("TEQUIO_LOG_ROOT", "TEQUIO_KEYS", "TEQUIO_LOG_ORIGIN")
@@ -109,20 +124,55 @@ def demo(
         "TEQUIO_SECRET_KEY",
         "TEQUIO_SECRET_KEY_FALLBACKS",
         "TEQUIO_EMAIL_URL",
+        "GRANIAN_BLOCKING_THREADS",
         *apart,
     ):
         os.environ.pop(name, None)
+    usual = gc.get_threshold()
+    gc.set_threshold(100_000)  # while it builds
     set_up(begins=True)
     from tequio.config import demo as told
-    from tequio.config.ops import migrating, neighbour, progress, serving
+    from tequio.config.ops import migrating, progress, serving
 
-    folder, beside = home.resolve() / "testigo", neighbour.witness_port(port)
+    witness = home.resolve() / "testigo"
+    finish = partial(_finish_demo, host, port, witness, datasets)
     with progress.show_progress() as shown:
         migrating.migrate(shown)
-        logins = told.load_demo(shown)
+    if not told.is_unfinished():
+        finish()
+        if serve:  # anew: nothing may be forked from a process whose libraries have started threads
+            serving.become_command("serve", "--host", host, "--port", str(port), "--witness", str(witness))
+        return 0
+    with serving.lock_installation():
+        load_modules(serving.read_addresses)
+        with progress.show_progress() as shown:
+            told.load_plans(shown)
+        code = _finish_beside_preview(host, port, finish) if serve else finish()
+    gc.set_threshold(*usual)
+    return code if code or not serve else _serve_site(host, port, 1, 4, witness)
+
+
+def _finish_demo(host: str, port: int, witness: Path, datasets: int) -> int:
+    """Tell what the demo lacks, and print its logins."""
+    from tequio.config import demo as told
+    from tequio.config.ops import neighbour, preview, progress
+
+    with progress.show_progress() as shown:
+        logins = told.load_demo(preview.share_progress(shown))
         told.fill_catalogue(datasets, shown)
-        neighbour.invite_witness(folder, host=host, port=beside)
+        neighbour.invite_witness(witness, host=host, port=neighbour.witness_port(port))
     for login in logins:
         typer.echo(f"{login.place:<4} {login.role:<34} {login.email:<28} {login.password}")
-    if serve:  # anew: nothing may be forked from a process whose libraries have started threads
-        serving.become_command("serve", "--host", host, "--port", str(port), "--witness", str(folder))
+    return 0
+
+
+def _finish_beside_preview(host: str, port: int, finish: Callable[[], int]) -> int:
+    from tequio.config.ops import preview, serving
+
+    site = serving.Site(host, port)
+    says = _("The plans can be read at %(url)s while the rest is built. The logins follow.") % {"url": site.url}
+    code = preview.serve_preview(site, lambda: sys.exit(run_command(demo, finish)), ready=lambda: typer.echo(says))
+    if code == 0:
+        return 0
+    complain(_("The demo is not finished. The same command finishes it."))
+    return INTERRUPTED if code is None else REFUSED

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -31,7 +32,7 @@ def invite_witness(folder: Path, *, host: str, port: int) -> None:
     witness = _open_witness(folder)
     for key in record.state().keys:
         witness.watch(VerifierKey.parse(key))
-    with suppress(Refused):  # it is a witness already
+    with suppress(Refused), transaction.atomic():  # it is a witness already
         record.name_witness(key=str(witness.vkey), name=_witness_name(), url=f"http://{host}:{port}")
         record.set_rules(quorum=1, is_strict=None, publish_every=None)
     with _serve_witness(witness, host, port):

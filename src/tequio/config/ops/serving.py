@@ -29,6 +29,7 @@ from typing import NoReturn, cast
 from django.conf import settings
 from django.db import connections
 from django.urls import reverse
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.config.given import hosts, logs
@@ -100,6 +101,32 @@ def serve(site: Site, *, ready: Callable[[], None], beside: Iterable[tuple[str, 
         return _Group(site, ready, helpers).run()
 
 
+def serve_during(
+    site: Site, work: Callable[[], object], *, prepare_web: Callable[[], None], ready: Callable[[], None]
+) -> int | None:
+    """Run the web alone while a child works; return that child's exit code, or None after SIGTERM or Ctrl-C."""
+
+    def run_web() -> None:
+        prepare_web()
+        import_module("tequio.config.wsgi")
+        _run_web(site)
+
+    _require_free_port(site)
+    group = _Group(site, ready, [])
+    before = {number: signal.signal(number, group.stop) for number in _STOPS}
+    try:
+        group.start("web", run_web)
+        group.wait_for_web()
+        group.start("builder", work)
+        while not group.stopping and group.children["builder"].is_alive():
+            time.sleep(0.2)
+    finally:
+        group.end_children()
+        for number, handler in before.items():
+            signal.signal(number, handler)
+    return None if group.stopping else group.children["builder"].exitcode
+
+
 def become_command(*words: str) -> NoReturn:
     """Let a command of `tequio` take the place of this process, with none of its threads or memory."""
     connections.close_all()
@@ -108,7 +135,8 @@ def become_command(*words: str) -> NoReturn:
 
 def read_addresses() -> None:
     """Read every address, and so every view: it takes seconds, which no job should spend inside its transaction."""
-    reverse(settings.LOGIN_URL)
+    with translation.override(settings.LANGUAGE_CODE):  # Django lists them again for each language
+        reverse(settings.LOGIN_URL)
 
 
 def _load_site() -> None:
