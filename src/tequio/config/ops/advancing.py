@@ -1,4 +1,4 @@
-"""Running the migrations that a database lacks, with the new tables of each made at once.
+"""Running the migrations that a database lacks, with the new tables of each made at once (decision 0051).
 
 Django draws every model anew at each step, which takes minutes over a few rooms. A table that a migration makes has no
 rows yet, so only its last shape matters. A step that changes one table is shown that table and those that it points to.
