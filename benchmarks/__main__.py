@@ -22,7 +22,7 @@
 11. An observatory's round over 20 and 200 sites (observing.py).
 12. From the click to the PDF of a self-assessment of 20 pages, and of 30 and 300 commitments (reports.py).
 13. The usual pages and the desks of the demo, beside 0.2.0 and Wagtail (usual.py).
-14. The memory of a site at work (memory.py).
+14. The memory of a site at work (memory.py); `serve`, `doctor` and `make demo` beside 0.2.0 (starting.py).
 
 Ends with 1 if a bound is broken.
 """
@@ -51,6 +51,7 @@ SEEDS = {"plans": "benchmarks.seed", "places": "benchmarks.seed_places"}
 OTHERS = {
     "usual": "usual",
     "memory": "memory",
+    "starting": "starting",
     "search": "searching",
     "desk": "desk",
     "country": "country",
