@@ -103,9 +103,10 @@ def _measure(pages: Pages, ours: Ask, released: Ask, wagtail: Ask) -> Costs:
             site("/")  # counts the change into the sums of all places, as the worker would
         for name, page in pages.items():
             costs[name, "5a5be554"].append(released(*page, is_cold=True))
-            for column in ("anew", "again"):  # no page is cached under this Accept yet
-                costs[name, column].append(ours(*page, accept="text/html;q=0.9"))
             costs["bare", ""] += [released(timing.BARE) for _time in range(30)]
+        for column in ("anew", "again"):
+            for name, page in pages.items():  # no page is cached under this Accept yet
+                costs[name, column].append(ours(*page, accept="text/html;q=0.9"))
         costs["Wagtail", "page"].append(wagtail("/"))
         costs["Wagtail", "dashboard"].append(wagtail("/admin/", peer_wagtail.USER))
     return costs

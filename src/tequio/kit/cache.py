@@ -42,7 +42,7 @@ def cached(function: Callable[..., T], *arguments: Any) -> T:
     """Return `function(*arguments)`, from the cache while its queries bring the same rows.
 
     The function may use its arguments, the database, the clock and the reader's language, and nothing else.
-    An argument that is an instant stands for the present.
+    It is known by its identity: pass no closure. An argument that is an instant stands for the present.
     """
     return cached_each([function], *arguments)[0]
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, time, timedelta
 
 from django.db.models import Q
 from django.utils.translation import gettext as _
@@ -18,7 +18,6 @@ from tequio.forum.sessions.models import Paper, Session
 from tequio.forum.sessions.vocab import BADGES, ENDED, SessionState
 from tequio.kit import finding
 from tequio.kit.actor import Actor
-from tequio.kit.cache import compare_in_sql
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
@@ -71,10 +70,11 @@ def list_unended(body: Body) -> list[str]:
 
 def list_session_duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     """Say which sessions an office is called to, and which it has to call."""
-    day, month = (compare_in_sql(at, Session.objects.all(), "starts_at", after=days * _DAY) for days in (1, 30))
-    is_open = ~Q(state__in=ENDED) & Q(starts_at__gt=day, is_retold=False)
-    lacked = Q(state=SessionState.NOT_HELD, first_call=None, second_call=None, starts_at__gt=month)
-    found = queries.sessions_near(officer, at=at).filter(is_open | lacked)
+    today = datetime.combine(officer.office.institution.jurisdiction.day_of(at), time(), UTC)
+    is_open = ~Q(state__in=ENDED) & Q(is_retold=False)
+    lacked = Q(state=SessionState.NOT_HELD, first_call=None, second_call=None)
+    recent = queries.sessions_near(officer, at=at).filter(is_open | lacked, starts_at__gt=today - 31 * _DAY)
+    found = [one for one in recent if at < one.starts_at + (30 if one.state == SessionState.NOT_HELD else 1) * _DAY]
     return [duty for one in found if (duty := _find_duty(one, at, is_kept=one.is_kept))]
 
 
