@@ -17,6 +17,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import chain
 from pathlib import Path
+from secrets import randbits
 from types import SimpleNamespace
 from typing import Any
 
@@ -114,8 +115,9 @@ def _is_fresh() -> bool:
 
 @functools.cache
 def _tables() -> tuple[str, ...]:
-    """Name every table but those in which SQLite keeps the words of another."""
-    return tuple(name for name in connection.introspection.table_names() if not name.startswith("portal_words_"))
+    """Name every table but that of their versions, and those in which SQLite keeps the words of another."""
+    derived = ("portal_words_", "record_tableversion")
+    return tuple(name for name in connection.introspection.table_names() if not name.startswith(derived))
 
 
 def _rows() -> Tables:
@@ -129,6 +131,7 @@ def _put_back(tables: Tables) -> None:
     write = _write_sqlite if connection.vendor == "sqlite" else _write_postgresql
     for name, rows in tables.items():
         write(name, rows)
+    connection.uncommitted = connection.uncommitted | dict.fromkeys(tables, randbits(48))  # it saw none of that
 
 
 def _read_sqlite(table: str) -> list[Any]:
