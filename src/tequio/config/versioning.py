@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from math import inf
 from secrets import randbits
 from typing import Any
 
@@ -82,7 +81,7 @@ class VersioningDatabase(BaseDatabaseWrapper):
             if written or not _READING.match(text) or " FOR UPDATE" in text:
                 found.shared.clear()
                 dependencies.forbid_caching()
-            elif found.until > -inf:
+            elif dependencies.is_cacheable():
                 execute(sql, params, many, context)
                 found.reads.append(read := note_read(text, params, cursor))
                 if read.tables & UNVERSIONED:

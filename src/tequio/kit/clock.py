@@ -16,7 +16,7 @@ _frozen: datetime | None = None
 def now() -> datetime:
     """Return the present instant in UTC."""
     at = _frozen or datetime.now(UTC)
-    return track(at) if dependencies.current.get() else at
+    return track(at) if dependencies.is_cacheable() else at
 
 
 def today(zone: str) -> date:

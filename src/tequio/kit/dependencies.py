@@ -63,3 +63,9 @@ def depend_on(reads: Iterable[Read] = (), *, until: float = inf) -> None:
 def forbid_caching() -> None:
     """Say that the result depends on something else, such as a cookie, a folder or chance."""
     depend_on(until=-inf)
+
+
+def is_cacheable() -> bool:
+    """Tell whether a result is being made that may still be cached."""
+    found = current.get()
+    return found is not None and found.until > -inf
