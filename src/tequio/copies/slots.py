@@ -83,7 +83,7 @@ def _write_remark(copy: LinkCopy) -> Remark:
 def list_copy_duties(actor: people.Officer, at: datetime) -> list[Duty]:
     """Tell an office which of its links have no copy, and the coordination which copies wait for it."""
     mine = Q(state=CopyState.FAILED, office=actor.office)
-    mine &= Q(noticed_at__gt=compare_in_sql(at, queries.all_copies().filter(mine), "noticed_at", after=ON_THE_DESK))
+    mine &= Q(noticed_at__gte=compare_in_sql(at, queries.all_copies().filter(mine), "noticed_at", after=ON_THE_DESK))
     if coordinates(actor, actor.jurisdiction_id):
         mine |= Q(state=CopyState.HELD, jurisdiction=actor.jurisdiction_id)
     held, failed = _("Review a copy that may hold personal data"), _("See why your link has no copy")

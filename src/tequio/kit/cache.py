@@ -10,7 +10,6 @@ from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import lru_cache, wraps
 from hashlib import blake2b
-from math import inf
 from threading import Lock
 from typing import Any, ParamSpec, TypeVar
 
@@ -92,11 +91,10 @@ def compare_in_sql(at: datetime, rows: QuerySet[Any], *columns: str, after: time
     """Return `at - after`, for a condition on some columns: the result is then cached until it reaches one of them."""
     limit = clock.untrack(at) - after
     if clock.untrack(at) is not at:
-        coming = Q(*((f"{one}__gt", limit) for one in columns), _connector=Q.OR)
+        coming = Q(*((f"{one}__gte", limit) for one in columns), _connector=Q.OR)
         values = (one for row in rows.filter(coming).order_by().values_list(*columns) for one in row)
-        dependencies.depend_on(
-            until=min(((one + after).timestamp() for one in values if one and one > limit), default=inf)
-        )
+        if first := min((one for one in values if one and one >= limit), default=None):
+            dependencies.depend_on(until=(max(first, limit + timedelta.resolution) + after).timestamp())
     return limit
 
 

@@ -66,6 +66,7 @@ def import_act(*, brought: BroughtAct, values: Mapping[str, Any], actor: Actor, 
     seats or rules contradict them; the field of a row is named "<table>-<row>-<field>".
     The file is read before the transaction begins.
     """
+    require(policies.can_import_act(actor, brought))
     original = SimpleUploadedFile(brought.name, bytes(brought.data))
     examine_ahead(original)
     with transaction.atomic():
