@@ -53,8 +53,8 @@ _TOKEN = {"csrfmiddlewaretoken": "unchecked"}
 _HANDLER = Client().handler  # it sets up its middleware once, as a server does
 HEAD = ["name", "method", "arguments", *worlds.ROLES, "class"]
 CEILINGS = {"simple": 10, "usual": 20, "rich": 40, "large": 60, "bulk": 112}
-# These two ask every app. tests/cache holds the desk to 40 queries once it was opened.
-OWN_CEILINGS = {"portal:desk": 174, "portal:everything": 484}
+# These ask every app. tests/cache holds the desk to 40 queries once it was opened.
+OWN_CEILINGS = {"people:remove_institution": 139, "portal:desk": 174, "portal:everything": 484}
 
 Row = dict[str, str]
 
