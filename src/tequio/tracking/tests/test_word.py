@@ -254,7 +254,7 @@ def test_has_a_tag_that_moves_with_its_steps_elsewhere_its_questions_and_its_pos
         tags += [Client().get(one)["ETag"] for one in (body.get_absolute_url(), "/mexico/instituciones/")]
     before = Client().get(world.culture.get_absolute_url())["ETag"]
 
-    assert len(set(tags)) == len(tags)
+    assert (len(set(tags[::2])), len(set(tags[1::2]))) == (3, 1)  # the directory shows neither change
     assert Client().get(world.culture.get_absolute_url(), headers={"if-none-match": before}).status_code == 304
     offices.add_post(institution=world.culture, unit="Archivo", title="Jefatura", actor=world.coordination, at=at)
     assert Client().get(world.culture.get_absolute_url(), headers={"if-none-match": before}).status_code == 200
