@@ -102,7 +102,7 @@ def test_emptying_waits_for_a_reader_and_lets_others_write(site, other, monkeypa
             other.execute("INSERT INTO said VALUES ('meanwhile')")
             reader.execute("COMMIT")
 
-        monkeypatch.setattr(journal.time, "sleep", wait)
+        monkeypatch.setattr(journal, "sleep", wait)
         journal.empty_journal()
 
     assert other.execute("SELECT * FROM said").fetchall() == [("meanwhile",)]

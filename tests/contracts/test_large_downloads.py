@@ -107,7 +107,7 @@ def test_a_browser_watches_a_zip_or_a_workbook(world, writers, name, more):
 def test_a_program_gets_the_file_at_once_also_if_another_has_begun_it(world, writers, monkeypatch, headers):
     assert world.milestone.title in ask(STEPS, world, Client(headers=headers), otra="1").text
     ask(STEPS, world)
-    monkeypatch.setattr(large.time, "sleep", lambda _seconds: writers.pop()())
+    monkeypatch.setattr(large, "sleep", lambda _seconds: writers.pop()())
     assert world.milestone.title in ask(STEPS, world, Client(headers=headers)).text
 
 

@@ -258,7 +258,9 @@ def test_whoever_holds_an_answer_is_told_that_nothing_moved(world: SimpleNamespa
     assert first.headers["Access-Control-Allow-Origin"] == "*"
     assert (again.status_code, again.content) == (304, b"")
     with clock.frozen(AT + timedelta(days=1)):
-        assert Client(headers={"if-none-match": first.headers["ETag"]}).get("/api/v1/plans").status_code == 200
+        assert again.client.get("/api/v1/plans").status_code == 304
+        ActionPlan.objects.filter(pk=world.plan.pk).update(title="Otro plan")
+        assert "Otro plan" in again.client.get("/api/v1/plans").text
 
 
 def test_whoever_asks_too_often_is_told_when_to_come_back(world: SimpleNamespace, monkeypatch: Any) -> None:

@@ -12,9 +12,9 @@ from __future__ import annotations
 
 import os
 import sqlite3
-import time
 from collections.abc import Iterable
 from contextlib import closing
+from time import monotonic, sleep
 
 from django.db import connection
 from django.db.backends.base.base import BaseDatabaseWrapper
@@ -64,7 +64,7 @@ def empty_journal() -> bool:
     """
     if connection.vendor != "sqlite" or connection.in_atomic_block or not measure_journal(connection):
         return True
-    end = time.monotonic() + connection.settings_dict["OPTIONS"]["timeout"]
+    end = monotonic() + connection.settings_dict["OPTIONS"]["timeout"]
     with connection.cursor() as cursor:
         page, mark = cursor.execute("SELECT * FROM pragma_page_size, pragma_user_version").fetchone()
         cursor.execute("PRAGMA journal_size_limit=0")
@@ -74,9 +74,9 @@ def empty_journal() -> bool:
                     cursor.execute(f"PRAGMA user_version={mark}")  # the first write after it cuts off all the rest
                     if measure_journal(connection) < 3 * page:
                         return True
-                if time.monotonic() > end:
+                if monotonic() > end:
                     return False
-                time.sleep(0.02)
+                sleep(0.02)
         finally:
             cursor.execute(f"PRAGMA journal_size_limit={LONGEST_JOURNAL}")
 

@@ -6,12 +6,12 @@ The machine that is asked writes it (web/keeper.py). The view runs for each requ
 from __future__ import annotations
 
 import json
-import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from threading import Lock, get_ident
+from time import monotonic, sleep
 from typing import IO, Any, TypeVar
 
 from django.conf import settings
@@ -148,7 +148,7 @@ def _begin_writing(
 
 def _wait_for_file(request: HttpRequest, download: Download, state: str) -> HttpResponseBase:
     """Answer a program that may never ask twice. Its request keeps a thread anyhow, so that thread writes."""
-    last = time.monotonic() + PATIENCE
+    last = monotonic() + PATIENCE
     while True:
         copy = download.name_copy(state)
         if refusal := _begin_writing(request, download, copy, keeper.write_copy):
@@ -157,14 +157,14 @@ def _wait_for_file(request: HttpRequest, download: Download, state: str) -> Http
             return download.send(file)
         if not copy.has_failed:
             with _take_seat(last):
-                time.sleep(_LOOK)
+                sleep(_LOOK)
 
 
 @contextmanager
 def _take_seat(last: float) -> Iterator[None]:
     """Let this thread wait, if one is left for whoever writes and one for pages."""
     with _COUNTING:
-        if time.monotonic() >= last or len(_WAITING) >= max(1, settings.WEB_THREADS - 2):
+        if monotonic() >= last or len(_WAITING) >= max(1, settings.WEB_THREADS - 2):
             says = _("Several people are downloading large files right now. Yours starts when one of them ends.")
             raise Unavailable(_("Your download is waiting for its turn"), says, seconds=60)
         _WAITING.add(get_ident())
