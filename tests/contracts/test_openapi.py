@@ -259,7 +259,7 @@ def test_whoever_holds_an_answer_is_told_that_nothing_moved(world: SimpleNamespa
     assert (again.status_code, again.content) == (304, b"")
     with clock.frozen(AT + timedelta(days=1)):
         assert again.client.get("/api/v1/plans").status_code == 304
-        ActionPlan.objects.filter(pk=world.plan.pk).update(title="Otro plan")
+        ActionPlan.objects.filter(pk=world.plan.pk).update(name="Otro plan")
         assert "Otro plan" in again.client.get("/api/v1/plans").text
 
 
