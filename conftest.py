@@ -15,6 +15,8 @@ import pytest
 from django.conf import settings
 from django.utils import translation
 
+from tequio.kit.stack import reserve_stack
+
 pytest_plugins = [
     "tests.chance",
     "tests.same_sql",
@@ -46,6 +48,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         is_apart = "django_db_setup" not in item.fixturenames and not item.get_closest_marker("django_db")
         return dear.index(item.path.parent) if is_apart and item.path.parent in dear else len(dear)
 
+    for item in items:
+        item.setup, item.runtest = reserve_stack(item.setup), reserve_stack(item.runtest)
     items.sort(key=rank)
     if config.option.markexpr == "quick":  # few enough for one process: no other builds that world or parses the source
         items.sort(key=lambda item: "standing" not in item.fixturenames and item.path.parent.name != "house")

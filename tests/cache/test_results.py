@@ -6,10 +6,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from django.core.cache import caches
 from django.db import connection, transaction
+from django.template import Context, Template
 from django.utils import translation
+from django.utils.html import escape
 
 from tequio.jobs.models import Due, Pulse
-from tequio.kit import cache, clock, versions
+from tequio.kit import cache, clock, dependencies, versions
 from tequio.kit.cache import cached, compare_in_sql
 
 NOON = datetime(2024, 5, 6, 18, 0, 20, tzinfo=UTC)  # in Monterrey
@@ -185,3 +187,11 @@ def test_an_edit_by_hand_is_noticed_within_a_minute_where_that_is_asked(db):
     connection.connection.execute("UPDATE jobs_due SET name = 'b'")
 
     assert cached(read, NOON + HOUR + timedelta(minutes=1)) == ["b"]
+
+
+def test_a_fragment_and_a_fixed_text_follow_the_language_and_the_arguments(db):
+    page = Template('{% fragment "components/status.html" status="stuck" late=True urn=urn %}')
+    for language, word, urn in [("en", "Late", "a"), ("es-mx", "Atrasado", "a"), ("en", "Late", "<b>")] * 2:
+        with translation.override(language), dependencies.collect():
+            html = page.render(Context({"urn": urn}))
+        assert (f"{word}</span>" in html, f'data-urn="{escape(urn)}"' in html) == (True, True)

@@ -5,13 +5,13 @@ from __future__ import annotations
 from django.db import models
 from django.db.models import Case, Exists, OuterRef, Value, When
 from django.urls import reverse
-from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements.events import PledgePassedOn
 from tequio.agreements.vocab import BADGES, LONGEST_LINE, State
 from tequio.kit import ids
 from tequio.kit.proactive import Progress
+from tequio.kit.route import make_slug
 from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
@@ -72,7 +72,7 @@ class Pledge(Inheritable):
 
     @property
     def slug(self) -> str:
-        return slugify(str(self))[:60].strip("-") or "carta"
+        return make_slug(str(self)) or "carta"
 
     @property
     def urn(self) -> str:

@@ -73,6 +73,7 @@ INSTALLED_APPS = [
 ]
 
 MIDDLEWARE = [
+    "tequio.kit.stack.reserve_stack",
     "django.middleware.security.SecurityMiddleware",
     "tequio.ark.heritage.middleware.OldHostMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
@@ -115,7 +116,11 @@ TEMPLATES = [
         "DIRS": [PACKAGE / "web" / "templates"],
         "OPTIONS": {
             "loaders": [("template_partials.loader.Loader", [("tequio.web.page.TemplateLoader", _LOADERS)])],
-            "builtins": ["template_partials.templatetags.partials", "tequio.web.templatetags.tequio"],
+            "builtins": [
+                "template_partials.templatetags.partials",
+                "tequio.web.templatetags.tequio",
+                "tequio.web.templatetags.fragments",
+            ],
             "context_processors": [
                 "django.template.context_processors.request",
                 "django.template.context_processors.i18n",

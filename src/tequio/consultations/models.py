@@ -6,11 +6,10 @@ from datetime import date
 
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
-from django.utils.text import slugify
 
 from tequio.consultations.vocab import LONGEST_TITLE, Channel, Mechanism, Stage, State
 from tequio.kit import ids, secret
+from tequio.kit.route import address_of, make_slug
 from tequio.people.models import Jurisdiction, Population
 from tequio.questionnaires.models import Answer, Questionnaire
 from tequio.record import queries as record
@@ -70,15 +69,15 @@ class Consultation(models.Model):
         return self.title
 
     def get_absolute_url(self) -> str:
-        return reverse("consultations:consultation", args=[self.jurisdiction.slug, self.public_id, self.slug])
+        return address_of("consultations:consultation", self.jurisdiction.slug, self.public_id, self.slug)
 
     def address(self, name: str, *more: object) -> str:
         """Return one of its addresses that name the place and its id; needs the jurisdiction at hand."""
-        return reverse(f"consultations:{name}", args=[self.jurisdiction.slug, self.public_id, *more])
+        return address_of(f"consultations:{name}", self.jurisdiction.slug, self.public_id, *more)
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "consulta"
+        return make_slug(self.title) or "consulta"
 
     @property
     def urn(self) -> str:

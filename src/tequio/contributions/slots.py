@@ -8,7 +8,6 @@ from typing import Any
 from uuid import UUID
 
 from django.http import HttpRequest
-from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -30,6 +29,7 @@ from tequio.kit.dataset import OpenTable, open_tables
 from tequio.kit.dictionary import dictionaries, in_files
 from tequio.kit.duty import Duty
 from tequio.kit.finding import Document, Source
+from tequio.kit.route import address_of
 from tequio.kit.urn import parse
 from tequio.people import queries as people
 from tequio.people.models import Institution
@@ -111,7 +111,7 @@ def error_report_link(request: HttpRequest) -> list[tuple[Any, str]]:
     match = request.resolver_match
     is_secret = match is not None and "token" in match.kwargs
     told = "" if is_secret or request.path.startswith(_PRIVATE) else "?" + urlencode({"de": request.path})
-    return [(gettext_lazy("Report an error on this page"), reverse("contributions:report_error") + told)]
+    return [(gettext_lazy("Report an error on this page"), address_of("contributions:report_error") + told)]
 
 
 def erase_copies(event_id: str, names: Collection[str], actor: Actor, at: datetime) -> Collection[str]:

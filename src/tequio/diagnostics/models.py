@@ -6,13 +6,13 @@ from typing import Any, ClassVar, TypeVar
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.inventory.models import Line
 from tequio.diagnostics.events import DiagnosisPassedOn
 from tequio.diagnostics.vocab import BADGES, LONGEST_LINE, REMINDER_DAYS, DiagnosisState, NoteKind, Order, Uptake
 from tequio.kit import ids
+from tequio.kit.route import make_slug
 from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.questionnaires.models import Questionnaire, Response
 from tequio.questionnaires.vocab import Channel
@@ -64,7 +64,7 @@ class Diagnosis(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "diagnostico"
+        return make_slug(self.title) or "diagnostico"
 
     @property
     def urn(self) -> str:

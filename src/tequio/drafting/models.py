@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.drafting.events import DocumentPassedOn
 from tequio.drafting.vocab import LONGEST_TITLE, Genre, Line, Phase, Style
 from tequio.kit import ids
+from tequio.kit.route import make_slug
 from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
@@ -64,7 +64,7 @@ class Document(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "documento"
+        return make_slug(self.title) or "documento"
 
     @property
     def urn(self) -> str:

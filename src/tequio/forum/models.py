@@ -6,12 +6,12 @@ from datetime import date, datetime
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.formalities.correspondence.models import Letter
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE, BodyKind, Capacity, HolderState, Majority, Threshold, Tie
 from tequio.kit import ids
+from tequio.kit.route import make_slug
 from tequio.people.models import Institution, Jurisdiction, Office
 from tequio.people.vocab import Sector, Sex
 from tequio.plans.models import Commitment
@@ -79,7 +79,7 @@ class Body(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.name)[:60].strip("-") or "organo"
+        return make_slug(self.name) or "organo"
 
     @property
     def urn(self) -> str:

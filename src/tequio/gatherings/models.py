@@ -7,7 +7,7 @@ from datetime import date
 from django.db import models
 from django.db.models import Q
 from django.urls import reverse
-from django.utils.text import Truncator, slugify
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.events import GatheringPassedOn, RecommendationPassedOn
@@ -25,6 +25,7 @@ from tequio.gatherings.vocab import (
     State,
 )
 from tequio.kit import ids, month
+from tequio.kit.route import make_slug
 from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.record import queries as record
 from tequio.web.ways import Link
@@ -93,7 +94,7 @@ class Gathering(Inheritable):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "encuentro"
+        return make_slug(self.title) or "encuentro"
 
     @property
     def urn(self) -> str:

@@ -10,13 +10,15 @@ from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import lru_cache, wraps
 from hashlib import blake2b
+from io import BytesIO
 from threading import Lock
 from typing import Any, ParamSpec, TypeVar
 
 from django.core.cache import caches
 from django.core.cache.backends.base import DEFAULT_TIMEOUT, BaseCache
 from django.core.cache.backends.dummy import DummyCache
-from django.db.models import Q, QuerySet
+from django.db.models import Model, Q, QuerySet
+from django.utils.functional import Promise
 from django.utils.timezone import get_current_timezone_name
 from django.utils.translation import get_language
 
@@ -26,6 +28,7 @@ from tequio.kit.versions import read_again, read_versions
 
 P = ParamSpec("P")
 T = TypeVar("T")
+M = TypeVar("M", bound=Model)
 
 # What else any function may know without being told, such as the place of the page.
 contexts: Slot[[], object] = Slot("kit.cache.contexts")
@@ -50,7 +53,7 @@ def cached_each(functions: Iterable[Callable[..., T]], *arguments: Any) -> list[
     """Do the same for several functions, such as those of a slot."""
     at = next((one for one in arguments if isinstance(one, datetime)), None)
     # Each gets its own copy: what one loads into a model, the next would use without being seen to read it.
-    pickled = pickle.dumps([... if at and one is at else one for one in arguments])
+    pickled = _pack([... if at and one is at else one for one in arguments])
     digest, answers = blake2b(pickled).digest(), []
     with dependencies.collect():
         results = Results(at)
@@ -62,8 +65,19 @@ def cached_each(functions: Iterable[Callable[..., T]], *arguments: Any) -> list[
             with dependencies.collect() as found:
                 answers.append(function(*given))
                 with suppress(pickle.PicklingError, AttributeError, TypeError):  # then it is made each time
-                    results.store((function, digest), pickle.dumps(answers[-1]), found)  # which reads lazy querysets
+                    results.store((function, digest), _pack(answers[-1]), found)  # which reads lazy querysets
     return answers
+
+
+class _Pickler(pickle.Pickler):
+    def reducer_override(self, value: Any) -> Any:
+        """Translate a lazy text now: Django would make a class each time that it is unpickled."""
+        return (str, (str(value),)) if isinstance(value, Promise) else NotImplemented
+
+
+def _pack(value: object) -> bytes:
+    _Pickler(file := BytesIO()).dump(value)
+    return file.getvalue()
 
 
 def cached_in_pages(function: Callable[P, T]) -> Callable[P, T]:
@@ -80,6 +94,17 @@ def cached_in_pages(function: Callable[P, T]) -> Callable[P, T]:
         return cached(call, tuple(kwargs), *kwargs.values(), *args)
 
     return read
+
+
+def is_empty(app: str) -> bool:
+    """Tell, while a page is made, whether an app never had a row: then it need not be asked."""
+    known = Results().apps_with_rows if dependencies.current.get() else None
+    return app not in known if known else False
+
+
+def unless_empty(rows: QuerySet[M]) -> QuerySet[M]:
+    """Return the same rows, at no query if their app is empty."""
+    return rows.none() if is_empty(rows.model._meta.app_label) else rows
 
 
 def watch_edits_by_hand() -> None:
@@ -106,16 +131,14 @@ class Results:
         self._cache = caches["pages"]
         if "versions" not in self._shared:
             self._shared["versions"] = {} if isinstance(self._cache, DummyCache) else read_versions()
+            self._shared["apps"] = _list_apps(tuple(self._shared["versions"]))
+        # Those of which a table was ever written; none is known without a cache.
+        self.apps_with_rows: frozenset[str] = self._shared["apps"]
         self._versions: Mapping[str, int] = self._shared["versions"]
         self._time = datetime.timestamp(at or clock.now())
         # A restore and an upgrade write the table of migrations.
-        site = self._versions.get("django_migrations"), self.apps_with_rows
+        site = self._versions.get("django_migrations"), hash(self.apps_with_rows)
         self._reader = ascii((site, get_language(), get_current_timezone_name(), contexts.ask()))
-
-    @property
-    def apps_with_rows(self) -> tuple[str, ...]:
-        """The apps of which a table was ever written; none is known without a cache."""
-        return _list_apps(tuple(self._versions))
 
     def get(self, key: object) -> Any:
         """Return what was kept under a key, or None if it holds no longer."""
@@ -150,8 +173,8 @@ class Results:
 
 
 @lru_cache(maxsize=1)
-def _list_apps(tables: tuple[str, ...]) -> tuple[str, ...]:
-    return tuple(sorted({one.partition("_")[0] for one in tables}))
+def _list_apps(tables: tuple[str, ...]) -> frozenset[str]:
+    return frozenset(one.partition("_")[0] for one in tables)
 
 
 class BoundedCache(BaseCache):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -29,3 +30,8 @@ class Duty:
     def is_late(self, on: date) -> bool:
         """Tell whether its last day has passed."""
         return self.due is not None and self.due < on
+
+
+def sort_duties(duties: Iterable[Duty]) -> list[Duty]:
+    """Put the first to end first."""
+    return sorted(duties, key=lambda one: (one.due or date.max, str(one.about), str(one.what)))

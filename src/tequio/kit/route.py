@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import lru_cache
 
 from django.urls import URLResolver, get_resolver, get_script_prefix, get_urlconf, reverse
+from django.utils.text import slugify
 
 
 def address_of(name: str, *arguments: str | int) -> str:
@@ -16,3 +17,9 @@ def address_of(name: str, *arguments: str | int) -> str:
 def _find_address(_resolver: URLResolver, _prefix: str, name: str, arguments: tuple[str | int, ...]) -> str:
     """The first two are all else that an address depends on."""
     return reverse(name, args=arguments)
+
+
+@lru_cache(maxsize=1024)
+def make_slug(title: str) -> str:
+    """Return the words by which a title stands in an address."""
+    return slugify(title)[:60].strip("-")

@@ -9,13 +9,13 @@ from typing import Any, ClassVar
 
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.datasets import readable_versions
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision
+from tequio.kit.route import address_of
 from tequio.lab.vocab import LONGEST_LINE, LONGEST_SUMMARY, State, Writer
 from tequio.people.models import Publishable, User
 
@@ -58,7 +58,7 @@ class Work(Publishable):
 
     def address(self, name: str) -> str:
         """Return one of its pages, by the name of the address."""
-        return reverse(f"lab:{name}", args=[self.jurisdiction.slug, self.public_id])
+        return address_of(f"lab:{name}", self.jurisdiction.slug, self.public_id)
 
     @property
     def urn_kind(self) -> str:

@@ -16,6 +16,7 @@ from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_POST, require_safe
 
 from tequio.files.vocab import LICENCE_URL, Licence
+from tequio.kit.cache import cached_each
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.lab import actions, policies, queries
@@ -47,7 +48,7 @@ _STEPS: dict[str, tuple[Any, Any]] = {
 def show_front(request: Request) -> HttpResponse:
     """Show what can be done in the lab, and what others did."""
     place = request.jurisdiction
-    panels = sorted(filter(None, queries.panels.ask(place, request.actor, now())), key=lambda one: one.order)
+    panels = sorted(filter(None, cached_each(queries.panels, place, request.actor, now())), key=lambda one: one.order)
     works = queries.published_works().filter(jurisdiction=place)
     counts = dict(works.values_list("kind").annotate(Count("pk")))
     told: dict[str, Any] = {

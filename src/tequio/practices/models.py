@@ -7,9 +7,9 @@ from zoneinfo import ZoneInfo
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 
 from tequio.kit import ids
+from tequio.kit.route import make_slug
 from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.people.vocab import Sector
 from tequio.practices.events import CallPassedOn
@@ -105,7 +105,7 @@ class Call(Inheritable):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "convocatoria"
+        return make_slug(self.title) or "convocatoria"
 
     @property
     def urn(self) -> str:

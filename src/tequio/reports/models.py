@@ -8,11 +8,11 @@ from typing import Any
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 
 from tequio.diagnostics.models import Diagnosis
 from tequio.files.vocab import CREDIT_LENGTH, Licence
 from tequio.kit import ids
+from tequio.kit.route import make_slug
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.vocab import Publicity
 from tequio.plans.models import ActionPlan, Commitment, Milestone
@@ -82,7 +82,7 @@ class Report(Details):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "informe"
+        return make_slug(self.title) or "informe"
 
     @property
     def urn(self) -> str:

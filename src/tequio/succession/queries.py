@@ -7,6 +7,7 @@ from datetime import date
 
 from django.db.models import Prefetch, Q, QuerySet
 
+from tequio.kit.cache import unless_empty
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.notices.queries import Summary
@@ -35,7 +36,7 @@ def successions_naming(institution: Institution) -> QuerySet[Succession]:
     """Return those, announced or in effect, in which an institution ends or follows."""
     beside = OtherSuccessor.objects.filter(institution=institution).values("succession")
     named = Q(institution=institution) | Q(successor=institution) | Q(pk__in=beside)
-    return public_successions().filter(named).exclude(state=SuccessionState.CALLED_OFF)
+    return unless_empty(public_successions()).filter(named).exclude(state=SuccessionState.CALLED_OFF)
 
 
 def write_text(succession: Succession) -> tuple[str, str]:

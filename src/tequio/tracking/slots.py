@@ -52,6 +52,7 @@ from tequio.tracking.links.slots import fill_links
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries import figures, rows
 from tequio.tracking.queries.citing import cite_dataset
+from tequio.tracking.queries.duties import DUTY_SOURCES
 from tequio.tracking.queries.findable import findable_evidence
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.lists import public
@@ -116,7 +117,7 @@ def fill() -> None:
     evidence.queues.add(queries.waiting_evidence, formats.waiting_indicators)
     people.personal_data.add(queries.personal_data, queries.personal_judgements)
     people.personal_data.add(evaluations.personal_evaluations, formats.personal_indicators)
-    people.duties.add(queries.duties, formats.format_duties, queries.period_duties, links.link_duties)
+    people.duties.add(*DUTY_SOURCES, formats.format_duties, queries.period_duties, links.link_duties)
     people.duties.add(queries.unjudged_duties, evaluation_duties, errand_duties)
     notices.within.add(commitments_within)
     people.word_pages.add(tell_word)

@@ -45,15 +45,20 @@ cautions: Slot[[Any], list[Any]] = Slot("web.cautions")
 bands: Slot[[HttpRequest], list[Any]] = Slot("web.bands")
 
 _INDENTATION = re.compile(r"^[ \t]+", re.MULTILINE)
+# Tags without a variable, and the plain text between them.
+_TAG = r"""{% (?:translate|static) (?:"[^"\n]*"|'[^'\n]*') %}|{% blocktranslate(?: trimmed)? %}[^{]*{% end\w+ %}"""
+_CONSTANT = re.compile(f"(?:{_TAG})(?:[^{{}}]*(?:{_TAG}))*")
 
 
 class TemplateLoader(cached.Loader):
-    """Keeps templates compiled; a page without the indentation of its lines, which only serves whoever writes them."""
+    """Keeps templates compiled: a page without its indentation, and with its fixed texts marked as `{% constant %}`."""
 
     def get_contents(self, origin: Origin) -> str:
         """Return the source of a template."""
         source = super().get_contents(origin)
-        return _INDENTATION.sub("", source) if str(origin.template_name).endswith(".html") else source
+        if not str(origin.template_name).endswith(".html"):
+            return source
+        return _CONSTANT.sub(r"{% constant %}\g<0>{% endconstant %}", _INDENTATION.sub("", source))
 
 
 def page(request: HttpRequest, template: str, *, status: int = 200, **context: Any) -> HttpResponse:

@@ -17,6 +17,7 @@ from tequio.catalogue.harvest.queries.listing import Catalogue
 from tequio.catalogue.harvest.vocab import SYNTAXES
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.queries.datasets import heads
+from tequio.kit.cache import cached_in_pages
 from tequio.people.models import Jurisdiction
 
 _ESCAPES = {ord(one): f"\\u{ord(one):04x}" for one in ("<", ">", "&", *map(chr, range(0x7F, 0xA0)))}
@@ -27,6 +28,7 @@ def fill_harvest() -> None:
     heads.add(_write_head)
 
 
+@cached_in_pages
 def _write_head(place: Jurisdiction | None, dataset: Dataset | None, is_own_page: bool) -> str:
     catalogue = Catalogue(place)
     graph, feed, more = ("dcat", "dataset_atom", [dataset.public_id]) if dataset else ("catalog", "atom", [])

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from django.db import models
-from django.urls import reverse
-from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.vocab import DEFAULT_MOST_MB, LONGEST_LINE, BySex, Frequency, State, Theme
 from tequio.files.vocab import LICENCE_URL, OPEN_LICENCES, Licence
 from tequio.kit import ids
+from tequio.kit.route import address_of, make_slug
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.vocab import PriorityGroup
 from tequio.record import queries as record
@@ -43,7 +42,7 @@ class Series(models.Model):
         return self.title
 
     def get_absolute_url(self) -> str:
-        return reverse("catalogue:series", args=[self.jurisdiction.slug, self.public_id])
+        return address_of("catalogue:series", self.jurisdiction.slug, self.public_id)
 
 
 class Dataset(models.Model):
@@ -91,11 +90,11 @@ class Dataset(models.Model):
         return self.title
 
     def get_absolute_url(self) -> str:
-        return reverse("catalogue:dataset", args=[self.jurisdiction.slug, self.public_id, self.slug])
+        return address_of("catalogue:dataset", self.jurisdiction.slug, self.public_id, self.slug)
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "datos"
+        return make_slug(self.title) or "datos"
 
     @property
     def urn(self) -> str:

@@ -6,7 +6,6 @@ from datetime import date
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.models import Dataset
@@ -14,6 +13,7 @@ from tequio.catalogue.planning.events import PublicationPlanPassedOn
 from tequio.catalogue.planning.vocab import BADGES, DEFAULT_DAY, DEFAULT_MONTH, Keeping
 from tequio.catalogue.vocab import LONGEST_LINE, Frequency
 from tequio.kit import ids
+from tequio.kit.route import make_slug
 from tequio.people.models import Inheritable, Institution, Jurisdiction
 from tequio.record import queries as record
 
@@ -67,7 +67,7 @@ class PublicationPlan(Inheritable):
 
     @property
     def slug(self) -> str:
-        return slugify(f"{self.year} {self.institution.name}")[:60].strip("-")
+        return make_slug(f"{self.year} {self.institution.name}")
 
     @property
     def urn(self) -> str:

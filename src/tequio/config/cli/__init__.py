@@ -7,6 +7,7 @@ import signal
 import sys
 
 from tequio.kit import renames
+from tequio.kit.stack import reserve_stack
 
 
 def main() -> None:
@@ -29,7 +30,7 @@ def run() -> None:
     codes: list[int] = []
     atexit.register(_leave, codes)  # the first is called last, when all threads and other handlers have ended
     try:
-        main()
+        reserve_stack(main)()
     except SystemExit as end:
         if sys.argv[1:2] != ["manage"] and isinstance(end.code, int):
             codes.append(end.code)

@@ -18,6 +18,7 @@ from tequio.gatherings.tables import queries as tables
 from tequio.gatherings.tables.models import Table
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.cache import is_empty
 from tequio.kit.part import keep_used, leads_on
 from tequio.plans.models import Commitment
 from tequio.questionnaires.queries import rules_of
@@ -42,7 +43,7 @@ def fill() -> None:
 def origin_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
     """Name on a commitment's page the gatherings that it comes from; one query."""
     del actor, at
-    if not (found := queries.name_origins(commitment.pk)):
+    if is_empty("consultations") or not (found := queries.name_origins(commitment.pk)):
         return None
     place = commitment.plan.jurisdiction.slug
     url = reverse("consultations:gathering_origins", args=[place, commitment.public_id])

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 
 from tequio.catalogue.models import Dataset
 from tequio.consultations.models import Consultation
@@ -12,6 +11,7 @@ from tequio.consultations.priorities.vocab import Factor, State
 from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.vocab import LONGEST_TITLE
 from tequio.kit import ids
+from tequio.kit.route import make_slug
 from tequio.people.models import Jurisdiction
 from tequio.record import queries as record
 
@@ -41,7 +41,7 @@ class Ranking(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "prioridades"
+        return make_slug(self.title) or "prioridades"
 
     @property
     def urn(self) -> str:

@@ -16,6 +16,7 @@ from tequio.consultations.models import Consultation
 from tequio.consultations.views.calls import find_call
 from tequio.consultations.vocab import Mechanism, Stage
 from tequio.contributions.models import thread_url
+from tequio.kit.cache import cached_each
 from tequio.kit.clock import now
 from tequio.kit.suppression import LEAST
 from tequio.kit.text import matches_search
@@ -44,7 +45,7 @@ def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
     call, at = find_call(request, public_id), now()
     if moved := canonical(request, call, slug):
         return moved
-    parts = [one for answer in queries.page_parts.ask(call, request.actor, at) for one in answer]
+    parts = [one for answer in cached_each(queries.page_parts, call, request.actor, at) for one in answer]
     waiting = queries.list_unanswered(request.jurisdiction, at, call) if call.is_public else []
     told = _tell_call(call, at)
     return page(

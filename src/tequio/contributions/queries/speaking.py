@@ -25,6 +25,7 @@ from tequio.contributions.models import (
 from tequio.contributions.vocab import SIGNATURE, VERDICTS, Kind, Origin, Passage, Purpose, State
 from tequio.kit import urn
 from tequio.kit.actor import Actor
+from tequio.kit.cache import is_empty
 from tequio.kit.prepared import prepared
 from tequio.kit.slot import Slot
 from tequio.people.models import Institution, Jurisdiction, Office
@@ -321,7 +322,7 @@ def disputes_in(subjects: Collection[str]) -> list[Dispute]:
 
     One stands until each of its points is turned down, which whoever it disagrees with cannot do.
     """
-    rows = _select_disputes(list(subjects))
+    rows = [] if is_empty("contributions") else _select_disputes(list(subjects))
     return [Dispute(subject, thing, key, at is None) for subject, thing, key, at in dict.fromkeys(rows)]
 
 

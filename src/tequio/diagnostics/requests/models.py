@@ -10,12 +10,12 @@ from typing import Any
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
 from tequio.diagnostics.requests.vocab import MOVING, Cause, Failure, ReportState, Stage
 from tequio.diagnostics.vocab import LONGEST_LINE, LONGEST_TOPIC
 from tequio.kit import ids, secret
+from tequio.kit.route import make_slug
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
@@ -170,7 +170,7 @@ class RequestReport(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "informe"
+        return make_slug(self.title) or "informe"
 
     @property
     def urn(self) -> str:

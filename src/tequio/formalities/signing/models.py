@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 
 from tequio.files.models import Blob, File
 from tequio.formalities.signing.vocab import (
@@ -16,6 +15,7 @@ from tequio.formalities.signing.vocab import (
     LineState,
 )
 from tequio.kit import ids
+from tequio.kit.route import make_slug
 from tequio.people.models import Jurisdiction, Office, User
 from tequio.record import queries as record
 
@@ -58,7 +58,7 @@ class Instrument(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "documento"
+        return make_slug(self.title) or "documento"
 
     @property
     def sha256(self) -> str:

@@ -6,7 +6,6 @@ from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from django.db import models
-from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
@@ -27,6 +26,7 @@ from tequio.forum.sessions.vocab import (
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE, Threshold
 from tequio.kit import clock, ids
 from tequio.kit.ordinal import write_alphabetic, write_ordinal, write_roman
+from tequio.kit.route import address_of
 from tequio.people.models import Jurisdiction
 from tequio.record import queries as record
 
@@ -94,7 +94,7 @@ class Session(models.Model):
 
     def address(self, name: str) -> str:
         """Return one of its pages, by the name of the address; needs its body and place at hand."""
-        return reverse(f"forum:{name}", args=[self.jurisdiction.slug, self.public_id])
+        return address_of(f"forum:{name}", self.jurisdiction.slug, self.public_id)
 
     @property
     def jurisdiction(self) -> Jurisdiction:

@@ -22,7 +22,7 @@ from tequio.jobs.queries import suspended_since
 from tequio.kit import ids, secret
 from tequio.kit.actor import Actor
 from tequio.kit.cache import cached_each
-from tequio.kit.duty import Duty
+from tequio.kit.duty import Duty, sort_duties
 from tequio.kit.part import every_part, keep_used
 from tequio.kit.prepared import prepared
 from tequio.kit.slot import Slot
@@ -385,7 +385,7 @@ def retention_limits(at: datetime) -> dict[str, datetime]:
     return {place.urn: at - timedelta(days=place.retention_days) for place in Jurisdiction.objects.all()}
 
 
-def duties_of(officer: Officer, at: datetime) -> list[Duty]:
-    """Return everything that an officer owes, each thing once."""
-    found = {one.uid: one for answer in cached_each(duties, officer, at) for one in keep_used(answer)}
-    return sorted(found.values(), key=lambda one: (one.due is None, one.due or date.max, str(one.about), str(one.what)))
+def duties_of(officer: Officer, at: datetime, *, without: object = None) -> list[Duty]:
+    """Return everything that an officer owes, each thing once; `without` is a source that is not asked."""
+    answers = cached_each((one for one in duties if one is not without), officer, at)
+    return sort_duties({one.uid: one for answer in answers for one in keep_used(answer)}.values())

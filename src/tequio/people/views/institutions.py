@@ -9,6 +9,7 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 
+from tequio.kit.cache import cached_each
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people import actions, policies, queries
@@ -43,7 +44,7 @@ def institution(request: Request, public_id: str, slug: str) -> HttpResponse:
         institution=found,
         mark=record.about(request.jurisdiction.urn),
         sides=queries.find_aspects(found),
-        fate=next(iter(queries.fates.ask(found, now())), None),
+        fate=next(iter(cached_each(queries.fates, found, now())), None),
         offices=queries.offices_of(found),
         posts=queries.posts_of(found, public_only=True, on=day, is_internal=works_here),
         **_offer_buttons(request, found),

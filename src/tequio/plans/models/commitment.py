@@ -6,11 +6,10 @@ from datetime import date
 from typing import Self, TypeVar
 
 from django.db import models
-from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import ids, month
-from tequio.kit.route import address_of
+from tequio.kit.route import address_of, make_slug
 from tequio.kit.when import When
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.models.template import Template
@@ -69,7 +68,7 @@ class ActionPlan(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.name)[:60].strip("-") or "plan"
+        return make_slug(self.name) or "plan"
 
     @property
     def urn(self) -> str:
@@ -149,7 +148,7 @@ class Commitment(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "compromiso"
+        return make_slug(self.title) or "compromiso"
 
     @property
     def urn(self) -> str:

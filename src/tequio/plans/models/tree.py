@@ -5,11 +5,11 @@ from __future__ import annotations
 from datetime import date
 
 from django.db import models
-from django.utils.text import Truncator, slugify
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import ids, month
-from tequio.kit.route import address_of
+from tequio.kit.route import address_of, make_slug
 from tequio.plans.models.commitment import PRECISIONS, Commitment
 from tequio.plans.vocab import Horizon
 from tequio.record import queries as record
@@ -138,12 +138,13 @@ class Milestone(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "hito"
+        return make_slug(self.title) or "hito"
 
     @property
     def short(self) -> str:
         """The title in one line."""
-        return Truncator(self.title.replace("\n", " ")).chars(90)
+        line = self.title.replace("\n", " ")
+        return Truncator(line).chars(90) if len(line) > 90 else line
 
     @property
     def urn(self) -> str:

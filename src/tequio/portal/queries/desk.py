@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -10,9 +12,12 @@ from typing import TYPE_CHECKING, Any
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import renames
-from tequio.kit.duty import Duty
+from tequio.kit.cache import cached
+from tequio.kit.duty import Duty, sort_duties
+from tequio.people import queries as people
 from tequio.people.queries import Officer, duties_of
 from tequio.plans.models import ActionPlan
+from tequio.tracking.queries.milestone_duties import Owed, describe_owed, list_milestone_duties, list_owed
 
 DRAFT = "draft"
 # The words of the kinds that rooms use; another kind is shown as it is written.
@@ -94,21 +99,35 @@ def kind_word(kind: str) -> Any:
     return KINDS.get(kind, kind)
 
 
-def desk_of(officer: Officer, at: datetime) -> Desk:
-    """Return an officer's duties as lines, judged on the day of their place."""
+def desk_of(officer: Officer, at: datetime, most: int | None = None) -> Desk:
+    """Return an officer's duties as lines, judged on the day of their place.
+
+    With `most`, all are counted, but only the first so many old delays and other lines are sure to be listed.
+    """
     place = officer.office.institution.jurisdiction
-    today = place.day_of(at)
-    owed = duties_of(officer, at)
-    order = list(GROUPS)
-    lines = sorted((line_of(one, today) for one in owed), key=lambda line: order.index(line.group))
-    counts = {code: sum(line.group == code for line in lines) for code in GROUPS}
+    today, order = place.day_of(at), list(GROUPS)
+    steps = cached(list_owed, officer, at) if list_milestone_duties in people.duties else []
+    old = bisect_left(steps, (today - timedelta(days=OLD_DAYS),))
+    first = [one for part in (steps[:old], steps[old:]) for one in _take_first(part, most)]
+    others = duties_of(officer, at, without=list_milestone_duties)
+    owed = sort_duties(cached(describe_owed, first, at) + others)
+    counts = Counter(line_of(one, today).group for one in others) + Counter({OLD: old})
+    for due, count in Counter(one[0] for one in steps[old:]).items():
+        counts[span_of(None if due == date.max else due, today)] += count
     return Desk(
-        lines=lines,
-        kinds=list(dict.fromkeys(one.kind for one in owed)),
-        abouts=sorted({str(one.about) for one in owed if one.about}),
-        counts=counts,
-        is_beginning=not lines and not ActionPlan.objects.filter(jurisdiction=place).exists(),
+        lines=sorted((line_of(one, today) for one in owed), key=lambda line: order.index(line.group)),
+        kinds=list(dict.fromkeys([one[3] for one in steps] + [one.kind for one in others])),
+        abouts=sorted({one[1] for one in steps} | {str(one.about) for one in others if one.about}),
+        counts={code: counts[code] for code in GROUPS},
+        is_beginning=not owed and not ActionPlan.objects.filter(jurisdiction=place).exists(),
     )
+
+
+def _take_first(steps: list[Owed], most: int | None) -> list[Owed]:
+    """Take so many, and the rest of the last one's day and commitment: their words decide their order."""
+    if not most or len(steps) <= most:
+        return steps
+    return steps[: bisect_right(steps, steps[most - 1][:2], key=lambda one: one[:2])]
 
 
 def fold_lines(lines: Iterable[Line]) -> tuple[list[Line], list[Group]]:

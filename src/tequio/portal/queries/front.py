@@ -11,7 +11,7 @@ from django.db.models import Q, QuerySet
 
 from tequio.drafting import queries as drafting
 from tequio.drafting.models import Document
-from tequio.kit.cache import cached_in_pages
+from tequio.kit.cache import cached_in_pages, is_empty
 from tequio.kit.part import keep_used
 from tequio.kit.prepared import prepared
 from tequio.people.models import Jurisdiction
@@ -54,7 +54,7 @@ def open_reviews(jurisdiction: Jurisdiction, on: date) -> list[OpenReview]:
     keys = [key for key, first, last in _select_reviews(jurisdiction.pk) if first <= on <= last]
     found = plans.public_reviews().filter(pk__in=keys)[:DRAFTS] if keys else ()
     reviews = [OpenReview(plans.review_title(one), plans.review_address(one), one.closes_on) for one in found]
-    for public_id, title, last in _select_documents(jurisdiction.pk):
+    for public_id, title, last in [] if is_empty("drafting") else _select_documents(jurisdiction.pk):
         if on <= last:
             document = Document(jurisdiction=jurisdiction, public_id=public_id, title=title)
             reviews.append(OpenReview(title, document.get_absolute_url(), last))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from collections import Counter
 from collections.abc import Callable
 from datetime import date, datetime, timedelta
 from types import SimpleNamespace
@@ -91,6 +92,18 @@ def test_the_desk_gathers_what_every_room_says_by_date_and_each_thing_once(world
 
     assert [line.duty.uid for line in desk.lines] == ["urn:x#1", "urn:x#2"]
     assert [group.code for group in queries.group_lines(desk.lines)] == ["week", "undated"]
+
+
+@pytest.mark.slow
+def test_a_long_desk_reads_only_its_first_lines_and_counts_all(world, at) -> None:
+    many(world, 120)
+
+    whole, first = queries.desk_of(world.liaison, at), queries.desk_of(world.liaison, at, 15)
+
+    assert len(first.lines) < len(whole.lines) / 2
+    assert Counter(first.counts) == Counter(line.group for line in whole.lines)
+    (listed, [old]), (all_listed, [all_old]) = queries.fold_lines(first.lines), queries.fold_lines(whole.lines)
+    assert (listed[:15], old.lines[:15]) == (all_listed[:15], all_old.lines[:15])
 
 
 @pytest.mark.slow

@@ -189,7 +189,7 @@ def test_an_unused_app_is_not_asked_and_had_nothing_to_say(world, memory, client
             cursor.execute("DELETE FROM record_tableversion WHERE name LIKE %s", [f"{app}%"])
             if why == "off":
                 cursor.execute("INSERT INTO record_tableversion VALUES (%s, 1)", [f"{app}_filled"])
-    Jurisdiction.objects.update(is_ogp_member=False, unused_parts=sorted(unused) if why == "off" else [])
+    Jurisdiction.objects.update(is_ogp_member=why == "empty", unused_parts=sorted(unused) if why == "off" else [])
     things = (world.plan, world.lab, world.lab.milestones.first(), world.institutions.culture)
     addresses, client = (
         ["/nl/", "/escritorio/", *(one.get_absolute_url() for one in things)],

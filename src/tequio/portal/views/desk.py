@@ -27,6 +27,7 @@ from tequio.people.queries import Officer, Request, appointments, duties_of
 from tequio.plans import policies as plan_policies
 from tequio.portal import actions, exports, policies, queries
 from tequio.portal.forms import DutySearch
+from tequio.portal.queries.desk import OLD
 from tequio.tracking import policies as tracking_policies
 from tequio.web.downloads import answer_file
 from tequio.web.page import page, place_aspects
@@ -52,10 +53,11 @@ def desk(request: Request) -> HttpResponse:
 
 def _read_page(officer: Officer, asked: QueryDict, at: datetime) -> dict[str, Any]:
     """Return the counts of a desk and one page of its lines, however many it has."""
-    found = queries.desk_of(officer, at)
+    found = queries.desk_of(officer, at, None if asked else PER_PAGE)
     search = DutySearch(asked, desk=found)
     listed, folded = (search.narrow(found.lines), []) if search.is_narrowed else queries.fold_lines(found.lines)
-    shown = Paginator(range(len(listed)), PER_PAGE).get_page(asked.get("page"))
+    count = len(listed) if asked else sum(found.counts.values()) - found.counts[OLD]
+    shown = Paginator(range(count), PER_PAGE).get_page(asked.get("page"))
     return {
         "desk": replace(found, lines=found.lines[:PER_PAGE]),
         "shown": shown,

@@ -6,11 +6,11 @@ from typing import Any
 
 from django.db import models
 from django.urls import reverse
-from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
 from tequio.kit import ids
 from tequio.kit.proactive import Progress
+from tequio.kit.route import make_slug
 from tequio.people.models import Inheritable, Institution, Jurisdiction, User
 from tequio.people.vocab import Level, Sector
 from tequio.plans.models import Commitment
@@ -116,7 +116,7 @@ class PracticeSheet(Inheritable):
 
     @property
     def slug(self) -> str:
-        return slugify(self.title)[:60].strip("-") or "practica"
+        return make_slug(self.title) or "practica"
 
     @property
     def urn(self) -> str:

@@ -12,6 +12,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.event import BY_NAME
 from tequio.kit.ids import made_at
 from tequio.kit.route import address_of
@@ -70,11 +71,14 @@ class Line:
         return address_of("record:entry", str(self.event_id))
 
 
+_recall = cached_in_pages(recall)
+
+
 def lines(entries: Iterable[Entry]) -> list[Line]:
     """Tell entries as sentences, resolving every urn in them at once."""
     rows = list(entries)
     truths = judge_entries(rows)
-    known = recall({urn for truth in truths if truth.statement for urn in _urns_in(truth.statement)})
+    known = _recall(sorted({urn for truth in truths if truth.statement for urn in _urns_in(truth.statement)}))
     return [
         _make_line(row, truth.state, truth.statement, known)
         if truth.statement

@@ -10,9 +10,9 @@ from typing import Any
 
 from django.db import connection
 from django.db.models import OuterRef, Subquery
-from django.urls import reverse
 
 from tequio.kit.ids import made_at
+from tequio.kit.route import address_of
 from tequio.record.leaf import read_leaf
 from tequio.record.models import Checkpoint, Entry, Log, SubjectHead, Trail, Witness
 from tequio.record.queries.names import history_url
@@ -79,7 +79,7 @@ class Standing:
     @property
     def url(self) -> str:
         """The page of the checkpoint that first covered it; empty before there is one."""
-        return reverse("record:checkpoint", args=[self.number, self.size]) if self.size is not None else ""
+        return address_of("record:checkpoint", self.number, self.size) if self.size is not None else ""
 
     @property
     def short_root(self) -> str:
@@ -98,7 +98,7 @@ class Newest:
     @property
     def url(self) -> str:
         """Its page."""
-        return reverse("record:entry", args=[self.event_id])
+        return address_of("record:entry", self.event_id)
 
 
 @dataclass(frozen=True)

@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from tequio.kit.part import leads_on
+from tequio.kit.route import address_of
 from tequio.kit.slot import Slot
 from tequio.kit.urn import Urn, parse
 from tequio.record.models import Installation
@@ -111,4 +112,4 @@ def recall(urns: Iterable[str]) -> dict[str, Resolved]:
 def history_url(subject: str) -> str:
     """Return the address of a subject's history."""
     named = parse(subject)
-    return reverse("record:history", args=[named.kind, named.id])
+    return address_of("record:history", named.kind, named.id)

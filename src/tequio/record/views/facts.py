@@ -18,6 +18,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from tequio.kit.cache import cached
 from tequio.kit.event import BY_NAME, Fact
 from tequio.kit.text import fold, visible
 from tequio.kit.topic import Topic
@@ -157,7 +158,7 @@ def _offers(request: HttpRequest, row: Entry) -> list[tuple[str, str]]:
 
 def _feed_form(request: HttpRequest) -> FeedForm:
     tenants = queries.tenants()
-    known = queries.resolve(tenants)
+    known = cached(queries.resolve, sorted(tenants))
     places = [(named.id, known[str(named)].title) for named in map(parse, tenants) if str(named) in known]
     kinds = _kinds(request.GET.get("tipo", ""))
     return FeedForm(request.GET, places=sorted(places, key=lambda place: fold(place[1])), kinds=kinds)

@@ -19,6 +19,7 @@ from tequio.plans.models import Milestone
 from tequio.record import queries as record
 from tequio.tracking import queries
 from tequio.tracking.models import Evidence, StatusChange
+from tequio.tracking.queries.rows import read_leaves
 from tequio.tracking.vocab import API_STANDING_WORDS, Status
 from tequio.web.api import (
     ID,
@@ -200,7 +201,7 @@ def _narrow_to_parent(found: QuerySet[Any], asked: Below, prefix: str) -> QueryS
 
 
 def _describe_milestones(request: HttpRequest, rows: Sequence[Milestone]) -> list[MilestoneOut]:
-    leaves = queries.leaves(Milestone.objects.filter(pk__in=[one.pk for one in rows]).order_by("pk"), at=clock.now())
+    leaves = sorted(read_leaves([one.pk for one in rows], at=clock.now()), key=lambda row: row.milestone.pk)
     told = newest_by_subject(request, record.newest_of(row.milestone.commitment.urn for row in leaves))
     return [_describe_milestone(request, row, told) for row in leaves]
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
@@ -101,25 +101,31 @@ def judge_links(found: Sequence[Link], *, broken_after: int) -> list[Link]:
 
 def _published_links(which: Q) -> Iterator[Link]:
     public = Commitment.objects.filter(which, state=State.PUBLISHED, plan__state=State.PUBLISHED)
-    whole = {one.pk: one for one in public.select_related("plan__jurisdiction").order_by("order", "pk")}
-    below = {"commitment__in": list(whole)}
-    pieces = Evidence.objects.filter(milestone__commitment__in=list(whole), state=EvidenceState.ACCEPTED)
+    found = list(_read_links(public))
+    whole = Commitment.objects.select_related("plan__jurisdiction").in_bulk({one[1] for one in found})
+    return (Link(kind, whole[key], *rest) for kind, key, *rest in found)
+
+
+def _read_links(commitments: QuerySet[Commitment]) -> Iterator[tuple[Any, ...]]:
+    """Yield the fields of each Link, with the key of its commitment."""
+    below = {"commitment__in": commitments}
+    pieces = Evidence.objects.filter(milestone__commitment__in=commitments, state=EvidenceState.ACCEPTED)
     # What became of a version of a dataset is known without following its address.
     for piece in pieces.exclude(url="").filter(cited=None).select_related("milestone"):
         milestone = piece.milestone
-        yield Link("evidence", whole[milestone.commitment_id], piece.title, piece.url, milestone.pk)
+        yield "evidence", milestone.commitment_id, piece.title, piece.url, milestone.pk
     for one in Deliverable.objects.filter(**below):
-        yield Link("deliverable", whole[one.commitment_id], str(one), one.url, one.milestone_id)
+        yield "deliverable", one.commitment_id, str(one), one.url, one.milestone_id
     for channel in Channel.objects.filter(**below):
         if channel.link or (channel.kind == ChannelKind.WEB and not channel.handle):
-            yield Link("channel", whole[channel.commitment_id], channel.name or channel.link, channel.link)
+            yield "channel", channel.commitment_id, channel.name or channel.link, channel.link
     for mechanism in Mechanism.objects.filter(**below).exclude(link=""):
-        yield Link("mechanism", whole[mechanism.commitment_id], str(mechanism), mechanism.link)
+        yield "mechanism", mechanism.commitment_id, str(mechanism), mechanism.link
     met = Occasion.objects.filter(**below).select_related("gathering").exclude(gathering__state=GatheringState.DRAFT)
     for occasion in met:
         held = occasion.gathering
         for url in dict.fromkeys(one for one in (held.url, *held.addresses) if one):
-            yield Link("gathering", whole[occasion.commitment_id], held.title, url)
+            yield "gathering", occasion.commitment_id, held.title, url
 
 
 def due_links(plan: ActionPlan, *, at: datetime) -> list[str]:
@@ -156,11 +162,12 @@ def links_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | None:
 
 def link_duties(actor: Officer, at: datetime) -> list[Duty]:
     """Ask whoever leads a commitment, and the coordination, to mend the links that lead nowhere."""
-    bodies = institution_and_merged(actor.institution_id)
-    own = Party.objects.filter(find_answerers().parties, institution__in=bodies, milestone=None, key_action=None)
-    which = Q(pk__in=own.values("commitment")) | Q(author__in=bodies)
-    if coordinates(actor, actor.jurisdiction_id):
-        which = Q(plan__jurisdiction=actor.jurisdiction_id)
+    which = Q(plan__jurisdiction=actor.jurisdiction_id)
+    if not coordinates(actor, actor.jurisdiction_id):
+        bodies = institution_and_merged(actor.institution_id)
+        own = Party.objects.filter(find_answerers().parties, institution__in=bodies, milestone=None, key_action=None)
+        led = Commitment.objects.filter(Q(pk__in=own.values("commitment")) | Q(author__in=bodies))
+        which = Q(pk__in=list(led.values_list("pk", flat=True)))
     found = list(_published_links(which))
     if not found:
         return []

@@ -12,7 +12,6 @@ from django.utils.translation import ngettext
 
 from tequio.evidence.models import Piece
 from tequio.evidence.queries import Waiting, pieces_to_review
-from tequio.kit.cache import cached_each
 from tequio.kit.duty import Duty
 from tequio.people.queries import Officer
 from tequio.people.vocab import COORDINATION
@@ -30,8 +29,7 @@ RETURNED, REVIEW, NOBODY = "returned", "review", "nobody"
 
 def duties(actor: Officer, at: datetime) -> list[Duty]:
     """Return what an office owes here: its open milestones, what came back to it, what waits for its review."""
-    kinds = (list_milestone_duties, _list_returned, _list_reviews, _list_gap_duties)
-    return [one for owed in cached_each(kinds, actor, at) for one in owed]
+    return [one for source in DUTY_SOURCES for one in source(actor, at)]
 
 
 def _list_returned(actor: Officer, _at: datetime) -> list[Duty]:
@@ -61,6 +59,9 @@ def _list_gap_duties(actor: Officer, at: datetime) -> list[Duty]:
     place = actor.office.institution.jurisdiction
     gaps = find_gaps(place, Commitment.objects.filter(public(), plan__jurisdiction=place), at)
     return [_gap_duty(one) for one in gaps]
+
+
+DUTY_SOURCES = (list_milestone_duties, _list_returned, _list_reviews, _list_gap_duties)
 
 
 def _gap_duty(gap: Gap) -> Duty:

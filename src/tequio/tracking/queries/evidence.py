@@ -25,6 +25,7 @@ from tequio.files.models import Screening
 from tequio.files.queries import Use, screenings_for
 from tequio.kit import urn
 from tequio.kit.actor import Actor
+from tequio.kit.cache import cached_in_pages
 from tequio.people.models import Office, User
 from tequio.people.queries import Bench, Officer, bench_of
 from tequio.people.vocab import CIVIL_SOCIETY, COORDINATION, MONITORING
@@ -137,6 +138,7 @@ def waiting_evidence(actor: Officer) -> list[Waiting]:
     ]
 
 
+@cached_in_pages
 def pieces_of(milestone: Milestone, actor: Actor) -> list[PieceRow]:
     """Return a milestone's pieces, oldest first, each with what the actor may see of it and do about it."""
     pieces = Evidence.objects.filter(milestone=milestone).select_related(*_LOADED)

@@ -1,97 +1,113 @@
-"""What an office owes of its milestones. What the plan says is cached apart from how they stand, which changes more."""
+"""What an office owes of its milestones. Thousands are counted from bare columns; only those shown are read whole."""
 
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from datetime import date, datetime
-from decimal import Decimal
 from functools import cache
-from typing import Any, NamedTuple
 
-from django.db.models import F, Prefetch
+from django.db.models import Case, Prefetch, When
+from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 
+from tequio.evidence.vocab import STANDING_PIECES
 from tequio.kit.cache import cached
+from tequio.kit.clock import find_day
 from tequio.kit.duty import Duty
-from tequio.kit.month import Precision
 from tequio.people.queries import Officer
 from tequio.plans.models import Commitment, Milestone
 from tequio.tracking.models import Standing
 from tequio.tracking.queries.answering import entrusted_to, open_milestones
-from tequio.tracking.queries.proof import announced_kinds, pieces_by_kind
-from tequio.tracking.queries.rows import LeafRow
+from tequio.tracking.queries.proof import read_proof
+from tequio.tracking.queries.rows import LeafRow, lacking_kinds, standing_of
+from tequio.tracking.verdict import find_end
 from tequio.tracking.vocab import Status
 
 # A milestone of which nothing more can be said: finished or reported so, or over without being done.
 OVER = (Status.FINISHED, Status.INCOMPLETE)
 MILESTONE, UNREPORTED = "milestone", "unreported"
-_STANDING = ("status", "is_claim", "is_confirmed", "value")
+_MOVING, _CLAIMED, _CLOSED = range(3)
+_END = ("end", "precision", "key_action__end", "key_action__precision")
 
-
-class _Terms(NamedTuple):
-    """What the plan asks of a milestone, and the day of its place."""
-
-    begins_on: date | None
-    ends_on: date | None
-    target: Decimal | None
-    announced: tuple[str, ...]
-    on: date
+# The last day (`date.max` if there is none), the title of the commitment, the key of the milestone, the kind of duty.
+Owed = tuple[date, str, int, str]
 
 
 def list_milestone_duties(actor: Officer, at: datetime) -> list[Duty]:
     """Return a duty for each of an office's milestones that is open, or lacks its evidence."""
+    return describe_owed(list_owed(actor, at), at)
+
+
+def list_owed(actor: Officer, at: datetime) -> list[Owed]:
+    """Return the same in brief, the first to end first."""
     commitments, own = cached(_read_own, actor, at)
     if not own:
         return []
-    leaves = Milestone.objects.filter(commitment__in=commitments)
-    rows = Standing.objects.filter(milestone__in=leaves).values_list("milestone", *_STANDING)
-    standings, pieces, judge = {row[0]: row[1:] for row in rows}, pieces_by_kind(leaves), cache(_judge_terms)
-    return [
-        Duty(urn + one.uid, one.kind, one.what % {"title": title}, url + one.url, one.due, about, one.step,
-             is_late_unreported=one.is_late_unreported)
-        for key, terms, urn, title, url, about in own
-        if (one := judge(terms, standings.get(key, ()), tuple(pieces.get(key, ()))))
-    ]  # fmt: skip
+    reported = Standing.objects.filter(milestone__commitment__in=commitments, is_confirmed=True)
+    stage = Case(When(is_claim=True, then=_CLAIMED), When(status__in=OVER, then=_CLOSED), default=_MOVING)
+    stages = dict(reported.values_list("milestone", stage))
+    found = [
+        (due, about, key, MILESTONE if key in stages else kind)
+        for due, about, key, kind in own
+        if stages.get(key, _MOVING) == _MOVING
+    ]
+    if claims := [key for key, one in stages.items() if one == _CLAIMED]:
+        kinds, pieces = read_proof(claims)
+        bare = {key for key in claims if lacking_kinds(kinds.get(key, ()), pieces.get(key, Counter()), STANDING_PIECES)}
+        found += [(date.max, about, key, MILESTONE) for _due, about, key, _kind in own if key in bare]
+    return sorted(found)
 
 
-def _read_own(actor: Officer, at: datetime) -> tuple[list[int], list[tuple[int, _Terms, str, str, str, str]]]:
-    found = Milestone.objects.filter(open_milestones(), entrusted_to(actor)).order_by(
-        F("end").asc(nulls_last=True), "pk"
+def _read_own(actor: Officer, at: datetime) -> tuple[list[int], list[Owed]]:
+    """Return an office's commitments, and what it would owe had nobody reported: this changes only with the plan."""
+    own = Milestone.objects.filter(open_milestones(), entrusted_to(actor)).order_by()
+    rows = list(own.values_list("pk", "commitment", Coalesce("start", "key_action__start"), *_END))
+    keys, find_last = sorted({row[1] for row in rows}), cache(_find_last_day)
+    named = Commitment.objects.filter(pk__in=keys).values_list("pk", "title", "plan__jurisdiction__time_zone")
+    above = {key: (title, find_day(at, zone)) for key, title, zone in named}
+    return keys, sorted(
+        (find_last(*end), title, key, MILESTONE if start and start > today else UNREPORTED)
+        for key, commitment, start, *end in rows
+        for title, today in [above[commitment]]
     )
+
+
+def _find_last_day(end: date | None, precision: str, above: date | None, above_precision: str) -> date:
+    found = find_end(end, precision, above, above_precision)
+    return found.last if found else date.max
+
+
+def describe_owed(owed: Sequence[Owed], at: datetime) -> list[Duty]:
+    """Make duties of some of what `list_owed` returned."""
+    if not owed:
+        return []
+    leaves = Milestone.objects.filter(pk__in=[one[2] for one in owed])
     whole = Prefetch("commitment", Commitment.objects.select_related("plan__jurisdiction"))
-    leaves = list(found.select_related("key_action").prefetch_related(whole))
-    days = {one.pk: one.plan.jurisdiction.day_of(at) for one in {leaf.commitment for leaf in leaves}}
-    kinds, share = announced_kinds(Milestone.objects.filter(commitment__in=sorted(days))), cache(_Terms)
-    return sorted(days), [
-        (one.pk, terms, one.urn, one.short, one.get_absolute_url(), one.commitment.title)
-        for one in leaves
-        for terms in [share(one.begins_on, one.ends_on, one.target, kinds.get(one.pk, ()), days[one.commitment_id])]
+    found = leaves.select_related("key_action", "standing").prefetch_related(whole).in_bulk()
+    kinds, pieces = read_proof(list(found))
+    return [
+        _make_duty(LeafRow(leaf, standing_of(leaf), on, kinds.get(key, ()), pieces.get(key, Counter()), ()), kind)
+        for _due, _about, key, kind in owed
+        if (leaf := found.get(key))
+        for on in [leaf.commitment.plan.jurisdiction.day_of(at)]
     ]
 
 
-def _judge_terms(terms: _Terms, stands: tuple[Any, ...], pieces: tuple[tuple[str, str], ...]) -> Duty | None:
-    """Return the duty of any milestone that stands so: its title, urn and address are still to be put in."""
-    milestone = Milestone(public_id="", end=terms.ends_on, precision=Precision.DAY, target=terms.target)
-    standing = Standing(**dict(zip(_STANDING, stands, strict=False)))
-    row = LeafRow(milestone, standing, terms.on, terms.announced, Counter(pieces), parties=())
-    if row.is_claim and row.missing_kinds:  # noted as finished when its plan came to this site
-        what = _("Reported as finished, and its evidence is missing: %(title)s")
-        return Duty("#prove", MILESTONE, what, "#evidence", step=_("Hand in evidence"))
-    if row.is_claim or row.status in OVER:
-        return None
-    if (terms.begins_on or terms.on) <= terms.on and not row.is_confirmed:
-        kind, what = UNREPORTED, _("Say how it stands, for nobody has: %(title)s")
-    else:
-        kind, what = MILESTONE, _("Finish: %(title)s")
-    if why := row.reason_of_delay:
-        what += f" ({why.replace('%', '%%')})"
+def _make_duty(row: LeafRow, kind: str) -> Duty:
+    leaf = row.milestone
+    url, about, named = leaf.get_absolute_url(), leaf.commitment.title, {"title": leaf.short}
+    if row.is_claim:  # noted as finished when its plan came to this site
+        what = _("Reported as finished, and its evidence is missing: %(title)s") % named
+        return Duty(f"{leaf.urn}#prove", kind, what, f"{url}#evidence", None, about, _("Hand in evidence"))
+    what = (_("Say how it stands, for nobody has: %(title)s") if kind == UNREPORTED else _("Finish: %(title)s")) % named
     return Duty(
-        "#finish",
-        kind,
-        what,
-        "#report",
-        terms.ends_on,
-        "",
-        _("Report on it"),
+        uid=f"{leaf.urn}#finish",
+        kind=kind,
+        what=f"{what} ({why})" if (why := row.reason_of_delay) else what,
+        url=f"{url}#report",
+        due=row.ends_on,
+        about=about,
+        step=_("Report on it"),
         is_late_unreported=row.is_late_unreported,
     )

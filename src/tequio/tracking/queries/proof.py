@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.prepared import prepared
 from tequio.plans.models import Commitment, Means, Milestone
 from tequio.tracking.models import Evidence
@@ -23,6 +24,13 @@ def announced_kinds(milestones: QuerySet[Milestone]) -> dict[int, tuple[str, ...
 def pieces_by_kind(milestones: QuerySet[Milestone]) -> dict[int, Pieces]:
     """Count the pieces of each milestone by kind and state."""
     return _gather_pieces(_find_proofs(Q(milestone__in=milestones.values("pk"))))
+
+
+@cached_in_pages
+def read_proof(milestones: list[int]) -> tuple[dict[int, tuple[str, ...]], dict[int, Pieces]]:
+    """Return both, of the milestones with some keys."""
+    within = Q(milestone__in=milestones)
+    return _gather_kinds(_find_means(within)), _gather_pieces(_find_proofs(within))
 
 
 def count_proof(commitment: Commitment) -> tuple[dict[int, tuple[str, ...]], dict[int, Pieces]]:

@@ -10,7 +10,7 @@ from decimal import Decimal
 from fractions import Fraction
 from itertools import chain
 
-from django.db.models import Max, QuerySet
+from django.db.models import Max, Prefetch, QuerySet
 from django.utils.translation import gettext as _
 
 from tequio.evidence.vocab import STANDING_PIECES, EvidenceState
@@ -23,7 +23,7 @@ from tequio.tracking.models import Evidence, Standing, StatusChange
 from tequio.tracking.queries.answering import Answerer, find_parties
 from tequio.tracking.queries.inherited import Turn, find_credited, find_inheritances, find_turns
 from tequio.tracking.queries.lateness import DatedRow
-from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind
+from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind, read_proof
 from tequio.tracking.vocab import LATE_UNREPORTED, SEVERITY, STANDING_WORDS, UNREPORTED, Alert, Cause, Severity, Status
 from tequio.web.ways import Link
 
@@ -31,7 +31,7 @@ from tequio.web.ways import Link
 ANY_KIND = ""
 
 _FEW = 200
-_WITH = ("commitment__plan__jurisdiction", "key_action", "objective", "group", "standing")
+_WITH = ("key_action", "objective", "group", "standing")
 _TREE_ORDER = (
     "commitment__plan",
     "commitment__order",
@@ -223,13 +223,24 @@ def lacking_kinds(announced: Iterable[str], pieces: Pieces, states: Iterable[str
 
 def leaves(milestones: QuerySet[Milestone], *, at: datetime) -> list[LeafRow]:
     """Return some milestones as rows, in the order that was asked, else in that of their tree."""
-    found = milestones.select_related(*_WITH)
+    return _read_leaves(milestones, milestones.select_related("commitment__plan__jurisdiction", *_WITH), at)
+
+
+def read_leaves(keys: Collection[int], *, at: datetime) -> list[LeafRow]:
+    """Do the same for a page of milestones, in the order of their tree: one more query reads each commitment once."""
+    whole = Prefetch("commitment", Commitment.objects.select_related("plan__jurisdiction"))
+    milestones = Milestone.objects.filter(pk__in=keys)
+    return _read_leaves(milestones, milestones.select_related(*_WITH).prefetch_related(whole), at)
+
+
+def _read_leaves(milestones: QuerySet[Milestone], found: QuerySet[Milestone], at: datetime) -> list[LeafRow]:
     rows = list(found if found.query.order_by or found.query.is_sliced else found.order_by(*_TREE_ORDER))
     if not rows:
         return []
     if milestones.query.is_sliced or len(rows) <= _FEW:  # name the few, instead of finding them again
-        milestones = Milestone.objects.filter(pk__in=[one.pk for one in rows])
-    kinds, pieces = announced_kinds(milestones), pieces_by_kind(milestones)
+        kinds, pieces = read_proof([one.pk for one in rows])
+    else:
+        kinds, pieces = announced_kinds(milestones), pieces_by_kind(milestones)
     parties = find_parties([(one.pk, one.commitment_id, one.key_action_id) for one in rows])
     turns = find_turns(find_inheritances(one.commitment for one in rows))
     return [

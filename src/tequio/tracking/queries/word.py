@@ -17,6 +17,7 @@ from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.prepared import prepared
 from tequio.kit.text import list_words
 from tequio.people.models import Institution
@@ -229,8 +230,7 @@ def words_of(institutions: Iterable[Institution], *, at: datetime) -> dict[int, 
     stakes: dict[int, dict[int, Stake]] = {key: {} for key in ended}
     commitments = {one.pk: one for one in _select_naming(list(stakes))}
     if commitments:
-        rule = find_answerers({one.plan.jurisdiction_id for one in commitments.values()})
-        parties, shares = _read_light_parties(commitments, rule), _read_light_shares(commitments, rule)
+        parties, shares = _read_named(list(commitments), {one.plan.jurisdiction_id for one in commitments.values()})
         leads = _find_leads(parties)
         for body, key in {(one.body, one.commitment_id) for one in (*parties, *shares) if one.body in stakes}:
             stakes[body][key] = Stake(commitment=commitments[key], is_lead=body in leads.get(key, ()))
@@ -300,6 +300,12 @@ def _select_naming(bodies: list[int]) -> QuerySet[Commitment]:
     keys: Any = parties.values("commitment").union(shares.values("commitment"), left.values("commitment"))
     found = Commitment.objects.filter(public(), pk__in=keys).select_related("plan__jurisdiction")
     return found.only(*_SHOWN, *_PLACE).order_by()
+
+
+@cached_in_pages
+def _read_named(commitments: list[int], places: set[int]) -> tuple[list[Any], list[Any]]:
+    rule = find_answerers(places)
+    return _read_light_parties(commitments, rule), _read_light_shares(commitments, rule)
 
 
 def _read_light_parties(commitments: Collection[int], rule: Answerers) -> list[Any]:

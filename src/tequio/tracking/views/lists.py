@@ -23,6 +23,7 @@ from tequio.plans import queries as plan_queries
 from tequio.plans.models import Milestone
 from tequio.tracking import exports, policies, queries
 from tequio.tracking.forms import MilestoneSearch, OwnSearch, QuickReportForm, TextSearch
+from tequio.tracking.queries.rows import read_leaves
 from tequio.tracking.verdict import format_late_steps
 from tequio.tracking.views.downloads import csv_address, hand_over_records
 from tequio.web.page import page
@@ -174,7 +175,7 @@ def _search_query(request: Request) -> str:
 
 def _rows_in_order(shown: Page[Milestone], at: datetime) -> list[queries.LeafRow]:
     keys = [one.pk for one in shown]
-    rows = {row.milestone.pk: row for row in queries.leaves(Milestone.objects.filter(pk__in=keys), at=at)}
+    rows = {row.milestone.pk: row for row in read_leaves(keys, at=at)}
     return [rows[key] for key in keys]
 
 

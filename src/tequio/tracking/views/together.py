@@ -22,6 +22,7 @@ from tequio.plans.models import Milestone
 from tequio.tracking import actions, policies, queries
 from tequio.tracking.forms import Board, make_board
 from tequio.tracking.models import Evidence
+from tequio.tracking.queries.rows import read_leaves
 from tequio.web.page import page
 
 PER_PAGE = 60
@@ -39,8 +40,10 @@ def bulk(request: Request) -> HttpResponse:
     chosen = next((one for one in commitments if one[0] == asked), commitments[0] if commitments else None)
     found = queries.own_milestones(request.actor)
     found = found.filter(commitment__public_id=chosen[0] if chosen else "").exclude(standing__status="finished")
-    shown = Paginator(found.order_by("order", "pk"), PER_PAGE).get_page(request.GET.get("page"))
-    board = _own_board(request, [one.public_id for one in shown])
+    keys = list(found.order_by("order", "pk").values_list("pk", flat=True))
+    shown = Paginator(keys, PER_PAGE).get_page(request.GET.get("page"))
+    rows = read_leaves(list(shown), at=clock.now())
+    board = make_board(rows, actor=officer_of(request))
     return show_board(request, board, commitments=commitments, chosen=chosen, shown=shown)
 
 
@@ -94,10 +97,10 @@ def _keep_rows(request: Request, written: Board, *, way: str) -> int:
     return kept
 
 
-def _own_board(request: Request, ids: list[str], data: Any = None) -> Board:
+def _own_board(request: Request, ids: list[str], data: Any) -> Board:
     found = Milestone.objects.filter(pk__in=queries.own_milestones(request.actor).order_by().values("pk"))
     rows = queries.leaves(found.filter(public_id__in=ids), at=clock.now())
-    return make_board(rows, data, request.FILES if data is not None else None, actor=officer_of(request))
+    return make_board(rows, data, request.FILES, actor=officer_of(request))
 
 
 def show_board(request: Request, board: Board, *, kept: int = 0, **context: Any) -> HttpResponse:

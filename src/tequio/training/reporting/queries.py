@@ -17,6 +17,7 @@ from tequio.gatherings.queries import find_least, find_named, headcount
 from tequio.gatherings.registration.queries import count_attendance
 from tequio.gatherings.vocab import COUNTS, State
 from tequio.kit.actor import Actor
+from tequio.kit.cache import unless_empty
 from tequio.kit.part import leads_on
 from tequio.kit.requirement import MOST_SHOWN, WARNING_DAYS, Light, Showing, Standing
 from tequio.kit.text import fold
@@ -203,7 +204,7 @@ def judge_outreach(place: Jurisdiction, today: date) -> list[Standing]:
 
 def _count_reported(**asked: Any) -> QuerySet[Any]:
     found = Workshop.objects.select_related("gathering__jurisdiction").filter(gathering__state=State.REPORTED, **asked)
-    return found.annotate(people=_PEOPLE).order_by("-gathering__on", "-pk")
+    return unless_empty(found).annotate(people=_PEOPLE).order_by("-gathering__on", "-pk")
 
 
 def _show_workshops(workshops: Iterable[Workshop]) -> list[Showing]:

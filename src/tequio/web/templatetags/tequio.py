@@ -16,8 +16,9 @@ from django.template.context import Context
 from django.template.defaultfilters import linebreaksbr
 from django.template.defaulttags import CsrfTokenNode, URLNode
 from django.template.defaulttags import url as parse_url
+from django.urls import NoReverseMatch
 from django.utils import formats
-from django.utils.html import conditional_escape, format_html, format_html_join
+from django.utils.html import conditional_escape, escape, format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import get_language, gettext_lazy, ngettext
 from django.utils.translation import gettext as _
@@ -80,7 +81,13 @@ def csrf_token(context: Context) -> SafeString:
 class _AddressNode(URLNode):
     def render(self, context: Context) -> str:
         arguments = [str(one.resolve(context)) for one in self.args]
-        address = address_of(self.view_name.resolve(context), *arguments)
+        try:
+            address = address_of(self.view_name.resolve(context), *arguments)
+        except NoReverseMatch:
+            return super().render(context)
+        if self.asvar:
+            context[self.asvar] = address
+            return ""
         return conditional_escape(address) if context.autoescape else address
 
 
@@ -88,7 +95,7 @@ class _AddressNode(URLNode):
 def url(parser: Parser, token: Token) -> URLNode:
     """Be Django's {% url %}; its plain form remembers each address."""
     node = parse_url(parser, token)
-    return node if node.kwargs or node.asvar else _AddressNode(node.view_name, node.args, {}, None)
+    return node if node.kwargs else _AddressNode(node.view_name, node.args, {}, node.asvar)
 
 
 @register.simple_tag
@@ -328,6 +335,12 @@ def current(url: str, path: str) -> str:
     if url == path:
         return "page"
     return "true" if url.count("/") > 2 and path.startswith(url) else ""
+
+
+@register.filter
+def mark_hits(pieces: Sequence[tuple[str, bool]]) -> SafeString:
+    """Write the pieces of a text, with those that were searched for marked."""
+    return SafeString("".join(f"<mark>{escape(one)}</mark>" if is_hit else escape(one) for one, is_hit in pieces))
 
 
 @register.filter

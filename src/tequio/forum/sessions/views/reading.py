@@ -18,6 +18,7 @@ from tequio.forum.sessions import exports, policies, queries
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import BADGES, ENDED, SessionState
 from tequio.kit import clock
+from tequio.kit.cache import cached_each
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
@@ -100,7 +101,9 @@ def show_dispatches(request: Request, public_id: str) -> HttpResponse:
 def _read_sections(request: Request, session: Session, at: datetime) -> dict[str, Any]:
     """Return the agenda, and what the subjects above say before it and after it."""
     points, loose = queries.read_agenda(session)
-    panels = sorted(filter(None, queries.session_panels.ask(session, request.actor, at)), key=lambda one: one.order)
+    panels = sorted(
+        filter(None, cached_each(queries.session_panels, session, request.actor, at)), key=lambda one: one.order
+    )
     before = [one for one in panels if one.order < queries.AGENDA]
     return {"points": points, "loose": loose, "before": before, "after": panels[len(before) :]}
 

@@ -27,6 +27,7 @@ from tequio.forum.standards import vocab
 from tequio.forum.standards.verdict import Pace, add_months, judge_pace
 from tequio.gatherings.models import Attendance, Gathering
 from tequio.gatherings.vocab import State
+from tequio.kit.cache import is_empty, unless_empty
 from tequio.kit.part import list_off
 from tequio.kit.requirement import MOST_SHOWN, WARNING_DAYS, Light, Requirement, Showing, Standing
 from tequio.people.models import Jurisdiction
@@ -58,6 +59,8 @@ def _select_meeting(rows: QuerySet[Any], *columns: Any) -> Any:
 
 def read_meetings(place: Jurisdiction, today: date) -> list[Meeting]:
     """Return the meetings with civil society that took place, the newest first; one query."""
+    if is_empty("forum") and is_empty("gatherings"):
+        return []
     held = Session.objects.filter(body__jurisdiction=place, body__is_public=True, state=SessionState.CLOSED)
     sessions = _select_meeting(
         held.filter(_has_seat_of(vocab.CIVIL_SECTORS)),
@@ -136,6 +139,8 @@ def read_standings(place: Jurisdiction, today: date) -> list[Standing]:
 
 def find_endorsement(plan: str) -> Showing | None:
     """Return the first agreement that approved the plan of a urn with a seat of civil society present; one query."""
+    if is_empty("forum"):
+        return None
     held = Session.objects.filter(_has_seat_of(vocab.CIVIL_SECTORS), body__is_public=True, state=SessionState.CLOSED)
     found = select_approving([plan]).filter(session__in=held).select_related("session__body__jurisdiction")
     if (agreement := found.order_by("session__starts_at").first()) is None:
@@ -145,7 +150,7 @@ def find_endorsement(plan: str) -> Showing | None:
 
 def _find_space(place: Jurisdiction, sessions: Sequence[Meeting], today: date) -> Body | None:
     """Return the body that met; before any did, one that has seats of both sides."""
-    spaces = _list_spaces(today).filter(jurisdiction=place).select_related("jurisdiction")
+    spaces = unless_empty(_list_spaces(today)).filter(jurisdiction=place).select_related("jurisdiction")
     if sessions:
         return spaces.filter(pk=sessions[0].body).first()
     return spaces.filter(seats__sector__in=vocab.STATE_SECTORS).filter(seats__sector__in=vocab.CIVIL_SECTORS).first()

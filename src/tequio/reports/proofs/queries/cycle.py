@@ -14,6 +14,7 @@ from tequio.consultations.models import Consultation
 from tequio.forum.standards.queries import add_months, show_gathering
 from tequio.gatherings.events import GatheringAnnounced
 from tequio.gatherings.vocab import State as GatheringState
+from tequio.kit.cache import unless_empty
 from tequio.kit.part import leads_on
 from tequio.kit.requirement import Showing
 from tequio.people.models import Jurisdiction
@@ -114,9 +115,9 @@ def show_call(call: Consultation) -> Showing:
 
 
 def _list_calls(place: Jurisdiction) -> Iterator[Opening]:
-    for call in place.consultations.only_public():
+    for call in unless_empty(place.consultations.only_public()):
         yield Opening(show_call(call), call.closes_on, call=call)
-    for met in place.gatherings.filter(
+    for met in unless_empty(place.gatherings.all()).filter(
         kind__in=COCREATING, state__in=(GatheringState.ANNOUNCED, GatheringState.REPORTED)
     ):
         yield Opening(show_gathering(met, met.on))

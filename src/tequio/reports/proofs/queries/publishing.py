@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, datetime, time
 from functools import partial
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from django.db.models import F, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.functions import Concat, TruncDate
+from django.db.models import DateField, F, Max, Min, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models.functions import Cast, Concat, TruncDate
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -23,7 +23,7 @@ from tequio.forum.standards.queries import judge_days, show_gathering
 from tequio.gatherings.events import GatheringReported
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import State as GatheringState
-from tequio.kit.cache import cached
+from tequio.kit.cache import cached_each, is_empty, unless_empty
 from tequio.kit.part import list_off
 from tequio.kit.requirement import MOST_SHOWN, Light, Showing, Standing
 from tequio.people.models import Jurisdiction
@@ -44,6 +44,8 @@ from tequio.web.templatetags.tequio import day
 
 _EACH = 3  # the newest of each kind that may be shown
 _OF_STEP = "milestone__commitment__plan__jurisdiction"
+# The days on which something was published, and the newest of each kind.
+_Published = tuple[list[date], list[Showing]]
 
 
 @dataclass(frozen=True)
@@ -58,7 +60,7 @@ class _Shelf:
 
 def judge_cycle(cycle: Cycle) -> list[Standing]:
     """Say how a place stands with 2.1, 2.2 and the news of its website."""
-    found = [cached(_read_shelves, cycle.place, cycle.today, one) for one in (_list_progress, _list_documents)]
+    found = cached_each((_read_reviews, _read_reports, _read_documents), cycle.place, cycle.today)
     days, newest = list({on for days, _shown in found for on in days}), (one for _days, shown in found for one in shown)
     shown = sorted(dict.fromkeys(newest), key=lambda one: one.on, reverse=True)[:MOST_SHOWN]
     kept, told = (judge_days(days, asked, cycle.today) for asked in (vocab.REPOSITORY, vocab.UPDATED))
@@ -78,12 +80,9 @@ def _judge_website(cycle: Cycle) -> Standing:
     return Standing(vocab.WEBSITE, Light.UNMET, _("No plan and no draft of one is public on this site."))
 
 
-def _read_shelves(
-    place: Jurisdiction, today: date, list_shelves: Callable[[Jurisdiction], Iterator[_Shelf]]
-) -> tuple[list[date], list[Showing]]:
-    """Return the days on which something of some kinds was published, and the newest of each kind."""
+def _read_documents(place: Jurisdiction, today: date) -> _Published:
     off = list_off(place.unused_parts)
-    shelves = [one for one in list_shelves(place) if one.part not in off]
+    shelves = [one for one in _list_documents(place) if not one.part or not (one.part in off or is_empty(one.part))]
     dated = [one.rows.annotate(day=one.dated).filter(day__lte=today) for one in shelves]
     first, *others = (rows.order_by().values_list("day", flat=True) for rows in dated)
     return list(first.union(*others)), [
@@ -93,13 +92,23 @@ def _read_shelves(
     ]
 
 
-def _list_progress(place: Jurisdiction) -> Iterator[_Shelf]:
-    by = partial(TruncDate, tzinfo=ZoneInfo(place.time_zone))
+def _read_reviews(place: Jurisdiction, today: date) -> _Published:
     pieces = Evidence.objects.filter(accepted_and_public("milestone__commitment__"), **{_OF_STEP: place})
     reviews = Review.objects.filter(evidence__in=pieces, decision=ReviewDecision.ACCEPTED)
-    yield _Shelf(reviews.select_related(f"evidence__{_OF_STEP}", "evidence__file"), by("at"), _show_piece)
+    return _read_many(place, today, reviews.select_related(f"evidence__{_OF_STEP}", "evidence__file"), _show_piece)
+
+
+def _read_reports(place: Jurisdiction, today: date) -> _Published:
     changes = StatusChange.objects.filter(public("milestone__commitment__"), jurisdiction=place, cause=Cause.REPORT)
-    yield _Shelf(changes.select_related(_OF_STEP), by("at"), _show_progress)
+    return _read_many(place, today, changes.select_related(_OF_STEP), _show_progress)
+
+
+def _read_many(place: Jurisdiction, today: date, rows: QuerySet[Any], show: Callable[..., Showing]) -> _Published:
+    """Find the local days by the first and last instant of each day in UTC: SQLite asks Python for a row's own."""
+    rows = rows.filter(at__lte=datetime.combine(today, time.max, ZoneInfo(place.time_zone))).order_by()
+    newest = [show(row, place.day_of(row.at)) for row in rows.order_by("-at", "-pk")[:_EACH]]
+    spans = rows.values(day=Cast("at", DateField())).annotate(first=Min("at"), last=Max("at")) if newest else []
+    return [place.day_of(span[end]) for span in spans for end in ("first", "last")], newest
 
 
 def _list_documents(place: Jurisdiction) -> Iterator[_Shelf]:
@@ -118,7 +127,7 @@ def _list_documents(place: Jurisdiction) -> Iterator[_Shelf]:
     yield _Shelf(reported.select_related("jurisdiction"), by(Subquery(told)), show_gathering, "gatherings")
     calls = Consultation.objects.only_public().filter(jurisdiction=place).select_related("jurisdiction")
     yield _Shelf(calls, F("concluded_on"), _show_results, "consultations")
-    by_urn = {one.urn: one for one in calls}
+    by_urn = {one.urn: one for one in unless_empty(calls)}
     called = record.of_types(CallPublished.name, tenant=place.urn).filter(subject__in=by_urn)
     yield _Shelf(called, by("at"), lambda entry, on: replace(show_call(by_urn[entry.subject]), on=on), "consultations")
     editions = Edition.objects.filter(report__in=published_reports().filter(jurisdiction=place)).defer("text")
