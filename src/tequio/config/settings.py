@@ -245,6 +245,8 @@ SECOND_FACTOR_REQUIRED = not IS_DEMO and os.environ.get("TEQUIO_SECOND_FACTOR") 
 EMAIL_URL = os.environ.get("TEQUIO_EMAIL_URL", "console:" if IS_DEMO else "")
 _MAIL = mail.read_server(EMAIL_URL)
 EMAIL_BACKEND, EMAIL_HOST, EMAIL_PORT = _MAIL.backend, _MAIL.host, _MAIL.port
+if IS_DEMO and "TEQUIO_EMAIL_URL" not in os.environ:
+    EMAIL_BACKEND = "tequio.config.console.EmailBackend"
 EMAIL_HOST_USER, EMAIL_HOST_PASSWORD = _MAIL.user, _MAIL.password
 EMAIL_USE_TLS, EMAIL_USE_SSL, EMAIL_TIMEOUT = _MAIL.is_tls, _MAIL.is_ssl, 10
 DEFAULT_FROM_EMAIL = os.environ.get("TEQUIO_EMAIL_FROM", "tequio@localhost")

@@ -6,8 +6,8 @@ import gc
 import os
 import socket
 import sys
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from importlib import reload
 from pathlib import Path
@@ -155,15 +155,33 @@ def demo(
 def _finish_demo(host: str, port: int, witness: Path, datasets: int) -> int:
     """Tell what the demo lacks, and print its logins."""
     from tequio.config import demo as told
+    from tequio.config.console import locate_mails
     from tequio.config.ops import neighbour, preview, progress
 
-    with progress.show_progress() as shown:
+    with progress.show_progress() as shown, _keep_statements():
         logins = told.load_demo(preview.share_progress(shown))
         told.fill_catalogue(datasets, shown)
         neighbour.invite_witness(witness, host=host, port=neighbour.witness_port(port))
+    says = _("Mails to addresses that end in .example are written to %(file)s; all others are printed here.")
+    typer.echo(says % {"file": locate_mails()}, err=True)
     for login in logins:
         typer.echo(f"{login.place:<4} {login.role:<34} {login.email:<28} {login.password}")
     return 0
+
+
+@contextmanager
+def _keep_statements() -> Iterator[None]:
+    """Let SQLite compile each statement once: the stories use many more than a site keeps in memory."""
+    from django.db import connection
+
+    usual = connection.settings_dict["OPTIONS"]
+    connection.close()
+    connection.settings_dict["OPTIONS"] = usual | {"cached_statements": 4096}
+    try:
+        yield
+    finally:
+        connection.close()
+        connection.settings_dict["OPTIONS"] = usual
 
 
 def _finish_beside_preview(host: str, port: int, finish: Callable[[], int]) -> int:
