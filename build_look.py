@@ -1,5 +1,6 @@
 """Cut the fonts, draw the sharing picture and take MapLibre when the package is built (decision 0024)."""
 
+import gc
 import shutil
 from functools import cache
 from hashlib import sha256
@@ -114,8 +115,12 @@ def build_look(folder: Path = BUILT) -> None:
     if stamp.exists() and stamp.read_text() == sources:
         return
     folder.mkdir(exist_ok=True)
-    for name, face in FACES.items():
-        (folder / f"{name}.woff2").write_bytes(cut_font(face))
+    gc.disable()  # a font is a great many objects, and to search them takes a quarter of the time
+    try:
+        for name, face in FACES.items():
+            (folder / f"{name}.woff2").write_bytes(cut_font(face))
+    finally:
+        gc.enable()
     shutil.copy(fontpkg_noto_sans.ROOT / "LICENSE", folder / "OFL-noto-sans.txt")
     shutil.copy(fontpkg_bricolage_grotesque.ROOT / "LICENSE", folder / "OFL-bricolage-grotesque.txt")
     font = TTFont(folder / "heading.woff2")

@@ -15,7 +15,7 @@ PUBLIC_ID = r"[0-9a-hjkmnp-tv-z]{10}"
 
 def public_id() -> str:
     """Return ten random characters of Crockford base32, lower case: 50 bits."""
-    return "".join(secrets.choice(CROCKFORD) for _ in range(10))
+    return "".join(CROCKFORD[byte % 32] for byte in secrets.token_bytes(10))
 
 
 def uuid7() -> uuid.UUID:

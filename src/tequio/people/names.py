@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from difflib import SequenceMatcher
+from functools import lru_cache
 
 from tequio.kit.text import fold
 from tequio.planreader.persons import find_person
@@ -50,6 +51,7 @@ _SHORTENED = {
 ALIKE = 0.82
 
 
+@lru_cache(maxsize=2048)
 def key(name: str, *, is_titled: bool = False) -> str:
     """Return a name without accents, case, punctuation, legal form and small words: equal keys are one name.
 

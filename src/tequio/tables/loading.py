@@ -215,13 +215,14 @@ class _Fast:
         """Return the table, or None where the reader and the count do not agree."""
         first, counted = self.source.first_data, self.source.scanned.count
         kept, aside = _count_rows(self.connection), self._refused_rows()
-        if aside is None or kept + len(aside) + len(counted.blank) != counted.records - first + 1:
+        blank = [number for number in counted.blank if number >= first]
+        if aside is None or kept + len(aside) + len(blank) != counted.records - first + 1:
             return None
         if aside and self.source.foreign:  # it looked at the letters of what it kept only
             return None
-        gaps = sorted([*counted.blank, *(number for number, _cells in aside)])
+        gaps = sorted([*blank, *(number for number, _cells in aside)])
         made = Loaded(self.connection, self.columns, kept, first, gaps)
-        return _Read(made, sorted([*counted.blank, *_take_blank(made, _SPACES)]), aside)
+        return _Read(made, sorted([*blank, *_take_blank(made, _SPACES)]), aside)
 
     def _scan(self) -> str:
         skip = self.source.first_data - 1

@@ -5,6 +5,7 @@ from __future__ import annotations
 import shutil
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -24,11 +25,13 @@ from tequio.catalogue.uploads.actions import begin_check, hand_in_file, keep_che
 from tequio.files import queries as files
 from tequio.kit.actor import SYSTEM
 from tequio.people.models import Institution
+from tequio.tables.limits import SPARING
 from tequio.tables.store.apart import Outcome
 from tequio.tables.store.files import hash_file
 from tequio.tables.store.preparing import Undecided, prepare_version
 
 Told = Mapping[str, Any]
+_ONE_THREAD = replace(SPARING, threads=1)  # for tables of this size, a second one only adds work
 _OF_THE_STORY = ("institution", "columns", "versions", "until")
 
 
@@ -97,7 +100,8 @@ def _write_file(brought: Told) -> Iterator[Path]:
 
 def _keep_file(dataset: Dataset, file: Path, who: Told) -> Version | None:
     before = provide_database(dataset.current) if dataset.current else None
-    return keep_version(dataset=dataset, prepared=prepare_version(file, file.parent, before=before), **who)
+    made = prepare_version(file, file.parent, before=before, limits=_ONE_THREAD)
+    return keep_version(dataset=dataset, prepared=made, **who)
 
 
 def _hand_in(dataset: Dataset, file: Path, who: Told) -> Version | None:
@@ -107,7 +111,7 @@ def _hand_in(dataset: Dataset, file: Path, who: Told) -> Version | None:
     by = {**who, "actor": SYSTEM}
     upload = begin_check(upload=upload, **by) or upload
     try:
-        made = prepare_version(copy, file.parent)
+        made = prepare_version(copy, file.parent, limits=_ONE_THREAD)
         outcome = Outcome(made.report, made)
     except Undecided as undecided:
         outcome = Outcome(undecided.report)

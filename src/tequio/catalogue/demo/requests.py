@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import csv
 from collections.abc import Sequence
 from datetime import date, timedelta
 from pathlib import Path
@@ -65,28 +64,32 @@ _FAULTS = _list_lots({"": 985, "day": 3, "days": 4, "capitals": 4, "space": 3, "
 def write_requests(to: Path, rows: int = 100_000) -> None:
     """Write them in Windows' encoding, below a title, with days in two ways and a fault in one row of 67."""
     chance = Random(17)  # noqa: S311 (no secret)
-    with to.open("w", encoding="cp1252", newline="") as file:
-        lines = csv.writer(file, delimiter=";")
-        lines.writerows([["Solicitudes de información recibidas, 2021 a 2023"], [], HEADER])
-        topics = {year: _list_lots({name: one[1][n] for name, one in TOPICS.items()}) for n, year in enumerate(YEARS)}
-        for number in range(rows):
-            year = YEARS[number * len(YEARS) // rows]
-            row = _invent_request(chance, number, year, _draw(chance, topics[year]))
-            if fault := _draw(chance, _FAULTS):
-                _spoil_request(row, fault, number)
-            lines.writerow(row)
+    lines = ["Solicitudes de información recibidas, 2021 a 2023", "", ";".join(HEADER)]
+    topics = [_list_lots({name: one[1][n] for name, one in TOPICS.items()}) for n in range(len(YEARS))]
+    days = [_write_days(year) for year in YEARS]
+    for number in range(rows):
+        year = number * len(YEARS) // rows
+        row = _invent_request(chance, number, days[year], _draw(chance, topics[year]))
+        if fault := _draw(chance, _FAULTS):
+            _spoil_request(row, fault, number)
+        lines.append(";".join(row))
+    to.write_bytes("\r\n".join([*lines, ""]).encode("cp1252"))
 
 
 def _draw(chance: Random, lots: Sequence[T]) -> T:
     return lots[int(chance.random() * len(lots))]
 
 
-def _invent_request(chance: Random, number: int, year: int, topic: str) -> list[str]:
+def _write_days(year: int) -> list[str]:
+    days = (date(year, 1, 1) + timedelta(days=number) for number in range(365))
+    return [f"{day:%d/%m/%Y}" if year == YEARS[0] else day.isoformat() for day in days]
+
+
+def _invent_request(chance: Random, number: int, days: Sequence[str], topic: str) -> list[str]:
     place = _draw(chance, _PLACES)
-    day = date(year, 1, 1) + timedelta(days=chance.randrange(365))
     return [
         _write_folio(number),
-        f"{day:%d/%m/%Y}" if year == YEARS[0] else day.isoformat(),
+        chance.choice(days),
         topic,
         TOPICS[topic][0],
         *place,
@@ -94,8 +97,13 @@ def _invent_request(chance: Random, number: int, year: int, topic: str) -> list[
         _draw(chance, _MEANS),
         _draw(chance, _OUTCOMES),
         str(round(chance.triangular(1, 30, 8))),
-        chance.choice(("$0.00",) * 9 + (f"${chance.randrange(200, 180_000) / 100:,.2f}",)),
+        _invent_cost(chance),
     ]
+
+
+def _invent_cost(chance: Random) -> str:
+    cents = chance.randrange(200, 180_000)
+    return f"${cents / 100:,.2f}" if chance.randrange(10) == 9 else "$0.00"
 
 
 def _write_folio(number: int) -> str:

@@ -96,8 +96,7 @@ class Delimited:
     @property
     def is_plain(self) -> bool:
         """Tell whether a fast reader may be believed, if it finds as many records as were counted."""
-        count = self.scanned.count
-        return self.seems_plain and count.is_plain and all(number >= self.first_data for number in count.blank)
+        return self.scanned.count.is_plain and self.seems_plain
 
     def settle_encoding(self, *, scratch: Path) -> Delimited:
         """Return the file as it must be read, if no fast reader was: in another encoding, if it is no UTF-8."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
@@ -18,15 +17,15 @@ from tequio.tables.store import files
 _PIECE = 64  # rows at a time: a row may be large
 
 
-def as_csv(database: Path, to: Path, *, has_t: bool = False) -> None:
+def as_csv(database: engine.Readable, to: Path, *, has_t: bool = False) -> None:
     """Write the table of a version as CSV (RFC 4180, UTF-8): dates as ISO 8601, decimals with a point.
 
     A space stands between a day and its hour; with `has_t` the T that Table Schema and CSVW expect.
+    An open database is left with one thread and little memory.
     """
-    with (
-        tempfile.TemporaryDirectory(prefix="tequio-data-") as scratch,
-        engine.open_database(files.provide_database(database), scratch=Path(scratch), read_only=True) as connection,
-    ):
+    with engine.read_database(
+        files.provide_database(database) if isinstance(database, Path) else database
+    ) as connection:
         connection.execute("SET threads = 1")  # several would each hold a group of rows, to write them in order
         types = _list_types(connection)
         rows = _select_iso(types) if has_t else "FROM data"

@@ -15,7 +15,7 @@ from typing import Any
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import checked, engine, quality
 from tequio.tables.finding import Finding, Severity
-from tequio.tables.limits import Unreadable
+from tequio.tables.limits import SPARING, Limits, Unreadable
 from tequio.tables.masking import drop_text
 from tequio.tables.personal import findings as personal
 from tequio.tables.personal.decisions import Decisions, Do
@@ -88,13 +88,14 @@ def prepare_version(
     before: Path | None = None,
     asked: Asked = USUAL,
     tell: Callable[[str], object] = str,
+    limits: Limits = SPARING,
 ) -> Prepared:
     """Make a version of a file; `before` is the database of the last one. Raises Unreadable, also for personal data.
 
     `tell` hears of each step after the reading: screening, writing, comparing.
     """
     sheets = list_sheets(file)
-    with checked.hold_file(file, part=str(sheets.get(asked.sheet, ""))) as held:
+    with checked.hold_file(file, checked.Terms(limits=limits), part=str(sheets.get(asked.sheet, ""))) as held:
         tell("screening")
         if not held.table.rows:
             raise Unreadable("no-rows", _("The table has a header and no rows. Check that you chose the right file."))
@@ -108,13 +109,13 @@ def prepare_version(
         tell("writing")
         source = "" if screened.is_treated else asked.source or files.hash_file(file)
         version = publish(screened.table, screened.found, into, source=source)
-    hashes = _finish_files(version, into)
-    with engine.read_database(version.database) as opened:
+    with engine.read_database(files.provide_database(version.database)) as opened:
         columns = _tell_columns(version, opened)
         if not any(one["role"] == KEY for one in columns):
             repeated = find_repeated_key(opened, [one["name"] for one in columns])
             version = replace(version, findings=(*version.findings, *repeated))
         preview = [list(map(_cell_text, row)) for row in opened.execute(f"FROM data LIMIT {_PREVIEW}").fetchall()]
+        hashes = _finish_files(version, opened, into)
     key = list(asked.key) or [one["name"] for one in columns if one["role"] == KEY]
     tell("comparing")
     changes, examples = compare_versions(before, version.database, key) if before else ({}, [])
@@ -179,9 +180,9 @@ def _tell_screening(held: checked.Held, screened: Screened, decided: Decisions) 
     return told | ({"problem": mending.say_in_both(screened.problem)} if screened.problem else {})
 
 
-def _finish_files(version: Version, into: Path) -> dict[str, str]:
+def _finish_files(version: Version, opened: engine.Readable, into: Path) -> dict[str, str]:
     """Write the CSV of a version; return the hashes of its files."""
-    as_csv(version.database, into / "version.csv", has_t=True)
+    as_csv(opened, into / "version.csv", has_t=True)
     files.place_file(into / "version.csv", into / f"{version.id}.csv")
     hashes = {one: files.hash_file(into / f"{version.id}.{one}") for one in ("csv", "rows.parquet", "cells.parquet")}
     return {"parquet": version.id, **hashes}

@@ -343,3 +343,15 @@ def test_every_row_is_in_the_table_or_above_it_or_set_aside_and_named(below: lis
     for number, kept in [*zip(table.numbers, table.rows, strict=True), *table.aside]:
         assert ",".join(cell or "" for cell in kept).rstrip(",") == lines[number - 1].rstrip(",")
     assert sum(one.count for one in table.findings if one.is_loss and one.code not in LISTED) == len(table.aside)
+
+
+@pytest.mark.parametrize("above", ["Informe\n\n", "\n\nInforme\n\n\n", "\n"])
+@pytest.mark.parametrize("end", ["\n", "\r\n"])
+def test_blank_lines_above_the_header_need_no_careful_reader(above: str, end: str, monkeypatch) -> None:
+    data = f"{above}clave,nombre,monto\n\n1,Agua,5\n\n2,Luz,6\n3,Gas,7,8\n4,Sal,9\n".replace("\n", end).encode()
+    with monkeypatch.context() as patched:
+        patched.setattr("tequio.tables.reading.delimited.Delimited.seems_plain", False)
+        careful = read(data)
+    monkeypatch.delattr("tequio.tables.loading._load_rows")
+
+    assert read(data) == careful
