@@ -76,6 +76,7 @@ def _write_and_offer(ark: Ark) -> None:
             raise Refused(None, " ".join(one.say() for one in report.findings[:20] if one.exit))
         with zipped.path.open("rb") as file:
             digest = hashlib.file_digest(file, "sha256").hexdigest()
+        files.send_ahead(zipped.path, digest)
         actions.offer_ark(ark=ark, path=zipped.path, sha256=digest, values=asdict(sealed), actor=SYSTEM, at=now())
 
 

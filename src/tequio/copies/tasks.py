@@ -126,6 +126,7 @@ def make_copy(copy: LinkCopy, brought: Brought, bring_picture: Callable[[str], b
             caption += " " + _("The link led to %(address)s.") % {"address": re.split("[?#;]", brought.url)[0]}
         caption += f" {demo_notice()}"
     (cleaned,) = files.cleaners.ask(brought, bring_picture, caption.strip())
+    files.send_bytes_ahead(cleaned.body)
     actions.keep_copy(copy=copy, cleaned=cleaned, words=_choose_words(copy, brought), actor=SYSTEM, at=at)
     actions.settle_copy(copy=copy, actor=SYSTEM, at=at)
 

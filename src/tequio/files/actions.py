@@ -24,7 +24,7 @@ from tequio.files.events import (
     SharingDecided,
     UploadHeld,
 )
-from tequio.files.examining import examine_upload, receive_upload
+from tequio.files.examination import examine_upload, identify_upload, receive_upload
 from tequio.files.models import Blob, File, Screening
 from tequio.files.screening.finding import Screened
 from tequio.files.screening.scans import find_scans
@@ -65,23 +65,21 @@ def keep_file(
     require(policies.can_keep_file(actor))
     title, credit = text.tidy(title), text.tidy(credit)
     _check_description(title=title, credit=credit, licence=licence, dated_on=dated_on, at=at)
-    name = names.tidy(upload.name or "")
     with storage.incoming() as received, storage.incoming() as copy:
-        receive_upload(upload, received)
-        kind = sniff.identify(name, received.file)
+        kind = identify_upload(upload, received)
         if consent or (consent is not None and (has_pictures or kind.media_type.startswith("image/"))):
             _check_consent(consent)
-        found, shown = examine_upload(upload, kind, received)
-        found = replace(found, cause=Cause.PEOPLE) if lists_people and not found.cause else found
-        copy.write(shown)
+        seen = examine_upload(upload, kind, received)
+        found = replace(seen.found, cause=seen.found.cause or Cause.PEOPLE) if lists_people else seen.found
+        copy.write(seen.copy)
         # Bytes first, then rows: a crash or a failed transaction leaves bytes without a row, swept after a day.
         original, public = _place_blob(received, kind), _place_blob(copy, kind)
-    scans = find_scans(kind, shown, is_scan=is_scan)
+    scans = seen.scans if is_scan is None else find_scans(kind, seen.copy, is_scan=is_scan)
     file = File.objects.create(
         public_id=ids.public_id(),
         original=original,
         public_copy=public,
-        name=name,
+        name=names.tidy(upload.name or ""),
         title=title,
         credit=credit,
         licence=licence,
@@ -110,22 +108,19 @@ def keep_file(
     return file
 
 
-@transaction.atomic
 def hold_upload(*, upload: UploadedFile[bytes], actor: Actor, at: datetime, tenant: str = "") -> str:
     """Hold a file whose form was not kept, so that its sender need not choose it again.
 
     Returns a ticket: with it, queries.find_held_upload gives the file back to the same office. The bytes have no row,
-    so the sweep removes them a day later. Raises Refused for what no form could keep.
+    and are placed before the transaction; the sweep removes them a day later. Raises Refused for what no form keeps.
     """
     require(policies.can_keep_file(actor))
     with storage.incoming() as received:
         receive_upload(upload, received)
         received.place()
-    audit(
-        UploadHeld(tenant=tenant or record.urn("site", record.site()), subject=actor.handle, size=received.size),
-        actor=actor,
-        at=at,
-    )
+    trace = UploadHeld(tenant=tenant or record.urn("site", record.site()), subject=actor.handle, size=received.size)
+    with transaction.atomic():
+        audit(trace, actor=actor, at=at)
     return queries.write_ticket(received.sha256, names.tidy(upload.name or ""), actor)
 
 

@@ -22,6 +22,7 @@ from contextlib import contextmanager
 from datetime import datetime, timedelta
 from functools import cache
 from pathlib import Path
+from time import monotonic
 from typing import TYPE_CHECKING, BinaryIO, cast
 
 from django.conf import settings
@@ -35,6 +36,8 @@ if TYPE_CHECKING:
 
 _AT_ONCE = 1 << 20  # bytes that one question brings
 _QUESTION, _UPLOAD = 5, 60  # seconds that an answer may take
+_AHEAD = 600  # seconds in which what was sent ahead counts as just placed
+_SENT: dict[str, float] = {}  # by hash: until when
 _OWNER, _PROBE = "owner", "probe"
 _DATABASE = "SELECT system_identifier || '/' || current_database() FROM pg_control_system()"
 
@@ -76,8 +79,25 @@ def _identify_database() -> str:
         return str(cursor.fetchone()[0])
 
 
+def stops_writers() -> bool:
+    """Tell whether all other writers would wait for a file that is sent in a transaction."""
+    return bool(settings.FILES_BUCKET) and connection.vendor == "sqlite"
+
+
+def send_ahead(source: Path, sha256: str) -> None:
+    """Send a file, so that `place` only asks whether it is still there."""
+    _SENT.pop(sha256, None)
+    place(source, sha256)
+    for name, until in _SENT.copy().items():
+        if until < monotonic():
+            _SENT.pop(name, None)
+    _SENT[sha256] = monotonic() + _AHEAD
+
+
 def place(source: Path, sha256: str) -> None:
     """Send a file to its place; equal bytes that are there already are written again, and so fresh."""
+    if _SENT.get(sha256, 0) > monotonic() and holds(sha256):
+        return
     try:
         with _hold_name(sha256, alone=False), _asking(_UPLOAD) as store:
             belongs_to_another()  # whoever comes first has the rest, too

@@ -15,12 +15,14 @@ from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
 from django.db.models import ManyToOneRel, Q
 
 from tequio.files import screening, storage
-from tequio.files.examining import examine_ahead as examine_ahead
-from tequio.files.examining import examine_first as examine_first
+from tequio.files.examination import examine_ahead as examine_ahead
+from tequio.files.examination import examine_first as examine_first
 from tequio.files.models import Blob, File, Screening
 from tequio.files.screening.finding import WHOLE, Screened
 from tequio.files.screening.scans import find_scans
 from tequio.files.sniff import BY_MEDIA_TYPE, KINDS, names
+from tequio.files.storage import send_ahead as send_ahead
+from tequio.files.storage import send_bytes_ahead as send_bytes_ahead
 from tequio.files.vocab import Cause
 from tequio.kit.actor import Actor
 from tequio.kit.crawl import Brought

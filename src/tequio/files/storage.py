@@ -113,6 +113,21 @@ def place(source: Path, sha256: str) -> None:
     _place().place(source, _require_hash(sha256))
 
 
+def send_ahead(source: Path, sha256: str) -> None:
+    """Send a file to the bucket before the transaction that places it, where that stops all writers. It stays here."""
+    if bucket.stops_writers():
+        bucket.send_ahead(source, _require_hash(sha256))
+
+
+def send_bytes_ahead(content: bytes) -> None:
+    """Do the same with what is in no file yet."""
+    if content and bucket.stops_writers():
+        with incoming() as written:
+            written.write(content)
+            written.flush()
+            send_ahead(written.path, written.sha256)
+
+
 def stored_hashes() -> Iterator[str]:
     """Name everything that is stored."""
     return (sha256 for sha256, _at in _place().list_placed())

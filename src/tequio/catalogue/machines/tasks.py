@@ -80,6 +80,8 @@ def _download_file(source: Source, actor: Actor, at: datetime) -> None:
             fetched = Fetched(Outcome.ROOM)
         else:
             fetched = Fetched(Outcome.NEW, come.path, come.sha256, _name_file(source, headers), _read_tags(headers))
+            if come.sha256 != source.sha256:
+                files.send_ahead(come.path, come.sha256)
         actions.keep_fetch(source=source, fetched=fetched, actor=actor, at=at)
 
 

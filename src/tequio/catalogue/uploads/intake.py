@@ -38,6 +38,7 @@ def take_file(sender: Sender, stream: Stream, *, size: int, name: str, sha256: s
         if sha256 not in ("", whole.sha256):
             raise Refused("short", _("What came is not the file of that SHA-256. Send the file again."))
         whole.settle()
+        files.send_ahead(whole.path, whole.sha256)
         return actions.hand_in_file(
             dataset=sender.dataset,
             path=whole.path,
@@ -69,6 +70,7 @@ def take_piece(actor: Actor, transfer: Transfer, stream: Stream, *, offset: int,
         come.write(os.urandom(16))
         come.settle()
         piece.stored_as = come.sha256
+        files.send_ahead(come.path, come.sha256)
         return actions.add_piece(piece=piece, path=come.path, actor=actor, at=now())
 
 
@@ -94,4 +96,5 @@ def _join_pieces(actor: Actor, last: Piece, stream: BinaryIO) -> Transfer:
                 raise Refused("gone", GONE)
         shutil.copyfileobj(stream, whole, MB)
         whole.settle()
+        files.send_ahead(whole.path, whole.sha256)
         return actions.finish_transfer(piece=last, path=whole.path, sha256=whole.sha256, actor=actor, at=now())

@@ -20,6 +20,7 @@ from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.queries import checking as queries
 from tequio.catalogue.uploads.queries.receiving import expired_transfers
 from tequio.catalogue.uploads.vocab import MOST_TRIES, Stage
+from tequio.catalogue.vocab import Shape
 from tequio.files import queries as files
 from tequio.jobs.actions import give_way, job
 from tequio.jobs.queries import Appointment
@@ -101,6 +102,9 @@ def _keep_outcome(upload: Upload, outcome: apart.Outcome, at: datetime) -> None:
     for fresh in queries.uploads().filter(pk=upload.pk):
         if not can_change_dataset(SYSTEM, fresh.dataset):
             actions.cancel_upload(upload=fresh, actor=SYSTEM, at=at)
+        elif made := outcome.prepared:
+            for shape in Shape:
+                files.send_ahead(made.find_file(shape), made.hashes[shape])
     actions.keep_check(upload=upload, outcome=outcome, actor=SYSTEM, at=at)
 
 

@@ -17,6 +17,7 @@ from tequio.consultations.proposals.models import Participant, Proposal, Support
 from tequio.consultations.proposals.vocab import CHANNELS, LONGEST_TEXT, LONGEST_TITLE, Origin
 from tequio.contributions import actions as contributions
 from tequio.contributions.vocab import Kind, Purpose, Ruling
+from tequio.files.queries import examine_first
 from tequio.gatherings.models import Gathering
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
@@ -29,6 +30,7 @@ from tequio.record.actions import audit, record
 _TAKEN_IN = (Ruling.VIABLE, Ruling.PARTLY, Ruling.COVERED)
 
 
+@examine_first
 @transaction.atomic
 def submit_proposal(
     *,
@@ -60,6 +62,7 @@ def submit_proposal(
     return made, token
 
 
+@examine_first
 @transaction.atomic
 def enter_proposal(
     *,

@@ -38,6 +38,7 @@ from tequio.contributions.vocab import (
     Purpose,
 )
 from tequio.files import actions as stored
+from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit import secret, urn
 from tequio.kit import text as words
@@ -51,6 +52,7 @@ from tequio.record.actions import audit, record
 LONGEST_PATH = 300
 
 
+@examine_first
 @transaction.atomic
 def submit_contribution(
     *,
@@ -103,6 +105,7 @@ def submit_contribution(
     return made, token
 
 
+@examine_first
 @transaction.atomic
 def enter_contribution(
     *,

@@ -13,6 +13,7 @@ from tequio.diagnostics import events, policies
 from tequio.diagnostics.actions._stating import _lock_recipient, _name_subject
 from tequio.diagnostics.models import Recipient
 from tequio.diagnostics.words import holds_identity
+from tequio.files.queries import examine_first
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Refused, require
 from tequio.questionnaires.actions import Given, enter_response
@@ -25,6 +26,7 @@ from tequio.record.actions import audit
 _LONGEST_NAME = 120  # that a response holds
 
 
+@examine_first
 @transaction.atomic
 def answer_diagnosis(
     *,

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from tequio.catalogue.machines.vocab import Outcome
 from tequio.catalogue.uploads.policies.receiving import has_disk_for
+from tequio.files.queries import send_bytes_ahead
 from tequio.jobs.actions import job
 from tequio.jobs.queries import Appointment
 from tequio.jobs.vocab import HEAVY, daily
@@ -29,7 +30,9 @@ def visit_server(public_id: str) -> None:
     """Do a reading, if it still waits."""
     for reading in Reading.objects.filter(public_id=public_id, trouble="", protocol=""):
         try:
-            actions.keep_reading(reading=reading, copied=_try_reading(reading), actor=SYSTEM, at=now())
+            copied = _try_reading(reading)
+            send_bytes_ahead(copied.body)
+            actions.keep_reading(reading=reading, copied=copied, actor=SYSTEM, at=now())
         except OSError as error:
             log.error("the layer of reading %s could not be stored: %s", public_id, error)
             actions.keep_reading(reading=reading, copied=Copied({"trouble": Outcome.ROOM}), actor=SYSTEM, at=now())

@@ -11,6 +11,7 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
+from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
 from tequio.kit.part import every_part
@@ -154,6 +155,7 @@ def set_ogp_membership(*, jurisdiction: Jurisdiction, is_member: bool, actor: Ac
     return changed
 
 
+@examine_first
 @transaction.atomic
 def change_image(
     *,

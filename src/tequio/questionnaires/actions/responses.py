@@ -10,6 +10,7 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
+from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit import secret
 from tequio.kit import text as words
@@ -69,6 +70,7 @@ def start_response(
     return made, token
 
 
+@examine_first
 @transaction.atomic
 def save_answers(
     *,
@@ -117,6 +119,7 @@ def submit_response(*, response: Response, token: str = "", origin: str = "", ac
     return response
 
 
+@examine_first
 @transaction.atomic
 def enter_response(
     *,

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from tequio.files.queries import examine_first
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
@@ -97,6 +98,7 @@ def call_off_succession(*, succession: Succession, reason: str, actor: Actor, at
     return succession
 
 
+@examine_first
 @transaction.atomic
 def correct_citation(
     *, succession: Succession, decree: Mapping[str, Any], reason: str, actor: Actor, at: datetime

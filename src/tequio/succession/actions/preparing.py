@@ -10,6 +10,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from tequio.files.actions import forget_file
+from tequio.files.queries import examine_first
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Refused, require
 from tequio.people.actions import add_institution
@@ -24,6 +25,7 @@ from tequio.succession.models import OtherSuccessor, Succession
 from tequio.succession.vocab import SuccessionState
 
 
+@examine_first
 @transaction.atomic
 def draft_succession(
     *,

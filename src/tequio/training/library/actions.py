@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
 from tequio.files.models import File
+from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import hash_text
@@ -26,6 +27,7 @@ from tequio.training.models import Workshop
 from tequio.training.policies import can_edit_workshop
 
 
+@examine_first
 @transaction.atomic
 def save_material(
     *,

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
 from tequio.files import queries as stored
+from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.formalities.signing import actions as signing
 from tequio.forum import queries as bodies
@@ -31,6 +32,7 @@ from tequio.kit.text import tidy
 from tequio.record.actions import audit, record
 
 
+@examine_first
 @transaction.atomic
 def draft_charter(*, body: Body, values: Mapping[str, Any], actor: Actor, at: datetime) -> Charter:
     """Write the next version of a body's rules, private until it is proposed.
@@ -50,6 +52,7 @@ def draft_charter(*, body: Body, values: Mapping[str, Any], actor: Actor, at: da
     return charter
 
 
+@examine_first
 @transaction.atomic
 def change_charter(*, charter: Charter, values: Mapping[str, Any], actor: Actor, at: datetime) -> Charter:
     """Change a draft. `values` as in draft_charter, with the revision that was read and, if so, drops_file."""

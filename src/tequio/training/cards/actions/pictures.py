@@ -16,6 +16,7 @@ from PIL import Image
 from tequio.files import actions as files
 from tequio.files import queries as stored
 from tequio.files.models import File
+from tequio.files.queries import examine_first
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Refused, require
@@ -28,6 +29,7 @@ from tequio.training.models import Workshop
 from tequio.training.policies import can_follow_up_workshop, can_manage_workshop
 
 
+@examine_first
 @transaction.atomic
 def publish_picture(*, workshop: Workshop, values: Mapping[str, Any], actor: Actor, at: datetime) -> GalleryPicture:
     """Publish an `upload`, cleaned, with `alt`, `credit`, `licence`, `consent` and perhaps `team` and `card`.

@@ -1,0 +1,132 @@
+"""The slow part of keeping a file: reading it, searching it and making its public copy.
+
+It is done before an action's transaction, which on SQLite stops all other writers.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
+from contextvars import ContextVar
+from dataclasses import dataclass, is_dataclass
+from functools import wraps
+from typing import Any, ParamSpec, TypeVar
+from weakref import WeakKeyDictionary
+
+from django.conf import settings
+from django.core.files.uploadedfile import UploadedFile
+from django.utils.translation import gettext_lazy as _
+
+from tequio.files import publiccopy, screening, sniff, storage
+from tequio.files.screening.finding import Screened
+from tequio.files.screening.scans import find_scans
+from tequio.files.sniff import names
+from tequio.kit.policy import Refused
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+
+@dataclass(frozen=True)
+class Examined:
+    """What personal data an upload holds, its public copy, and the scans in that."""
+
+    found: Screened
+    copy: bytes
+    scans: list[str]
+
+
+class _Allowed(Exception):
+    """An action has come to keep a visitor's file."""
+
+
+_KINDS: WeakKeyDictionary[UploadedFile[bytes], sniff.Kind] = WeakKeyDictionary()
+_EXAMINED: WeakKeyDictionary[UploadedFile[bytes], Examined | Refused] = WeakKeyDictionary()
+_is_trial = ContextVar("is_trial", default=False)
+
+
+def examine_first(action: Callable[P, T]) -> Callable[P, T]:
+    """Examine the uploads among an atomic action's arguments before it begins.
+
+    A visitor's are not opened unless the action allows them: it runs up to the first, is rolled back, and runs again.
+    """
+
+    @wraps(action)
+    def examine_and_act(*args: P.args, **kwargs: P.kwargs) -> T:
+        given: dict[str, Any] = kwargs
+        uploads = [] if _is_trial.get() else [one for one in _find_uploads(given) if one not in _EXAMINED]
+        if uploads and given["actor"].is_visitor:
+            before = _is_trial.set(True)
+            try:
+                with suppress(_Allowed):
+                    return action(*args, **kwargs)
+            finally:
+                _is_trial.reset(before)
+        for upload in uploads:
+            examine_ahead(upload)
+        return action(*args, **kwargs)
+
+    return examine_and_act
+
+
+def _find_uploads(value: object) -> Iterator[UploadedFile[bytes]]:
+    if isinstance(value, UploadedFile):
+        yield value
+    elif isinstance(value, Mapping | list | tuple):
+        for one in value.values() if isinstance(value, Mapping) else value:
+            yield from _find_uploads(one)
+    elif is_dataclass(type(value)):
+        yield from _find_uploads(getattr(value, "upload", None))
+
+
+def examine_ahead(upload: UploadedFile[bytes]) -> None:
+    """Examine an upload now, for `keep_file`, which says in its own order what is wrong with it."""
+    try:
+        with storage.incoming() as received:
+            kind = _KINDS[upload] = identify_upload(upload, received)
+            examined = _EXAMINED[upload] = examine_upload(upload, kind, received)
+            storage.send_ahead(received.path, received.sha256)
+        storage.send_bytes_ahead(examined.copy)
+    except Refused as refusal:
+        _EXAMINED[upload] = Refused(refusal.field, refusal.reason)  # its traceback would keep the upload for ever
+    upload.seek(0)
+
+
+def identify_upload(upload: UploadedFile[bytes], received: storage.Incoming) -> sniff.Kind:
+    """Receive an upload, and say what it is. Raises Refused."""
+    if _is_trial.get():
+        raise _Allowed
+    receive_upload(upload, received)
+    name, kind = names.tidy(upload.name or ""), _KINDS.pop(upload, None)
+    if kind is None or names.extension(name) != kind.extension:  # an action may have renamed it
+        known, kind = kind, sniff.identify(name, received.file)
+        if kind != known:
+            _EXAMINED.pop(upload, None)
+    return kind
+
+
+def examine_upload(upload: UploadedFile[bytes], kind: sniff.Kind, received: storage.Incoming) -> Examined:
+    """Search an upload and make its public copy, unless that was done ahead. Raises Refused."""
+    if isinstance(examined := _EXAMINED.pop(upload, None), Refused):
+        raise examined
+    if examined:
+        return examined
+    received.file.seek(0)
+    found, copy = publiccopy.make_screened(kind, received.file, screening.screen(kind, received.path))
+    return Examined(found, copy, find_scans(kind, copy))
+
+
+def receive_upload(upload: UploadedFile[bytes], received: storage.Incoming) -> None:
+    """Write an upload to the disk while counting and hashing it."""
+    upload.seek(0)
+    for chunk in upload.chunks():
+        received.write(chunk)
+        if received.size > settings.FILES_LIMIT:
+            limit = {"limit": settings.FILES_LIMIT // (1024 * 1024)}
+            too_large = _("The file is larger than %(limit)s MB. Reduce its pictures or divide it in parts.")
+            raise Refused("upload", too_large % limit)
+    received.flush()
+    if received.size == 0:
+        raise Refused("upload", _("The file is empty. Check that you chose the right one."))
+    if upload.size is not None and upload.size != received.size:
+        raise Refused("upload", _("The upload was cut short. Send the file again."))
