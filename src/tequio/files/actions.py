@@ -208,11 +208,32 @@ def keep_screening(
     return file
 
 
-@transaction.atomic
 def decide_sharing(*, file: File, sharing: str, reason: str, actor: Actor, at: datetime, tenant: str = "") -> File:
-    """Say who reads a file in which personal data was found, or may be; to show it whole needs a reason."""
-    file = _lock_file(file)
+    """Say who reads a file in which personal data was found, or may be; to show it whole needs a reason.
+
+    Its copy is made before the transaction, and in it only if the file changed meanwhile.
+    """
     require(policies.can_decide_sharing(actor, file))
+    file = File.objects.select_related("original").get(pk=file.pk)
+    before = file.left_out, _choose_left_out(file, sharing, reason)
+    copy = _copy_without(file, before[1])
+    storage.send_bytes_ahead(copy or b"")
+    with transaction.atomic():
+        file = _lock_file(file)
+        require(policies.can_decide_sharing(actor, file))
+        left_out = _choose_left_out(file, sharing, reason)
+        if (file.left_out, left_out) != before:
+            copy = _copy_without(file, left_out)
+        decided = {"sharing": sharing, "reason": text.tidy(reason), "office": actor.handle, "decided_at": at}
+        Screening.objects.filter(file=file).update(**decided)
+        _share_copy(file, copy, is_private=sharing == Sharing.NONE, left_out=left_out)
+        trace = SharingDecided(**_about(file, tenant), sharing=sharing, public_sha256=file.public_copy_id)
+        audit(trace, actor=actor, at=at)
+    return file
+
+
+def _choose_left_out(file: File, sharing: str, reason: str) -> dict[str, list[str]]:
+    """Return the columns that a decision leaves out. Raises Refused if it cannot be taken."""
     kept = Screening.objects.get(file=file)
     if sharing not in Sharing.values or (sharing == Sharing.PART and not kept.left_out):
         raise Refused("sharing", _("Choose who may read it."))
@@ -222,17 +243,14 @@ def decide_sharing(*, file: File, sharing: str, reason: str, actor: Actor, at: d
         )
     if sharing == Sharing.WHOLE and not text.tidy(reason):
         raise Refused("reason", _("Say why everybody may read it, for whoever asks later."))
-    kept.sharing, kept.reason, kept.office, kept.decided_at = sharing, text.tidy(reason), actor.handle, at
-    kept.save()
-    left_out = {Sharing.WHOLE: {}, Sharing.PART: kept.left_out}.get(Sharing(sharing), file.left_out)
-    copy = None
-    if left_out != file.left_out:
-        with storage.hold_path(file.original_id) as path, path.open("rb") as original:
-            copy = publiccopy.make(sniff.BY_MEDIA_TYPE[file.original.media_type], original, left_out)
-    _share_copy(file, copy, is_private=sharing == Sharing.NONE, left_out=left_out)
-    trace = SharingDecided(**_about(file, tenant), sharing=sharing, public_sha256=file.public_copy_id)
-    audit(trace, actor=actor, at=at)
-    return file
+    return dict({Sharing.WHOLE: {}, Sharing.PART: kept.left_out}.get(Sharing(sharing), file.left_out))
+
+
+def _copy_without(file: File, left_out: dict[str, list[str]]) -> bytes | None:
+    if left_out == file.left_out:
+        return None
+    with storage.hold_path(file.original_id) as path, path.open("rb") as original:
+        return publiccopy.make(sniff.BY_MEDIA_TYPE[file.original.media_type], original, left_out)
 
 
 @transaction.atomic

@@ -62,6 +62,18 @@ def test_a_file_goes_to_the_bucket_and_nothing_of_it_stays_here(site: str, share
     assert [path for path in folder.rglob("*") if path.is_file() and path.name != ".lock"] == []
 
 
+def test_what_was_sent_ahead_is_sent_again_only_if_it_has_gone(site: str, shared: None, monkeypatch: Any) -> None:
+    monkeypatch.setattr(bucket, "stops_writers", lambda: True)
+    monkeypatch.setattr(bucket, "_SENT", {})
+    queries.examine_ahead(makers.upload("acta.txt", b"Antes"))
+    with monkeypatch.context() as patched:
+        patched.delattr(bucket, "_hold_name")  # which every sending takes
+        sha256 = keep(b"Antes").original_id
+
+    assert storage.remove([sha256], placed_before=now() + ORPHAN_AFTER) == 1
+    assert storage.holds(keep(b"Antes").original_id)
+
+
 def test_a_large_file_is_read_in_parts_from_any_place(site: str, shared: None, tmp_path: Path) -> None:
     content = os.urandom(7_000_000)  # more than goes up in one part, or comes down in one
     with storage.incoming() as received:

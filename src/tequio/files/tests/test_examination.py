@@ -1,4 +1,4 @@
-"""An office's upload is examined once, before the action's transaction; a visitor's is not opened ahead."""
+"""An upload is examined once, before the action's transaction; a visitor's only if the action allows it."""
 
 from __future__ import annotations
 
@@ -6,25 +6,53 @@ from types import SimpleNamespace
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import connection, transaction
 
 from tequio.files import actions, screening
+from tequio.files.models import File
 from tequio.files.queries import examine_first
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
+from tequio.kit.policy import YES, Denied, Refused, no, require
+
+SAID = {"title": "Lista", "credit": "Cultura", "licence": "cc-by-4.0", "dated_on": None}
 
 
-@pytest.mark.django_db
-@pytest.mark.parametrize(("is_visitor", "order"), [(False, ["search", "act"]), (True, ["act", "search"])])
-def test_an_upload_is_searched_once(site, monkeypatch, is_visitor, order):
-    steps, screen = [], screening.screen
-    monkeypatch.setattr(screening, "screen", lambda *given: steps.append("search") or screen(*given))
+@examine_first
+@transaction.atomic
+def keep_all(*, values, actor, may=YES):
+    require(may)
+    return [actions.keep_file(upload=one, **SAID, lists_people=True, actor=SYSTEM, at=now()) for one in values["files"]]
 
-    @examine_first
-    def act(*, upload, actor):
-        steps.append("act")
-        said = {"title": "Lista", "credit": "Cultura", "licence": "cc-by-4.0", "dated_on": None}
-        return actions.keep_file(upload=upload, **said, lists_people=True, actor=SYSTEM, at=now())
 
-    kept = act(upload=SimpleUploadedFile("lista.txt", b"Hola"), actor=SimpleNamespace(is_visitor=is_visitor))
+@pytest.fixture
+def searches(site, db, monkeypatch):
+    """Note of each search whether an action's transaction was open."""
+    noted, screen, depth = [], screening.screen, len(connection.atomic_blocks)
+    monkeypatch.setattr(
+        screening, "screen", lambda *given: noted.append(len(connection.atomic_blocks) > depth) or screen(*given)
+    )
+    return noted
 
-    assert (steps, kept.is_private) == (order, True)
+
+@pytest.mark.parametrize("is_visitor", [False, True])
+@pytest.mark.parametrize("act", [keep_all, examine_first(transaction.atomic(keep_all))], ids=["alone", "nested"])
+def test_an_upload_is_searched_once(searches, is_visitor, act):
+    files = [SimpleUploadedFile("lista.txt", one) for one in (b"Hola", b"Adios")]
+
+    kept = act(values={"files": files}, actor=SimpleNamespace(is_visitor=is_visitor))
+
+    assert (searches, [one.is_private for one in kept], File.objects.count()) == ([False, False], [True, True], 2)
+
+
+def test_what_is_refused_is_not_searched_again(searches):
+    with pytest.raises(Refused):
+        keep_all(values={"files": [SimpleUploadedFile("rota.pdf", b"%PDF-1.7 nada")]}, actor=SYSTEM)
+    assert searches == [False]
+
+
+def test_a_visitor_who_may_not_has_nothing_opened(searches):
+    values = {"files": [SimpleUploadedFile("lista.txt", b"Hola")]}
+    with pytest.raises(Denied):
+        keep_all(values=values, actor=SimpleNamespace(is_visitor=True), may=no("No"))
+    assert searches == []
