@@ -40,6 +40,10 @@ def writers(monkeypatch):
     monkeypatch.setattr(sizes, "MOST_AT_ONCE", -1)
     monkeypatch.setattr("tequio.portal.views.cloth.LONG", -1)
     monkeypatch.setattr("tequio.reports.views.files._MOST_AT_ONCE", 0)
+    monkeypatch.setattr("tequio.web.views.lists.MOST_AT_ONCE", -1)
+    monkeypatch.setattr("tequio.observatory.country.views.MOST_AT_ONCE", 0)
+    monkeypatch.setattr("tequio.catalogue.explorer.views.answers._COSTLY", -1)
+    monkeypatch.setattr("tequio.catalogue.maps.views.AT_ONCE", 0)
     monkeypatch.setattr(keeper, "connection", io.BytesIO())
     monkeypatch.setattr(
         keeper,
@@ -62,6 +66,10 @@ def follow(answer, client=None):
     "name",
     [
         pytest.param(STEPS, marks=pytest.mark.postgres),
+        "catalogue:datasets_csv",
+        "catalogue:take_answer",
+        "observatory:commitments_csv",
+        "observatory:country_xlsx",
         "plans:plan_pdf",
         "plans:plan_xlsx",
         "portal:late_steps_csv",
@@ -87,7 +95,31 @@ def test_a_browser_watches_and_gets_what_a_small_file_says(world, request, name)
     for header in ("Content-Type", "Content-Disposition", "Link", "Access-Control-Allow-Origin"):
         assert file.get(header) == small.get(header)
     read = read_cells if name.endswith("xlsx") else bytes
-    assert read(file.content) == read(small.content)
+    assert read(file.getvalue()) == read(small.getvalue())
+
+
+@pytest.mark.parametrize(("name", "beginning"), [("catalogue:geojson", b'{"type"'), ("catalogue:shapefile", b"PK")])
+def test_a_browser_watches_a_map_only_the_first_time(world, writers, settings, tmp_path, name, beginning):
+    settings.COPIES_ROOT = tmp_path / "copies"
+    waiting = ask(name, world)
+    writers.pop()()
+    assert follow(follow(waiting)).getvalue().startswith(beginning)
+    assert ask(name, world).getvalue().startswith(beginning)
+
+
+def test_an_answer_that_proves_too_large_says_so_to_whoever_watches(world, writers, monkeypatch):
+    waiting = ask("catalogue:take_answer", world)
+    with monkeypatch.context() as patched:
+        patched.setattr("tequio.catalogue.explorer.exports.count_most_rows", lambda *_given: 0)
+        writers.pop()()
+    assert "demasiado grande" in follow(waiting).text
+
+
+def test_a_column_may_be_called_as_the_words_of_the_page_of_progress(rf):
+    asked = "/?copia=si&avance=1"
+    for address in (asked, f"{asked}&copia={large.hash_words()}&avance=1"):
+        assert large.list_asked(rf.get(address)) == [("copia", ["si"]), ("avance", ["1"])]
+        assert large.is_watching(rf.get(address)) == (address != asked)
 
 
 def read_cells(book):

@@ -6,7 +6,8 @@ The machine that is asked writes it (web/keeper.py). The view runs for each requ
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+import re
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
@@ -36,6 +37,8 @@ SHELVES = "large"  # the folder of the shelves whose mark is `mark_taken_back`
 PATIENCE = 120.0  # seconds that a program waits while somebody else writes
 # In an address: which state of the data somebody waits for, while others go on changing them; and that they watch it.
 _COPY, _WATCHING = "copia", "avance"
+# They end the address: elsewhere they may name columns of a table.
+_ADDED = re.compile(rf"(?:^|&){_COPY}=[0-9a-f]{{24}}(&{_WATCHING}=1)?$")
 _LOOK = 0.5  # seconds
 _COUNTING = Lock()
 _WAITING: set[int] = set()  # the threads of this process in which a program waits
@@ -94,7 +97,8 @@ def is_browser(request: HttpRequest) -> bool:
 
 def is_watching(request: HttpRequest) -> bool:
     """Tell whether the page of progress asks, which is told that the file is ready before it gets it."""
-    return _WATCHING in request.GET
+    added = _ADDED.search(request.META.get("QUERY_STRING", ""))
+    return bool(added and added[1])
 
 
 def answer_download(request: HttpRequest, download: Download) -> HttpResponseBase:
@@ -122,10 +126,14 @@ def answer_download(request: HttpRequest, download: Download) -> HttpResponseBas
 
 def _read_query(request: HttpRequest) -> str:
     """Return what was asked, as it came: `request.GET` hides that a workbook was."""
-    asked = QueryDict(request.META.get("QUERY_STRING", ""), mutable=True)
-    for word in (_COPY, _WATCHING):
-        asked.pop(word, None)
-    return asked.urlencode()
+    return QueryDict(_ADDED.sub("", request.META.get("QUERY_STRING", ""))).urlencode()
+
+
+def list_asked(request: HttpRequest) -> list[tuple[str, list[str]]]:
+    """Return `request.GET` without what the page of progress added, for a view that refuses unknown words."""
+    added = _ADDED.search(request.META.get("QUERY_STRING", ""))
+    ours = QueryDict(added[0] if added else "")
+    return [(word, values[:-1] if word in ours else values) for word, values in request.GET.lists()]
 
 
 def _begin_writing(
@@ -202,9 +210,10 @@ def answer_by_size(
         return make(int)
     is_office = not request.actor.is_visitor
     whose = (request.user.pk, request.actor.handle if is_office else "")
+    asked = [one for one in QueryDict(_read_query(request)).lists() if one[0] not in (_COPY, _WATCHING)]
     download = Download(
         shelf=f"{SHELVES}/{shelf}",
-        name=hash_words(request.build_absolute_uri(request.path), _read_query(request), get_language(), whose, version),
+        name=hash_words(request.build_absolute_uri(request.path), asked, get_language(), whose, version),
         write=partial(_write_answer, request, make),
         send=_read_answer,
         context={"title": title, "back_url": back_url},
@@ -233,6 +242,14 @@ def count_off(things: Collection[T], tell: Tell, last: int = 95) -> Iterator[T]:
         tell(last * number // len(things))
         yield one
     tell(last)
+
+
+def count_stream(rows: Iterable[T], total: int, tell: Tell, first: int = 0, last: int = 95) -> Iterator[T]:
+    """Yield at most `total` rows as they come, and tell now and then how far that is between two percentages."""
+    for number, row in enumerate(rows):
+        if not number % 1000:
+            tell(first + (last - first) * number // max(1, total))
+        yield row
 
 
 def count_batches(keys: Sequence[T], size: int, tell: Tell, last: int = 95) -> Iterator[Sequence[T]]:

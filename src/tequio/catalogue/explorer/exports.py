@@ -15,6 +15,7 @@ from tequio.catalogue.queries.citing import write_source
 from tequio.catalogue.queries.copies import copies_folder, read_version
 from tequio.tables.query import writing
 from tequio.tables.query.question import Question
+from tequio.web.large import Tell, count_stream
 
 
 class TooLarge(Exception):
@@ -44,13 +45,15 @@ def write_answer(
     headings: list[str],
     asked: list[str],
     about: Mapping[str, Any],
+    tell: Tell = int,
 ) -> IO[bytes]:
     """Return an open file with every row of an answer. Raises TooLarge, and tables.query.refused.Refused.
 
     `headings` and the lines that say what was `asked` are for a workbook, `about` for JSON.
     """
     with read_version(version, question) as (columns, rows):
-        file, kept = TemporaryFile(dir=copies_folder(version)), _hold_to_room(rows, ending, len(columns))  # noqa: SIM115
+        kept = count_stream(_hold_to_room(rows, ending, len(columns)), about.get("total", version.rows), tell)
+        file = TemporaryFile(dir=copies_folder(version))  # noqa: SIM115
         try:
             if ending == "xlsx":
                 writing.write_xlsx(file, headings, kept, [*write_source(version), *asked])

@@ -12,16 +12,22 @@ from tequio.catalogue.maps.queries.drawing import draw_map
 from tequio.catalogue.maps.vocab import AT_ONCE
 from tequio.catalogue.queries.copies import provide_copy
 from tequio.kit.canonical import hash_text
+from tequio.web.large import Tell, count_stream
 
 
-def provide_geojson(layer: Layer) -> Path:
+def name_geojson(layer: Layer) -> str:
+    """Return what the file of a layer is called among the copies."""
+    return f"{_name_copy(layer)}.geojson"
+
+
+def provide_geojson(layer: Layer, tell: Tell = int) -> Path:
     """Return the file of a layer. Raises Unavailable while this machine makes another."""
 
     def write(_parquet: Path, to: Path) -> None:
         with to.open("wb") as file:
-            file.writelines(_write_features(layer))
+            file.writelines(count_stream(_write_features(layer), layer.version.rows, tell))
 
-    return provide_copy(layer.version, f"{_name_copy(layer)}.geojson", write)
+    return provide_copy(layer.version, name_geojson(layer), write)
 
 
 def provide_drawing(layer: Layer, amount: str) -> dict[str, Any]:

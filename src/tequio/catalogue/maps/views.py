@@ -5,6 +5,8 @@ from __future__ import annotations
 import gzip
 import json
 import re
+from collections.abc import Callable
+from functools import partial
 from io import BytesIO
 from typing import Any
 
@@ -20,19 +22,21 @@ from tequio.catalogue.maps.picture import write_picture
 from tequio.catalogue.maps.queries import Layer, ask_layer, find_layer
 from tequio.catalogue.maps.queries.drawing import say_range
 from tequio.catalogue.maps.queries.layer import layer_uses
-from tequio.catalogue.maps.queries.shapefiles import explain_too_large, provide_shapefile
+from tequio.catalogue.maps.queries.shapefiles import explain_too_large, name_shapefile, provide_shapefile
 from tequio.catalogue.maps.queries.tiles.clipping import Tile
 from tequio.catalogue.maps.queries.tiles.mvt import MEDIA_TYPE
 from tequio.catalogue.maps.queries.tiles.pyramid import bound_places, make_tile, name_tiles
 from tequio.catalogue.maps.queries.tiles.tilejson import describe_tiles, frame_tiles
-from tequio.catalogue.maps.vocab import DEEPEST, LISTED, NO_AMOUNT, ROW_NUMBERS
+from tequio.catalogue.maps.vocab import AT_ONCE, DEEPEST, LISTED, NO_AMOUNT, ROW_NUMBERS
 from tequio.catalogue.models import Version
+from tequio.catalogue.queries.copies import copies_folder
 from tequio.catalogue.views.asked import find_rows
-from tequio.catalogue.views.sending import check_conditions, mark_open, send_copy, send_file
+from tequio.catalogue.views.sending import check_conditions, mark_open, send_copy, send_file, watch_copy
 from tequio.kit.canonical import hash_text
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.tables.query.question import Question, Sort
+from tequio.web import large
 from tequio.web.cors import open_to_all, open_to_programs
 from tequio.web.page import page
 from tequio.web.problems import answer_problem
@@ -110,18 +114,34 @@ def download_geojson(request: Request, public_id: str, number: str) -> HttpRespo
     """Hand over the rows of a version with their places."""
     layer = _require_layer(request, public_id, number)
     name = f"{layer.version.dataset.slug}-v{number}.geojson"
-    return send_copy(request, exports.provide_geojson(layer), name=name, media_type="application/geo+json")
+
+    def send() -> HttpResponseBase:
+        return send_copy(request, exports.provide_geojson(layer), name=name, media_type="application/geo+json")
+
+    if _is_watched(request, layer, exports.name_geojson):
+        return watch_copy(request, layer.version, "geojson", partial(exports.provide_geojson, layer), send)
+    return send()
 
 
 @open_to_all
 def download_shapefile(request: Request, public_id: str, number: str) -> HttpResponseBase:
     """Hand over the same as Shapefiles in a ZIP."""
     layer = _require_layer(request, public_id, number)
-    if not (path := provide_shapefile(layer)):
-        return answer_problem(422, "Unprocessable Content", explain_too_large())
-    return send_copy(
-        request, path, name=f"{layer.version.dataset.slug}-v{number}.shp.zip", media_type="application/zip"
-    )
+    name = f"{layer.version.dataset.slug}-v{number}.shp.zip"
+
+    def send() -> HttpResponseBase:
+        if not (path := provide_shapefile(layer)):
+            return answer_problem(422, "Unprocessable Content", explain_too_large())
+        return send_copy(request, path, name=name, media_type="application/zip")
+
+    if _is_watched(request, layer, name_shapefile):
+        return watch_copy(request, layer.version, "shp.zip", partial(provide_shapefile, layer), send)
+    return send()
+
+
+def _is_watched(request: Request, layer: Layer, name_file: Callable[[Layer], str]) -> bool:
+    is_long = large.is_browser(request) and layer.size > AT_ONCE
+    return is_long and (large.is_watching(request) or not (copies_folder(layer.version) / name_file(layer)).exists())
 
 
 def _require_layer(request: Request, public_id: str, number: str) -> Layer:

@@ -11,17 +11,20 @@ from __future__ import annotations
 import sys
 import threading
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from functools import lru_cache
 from io import BufferedReader
 from pathlib import Path
-from typing import BinaryIO, cast
+from typing import IO, BinaryIO, cast
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
 
+from tequio.catalogue.models import Version
 from tequio.catalogue.views.ranges import read_range
 from tequio.tables.store.files import hash_file
+from tequio.web import large
 from tequio.web.conditions import tag_answer
-from tequio.web.problems import answer_problem
+from tequio.web.problems import Unavailable, answer_problem
 from tequio.web.stalled import count_unfinished, hang_up_on_stalled
 from tequio.web.turns import STALLED, wait_for_turn
 
@@ -58,6 +61,30 @@ def send_copy(request: HttpRequest, path: Path, *, name: str, media_type: str) -
     made = path.stat()
     tag = _hash_copy(path, made.st_ino, made.st_mtime_ns)
     return send_file(request, lambda: path.open("rb"), name=name, media_type=media_type, size=made.st_size, tag=tag)
+
+
+def watch_copy(
+    request: HttpRequest,
+    version: Version,
+    ending: str,
+    make: Callable[[large.Tell], object],
+    send: Callable[[], HttpResponseBase],
+) -> HttpResponseBase:
+    """Make a file in the background. It stands among the version's copies: the download's own file stays empty."""
+
+    def write(_file: IO[bytes], tell: large.Tell) -> None:
+        with suppress(Unavailable):  # sending meets it again, and says it
+            make(tell)
+
+    def send_made(file: IO[bytes]) -> HttpResponseBase:
+        file.close()
+        return send()
+
+    context = {"title": version.dataset.title, "back_url": version.get_absolute_url()}
+    shelf, name = f"{large.SHELVES}/tables", large.hash_words(version.pk, ending)
+    return large.answer_download(
+        request, large.Download(shelf=shelf, name=name, write=write, send=send_made, context=context)
+    )
 
 
 @lru_cache(maxsize=4096)

@@ -8,7 +8,7 @@ from typing import Any
 from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -57,7 +57,7 @@ def show_proposals(request: Request, public_id: str) -> HttpResponse:
 
 
 @require_safe
-def download_proposals(request: Request, public_id: str, form: str) -> HttpResponse:
+def download_proposals(request: Request, public_id: str, form: str) -> HttpResponseBase:
     """Hand them over as a file."""
     return download_list(request, list_within(_find_call(request, public_id)), form)
 

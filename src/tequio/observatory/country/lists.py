@@ -26,6 +26,7 @@ from tequio.paper import spreadsheet
 from tequio.people.models import Jurisdiction
 from tequio.tables.mexico.areas import COUNTRY
 from tequio.tables.mexico.inegi import USUAL_NAMES
+from tequio.web.large import Tell, count_off
 from tequio.web.lists import FILES, PAGE, Address, Badge, Column, Filter, PublicList, Rows
 from tequio.web.templatetags.tequio import day, format_delay, status_word
 from tequio.web.ways import Link, Way
@@ -156,7 +157,7 @@ def offer_filters(area: str) -> PublicList:
     return replace(COMMITMENTS, filters=filters)
 
 
-def tabulate_commitments(scope: Scope) -> spreadsheet.Sheet:
+def tabulate_commitments(scope: Scope, tell: Tell = int) -> spreadsheet.Sheet:
     """Return the commitments behind some figures as a sheet for people: words where the CSV has codes."""
     columns, kinds = COMMITMENTS.columns_for(FILES), {int: "number", date: "date"}
     words: dict[str, dict[Any, str]] = {
@@ -171,7 +172,7 @@ def tabulate_commitments(scope: Scope) -> spreadsheet.Sheet:
             return "; ".join(names.get(str(one), str(one)) for one in value)[: spreadsheet.LONGEST]
         return names.get(value, value)
 
-    rows = COMMITMENTS.find(scope.observer, origen=scope.origin, estado=scope.state)
+    rows = count_off(COMMITMENTS.find(scope.observer, origen=scope.origin, estado=scope.state), tell, last=50)
     heads = [spreadsheet.Column(str(one.heading), kinds.get(one.type, "text")) for one in columns]
     heads[0] = replace(heads[0], width=60)
     return spreadsheet.Sheet(str(_("Commitments")), heads, [[say_cell(one, row) for one in columns] for row in rows])

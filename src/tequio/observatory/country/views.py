@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from django.core.paginator import Paginator
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.template.loader import render_to_string
 from django.urls import reverse
@@ -28,11 +28,12 @@ from tequio.observatory.policies import can_keep_observatory
 from tequio.observatory.queries import counted_places
 from tequio.people.queries import Request
 from tequio.tables.mexico.areas import COUNTRY
+from tequio.web import large
 from tequio.web.downloads import answer_file
 from tequio.web.lists import ListSearch
 from tequio.web.page import demo_notice, page
 from tequio.web.templatetags.tequio import WORDS
-from tequio.web.views.lists import download_list, show_list
+from tequio.web.views.lists import MOST_AT_ONCE, download_list, show_list
 
 SWATCHES, PROMISES = 48, 20  # on one page
 
@@ -86,12 +87,22 @@ def show_country(request: Request) -> HttpResponse:
 
 @require_safe
 @exports.take_turn_to_write()
-def download_country(request: Request) -> HttpResponse:
+def download_country(request: Request) -> HttpResponseBase:
     """Hand over the figures of the page, counted now so that they agree with the rows beside them."""
-    scope = _choose_scope(request, count_origins(request.jurisdiction.pk))
-    rows = lists.tabulate_commitments(scope) if scope.all.total <= exports.MOST_ROWS else None
-    name = f"{request.jurisdiction.slug}-observatorio-{scope.origin}{scope.state}"
-    return answer_file("xlsx", name, exports.write_country(scope, rows))
+    place = request.jurisdiction
+
+    def make(tell: large.Tell) -> HttpResponse:
+        scope = _choose_scope(request, count_origins(place.pk))
+        rows = lists.tabulate_commitments(scope, tell) if scope.all.total <= exports.MOST_ROWS else None
+        name = f"{place.slug}-observatorio-{scope.origin}{scope.state}"
+        return answer_file("xlsx", name, exports.write_country(scope, rows))
+
+    _ask_state(request)
+    if request.GET.get("origen", "") not in ("", *Origin.values):
+        raise Http404
+    is_large = large.is_browser(request) and told_commitments().filter(jurisdiction=place)[MOST_AT_ONCE:].exists()
+    back = reverse("observatory:country", args=[place.slug])
+    return large.answer_by_size(request, make, is_large=is_large, title=lists.COMMITMENTS.title, back_url=back)
 
 
 def _name_filters(request: Request, search: ListSearch) -> list[str]:
@@ -109,7 +120,7 @@ def _name_filters(request: Request, search: ListSearch) -> list[str]:
 
 
 @require_safe
-def list_commitments(request: Request, form: str = "") -> HttpResponse:
+def list_commitments(request: Request, form: str = "") -> HttpResponseBase:
     """List the commitments behind a figure, on a page or in a file."""
     listing = lists.offer_filters(request.GET.get("tema", ""))
     if form:

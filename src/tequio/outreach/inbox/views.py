@@ -11,7 +11,7 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db.models import Q
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
@@ -63,7 +63,7 @@ def show_inbox(request: Request) -> HttpResponse:
 
 
 @login_required
-def download_inbox(request: Request, form: str) -> HttpResponse:
+def download_inbox(request: Request, form: str) -> HttpResponseBase:
     """Hand the queue to the team as a file."""
     _enter_inbox(request)
     return download_list(request, replace(MESSAGES, route="mensajes"), form)

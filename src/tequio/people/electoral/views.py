@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
@@ -93,7 +93,7 @@ def cancel_period(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-def list_held(request: Request, form: str = "") -> HttpResponse:
+def list_held(request: Request, form: str = "") -> HttpResponseBase:
     """Show what was held, or hand it over as a file."""
     require(policies.can_keep_periods(request.actor, request.jurisdiction))
     return download_list(request, HELD, form) if form else show_list(request, HELD)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -30,7 +30,7 @@ def networks(request: Request) -> HttpResponse:
     return page(request, "people/networks.html", networks=queries.networks_of(place), may_keep=may)
 
 
-def network(request: Request, public_id: str, form: str = "") -> HttpResponse:
+def network(request: Request, public_id: str, form: str = "") -> HttpResponseBase:
     """Show a strategy and its outreach; organisations are named only if they joined, except to coordination."""
     found = _find_network(request, public_id)
     if form:

@@ -8,11 +8,12 @@ from types import MappingProxyType
 from typing import Any
 
 from django.core.paginator import Paginator
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import URLPattern, path
 from django.views.decorators.http import require_safe
 
+from tequio.web import large
 from tequio.web.downloads import hand_over
 from tequio.web.excel import workbook_address
 from tequio.web.lists import FILES, PAGE, SHAPES, Column, ListSearch, PublicList, describe_columns
@@ -20,6 +21,7 @@ from tequio.web.page import page
 from tequio.web.ways import Link, links_of
 
 PER_PAGE = 50
+MOST_AT_ONCE = 1_000  # rows of a file that is made within the request of a browser
 PUBLIC = "public"  # in the address of a file: without what only its keepers see
 Titled = tuple[str, Column]
 NOTHING: Mapping[str, Any] = MappingProxyType({})
@@ -98,16 +100,25 @@ def _split_cell(cell: Any) -> list[Any]:
 @require_safe
 def download_list(
     request: HttpRequest, listing: PublicList, form: str, within: Mapping[str, Any] = NOTHING
-) -> HttpResponse:
+) -> HttpResponseBase:
     """Hand over the rows that the page finds, as a file; whoever keeps the list may ask for what is public of them."""
     is_internal = PUBLIC not in request.GET and listing.shows_internal(request, FILES)
     search = ListSearch(listing, request.GET, is_internal=is_internal)
+    back = f"{request.path.removesuffix(f'.{form}')}/"
     if search.errors:  # the page says what is wrong
-        return redirect(f"{request.path.removesuffix(f'.{form}')}/?{request.GET.urlencode()}")
+        return redirect(f"{back}?{request.GET.urlencode()}")
     rows = listing.find(_request_place(request), is_internal=is_internal, **within, **search.criteria)
     columns = listing.columns_for(FILES, is_internal=is_internal)
     name = f"{_request_place(request).slug}-{listing.route}"
-    return hand_over_rows(form, name, columns, rows, layout=listing.layout, is_open=not is_internal)
+
+    def make(tell: large.Tell) -> HttpResponse:
+        counted = large.count_off(rows, tell)
+        return hand_over_rows(form, name, columns, counted, layout=listing.layout, is_open=not is_internal)
+
+    is_large = large.is_browser(request) and len(rows) > MOST_AT_ONCE
+    return large.answer_by_size(
+        request, make, is_large=is_large, title=listing.title, back_url=back, version=is_internal
+    )
 
 
 def hand_over_rows(form: str, name: str, columns: Sequence[Column], rows: Iterable[Any], **how: Any) -> HttpResponse:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseBase
 from django.views.decorators.http import require_safe
 
 from tequio.catalogue.inventory import policies, queries
@@ -41,7 +41,7 @@ def show_sums(request: Request) -> HttpResponse:
     return show_list(request, SUMS, "catalogue/inventory/lines.html")
 
 
-def download_lines(request: Request, kind: type[Line], form: str) -> HttpResponse:
+def download_lines(request: Request, kind: type[Line], form: str) -> HttpResponseBase:
     """Hand over the public lines that the page finds."""
     return download_list(request, _fit_list(request, kind), form)
 

@@ -32,6 +32,7 @@ from tequio.catalogue.queries.copies import provide_copy, require_room
 from tequio.kit.canonical import hash_text
 from tequio.kit.table import MARK, rows_as_csv
 from tequio.kit.text import fold
+from tequio.web.large import Tell, count_stream
 
 MOST_FIELDS, LONGEST_TEXT, LARGEST = 255, 254, 2**31 - 1  # of a table; bytes of a cell, and of a file
 _LONGEST_NAME, _WIDEST_WHOLE, _WIDEST_REAL = 10, 18, 32
@@ -105,12 +106,19 @@ def explain_too_large() -> str:
     return _("A Shapefile holds at most 2 GB, and these data need more. Download the GeoJSON or the Parquet.")
 
 
-def provide_shapefile(layer: Layer) -> Path | None:
+def name_shapefile(layer: Layer) -> str:
+    """Return what the ZIP of a layer is called among the copies."""
+    with translation.override("es"):
+        made_of = [layer.where, write_source(layer.version), [one.title for one in layer.told]]
+    return f"{hash_text(json.dumps(made_of, sort_keys=True))[:16]}.shp.zip"
+
+
+def provide_shapefile(layer: Layer, tell: Tell = int) -> Path | None:
     """Return the ZIP of a layer; None if the format cannot hold it. Raises Unavailable while another file is made."""
     with translation.override("es"):
-        source = write_source(layer.version)
-        made_of = json.dumps([layer.where, source, [one.title for one in layer.told]], sort_keys=True)
-        path = provide_copy(layer.version, f"{hash_text(made_of)[:16]}.shp.zip", partial(_write_zip, layer, source))
+        path = provide_copy(
+            layer.version, name_shapefile(layer), partial(_write_zip, layer, write_source(layer.version), tell)
+        )
     return path if path.stat().st_size else None
 
 
@@ -129,11 +137,13 @@ def shorten_names(names: Sequence[str]) -> list[str]:
     return short
 
 
-def _write_zip(layer: Layer, source: list[str], parquet: Path, to: Path) -> None:
+def _write_zip(layer: Layer, source: list[str], tell: Tell, parquet: Path, to: Path) -> None:
     """Write the ZIP, the same bytes on every machine; an empty file, if the layer is too large."""
     names = [one.name for one in layer.told[: MOST_FIELDS - 1]]
     *short, number = shorten_names([*names, _ROW])
-    survey = _survey_rows(_read_shapes(layer, parquet), [number, *short])
+    survey = _survey_rows(
+        count_stream(_read_shapes(layer, parquet), layer.version.rows, tell, last=40), [number, *short]
+    )
     width = 1 + sum(one.describe()[1] for one in survey.fields)
     sizes = [*survey.sizes.values(), *((survey.shapes[one] + survey.unplaced) * width for one in survey.kinds)]
     to.touch()
@@ -141,7 +151,8 @@ def _write_zip(layer: Layer, source: list[str], parquet: Path, to: Path) -> None
         return
     require_room(2 * sum(sizes))
     (folder := to.with_name("shapefile")).mkdir()
-    _write_shapefiles(layer.version, survey, _read_shapes(layer, parquet), folder)
+    rows = count_stream(_read_shapes(layer, parquet), layer.version.rows, tell, first=40)
+    _write_shapefiles(layer.version, survey, rows, folder)
     (folder / "columnas.csv").write_bytes((MARK + _list_fields(layer, survey.fields)).encode())
     (folder / "LEEME.txt").write_bytes("\r\n".join([*source, "", *_explain_limits(layer, survey), ""]).encode())
     with ZipFile(to, "w", ZIP_DEFLATED) as archive:

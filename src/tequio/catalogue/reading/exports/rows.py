@@ -16,7 +16,7 @@ from tequio.catalogue.reading.vocab import JSON, XLSX
 from tequio.kit.table import MARK
 from tequio.tables.query import writing
 from tequio.tables.store import exporting
-from tequio.web.large import Tell
+from tequio.web.large import Tell, count_stream
 
 
 def provide_file(version: Version, columns: Sequence[Column], ending: str, tell: Tell = int) -> Path:
@@ -43,10 +43,7 @@ def has_file(version: Version, columns: Sequence[Column], ending: str) -> bool:
 
 
 def _read_rows(version: Version, parquet: Path, tell: Tell) -> Iterator[Any]:
-    for number, row in enumerate(exporting.read_rows(parquet)):
-        if not number % 1000:
-            tell(95 * number // max(1, version.rows))
-        yield row
+    return count_stream(exporting.read_rows(parquet), version.rows, tell)
 
 
 def _name_copy(ending: str, headings: object = (), source: object = ()) -> str:

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import hashlib
 import json
-from contextlib import suppress
 from functools import partial
-from typing import IO
 
 from django.conf import settings
 from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 
-from tequio.catalogue.models import Column, Version
+from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import open_stored
 from tequio.catalogue.reading.exports.rows import has_file, provide_file
 from tequio.catalogue.reading.exports.standards import STANDARDS, Document
@@ -20,14 +18,13 @@ from tequio.catalogue.reading.queries.dictionary import DICTIONARY, list_diction
 from tequio.catalogue.reading.queries.versions import fits_workbook, locate_file
 from tequio.catalogue.reading.vocab import MARKED_CSV, XLSX
 from tequio.catalogue.views.asked import find_dataset, find_rows
-from tequio.catalogue.views.sending import check_conditions, mark_open, send_copy, send_file
+from tequio.catalogue.views.sending import check_conditions, mark_open, send_copy, send_file, watch_copy
 from tequio.catalogue.vocab import MEDIA_TYPES, Shape
 from tequio.people.queries import Request
 from tequio.web import large
 from tequio.web.cors import open_to_all
 from tequio.web.downloads import TYPES, hand_over
 from tequio.web.excel import choose_ending
-from tequio.web.problems import Unavailable
 
 _MOST_AT_ONCE = 100_000  # cells of a file that is made within the request of a browser
 
@@ -73,28 +70,15 @@ def _send_made(request: Request, version: Version, ending: str) -> HttpResponseB
     size = version.distributions.get(shape=Shape.CSV).size
     if ending == XLSX and not fits_workbook(version, width=len(columns), size=size):
         return redirect(locate_file(version, MARKED_CSV))
+    make = partial(provide_file, version, columns, ending)
+
+    def send() -> HttpResponseBase:
+        return send_copy(request, make(), **_name_file(version, ending))
+
     is_long = large.is_browser(request) and version.rows * len(columns) > _MOST_AT_ONCE
     if is_long and (large.is_watching(request) or not has_file(version, columns, ending)):
-        return _watch_making(request, version, columns, ending)
-    return send_copy(request, provide_file(version, columns, ending), **_name_file(version, ending))
-
-
-def _watch_making(request: Request, version: Version, columns: list[Column], ending: str) -> HttpResponseBase:
-    """Make it in the background. It stands among the version's copies: the download's own file stays empty."""
-
-    def write(_file: IO[bytes], tell: large.Tell) -> None:
-        with suppress(Unavailable):  # sending meets it again, and says it
-            provide_file(version, columns, ending, tell)
-
-    def send(file: IO[bytes]) -> HttpResponseBase:
-        file.close()
-        return send_copy(request, provide_file(version, columns, ending), **_name_file(version, ending))
-
-    context = {"title": version.dataset.title, "back_url": version.get_absolute_url()}
-    shelf, name = f"{large.SHELVES}/tables", large.hash_words(version.pk, ending)
-    return large.answer_download(
-        request, large.Download(shelf=shelf, name=name, write=write, send=send, context=context)
-    )
+        return watch_copy(request, version, ending, make, send)
+    return send()
 
 
 def _name_file(version: Version, ending: str) -> dict[str, str]:

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.contrib.auth.decorators import login_required
 from django.db.models import Q
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.utils.text import slugify
 from django.views.decorators.http import require_safe
@@ -136,7 +136,7 @@ def download_stamped_copy(request: Request, public_id: str) -> HttpResponse:
 
 @login_required
 @require_safe
-def show_register(request: Request, form: str = "") -> HttpResponse:
+def show_register(request: Request, form: str = "") -> HttpResponseBase:
     """Show the letters that an office has in hand, or hand over as a file those that its search finds."""
     require(policies.can_register_letters(request.actor, request.jurisdiction))
     search = ListSearch(REGISTER, request.GET, is_internal=True)
