@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import codecs
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
@@ -19,7 +20,7 @@ _SPANISH = frozenset("áéíóúüñÁÉÍÓÚÜÑ¿¡ºª°")
 _ALSO = frozenset("€“”‘’–—…•«»·´²³½¼¾×÷§©®ç\u00a0")
 # Latin letters and punctuation in UTF-8: bytes that stand side by side in no other encoding.
 _SURELY_UTF8 = re.compile(rb"[\xc2\xc3][\x80-\xbf]|\xe2[\x80-\x84][\x80-\xbf]")
-_BEYOND_ASCII = re.compile(r"[^\x00-\x7f]")
+_WITH_NEIGHBOUR = re.compile(r"[^\x00-\x7f](?<=(..))", re.DOTALL)  # a letter beyond ASCII, after the one before it
 _ESCAPED = re.compile("[\udc80-\udcff]")
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
@@ -84,13 +85,12 @@ def guess_encoding(lines: Iterable[bytes]) -> Encoding:
 def score(text: str) -> int:
     """Tell how much like Spanish the letters beyond ASCII are; more is better."""
     total = 0
-    for found in _BEYOND_ASCII.finditer(f" {text}"):
-        before, letter = found.string[found.start() - 1], found[0]
+    for (before, letter), times in Counter(_WITH_NEIGHBOUR.findall(f" {text}")).items():
         if letter in _SPANISH:
             # “MÈXICO” in one reading is “MÉXICO” in another: inside a word, an accent keeps the case of its neighbour.
-            total += 1 if letter.isupper() == before.isupper() or not before.isalpha() else -1
+            total += times if letter.isupper() == before.isupper() or not before.isalpha() else -times
         elif letter not in _ALSO:
-            total -= 3
+            total -= 3 * times
     return total
 
 

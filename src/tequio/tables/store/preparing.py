@@ -7,10 +7,13 @@ cells, though none of a column that is suspected of personal data and not to be 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
+
+import duckdb
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import checked, engine, quality
@@ -30,6 +33,7 @@ from tequio.tables.store.roles import KEY, find_repeated_key, find_roles
 from tequio.tables.store.screening import Screened
 from tequio.tables.store.summary import summarise_columns
 
+_FEW_CELLS = 20_000
 _PREVIEW, _EXAMPLES, _LONGEST = 6, 5, 120  # rows; changed cells of a column; letters of a cell
 
 
@@ -95,7 +99,10 @@ def prepare_version(
     `tell` hears of each step after the reading: screening, writing, comparing.
     """
     sheets = list_sheets(file)
-    with checked.hold_file(file, checked.Terms(limits=limits), part=str(sheets.get(asked.sheet, ""))) as held:
+    with ExitStack() as stack:
+        held = stack.enter_context(
+            checked.hold_file(file, checked.Terms(limits=limits), part=str(sheets.get(asked.sheet, "")))
+        )
         tell("screening")
         if not held.table.rows:
             raise Unreadable("no-rows", _("The table has a header and no rows. Check that you chose the right file."))
@@ -109,7 +116,7 @@ def prepare_version(
         tell("writing")
         source = "" if screened.is_treated else asked.source or files.hash_file(file)
         version = publish(screened.table, screened.found, into, source=source)
-    with engine.read_database(files.provide_database(version.database)) as opened:
+        opened = _open_version(version, held, stack)
         columns = _tell_columns(version, opened)
         if not any(one["role"] == KEY for one in columns):
             repeated = find_repeated_key(opened, [one["name"] for one in columns])
@@ -178,6 +185,16 @@ def _tell_screening(held: checked.Held, screened: Screened, decided: Decisions) 
     sheet = next((one.values["sheet"] for one in held.table.findings if one.code == "other-sheets"), "")
     told = {"rows": held.table.rows, "columns": held.table.columns, "sheet": sheet, "suspects": suspects}
     return told | ({"problem": mending.say_in_both(screened.problem)} if screened.problem else {})
+
+
+def _open_version(version: Version, held: checked.Held, stack: ExitStack) -> duckdb.DuckDBPyConnection:
+    """Open a small version beside its file's table, to spare starting DuckDB; before a large one, let that table go."""
+    database, connection = files.provide_database(version.database), held.table.connection
+    if version.rows * len(version.columns) > _FEW_CELLS or type(connection) is not duckdb.DuckDBPyConnection:
+        stack.close()
+        return stack.enter_context(engine.read_database(database))
+    opened = stack.enter_context(connection.cursor())
+    return opened.execute(f"ATTACH {engine.quote_text(str(database))} AS finished (READ_ONLY); USE finished")
 
 
 def _finish_files(version: Version, opened: engine.Readable, into: Path) -> dict[str, str]:
