@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -34,18 +34,7 @@ def delete_draft(*, commitment: Commitment, actor: Actor, at: datetime) -> None:
     gone = lock_commitment(commitment, None)
     require(policies.can_delete_draft(actor, gone))
     place, urn, title = gone.plan.jurisdiction, gone.urn, gone.title
-    institutions, posts = queries.named_only_by([gone])
-    documents = list(gone.documents.values_list("pk", flat=True))
-    contributions.take_back_comments(thing=urn, jurisdiction=place, actor=actor, at=at)
-    try:
-        with transaction.atomic():
-            gone.delete()
-    except models.ProtectedError:
-        raise Refused(
-            None, _("Something was reported or agreed about “%(title)s”, so it stays.") % {"title": title}
-        ) from None
-    _remove_named(place, institutions, posts, actor=actor, at=at)
-    ImportedDocument.objects.filter(pk__in=documents, commitments=None).update(**_WAITING)
+    _delete_drafts(place, [gone], actor=actor, at=at)
     audit(events.DraftDeleted(tenant=place.urn, subject=urn, before={"title": title}), actor=actor, at=at)
 
 
@@ -57,11 +46,10 @@ def delete_plan(*, plan: ActionPlan, actor: Actor, at: datetime) -> None:
     something else needs it: an indicator format, a period, the plan that follows it.
     """
     plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=plan.pk)
+    drafts = list(plan.commitments.select_for_update(of=("self",)))
     require(policies.can_delete_plan(actor, plan))
     place, urn, name = plan.jurisdiction, plan.urn, plan.name
-    drafts = list(plan.commitments.all())
-    for commitment in drafts:
-        delete_draft(commitment=commitment, actor=actor, at=at)
+    _delete_drafts(place, drafts, actor=actor, at=at)
     plan.documents.update(**_WAITING)
     try:
         with transaction.atomic():
@@ -70,7 +58,8 @@ def delete_plan(*, plan: ActionPlan, actor: Actor, at: datetime) -> None:
         raise Refused(
             None, _("An indicator format, a period or the plan that follows needs this one: delete that first.")
         ) from None
-    trace = events.PlanDeleted(tenant=place.urn, subject=urn, before={"name": name}, commitments=len(drafts))
+    before = {"name": name} | {one.urn: one.title for one in drafts}
+    trace = events.PlanDeleted(tenant=place.urn, subject=urn, before=before, commitments=len(drafts))
     audit(trace, actor=actor, at=at)
 
 
@@ -94,6 +83,29 @@ def undo_import(*, document: ImportedDocument, actor: Actor, at: datetime) -> Im
     place = document.jurisdiction.urn
     audit(events.ImportUndone(tenant=place, subject=place, commitments=len(brought.drafts)), actor=actor, at=at)
     return document
+
+
+def _delete_drafts(place: Jurisdiction, drafts: Sequence[Commitment], *, actor: Actor, at: datetime) -> None:
+    """Delete locked drafts together: each table that may name them is asked once."""
+    institutions, posts = queries.named_only_by(drafts)
+    documents = list(ImportedDocument.objects.filter(commitments__in=drafts).values_list("pk", flat=True))
+    for one in drafts:
+        contributions.take_back_comments(thing=one.urn, jurisdiction=place, actor=actor, at=at)
+    _delete_rows(drafts)
+    _remove_named(place, institutions, posts, actor=actor, at=at)
+    ImportedDocument.objects.filter(pk__in=documents, commitments=None).update(**_WAITING)
+
+
+def _delete_rows(drafts: Sequence[Commitment]) -> None:
+    """Delete drafts; where something needs one of them, half by half, to tell which."""
+    try:
+        Commitment.objects.filter(pk__in=[one.pk for one in drafts]).delete()
+    except models.ProtectedError:
+        if not (half := len(drafts) // 2):
+            says = _("Something was reported or agreed about “%(title)s”, so it stays.")
+            raise Refused(None, says % {"title": drafts[0].title}) from None
+        _delete_rows(drafts[:half])
+        _delete_rows(drafts[half:])
 
 
 def _remove_named(
