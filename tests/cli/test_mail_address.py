@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
+from django.core.mail import send_mail
 
 from tequio.config.given.mail import MailServer, read_server
 from tequio.config.given.trouble import Trouble
@@ -62,3 +64,12 @@ def test_a_command_tells_it_in_one_sentence(tmp_path: Path) -> None:
 
     assert said.startswith("tequio: TEQUIO_EMAIL_URL begins with none of")
     assert said.count("\n") == 1
+
+
+def test_the_demo_prints_only_the_mails_that_go_to_real_addresses(settings, tmp_path, capsys) -> None:
+    settings.HOME, settings.EMAIL_BACKEND = tmp_path, "tequio.config.console.EmailBackend"
+    send_mail("Inventado", "Hola", None, ["Ana <ana@nl.example>"])
+    send_mail("Propio", "Hola", None, ["ana@example.org"])
+
+    for text, subject in ((capsys.readouterr().out, "Propio"), ((tmp_path / "correos.txt").read_text(), "Inventado")):
+        assert re.findall("Subject: (.*)", text) == [subject]
