@@ -7,7 +7,7 @@ It repeats what is public and states nothing, so no action writes it. Whoever re
 from __future__ import annotations
 
 import logging
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import UTC, date, datetime, timedelta
 
@@ -33,31 +33,47 @@ log = logging.getLogger("tequio.web")
 
 REACTION = "tequio.portal.reactions.refresh_tally"
 BATCH = 200
+_FEW, _MANY = 10, 5_000  # subjects that are judged under the lock, and that one query may name
 PATIENCE = 500  # milliseconds that a page waits for other writers: meanwhile its thread answers nobody
 # When every date has passed: how late a commitment would be then says since when, by the one rule that judges it.
 _AT_LAST = datetime(9999, 6, 1, tzinfo=UTC)
 
+_Judged = Mapping[int, CommitmentTally | None]  # by commitment; None for one that is not public
 _Group = tuple[str, str]  # a state and a time zone
 
 
 def catch_up(at: datetime) -> list[StateTally]:
     """Count whatever happened since the last time, a fact or a midnight; return the sums. Else, two queries."""
-    is_behind = record.has_unheard(REACTION)
+    unheard = record.list_unheard(REACTION)
     sums = list(StateTally.objects.all())
-    if sums and not is_behind and not _find_outdated(sums, at):
+    if sums and not unheard and not _find_outdated(sums, at):
         return sums
+    newest, judged = _judge_ahead(unheard if sums else None)
     with transaction.atomic(), translation.override(settings.LANGUAGE_CODE):
         _wait_for_turn()
+        if judged and record.newest_number() != newest:
+            judged = {}
         sums = list(StateTally.objects.all())
         moved = _find_outdated(sums, at)
         while subjects := outbox.take_unheard(REACTION, most=BATCH):
             if sums:
-                moved |= _count_subjects(subjects)
+                moved |= _count(*_find_touched(subjects), judged)
         if not sums:  # never made, or left out of a backup
-            moved = _count(Jurisdiction.objects.all(), Commitment.objects.all())
+            moved = _count(Jurisdiction.objects.all(), Commitment.objects.all(), judged)
         for state, zone in moved:
             _sum_state(state, zone, _day_in(zone, at))
         return list(StateTally.objects.all())
+
+
+def _judge_ahead(subjects: Collection[str] | None) -> tuple[int, _Judged]:
+    """Judge many commitments, or all, before SQLite's write lock is taken. That is right until the next fact."""
+    is_short = subjects is not None and len(subjects) <= _FEW and all(":commitment:" in one for one in subjects)
+    if is_short or connection.vendor != "sqlite":
+        return 0, {}
+    newest = record.newest_number()
+    touched = Commitment.objects.all() if subjects is None or len(subjects) > _MANY else _find_touched(subjects)[1]
+    with translation.override(settings.LANGUAGE_CODE):
+        return newest, {key: row for keys in _cut_keys(touched) for key, row in _judge_commitments(keys).items()}
 
 
 def read_sums(at: datetime) -> tuple[list[StateTally], bool]:
@@ -106,7 +122,7 @@ def fill_if_empty(at: datetime) -> None:
     with transaction.atomic(), translation.override(settings.LANGUAGE_CODE):
         _wait_for_turn()
         if not StateTally.objects.exists():
-            for state, zone in _count(Jurisdiction.objects.all(), Commitment.objects.all()):
+            for state, zone in _count(Jurisdiction.objects.all(), Commitment.objects.all(), {}):
                 _sum_state(state, zone, _day_in(zone, at))
 
 
@@ -125,8 +141,8 @@ def _find_outdated(sums: Iterable[StateTally], at: datetime) -> set[_Group]:
     return {(one.state, one.time_zone) for one in sums if one.counted_on != _day_in(one.time_zone, at)}
 
 
-def _count_subjects(subjects: Collection[str]) -> set[_Group]:
-    """Count again what facts about some subjects may have changed. Those of an institution are told of its place."""
+def _find_touched(subjects: Collection[str]) -> tuple[QuerySet[Jurisdiction], QuerySet[Commitment]]:
+    """Return what facts about some subjects may have changed. Those of an institution are told of its place."""
     urns = [subject.rpartition(":") for subject in subjects]  # not parsed: a damaged one must not stop the count
     own, plans, named = (
         [key for before, _colon, key in urns if before.endswith(f":{kind}")]
@@ -146,22 +162,27 @@ def _count_subjects(subjects: Collection[str]) -> set[_Group]:
         touched |= Q(pk__in=Share.objects.filter(jurisdiction__in=places).values("commitment"))
     commitments = Commitment.objects.filter(touched)
     around = Q(pk__in=places) | Q(pk__in=commitments.values("plan__jurisdiction"))
-    return _count(Jurisdiction.objects.filter(around), commitments)
+    return Jurisdiction.objects.filter(around), commitments
 
 
-def _count(places: QuerySet[Jurisdiction], commitments: QuerySet[Commitment]) -> set[_Group]:
+def _count(places: QuerySet[Jurisdiction], commitments: QuerySet[Commitment], judged: _Judged) -> set[_Group]:
     """Count some commitments and then their places; return the groups that these were in, and are in now."""
     moved: set[_Group] = set()
     for keys in _cut_keys(commitments):
         moved |= _forget_rows(CommitmentTally.objects.filter(pk__in=keys))
-        found = Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction__parent__parent")
-        verdicts = tracking.verdicts_of([one for one in found if tracking.is_public(one)], at=_AT_LAST)
-        names = answerers.write_answerers(verdicts)
-        CommitmentTally.objects.bulk_create(_tally_commitment(one, names[key]) for key, one in verdicts.items())
+        rows = judged if all(key in judged for key in keys) else _judge_commitments(keys)
+        CommitmentTally.objects.bulk_create(row for key in keys if (row := rows[key]))
     for keys in _cut_keys(places):
         moved |= _forget_rows(PlaceTally.objects.filter(pk__in=keys))
         moved |= {(one.state, one.time_zone) for one in PlaceTally.objects.bulk_create(_tally_places(keys))}
     return moved
+
+
+def _judge_commitments(keys: Collection[int]) -> _Judged:
+    found = Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction__parent__parent")
+    verdicts = tracking.verdicts_of([one for one in found if tracking.is_public(one)], at=_AT_LAST)
+    names = answerers.write_answerers(verdicts)
+    return {key: _tally_commitment(verdicts[key], names[key]) if key in verdicts else None for key in keys}
 
 
 def _forget_rows(rows: QuerySet[CommitmentTally] | QuerySet[PlaceTally]) -> set[_Group]:
@@ -179,8 +200,8 @@ def _tally_commitment(verdict: tracking.Verdict, names: str) -> CommitmentTally:
     commitment, strip = verdict.commitment, Strip(verdict)
     plan, place = commitment.plan, commitment.plan.jurisdiction
     return CommitmentTally(
-        commitment=commitment,
-        jurisdiction=place,
+        commitment_id=commitment.pk,
+        jurisdiction_id=place.pk,
         state=states.find_key(place),
         time_zone=place.time_zone,
         due_on=strip.due_on if strip.days else NEVER,

@@ -189,6 +189,17 @@ def test_a_crash_while_counting_loses_no_fact(world: SimpleNamespace, at: dateti
     assert_right(at)
 
 
+def test_a_fact_that_comes_just_before_the_lock_is_counted(
+    world: SimpleNamespace, at: datetime, monkeypatch: Any
+) -> None:
+    said: Any = {"commitment": world.sheet, "reason": "Se repite", "actor": world.coordination, "at": at}
+    with monkeypatch.context() as patched:
+        patched.setattr(tally, "_wait_for_turn", lambda: plans.withdraw_commitment(**said))
+        tally.catch_up(at)
+
+    assert_right(at)
+
+
 @contextmanager
 def only_reading() -> Iterator[None]:
     """Have the database refuse every write, as one does that is full, locked, or a replica."""

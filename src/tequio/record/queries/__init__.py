@@ -9,6 +9,7 @@ from tequio.record.queries.entries import (
     feed,
     has_unheard,
     link,
+    list_unheard,
     newest_number,
     of_types,
     tenants,

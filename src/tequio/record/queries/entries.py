@@ -103,6 +103,12 @@ def has_unheard(reaction: str) -> bool:
     return Delivery.objects.filter(reaction=reaction, entry__isnull=False).exists()
 
 
+def list_unheard(reaction: str) -> set[str]:
+    """Return the subjects of the facts that a reaction has still to hear."""
+    waiting = Delivery.objects.filter(reaction=reaction, entry__isnull=False)
+    return set(waiting.values_list("entry__subject", flat=True))
+
+
 def newest_number() -> int:
     """Return the number of the newest entry; 0 before the first."""
     return Entry.objects.order_by("-id").values_list("id", flat=True).first() or 0
