@@ -107,13 +107,14 @@ def download_list(
     back = f"{request.path.removesuffix(f'.{form}')}/"
     if search.errors:  # the page says what is wrong
         return redirect(f"{back}?{request.GET.urlencode()}")
-    rows = listing.find(_request_place(request), is_internal=is_internal, **within, **search.criteria)
+    rows = listing.find(place := _request_place(request), is_internal=is_internal, **within, **search.criteria)
     columns = listing.columns_for(FILES, is_internal=is_internal)
-    name = f"{_request_place(request).slug}-{listing.route}"
+    name = f"{place.slug}-{listing.route}"
 
     def make(tell: large.Tell) -> HttpResponse:
-        counted = large.count_off(rows, tell)
-        return hand_over_rows(form, name, columns, counted, layout=listing.layout, is_open=not is_internal)
+        return hand_over_rows(
+            form, name, columns, large.count_off(rows, tell), layout=listing.layout, is_open=not is_internal
+        )
 
     is_large = large.is_browser(request) and len(rows) > MOST_AT_ONCE
     return large.answer_by_size(
