@@ -71,7 +71,7 @@ class Consultation(models.Model):
     def get_absolute_url(self) -> str:
         return address_of("consultations:consultation", self.jurisdiction.slug, self.public_id, self.slug)
 
-    def address(self, name: str, *more: object) -> str:
+    def address(self, name: str, *more: str | int) -> str:
         """Return one of its addresses that name the place and its id; needs the jurisdiction at hand."""
         return address_of(f"consultations:{name}", self.jurisdiction.slug, self.public_id, *more)
 

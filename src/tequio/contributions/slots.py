@@ -74,7 +74,7 @@ def duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     """Say what waits for an officer's answer, and by when; of a review, a line for all its points."""
     owed, things = find_answerable(officer)
     found = owed.exclude(thread__purpose=Purpose.REVIEW).prefetch_related(None).prefetch_related("points")
-    return matrix.list_duties(officer, owed) + [
+    return matrix.list_duties(officer, owed, things) + [
         Duty(
             uid=f"{row.urn}:answer",
             kind=_("To answer"),

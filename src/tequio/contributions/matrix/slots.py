@@ -21,12 +21,15 @@ def fill() -> None:
     page.closed_to_crawlers.add(lambda: ["/*/preguntas/matriz/*?"])
 
 
-def list_duties(officer: Officer, answerable: ContributionQuerySet) -> list[Duty]:
+def list_duties(
+    officer: Officer, answerable: ContributionQuerySet, public: dict[str, record.Resolved] | None = None
+) -> list[Duty]:
     """Say of each review how many points are assigned to an officer's institution, and how many wait in all."""
     owed = queries.list_owed(officer, answerable)
-    things = {thread.thing for thread, _all, _own in owed}
+    if public is None:
+        public = record.resolve(thread.thing for thread, _all, _own in owed)
     foreign = {thread.thing for thread, _all, _own in owed if not coordinates(officer, thread.jurisdiction_id)}
-    public, behind = record.resolve(things) if things else {}, answering_institutions(foreign) if foreign else {}
+    behind = answering_institutions(foreign) if foreign else {}
     found = []
     for thread, whole, own in owed:
         about = public[thread.thing].title if thread.thing in public else ""
