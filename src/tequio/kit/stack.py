@@ -12,8 +12,8 @@ T = TypeVar("T")
 def reserve_stack(function: Callable[P, T]) -> Callable[P, T]:
     """Return the same function, whose calls share one large block of stack. It also serves as a middleware.
 
-    CPython keeps frames in blocks of 16 kB, and asks the kernel for one at every call across a block's end (its
-    issue 142183). A frame of just over 256 kB gets a block of twice that; what is never touched takes no memory.
+    CPython keeps frames in blocks of 16 kB, and asks the kernel for one at every call across a block's end.
+    A frame of just over 256 kB gets a block of twice that; what is never touched takes no memory.
     """
 
     def call(*args: P.args, **kwargs: P.kwargs) -> T:

@@ -115,12 +115,12 @@ def download_geojson(request: Request, public_id: str, number: str) -> HttpRespo
     layer = _require_layer(request, public_id, number)
     name = f"{layer.version.dataset.slug}-v{number}.geojson"
 
-    def send() -> HttpResponseBase:
+    def respond() -> HttpResponseBase:
         return send_copy(request, exports.provide_geojson(layer), name=name, media_type="application/geo+json")
 
     if _is_watched(request, layer, exports.name_geojson):
-        return watch_copy(request, layer.version, "geojson", partial(exports.provide_geojson, layer), send)
-    return send()
+        return watch_copy(request, layer.version, "geojson", partial(exports.provide_geojson, layer), respond)
+    return respond()
 
 
 @open_to_all
@@ -129,14 +129,14 @@ def download_shapefile(request: Request, public_id: str, number: str) -> HttpRes
     layer = _require_layer(request, public_id, number)
     name = f"{layer.version.dataset.slug}-v{number}.shp.zip"
 
-    def send() -> HttpResponseBase:
+    def respond() -> HttpResponseBase:
         if not (path := provide_shapefile(layer)):
             return answer_problem(422, "Unprocessable Content", explain_too_large())
         return send_copy(request, path, name=name, media_type="application/zip")
 
     if _is_watched(request, layer, name_shapefile):
-        return watch_copy(request, layer.version, "shp.zip", partial(provide_shapefile, layer), send)
-    return send()
+        return watch_copy(request, layer.version, "shp.zip", partial(provide_shapefile, layer), respond)
+    return respond()
 
 
 def _is_watched(request: Request, layer: Layer, name_file: Callable[[Layer], str]) -> bool:

@@ -68,7 +68,7 @@ def watch_copy(
     version: Version,
     ending: str,
     make: Callable[[large.Tell], object],
-    send: Callable[[], HttpResponseBase],
+    respond: Callable[[], HttpResponseBase],
 ) -> HttpResponseBase:
     """Make a file in the background. It stands among the version's copies: the download's own file stays empty."""
 
@@ -78,7 +78,7 @@ def watch_copy(
 
     def send_made(file: IO[bytes]) -> HttpResponseBase:
         file.close()
-        return send()
+        return respond()
 
     context = {"title": version.dataset.title, "back_url": version.get_absolute_url()}
     shelf, name = f"{large.SHELVES}/tables", large.hash_words(version.pk, ending)

@@ -72,13 +72,13 @@ def _send_made(request: Request, version: Version, ending: str) -> HttpResponseB
         return redirect(locate_file(version, MARKED_CSV))
     make = partial(provide_file, version, columns, ending)
 
-    def send() -> HttpResponseBase:
+    def respond() -> HttpResponseBase:
         return send_copy(request, make(), **_name_file(version, ending))
 
     is_long = large.is_browser(request) and version.rows * len(columns) > _MOST_AT_ONCE
     if is_long and (large.is_watching(request) or not has_file(version, columns, ending)):
-        return watch_copy(request, version, ending, make, send)
-    return send()
+        return watch_copy(request, version, ending, make, respond)
+    return respond()
 
 
 def _name_file(version: Version, ending: str) -> dict[str, str]:
