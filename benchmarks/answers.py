@@ -127,6 +127,7 @@ def measure(size: int, name: str) -> list[float]:
     """Say the seconds of one thing, the megabytes by which memory rose, its steps of progress, its processor's time."""
     if name.startswith("pandas"):
         import_module("pandas")  # before the clock starts, as our code is
+    from django.core.cache import caches
     from django.test import Client
 
     from tequio.people.models import Tenure
@@ -153,6 +154,7 @@ def measure(size: int, name: str) -> list[float]:
     do = things.get(name) or (lambda: _download(office, f"{large}respuestas.{shape}", table.with_suffix(f".{shape}")))
     before, worked, seconds, steps = _read_peak(), time.process_time(), [], 0
     for _round in range(ROUNDS if name in ("public page", "exact page") else 1):
+        caches["pages"].clear()
         began = time.perf_counter()
         steps = do() or 0
         seconds.append(time.perf_counter() - began)

@@ -79,12 +79,14 @@ def publish_points(size: int) -> None:
 def read_points(size: int) -> dict[str, float]:
     """Tell what the layer costs."""
     from django.conf import settings
+    from django.core.cache import caches
     from django.test import Client
 
     client = Client(headers={"Host": "localhost"})
     items = f"/nl/capas/collections/{client.get('/nl/capas/collections').json()['collections'][0]['id']}/items"
 
     def time_page(query: str) -> float:
+        caches["pages"].clear()
         began = time.process_time()
         answer = client.get(f"{items}?limit=1000&{query}")
         took = time.process_time() - began

@@ -113,6 +113,7 @@ def answer(size: int) -> None:
     from benchmarks import seed
 
     django.setup()
+    from django.core.cache import caches
     from django.test import Client
 
     seed.main(PLANS)
@@ -122,6 +123,7 @@ def answer(size: int) -> None:
     for line in sys.stdin:
         asked = {"q": line.rstrip("\n")}
         hits = client.get("/buscar.json", asked).json()["count"]
+        caches["pages"].clear()
         started = time.perf_counter()
         found = client.get("/buscar/", asked)
         seconds = time.perf_counter() - started
