@@ -27,6 +27,7 @@ from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import length, tidy
+from tequio.kit.versions import read_versions
 from tequio.record.actions import audit, record
 
 
@@ -99,29 +100,41 @@ def adjust_sheet(*, session: Session, signers: Collection[str], actor: Actor, at
     return act
 
 
-@transaction.atomic
 def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) -> Act:
     """Make an act final and public with the letters that it annexes, seal its session, and put it to its signers.
 
     `seen` is the SHA-256 of the draft that was looked at. Raises Refused if it says something else now, or something
     else than was approved. The record of a session that was not held needs no vote: there was no quorum for one.
+    It is typeset before the transaction, and in it only if it changed meanwhile.
     """
-    act = _lock_act(session)
+    versions = read_versions()
+    act = queries.find_act(Session.objects.select_related("body__jurisdiction").get(pk=session.pk))
+    draft = _assemble_final(act, actor)
+    document, pdf = draft.document, printing.write_pdf(draft.document)
+    with transaction.atomic():
+        locked = _lock_act(session)
+        if read_versions() != versions:
+            act, draft = locked, _assemble_final(locked, actor)
+            pdf = pdf if draft.document == document else printing.write_pdf(draft.document)
+        _seal_act(act, draft, at)
+        if seen not in ("", act.sha256):
+            raise Refused(None, _("The act changed while you were looking at it. Read it again before you publish it."))
+        for letter in (one.letter for one in draft.annexes if one.letter and not one.letter.is_public):
+            correspondence.publish_letter(letter=letter, actor=SYSTEM, at=at)
+        act.instrument = _put_to_signers(act, draft.document, pdf, draft.lines, actor, at)
+        act.save()
+        vote = draft.approval.vote.urn if draft.approval.vote else ""
+        said: dict[str, Any] = {"session": session.urn, "vote": vote, "text": act.sha256, "pdf": act.instrument.sha256}
+        record(events.ActFrozen(**_name_act(act), **said), actor=actor, at=at)
+    return act
+
+
+def _assemble_final(act: Act, actor: Actor) -> assembly.Draft:
     require(policies.can_freeze_act(actor, act))
     draft = assembly.assemble_act(act)
     if act.kind == ActKind.ACT and not draft.approval.is_given:
         raise Refused(None, WHY_NOT[draft.approval.standing])
-    _seal_act(act, draft, at)
-    if seen not in ("", act.sha256):
-        raise Refused(None, _("The act changed while you were looking at it. Read it again before you publish it."))
-    for letter in (one.letter for one in draft.annexes if one.letter and not one.letter.is_public):
-        correspondence.publish_letter(letter=letter, actor=SYSTEM, at=at)
-    act.instrument = _put_to_signers(act, draft.document, draft.lines, actor, at)
-    act.save()
-    vote = draft.approval.vote.urn if draft.approval.vote else ""
-    said: dict[str, Any] = {"session": session.urn, "vote": vote, "text": act.sha256, "pdf": act.instrument.sha256}
-    record(events.ActFrozen(**_name_act(act), **said), actor=actor, at=at)
-    return act
+    return draft
 
 
 @transaction.atomic
@@ -162,7 +175,7 @@ def add_addendum(
         raise Refused(None, _("Somebody else added an addendum meanwhile. Read it before you add yours."))
     document = addenda.assemble_addendum(act, made.number, addenda.take_correction(act, values), at)
     made.title, (made.text, made.sha256) = document["title"], encode_document(document)
-    made.instrument = _put_to_signers(act, document, sheet.recall_lines(act), actor, at)
+    made.instrument = _put_to_signers(act, document, printing.write_pdf(document), sheet.recall_lines(act), actor, at)
     made.save()
     fact = events.AddendumFrozen(**_name_act(act), number=made.number, text=made.sha256, pdf=made.instrument.sha256)
     record(fact, actor=actor, at=at)
@@ -205,13 +218,13 @@ def _seal_act(act: Act, draft: assembly.Draft, at: datetime) -> None:
 
 
 def _put_to_signers(
-    act: Act, document: Mapping[str, Any], lines: Iterable[sheet.Line], actor: Actor, at: datetime
+    act: Act, document: Mapping[str, Any], pdf: bytes, lines: Iterable[sheet.Line], actor: Actor, at: datetime
 ) -> Instrument:
     return signing.freeze_instrument(
         jurisdiction=act.jurisdiction,
         about=act.urn,
         title=f"{document['title']} · {document['body']}"[:500],
-        pdf=printing.write_pdf(document),
+        pdf=pdf,
         is_final=True,
         signatories=[one.public_data | {"office": one.office} for one in lines],
         actor=actor,

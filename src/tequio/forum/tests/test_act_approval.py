@@ -34,6 +34,7 @@ from tequio.forum.tests import halls, worlds_acts
 from tequio.forum.tests.worlds_acts import read_draft, read_words, upload
 from tequio.forum.tests.worlds_bodies import letter
 from tequio.kit.canonical import encode_document
+from tequio.kit.policy import Refused
 from tequio.people.tests.rows import DAY, SECOND, clone, put, reread
 from tests.refusals import refused
 
@@ -144,6 +145,16 @@ def test_who_spoke_for_a_seat_signs_unless_the_keeper_says_otherwise(w):
     act = reread(actions.adjust_sheet(signers=["g", "a", w.came[2].key], **w.by))
     traced(act, "sheet-adjusted", after={"g": True, w.came[0].key: False})
     assert each(sheet.list_lines(act, read_floor(w.session)), "title") == ["Suplente", "Titular 3", "Testigo"]
+
+
+def test_an_act_that_changes_while_it_is_typeset_is_judged_again(w, monkeypatch):
+    def change(_document):
+        actions.write_act(words={"opening": "Otra cosa."}, knows_approval=True, **w.by)
+
+    monkeypatch.setattr(actions.printing, "write_pdf", change)
+    with pytest.raises(Refused):
+        actions.freeze_act(**w.by)
+    assert reread(w.session).sealed_at is None
 
 
 def test_freezing_and_correcting_are_stated_and_listed(w):
