@@ -60,7 +60,7 @@ class PreviewMiddleware:
 
     def __call__(self, request: Any) -> HttpResponse:
         says = _("You can read the plans already. Their progress and all else is being built: %(percent)d %%.")
-        request.demo_progress = says % {"percent": _percent.value}
+        request.demo_progress = says % {"percent": _percent.value} + " " + _("Reload to see how far it is.")
         response = self.get_response(request)
         response["Cache-Control"] = "private, no-store"
         return response

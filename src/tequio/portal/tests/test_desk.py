@@ -120,6 +120,7 @@ def test_what_somebody_waits_for_comes_first_and_old_delays_are_folded(world, cl
     assert [what for what in groups["old"] if "Directorio" in what], "it ended in March"
     page = client_of(world.liaison).get(reverse(DESK)).content.decode()
     assert page.index("Somebody waits for you") < page.index("overdue for over a month") < page.index("Directorio")
+    assert f"{len(groups['old']) + len(groups.get('late', []))} overdue" in page
 
 
 @pytest.mark.slow

@@ -155,7 +155,7 @@ class DatedRow:
             return []
         late = ngettext("That is %(n)s day after the agreed date.", "That is %(n)s days after the agreed date.", days)
         typed = [] if self.standing.finished_on else [_("It is the day of the report, which says no other.")]
-        return [late % {"n": days}, *typed]
+        return [late % {"n": f"{days:,}"}, *typed]
 
     def _say_who_accepted(self) -> str:
         if self.standing.is_claim:
