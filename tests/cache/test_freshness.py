@@ -15,6 +15,7 @@ from django.test import Client
 
 from tequio.kit import clock
 from tests.chance import IS_SOAK
+from tests.contracts.test_large_downloads import read_cells
 from tests.contracts.test_pages import _HANDLER, ROWS, TABLES, answer, asked, world  # noqa: F401
 from tests.contracts.world import ROLES
 
@@ -55,17 +56,20 @@ def is_cached(response):
     return hasattr(response.wsgi_request, "is_remembered")
 
 
+def read_content(response, row):
+    """Leave out the second in which a workbook was written, and what a form answered, once, above a desk."""
+    if response.content.startswith(b"PK"):
+        return read_cells(response.content)
+    return re.sub(rb"(?s)^.*<main", b"", response.content) if row is DESK else response.content
+
+
 def find_stale(pages, world):
     for row, role in pages:
         got = send(row, role, world)
         if row is DESK or is_cached(got):
             with patch("tequio.kit.cache.caches", {"pages": DummyCache("", {})}):
                 anew = send(row, role, world)
-            # Above a desk stands, once, what the form answered.
-            if (
-                len({re.sub(rb"(?s)^.*<main", b"", one.content) if row is DESK else one.content for one in (got, anew)})
-                > 1
-            ):
+            if read_content(got, row) != read_content(anew, row):
                 yield f"{row['name']} for {role}"
 
 

@@ -11,7 +11,7 @@ from django.utils import translation
 from django.utils.html import escape
 
 from tequio.jobs.models import Due, Pulse
-from tequio.kit import cache, clock, dependencies, versions
+from tequio.kit import cache, clock, dependencies, secret, versions
 from tequio.kit.cache import cached, compare_in_sql
 
 NOON = datetime(2024, 5, 6, 18, 0, 20, tzinfo=UTC)  # in Monterrey
@@ -195,3 +195,7 @@ def test_a_fragment_and_a_fixed_text_follow_the_language_and_the_arguments(db):
         with translation.override(language), dependencies.collect():
             html = page.render(Context({"urn": urn}))
         assert (f"{word}</span>" in html, f'data-urn="{escape(urn)}"' in html) == (True, True)
+
+
+def test_no_two_readers_get_the_same_secret(db):
+    assert cached(secret.make) != cached(secret.make)

@@ -5,9 +5,12 @@ from __future__ import annotations
 import hashlib
 import secrets
 
+from tequio.kit.dependencies import forbid_caching
+
 
 def make() -> str:
     """Return a new secret, fit for an address: 256 random bits."""
+    forbid_caching()  # a page would give the same one to everybody
     return secrets.token_urlsafe(32)
 
 
