@@ -100,13 +100,16 @@ def judge_links(found: Sequence[Link], *, broken_after: int) -> list[Link]:
 
 
 def _published_links(which: Q) -> Iterator[Link]:
+    whole = _select_public(which).in_bulk()
+    return (Link(kind, whole[key], *rest) for kind, key, *rest in _read_links(list(whole)))
+
+
+def _select_public(which: Q) -> QuerySet[Commitment]:
     public = Commitment.objects.filter(which, state=State.PUBLISHED, plan__state=State.PUBLISHED)
-    found = list(_read_links(public))
-    whole = Commitment.objects.select_related("plan__jurisdiction").in_bulk({one[1] for one in found})
-    return (Link(kind, whole[key], *rest) for kind, key, *rest in found)
+    return public.select_related("plan__jurisdiction")
 
 
-def _read_links(commitments: QuerySet[Commitment]) -> Iterator[tuple[Any, ...]]:
+def _read_links(commitments: list[int]) -> Iterator[tuple[Any, ...]]:
     """Yield the fields of each Link, with the key of its commitment."""
     below = {"commitment__in": commitments}
     pieces = Evidence.objects.filter(milestone__commitment__in=commitments, state=EvidenceState.ACCEPTED)
@@ -166,9 +169,10 @@ def link_duties(actor: Officer, at: datetime) -> list[Duty]:
     if not coordinates(actor, actor.jurisdiction_id):
         bodies = institution_and_merged(actor.institution_id)
         own = Party.objects.filter(find_answerers().parties, institution__in=bodies, milestone=None, key_action=None)
-        led = Commitment.objects.filter(Q(pk__in=own.values("commitment")) | Q(author__in=bodies))
-        which = Q(pk__in=list(led.values_list("pk", flat=True)))
-    found = list(_published_links(which))
+        which = Q(pk__in=own.values("commitment")) | Q(author__in=bodies)
+    rows = list(_read_links(list(_select_public(which).values_list("pk", flat=True))))
+    whole = _select_public(Q()).in_bulk({row[1] for row in rows})  # of hundreds, few may have a link
+    found = [Link(kind, whole[key], *rest) for kind, key, *rest in rows if key in whole]
     if not found:
         return []
     after = rules_of(found[0].commitment.plan.jurisdiction).failing_days
