@@ -109,12 +109,14 @@ def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) 
     """
     versions = read_versions()
     act = queries.find_act(Session.objects.select_related("body__jurisdiction").get(pk=session.pk))
-    draft = _assemble_final(act, actor)
+    require(policies.can_freeze_act(actor, act))
+    draft = _assemble_final(act)
     document, pdf = draft.document, printing.write_pdf(draft.document)
     with transaction.atomic():
         locked = _lock_act(session)
         if read_versions() != versions:
-            act, draft = locked, _assemble_final(locked, actor)
+            require(policies.can_freeze_act(actor, locked))
+            act, draft = locked, _assemble_final(locked)
             pdf = pdf if draft.document == document else printing.write_pdf(draft.document)
         _seal_act(act, draft, at)
         if seen not in ("", act.sha256):
@@ -129,8 +131,7 @@ def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) 
     return act
 
 
-def _assemble_final(act: Act, actor: Actor) -> assembly.Draft:
-    require(policies.can_freeze_act(actor, act))
+def _assemble_final(act: Act) -> assembly.Draft:
     draft = assembly.assemble_act(act)
     if act.kind == ActKind.ACT and not draft.approval.is_given:
         raise Refused(None, WHY_NOT[draft.approval.standing])
