@@ -108,7 +108,7 @@ def measure_demo(commit: str, clone: Path) -> Figures:
     return {
         "make demo, s to the first page": first,
         "make demo, s to all of it": whole,
-        "make demo, MB installed": sum(one.lstat().st_size for one in (clone / ".venv").rglob("*")) / 2**20,
+        "make demo, MB installed": sum(one.lstat().st_size for one in (clone / ".venv").rglob("*")) / 1e6,
         "make demo, packages of the tests": len(installed - needed),
     }
 
@@ -150,13 +150,13 @@ class Server:
         return {pid: sum(map(int, stats[pid][11:15])) / os.sysconf("SC_CLK_TCK") for pid in ours}
 
     def weigh(self) -> float:
-        """Return the summed PSS, in megabytes."""
+        """Return the summed PSS, in millions of bytes."""
         said = ""
         for pid in self.list_processes():
             with suppress(FileNotFoundError, ProcessLookupError):
                 said += Path(f"/proc/{pid}/smaps_rollup").read_text()
         assert said, "this system does not tell PSS"
-        return sum(map(int, re.findall(r"^Pss: +(\d+)", said, re.M))) / 1024
+        return sum(map(int, re.findall(r"^Pss: +(\d+)", said, re.M))) * 1024 / 1e6
 
 
 @contextmanager

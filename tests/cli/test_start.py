@@ -39,14 +39,14 @@ def test_the_check_of_a_csv_loads_no_other_reader_and_no_other_command(tmp_path:
     assert not loaded & _UNUSED
 
 
-def test_a_site_starts_without_the_libraries_that_write_office_files_and_calendars(tmp_path: Path) -> None:
+def test_a_site_starts_without_the_libraries_that_write_office_files_calendars_and_rdf(tmp_path: Path) -> None:
     load = "import sys, tequio.config.wsgi, tequio.config.urls; print(*sys.modules)"
     given = {**os.environ, "TEQUIO_HOME": str(tmp_path), "TEQUIO_SECRET_KEY": "x" * 50}
 
     loaded = set(subprocess.run([sys.executable, "-c", load], capture_output=True, text=True, env=given).stdout.split())
 
     assert "tequio.paper.spreadsheet" in loaded
-    assert not loaded & {"docx", "icalendar", "openpyxl"}
+    assert not loaded & {"docx", "icalendar", "openpyxl", "pyoxigraph"}
 
 
 def test_doctor_asks_no_slot_and_loads_none(tmp_path: Path) -> None:

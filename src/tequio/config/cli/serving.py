@@ -74,11 +74,13 @@ def _serve_site(host: str, port: int, workers: int, threads: int, witness: Path 
     if site.url != settings.GIVEN_URL and not find_site(settings.GIVEN_URL):
         raise Refused(None, _("TEQUIO_BASE_URL is no address of a site: %(url)s") % {"url": settings.GIVEN_URL})
 
+    is_founded = record.is_installed()  # after the fork, a query would cost this process 10 MB
+
     def ready() -> None:
         _notify_systemd("READY=1")
         (Path(settings.HOME) / "serving").write_text(site.url)  # `tequio doctor` looks there
         typer.echo(_("Serving at %(url)s (Ctrl-C stops).") % {"url": site.url})
-        if not record.is_installed():
+        if not is_founded:
             typer.echo(_("Found the site there with this code: %(code)s") % {"code": people.setup_code()})
 
     words = ("witness", "serve", str(witness), "--host", host, "--port", str(neighbour.witness_port(port)))

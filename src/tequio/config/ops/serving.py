@@ -26,8 +26,10 @@ from pathlib import Path
 from types import FrameType
 from typing import NoReturn, cast
 
+from django.apps import apps
 from django.conf import settings
 from django.db import connections
+from django.template import engines
 from django.urls import reverse
 from django.utils import translation
 from django.utils.translation import gettext as _
@@ -144,6 +146,11 @@ def _load_site() -> None:
     gc.disable()
     limit_spare_memory()
     read_addresses()
+    # A child that loaded these itself would copy every page of memory that they touch.
+    import_module("granian.cli")
+    engines.all()
+    for model in apps.get_models():
+        model._meta.get_fields()
     import_module("tequio.config.wsgi")  # ends by leaving all of it out of the search for rubbish
     release_memory()
 

@@ -8,7 +8,6 @@ from collections import defaultdict
 from typing import Any
 
 from django.utils.functional import Promise
-from pyoxigraph import Quad, RdfFormat, parse, serialize
 
 Node = dict[str, Any]
 
@@ -39,6 +38,8 @@ def finish_node(value: Any, said: dict[str, Node] | None = None) -> Any:
 
 def write_graph(document: Node, media_type: str) -> bytes:
     """Write a document in a syntax of RDF. Its nodes all have names, so that the same graph has the same bytes."""
+    from pyoxigraph import Quad, RdfFormat, parse, serialize  # noqa: PLC0415 - 8 MB that few sites use
+
     syntax = RdfFormat.from_media_type(media_type)
     if syntax == RdfFormat.JSON_LD:
         return json.dumps(document, ensure_ascii=False, indent=1).encode() + b"\n"
