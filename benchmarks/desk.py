@@ -1,7 +1,7 @@
 """Both desks with a plan of 30 and of 300 commitments, of 20 milestones each, all of one liaison.
 
-Bounds: no more queries, and at most twice the time and bytes, when opened `again` and `after` a report of its owner.
-A `cold` desk finds nothing cached, as the first of a day.
+Bounds: no more queries, and at most twice the time and bytes, when opened `again`, `after` a report of its owner,
+and `cold`: with nothing cached, as the first of a day.
 """
 
 from __future__ import annotations
@@ -51,9 +51,7 @@ def main() -> int:
             f"{role:<13}{how:<6}",
             *(f"{few[one]:.5g} → {many[one]:.5g} {one} ({many[one] / few[one]:.1f})" for one in BOUNDS),
         )
-        is_broken |= any(
-            many[one] > most * few[one] for one, most in BOUNDS.items() if (how, one) != ("cold", "seconds")
-        )
+        is_broken |= any(many[one] > most * few[one] for one, most in BOUNDS.items())
     return int(is_broken)
 
 

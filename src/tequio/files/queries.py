@@ -25,6 +25,7 @@ from tequio.files.storage import send_ahead as send_ahead
 from tequio.files.storage import send_bytes_ahead as send_bytes_ahead
 from tequio.files.vocab import Cause
 from tequio.kit.actor import Actor
+from tequio.kit.cache import is_empty
 from tequio.kit.crawl import Brought
 from tequio.kit.slot import Slot
 from tequio.record.queries.beside import PublicFile
@@ -150,7 +151,7 @@ def undecided(actor: Actor) -> list[File]:
     A table whose columns were left out is shown, and needs no decision. A scan that an earlier release published
     without asking is shown too, and needs one.
     """
-    if actor.is_visitor:
+    if actor.is_visitor or is_empty("files"):
         return []
     waiting = (
         File.objects.filter(screening__sharing="").select_related("screening").exclude(screening__cause=Cause.WAITING)

@@ -10,6 +10,7 @@ from django.db.models import Count, Q, QuerySet
 from tequio.contributions.models import Contribution, ContributionQuerySet, Point, Thread
 from tequio.contributions.queries.speaking import contributions_with_details, thread_about
 from tequio.contributions.vocab import Origin, Purpose, State
+from tequio.kit.cache import is_empty
 from tequio.kit.prepared import prepared
 from tequio.record import queries as record
 
@@ -75,7 +76,7 @@ def count_behind(outcome: str) -> int:
 
 
 def _count_by_thing(outcome: str) -> dict[str, int]:
-    counts = dict(_select_behind(outcome))
+    counts = {} if is_empty("contributions") else dict(_select_behind(outcome))
     public = record.resolve(counts) if counts else {}
     return {thing: count for thing, count in counts.items() if thing in public}
 

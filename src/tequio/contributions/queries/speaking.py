@@ -25,7 +25,7 @@ from tequio.contributions.models import (
 from tequio.contributions.vocab import SIGNATURE, VERDICTS, Kind, Origin, Passage, Purpose, State
 from tequio.kit import urn
 from tequio.kit.actor import Actor
-from tequio.kit.cache import is_empty
+from tequio.kit.cache import is_empty, unless_empty
 from tequio.kit.prepared import prepared
 from tequio.kit.slot import Slot
 from tequio.people.models import Institution, Jurisdiction, Office
@@ -111,7 +111,7 @@ class Pace:
 
 def rules_of(jurisdiction: Jurisdiction) -> Rules:
     """Return how a place answers; the defaults where it never said."""
-    return Rules.objects.filter(jurisdiction=jurisdiction).first() or Rules(jurisdiction=jurisdiction)
+    return unless_empty(Rules.objects.filter(jurisdiction=jurisdiction)).first() or Rules(jurisdiction=jurisdiction)
 
 
 def rules_in(places: Iterable[Jurisdiction]) -> dict[int, Rules]:
@@ -258,7 +258,7 @@ def find_answerable(
 ) -> tuple[ContributionQuerySet, dict[str, Resolved]]:
     """Return the same, and the things that it is about."""
     waiting = contributions_with_details().waiting().order_by(F("due_on").asc(nulls_last=True), "pk")
-    if not isinstance(actor, Officer):
+    if not isinstance(actor, Officer) or is_empty("contributions"):
         return waiting.none(), {}
     about = Thread.objects.filter(Exists(Contribution.objects.waiting().filter(thread=OuterRef("pk"))))
     threads = list(about.filter(jurisdiction=jurisdiction) if jurisdiction else about)
@@ -299,13 +299,13 @@ def talk_of(name: str) -> Talk:
     found = Contribution.objects.without_error_reports().filter(
         thread__thing=name, thread__purpose=Purpose.TALK, state=State.SHOWN
     )
-    rows = list(found.only("pk", "kind", "text", "name", "submitted_at", "answered_at", "public_id"))
+    rows = list(unless_empty(found).only("pk", "kind", "text", "name", "submitted_at", "answered_at", "public_id"))
     return Talk(len(rows), sum(row.is_answered for row in rows), rows[0] if rows else None)
 
 
 def count_talk(subject: str, purpose: str = Purpose.TALK) -> tuple[int, int]:
     """Count what was said about a subject and all beneath it, and what of it waits; one query."""
-    rows = _select_answered(subject, str(purpose))
+    rows = [] if is_empty("contributions") else _select_answered(subject, str(purpose))
     return len(rows), rows.count(None)
 
 

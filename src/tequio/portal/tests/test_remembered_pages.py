@@ -184,6 +184,8 @@ def ask(client: Client, address: str) -> tuple[str, set[str]]:
 @pytest.mark.parametrize("why", ["empty", "off"])
 def test_an_unused_app_is_not_asked_and_had_nothing_to_say(world, memory, client_of, monkeypatch, why) -> None:
     unused = {"agreements", "diagnostics", "forum", "lab", "outreach", "practices", "reports", "training"}
+    if why == "empty":
+        unused |= {"contributions", "questionnaires"}  # these cannot be switched off
     with connection.cursor() as cursor:  # whatever earlier tests committed
         for app in unused:
             cursor.execute("DELETE FROM record_tableversion WHERE name LIKE %s", [f"{app}%"])

@@ -7,8 +7,9 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from functools import cache
 
-from django.db.models import Case, Prefetch, When
-from django.db.models.functions import Coalesce
+from django.db.models import Case, Prefetch, TextField, When
+from django.db.models.functions import Cast, Coalesce
+from django.utils.dateparse import parse_date
 from django.utils.translation import gettext as _
 
 from tequio.evidence.vocab import STANDING_PIECES
@@ -28,7 +29,6 @@ from tequio.tracking.vocab import Status
 OVER = (Status.FINISHED, Status.INCOMPLETE)
 MILESTONE, UNREPORTED = "milestone", "unreported"
 _MOVING, _CLAIMED, _CLOSED = range(3)
-_END = ("end", "precision", "key_action__end", "key_action__precision")
 
 # The last day (`date.max` if there is none), the title of the commitment, the key of the milestone, the kind of duty.
 Owed = tuple[date, str, int, str]
@@ -62,10 +62,12 @@ def list_owed(actor: Officer, at: datetime) -> list[Owed]:
 def _read_own(actor: Officer, at: datetime) -> tuple[list[int], list[Owed]]:
     """Return an office's commitments, and what it would owe had nobody reported: this changes only with the plan."""
     own = Milestone.objects.filter(open_milestones(), entrusted_to(actor)).order_by()
-    rows = list(own.values_list("pk", "commitment", Coalesce("start", "key_action__start"), *_END))
+    # Days come as text: few differ, and to make a date of each takes longer than the query.
+    days = (Cast(one, TextField()) for one in (Coalesce("start", "key_action__start"), "end", "key_action__end"))
+    rows = list(own.values_list("pk", "commitment", *days, "precision", "key_action__precision"))
     keys, find_last = sorted({row[1] for row in rows}), cache(_find_last_day)
     named = Commitment.objects.filter(pk__in=keys).values_list("pk", "title", "plan__jurisdiction__time_zone")
-    above = {key: (title, find_day(at, zone)) for key, title, zone in named}
+    above = {key: (title, find_day(at, zone).isoformat()) for key, title, zone in named}
     return keys, sorted(
         (find_last(*end), title, key, MILESTONE if start and start > today else UNREPORTED)
         for key, commitment, start, *end in rows
@@ -73,8 +75,8 @@ def _read_own(actor: Officer, at: datetime) -> tuple[list[int], list[Owed]]:
     )
 
 
-def _find_last_day(end: date | None, precision: str, above: date | None, above_precision: str) -> date:
-    found = find_end(end, precision, above, above_precision)
+def _find_last_day(end: str | None, above: str | None, precision: str, above_precision: str) -> date:
+    found = find_end(parse_date(end or ""), precision, parse_date(above or ""), above_precision)
     return found.last if found else date.max
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from tequio.kit import clock, month
@@ -88,6 +88,18 @@ def needs_reason(row: LeafRow, period: Period) -> bool:
     return row.status in (Status.STUCK, Status.INCOMPLETE) or row.is_late or row.is_overdue or is_low
 
 
+def may_need_reason(period: Period, on: date) -> Q:
+    """Keep at least the milestones of which needs_reason() holds, so that thousands of others need not be read."""
+    is_later = Q(start__gt=period.ends_on) | Q(start=None, key_action__start__gt=period.ends_on)
+    is_past = Q(end__lt=on) | Q(end=None, key_action__end__lt=on) | Q(original_ends_on__lt=on)
+    is_low = Q(target__gt=0) & (Q(standing__value=None) | Q(target__gte=F("standing__value") * 2))
+    return (
+        (Q(standing=None) | Q(standing__status=Status.NOT_STARTED)) & ~is_later
+        | Q(standing__status=Status.IN_PROGRESS) & (is_past | is_low)
+        | Q(standing__status__in=(Status.STUCK, Status.INCOMPLETE))
+    )
+
+
 def periods_of(plan: ActionPlan) -> QuerySet[Period]:
     """Return the periods of a plan in order, with their snapshot."""
     return Period.objects.filter(plan=plan).select_related("snapshot").order_by("starts_on")
@@ -105,13 +117,14 @@ def is_reporting(institution: int, plan: ActionPlan) -> bool:
 
 def owed_in(period: Period, *, at: datetime, institution: int | None = None) -> list[Owed]:
     """Return what every institution that is responsible for something must tell, or one of them; by name."""
-    return _gather_owed(period, leaves(public_leaves(period.plan), at=at), institution)
+    return _gather_owed(period, leaves(public_leaves(period.plan), at=at), institution, reports_of(period))
 
 
-def _gather_owed(period: Period, rows: Iterable[LeafRow], institution: int | None) -> list[Owed]:
+def _gather_owed(
+    period: Period, rows: Iterable[LeafRow], institution: int | None, reports: Mapping[int, PeriodReport]
+) -> list[Owed]:
     by_body: dict[int, list[LeafRow]] = defaultdict(list)
     bodies: dict[int, Institution] = {}
-    reports = reports_of(period)
     reasons = reasons_of(reports.values())
     for row in rows:
         for body in _find_reporters(row, period, {key: reasons.get(key, {}) for key in reports} if row.turns else {}):
@@ -194,25 +207,32 @@ def periods_due(institution: int, *, on: date, jurisdiction: int) -> QuerySet[Pe
 
     One that has a report waits while it is missing something, by the rule that closes the period.
     """
-    mine = Milestone.objects.filter(answering(institution), commitment__state=State.PUBLISHED)
-    found = Period.objects.filter(
+    opened = Period.objects.filter(
         plan__state=State.PUBLISHED, plan__jurisdiction=jurisdiction, closed_at__isnull=True, opens_on__lte=on
-    )
-    found = found.filter(plan__in=mine.order_by().values("commitment__plan"))
-    found = found.select_related("plan__jurisdiction").order_by("closes_on", "pk")
+    ).select_related("plan__jurisdiction")
+    if not opened.exists():
+        return opened.none()
+    mine = Milestone.objects.filter(answering(institution), commitment__state=State.PUBLISHED)
+    found = opened.filter(Exists(mine.filter(commitment__plan=OuterRef("plan")))).order_by("closes_on", "pk")
     sent = PeriodReport.objects.filter(
         Q(institution__in=institution_and_merged(institution)) | Q(institution__ended_on__isnull=False)
     )
-    told = list(found.filter(pk__in=sent.values("period")))
-    if not told:
-        return found
-    noon = datetime.combine(on, time(12), UTC)  # that day, in any place
-    rows = leaves(mine.filter(commitment__plan__in={one.plan_id for one in told}), at=noon)
-    by_period = {one.pk: [row for row in rows if row.milestone.commitment.plan_id == one.plan_id] for one in told}
-    owed = [owed for one in told for owed in _gather_owed(one, by_period[one.pk], institution)]
-    inherited = {key for key, own in by_period.items() if any(row.turns for row in own)}
-    settled = inherited - {one.period.pk for one in owed}
-    return found.exclude(pk__in=settled | {one.period.pk for one in owed if not one.is_missing})
+    told = found.filter(pk__in=sent.values("period"))
+    return found.exclude(pk__in=[one.pk for one in told if _is_settled(one, mine, institution, on)])
+
+
+def _is_settled(period: Period, mine: QuerySet[Milestone], institution: int, on: date) -> bool:
+    """Tell whether an institution's report lacks nothing, or one whose work it inherited has told it all."""
+    mine, reports = mine.filter(commitment__plan=period.plan_id), reports_of(period)
+    if report := reports.get(institution):
+        explained = report.reasons.exclude(text="").values("milestone")
+        mine = mine.filter(may_need_reason(period, on)).exclude(pk__in=explained)
+    elif not mine.filter(commitment__is_inherited=True).exists():
+        return False
+    rows = leaves(mine, at=datetime.combine(on, time(12), UTC))  # that day, in any place
+    if rows and (owed := _gather_owed(period, rows, institution, reports)):
+        return not owed[0].is_missing
+    return bool(report) or any(row.turns for row in rows)
 
 
 def periods_to_close(jurisdiction: int, *, on: date) -> QuerySet[Period]:

@@ -14,6 +14,7 @@ from tequio.contributions import queries as contributions
 from tequio.contributions.models import Answer, Contribution, Point
 from tequio.contributions.vocab import Kind, Origin, State
 from tequio.kit import urn
+from tequio.kit.cache import unless_empty
 from tequio.people.models import Institution
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
@@ -66,7 +67,7 @@ def questions_to(institution: Institution, commitments: Iterable[Commitment], *,
     first = Answer.objects.filter(point__contribution=OuterRef("pk")).order_by("pk")
     found = found.annotate(answerer=Subquery(first.values("office__institution")[:1]))
     found = found.select_related("thread__jurisdiction").only(*_READ)
-    rows: list[Any] = list(found.order_by("submitted_at", "pk"))
+    rows: list[Any] = list(unless_empty(found).order_by("submitted_at", "pk"))
     waiting = [one for one in rows if not one.answered_at and one.asker != institution.pk]
     things = own - ended | _keep_answerable({one.thread.thing for one in waiting} - own, institution)
     waiting = [one for one in waiting if (one.heir == institution.pk if one.heir else one.thread.thing in things)]

@@ -6,6 +6,7 @@ import hashlib
 import json
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
+from itertools import product
 from types import SimpleNamespace
 from typing import Any
 
@@ -15,14 +16,15 @@ from django.urls import reverse
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people import actions as people
-from tequio.plans.models import Party
+from tequio.plans.models import Milestone, Party
 from tequio.record import queries as record
 from tequio.tracking import actions, policies, queries
 from tequio.tracking.forms import PeriodReportForm
-from tequio.tracking.models import Period, Snapshot
+from tequio.tracking.models import Period, Snapshot, Standing
 from tequio.tracking.queries import Span
-from tequio.tracking.queries.periods import periods_due, reports_of
+from tequio.tracking.queries.periods import may_need_reason, needs_reason, periods_due, reports_of
 from tequio.tracking.tests import worlds
+from tequio.tracking.vocab import Status
 
 ROLES = ("coordination", "liaison", "other_liaison", "civil_society", "monitoring", "citizen", "stranger")
 AFTER = datetime(2023, 7, 5, 15, 0, tzinfo=UTC)  # the first half is over, its reports are open
@@ -83,6 +85,25 @@ def test_the_desk_asks_no_more_for_what_was_finished_instead_of_explained(world:
     (owed,) = queries.owed_in(world.half, at=AFTER, institution=world.liaison.institution_id)
     due = periods_due(world.liaison.institution_id, on=AFTER.date(), jurisdiction=world.jurisdiction.pk)
     assert (owed.is_missing, world.half in due) == (False, False)
+
+
+@pytest.mark.slow
+@pytest.mark.postgres
+def test_the_desk_reads_just_the_milestones_that_need_a_reason(world: SimpleNamespace) -> None:
+    before, later = date(2023, 3, 1), date(2023, 9, 1)
+    spans = [{}, *({"start": a, "end": b} for a, b in ((before, before), (before, later), (later, later)))]
+    above = [world.lab.key_actions.create(title="Acción", order=9, precision="day", **one) for one in spans]
+    dated = [*spans, *({"key_action": one} for one in above), {"end": later, "original_ends_on": before}]
+    for dates, status, (target, value) in product(dated, [None, *Status], [(None, 1), (9, None), (9, 4), (9, 5)]):
+        leaf = world.lab.milestones.create(title="Caso", order=99, precision="day", target=target, **dates)
+        if status:
+            Standing.objects.create(milestone=leaf, status=status, value=value, is_confirmed=True)
+    cases = Milestone.objects.filter(title="Caso")
+
+    needed = {row.milestone for row in queries.leaves(cases, at=AFTER) if needs_reason(row, world.half)}
+
+    assert 0 < len(needed) < len(cases)
+    assert set(cases.filter(may_need_reason(world.half, AFTER.date()))) == needed
 
 
 def test_one_reason_serves_several_milestones_and_one_of_them_has_its_own(world: SimpleNamespace) -> None:

@@ -38,7 +38,7 @@ def finish_node(value: Any, said: dict[str, Node] | None = None) -> Any:
 
 def write_graph(document: Node, media_type: str) -> bytes:
     """Write a document in a syntax of RDF. Its nodes all have names, so that the same graph has the same bytes."""
-    from pyoxigraph import Quad, RdfFormat, parse, serialize  # noqa: PLC0415 - 8 MB that few sites use
+    from pyoxigraph import Quad, RdfFormat, parse, serialize
 
     syntax = RdfFormat.from_media_type(media_type)
     if syntax == RdfFormat.JSON_LD:

@@ -7,6 +7,7 @@ from datetime import datetime
 from django.utils.translation import gettext as _
 
 from tequio.contributions.models import Contribution
+from tequio.kit.cache import is_empty
 from tequio.kit.duty import Duty
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.plans.vocab import State
@@ -19,6 +20,8 @@ from tequio.tracking.queries.duties import mend_piece
 
 def format_duties(actor: Officer, at: datetime) -> list[Duty]:
     """Return the formats that an office has to fill, those it may still observe, and the evidence that came back."""
+    if is_empty("questionnaires"):  # each format is one
+        return []
     owed = FilledFormat.objects.filter(
         institution__in=institution_and_merged(actor.institution_id),
         response__state=ResponseState.DRAFT,

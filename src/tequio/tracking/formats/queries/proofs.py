@@ -15,6 +15,7 @@ from tequio.evidence.vocab import EvidenceState
 from tequio.files.queries import Use
 from tequio.kit import urn
 from tequio.kit.actor import Actor
+from tequio.kit.cache import is_empty
 from tequio.people.models import Office, User
 from tequio.people.queries import Officer
 from tequio.questionnaires import queries as questionnaires
@@ -140,6 +141,8 @@ def reviewers_of_format(filled: FilledFormat, actor: Actor, at: datetime) -> lis
 
 def waiting_indicators(actor: Officer) -> list[Waiting]:
     """Return the same for the queue of everything that waits for an officer's review; two queries."""
+    if is_empty("questionnaires"):
+        return []
     indicator = Section.objects.filter(version=OuterRef("filled__response__version"), code=OuterRef("indicator"))
     return [
         Waiting(
