@@ -53,15 +53,13 @@ def main() -> int:
 def measure() -> int:
     """Hold sessions, freeze the act of each, and say what it cost."""
     django.setup()
-    from django.core.management import call_command
     from django.test import Client
 
+    from tequio.config.ops.migrating import migrate
     from tequio.forum.tests import worlds
     from tequio.kit.clock import now
 
-    call_command("migrate", interactive=False, verbosity=0)
-    call_command("createcachetable", verbosity=0)
-    call_command("collectstatic", interactive=False, verbosity=0)
+    migrate()
     board, client, said = worlds.secretariat(worlds.nuevo_leon(now()), now()), Client(SERVER_NAME="localhost"), []
     client.force_login(board.keeper.user)
     _freeze(client, _hold(board, 1))  # fonts and templates are found once

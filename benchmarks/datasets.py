@@ -117,20 +117,16 @@ def _time_request(server: Server, address: str) -> float:
 def fill_site(size: int) -> dict[str, Any]:
     """Found a site with so many datasets; tell the queries of a search, and what the first after a change takes."""
     django.setup()
-    from django.core.management import call_command
     from django.db import connection, transaction
     from django.test import Client
     from django.test.utils import CaptureQueriesContext
 
     from tequio.catalogue.tests import worlds
-    from tequio.config.ops import building
+    from tequio.config.ops.migrating import migrate
     from tequio.kit.clock import now
     from tequio.people.tests.worlds import nuevo_leon
 
-    building.build()
-    call_command("migrate", interactive=False, verbosity=0)
-    call_command("createcachetable", verbosity=0)
-    call_command("collectstatic", interactive=False, verbosity=0)
+    migrate()
     world, client = nuevo_leon(now()), Client(headers={"Host": "localhost"})
     with transaction.atomic():
         _copy_dataset(world, worlds.published(world, now()), size - 2)

@@ -158,16 +158,12 @@ def _run_step(step: str, environment: dict[str, str]) -> str:
 def open_survey() -> str:
     """Found a site with one open survey; return its address."""
     django.setup()
-    from django.core.management import call_command
-
-    from tequio.config.ops import building
+    from tequio.config.ops.migrating import migrate
     from tequio.kit.clock import now
     from tequio.people.tests.worlds import nuevo_leon
     from tequio.questionnaires.tests import worlds_answering
 
-    building.build()
-    call_command("migrate", interactive=False, verbosity=0)
-    call_command("createcachetable", verbosity=0)
+    migrate()
     return worlds_answering.open_survey(nuevo_leon(now()), now()).questionnaire.get_absolute_url()
 
 

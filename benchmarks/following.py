@@ -142,16 +142,13 @@ def main() -> int:
 def open_session() -> str:
     """Found a site with an open session; return, as JSON, its two addresses and the secretary's cookie."""
     django.setup()
-    from django.core.management import call_command
     from django.test import Client
 
-    from tequio.config.ops import building
+    from tequio.config.ops.migrating import migrate
     from tequio.forum.tests import worlds, worlds_floor
     from tequio.kit.clock import now
 
-    building.build()
-    call_command("migrate", interactive=False, verbosity=0)
-    call_command("createcachetable", verbosity=0)
+    migrate()
     board = worlds.secretariat(worlds.nuevo_leon(now()), now())
     session, client = worlds_floor.opened(board, now()), Client()
     client.force_login(board.keeper.user)

@@ -51,14 +51,13 @@ def work() -> int:
     import django
 
     django.setup()
-    from django.core.management import call_command
-
     from tequio.config.ops import folder
+    from tequio.config.ops.migrating import migrate
     from tequio.kit.actor import SYSTEM
     from tequio.kit.clock import now
     from tequio.plans import actions
 
-    call_command("migrate", verbosity=0)
+    migrate()
     jurisdiction, new_plan = _place()
     words = FORM.read_text(encoding="utf-8")
     best: dict[int, float] = {}

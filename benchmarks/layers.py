@@ -56,17 +56,12 @@ def main() -> int:
 
 def publish_points(size: int) -> None:
     """Found a site with one layer."""
-    from django.core.management import call_command
-
     from tequio.catalogue.tests import worlds
-    from tequio.config.ops import building
+    from tequio.config.ops.migrating import migrate
     from tequio.kit.clock import now
     from tequio.people.tests.worlds import nuevo_leon
 
-    building.build()
-    call_command("migrate", interactive=False, verbosity=0)
-    call_command("createcachetable", verbosity=0)
-    call_command("collectstatic", interactive=False, verbosity=0)
+    migrate()
     chance, side = random.Random(3), math.sqrt(size / _DENSITY)
     rows = (
         f"{chance.choice(('Encino', 'Fresno', 'Mezquite'))},{chance.uniform(1, 20):.2f},"

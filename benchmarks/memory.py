@@ -161,14 +161,12 @@ def fill_site(folder: Path) -> dict[str, Any]:
     from tequio.catalogue.actions.datasets import draft_dataset
     from tequio.catalogue.machines.actions import make_token
     from tequio.catalogue.tests.worlds import DESCRIBED
-    from tequio.config.ops import building
     from tequio.jobs import worker
     from tequio.kit.clock import now
     from tequio.people.models import Tenure
     from tequio.people.queries import Officer
     from tequio.plans.models import Milestone
 
-    building.build()
     seed.main(1)
     step, tenure = Milestone.objects.earliest("pk"), Tenure.objects.filter(office__role="coordination").earliest("pk")
     plan, client, actor = step.commitment.plan, Client(SERVER_NAME="localhost"), Officer(tenure.user, tenure.office)

@@ -268,11 +268,9 @@ def _installed() -> None:
     import django
 
     django.setup()
-    from django.core.management import call_command
+    from tequio.config.ops.migrating import migrate
 
-    call_command("migrate", interactive=False, verbosity=0)
-    call_command("createcachetable", verbosity=0)
-    call_command("collectstatic", interactive=False, verbosity=0)
+    migrate()
 
 
 def _taken(work: Callable[..., object], *arguments: object) -> float:

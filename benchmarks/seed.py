@@ -20,15 +20,11 @@ CHUNK = 2000
 def main(plans: int) -> None:
     """Seed the installation that the environment names; with no plans, only make its tables."""
     django.setup()
-    from django.core.management import call_command
     from django.db import transaction
 
-    from tequio.config.ops import building
+    from tequio.config.ops.migrating import migrate
 
-    if not building.build():
-        call_command("migrate", interactive=False, verbosity=0)
-    call_command("createcachetable", verbosity=0)
-    call_command("collectstatic", interactive=False, verbosity=0)
+    migrate()
     if plans:
         with transaction.atomic():
             fill(plans)

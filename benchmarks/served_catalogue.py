@@ -122,16 +122,12 @@ def list_children(pid: int) -> list[int]:
 def fill_site(source: Path) -> str:
     """Found a site and publish a table in it; return the address of that version."""
     django.setup()
-    from django.core.management import call_command
-
     from tequio.catalogue.tests import worlds
-    from tequio.config.ops import building
+    from tequio.config.ops.migrating import migrate
     from tequio.kit.clock import now
     from tequio.people.tests.worlds import nuevo_leon
 
-    building.build()
-    call_command("migrate", interactive=False, verbosity=0)
-    call_command("createcachetable", verbosity=0)
+    migrate()
     dataset = worlds.published(nuevo_leon(now()), now(), source.read_text(encoding="utf-8"))
     assert dataset.current
     return dataset.current.get_absolute_url()
