@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import marshal
 import pickle
 import re
 import zlib
@@ -69,7 +70,11 @@ def _hash_rows(cursor: Any) -> bytes:
         cursor.cursor = FetchedCursor(cursor.cursor, chain(rows, cursor.cursor))
         return token_bytes(16)
     cursor.cursor = FetchedCursor(cursor.cursor, iter(rows))
-    return blake2b(pickle.dumps(rows), digest_size=16).digest()
+    try:  # quicker, for numbers and texts alone; later versions also write which objects are shared
+        packed = marshal.dumps(rows, 2)
+    except ValueError:
+        packed = pickle.dumps(rows)
+    return blake2b(packed, digest_size=16).digest()
 
 
 class FetchedCursor:

@@ -16,13 +16,14 @@ from tequio.evidence.vocab import STANDING_PIECES
 from tequio.kit.cache import cached
 from tequio.kit.clock import find_day
 from tequio.kit.duty import Duty
+from tequio.kit.when import when
 from tequio.people.queries import Officer
 from tequio.plans.models import Commitment, Milestone
 from tequio.tracking.models import Standing
-from tequio.tracking.queries.answering import entrusted_to, open_milestones
+from tequio.tracking.queries.answering import entrusted_to
+from tequio.tracking.queries.lists import public
 from tequio.tracking.queries.proof import read_proof
 from tequio.tracking.queries.rows import LeafRow, lacking_kinds, standing_of
-from tequio.tracking.verdict import find_end
 from tequio.tracking.vocab import Status
 
 # A milestone of which nothing more can be said: finished or reported so, or over without being done.
@@ -61,22 +62,25 @@ def list_owed(actor: Officer, at: datetime) -> list[Owed]:
 
 def _read_own(actor: Officer, at: datetime) -> tuple[list[int], list[Owed]]:
     """Return an office's commitments, and what it would owe had nobody reported: this changes only with the plan."""
-    own = Milestone.objects.filter(open_milestones(), entrusted_to(actor)).order_by()
+    own = Milestone.objects.filter(entrusted_to(actor)).order_by()
     # Days come as text: few differ, and to make a date of each takes longer than the query.
-    days = (Cast(one, TextField()) for one in (Coalesce("start", "key_action__start"), "end", "key_action__end"))
-    rows = list(own.values_list("pk", "commitment", *days, "precision", "key_action__precision"))
-    keys, find_last = sorted({row[1] for row in rows}), cache(_find_last_day)
-    named = Commitment.objects.filter(pk__in=keys).values_list("pk", "title", "plan__jurisdiction__time_zone")
-    above = {key: (title, find_day(at, zone).isoformat()) for key, title, zone in named}
-    return keys, sorted(
-        (find_last(*end), title, key, MILESTONE if start and start > today else UNREPORTED)
-        for key, commitment, start, *end in rows
+    days = (Cast(Coalesce(one, f"key_action__{one}"), TextField()) for one in ("start", "end"))
+    precision = Case(When(end=None, then="key_action__precision"), default="precision")
+    rows = list(own.values_list("pk", "commitment", *days, precision))
+    find_last, find_today = cache(_find_last_day), cache(lambda zone: find_day(at, zone).isoformat())
+    shown = Commitment.objects.filter(public(""), pk__in=sorted({row[1] for row in rows})).order_by("pk")
+    named = shown.values_list("pk", "title", "plan__jurisdiction__time_zone")
+    above = {key: (title, find_today(zone)) for key, title, zone in named}
+    return list(above), sorted(
+        (find_last(end, exactness), title, key, MILESTONE if start and start > today else UNREPORTED)
+        for key, commitment, start, end, exactness in rows
+        if commitment in above
         for title, today in [above[commitment]]
     )
 
 
-def _find_last_day(end: str | None, above: str | None, precision: str, above_precision: str) -> date:
-    found = find_end(parse_date(end or ""), precision, parse_date(above or ""), above_precision)
+def _find_last_day(end: str | None, precision: str) -> date:
+    found = when(parse_date(end or ""), precision)
     return found.last if found else date.max
 
 
