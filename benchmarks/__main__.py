@@ -38,7 +38,6 @@ import subprocess
 import sys
 import tempfile
 from contextlib import ExitStack
-from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -76,6 +75,8 @@ OTHERS = {
     "ark": "ark",
     "reports": "reports",
 }
+# Each in a process of its own: none weighs on the next, or stops it.
+_RUN_PART = "import benchmarks.{} as part; print(); print(part.__doc__.splitlines()[0]); exit(part.main())"
 SLOWER = 1.5
 LEAST = {"anew": 0.016, "remembered": 0.02, "held": 0.10}
 
@@ -95,10 +96,9 @@ def main() -> int:
             homes = {size: _seeded(size, grown, Path(folder)) for size in sizes}
             broken += _growth(homes, grown, asked.rounds)
             broken += _speed(homes[sizes[-1]], grown, sizes[-1], asked.seconds)
-    for part in (import_module(f"benchmarks.{one}") for name, one in OTHERS.items() if asked.only in (None, name)):
-        print(f"\n{(part.__doc__ or '').split(chr(10))[0]}", flush=True)
-        if part.main():
-            broken.append(f"{part.__name__}: see above")
+    for name in (one for one in OTHERS if asked.only in (None, one)):
+        if subprocess.run([sys.executable, "-uc", _RUN_PART.format(OTHERS[name])], cwd=ROOT).returncode:
+            broken.append(f"{name}: see above")
     print("\n" + ("\n".join(f"BROKEN: {one}" for one in broken) if broken else "Every bound holds."))
     return int(bool(broken))
 

@@ -27,6 +27,7 @@ from typing import Any
 import pikepdf
 
 from benchmarks import SETTINGS, seed
+from tests.debian import find_package
 
 ROOT = Path(__file__).resolve().parent.parent
 ROUNDS = {7: 3, 30: 3, 300: 1}  # by commitments, of 20 milestones each
@@ -135,7 +136,7 @@ def _make_report(client: Any, plan: Any, folder: Path) -> dict[str, float]:
 
 def _convert_docx(docx: bytes, folder: Path) -> float:
     """Return how long LibreOffice takes to make a PDF of it; 0 where there is none."""
-    if not (office := shutil.which("soffice")):
+    if not (office := shutil.which("soffice")) or not find_package("libreoffice-writer-nogui"):
         return 0
     (folder / "informe.docx").write_bytes(docx)
     command = [office, "--headless", "--convert-to", "pdf", "informe.docx"]

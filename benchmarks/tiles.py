@@ -12,6 +12,7 @@ from __future__ import annotations
 import argparse
 import csv
 import math
+import os
 import statistics
 import sys
 import time
@@ -23,12 +24,18 @@ from pathlib import Path
 from random import Random
 from typing import Any
 
+import django
 import mapbox_vector_tile
 import shapely
 
+from benchmarks import SETTINGS
 from benchmarks.served_catalogue import Site, serve_catalogue
-from tequio.catalogue.maps.queries.tiles import mvt
-from tequio.catalogue.maps.queries.tiles.clipping import WORLD, Tile, project, unproject
+
+os.environ |= SETTINGS
+django.setup()  # the encoder's package imports models
+
+from tequio.catalogue.maps.queries.tiles import mvt  # noqa: E402
+from tequio.catalogue.maps.queries.tiles.clipping import WORLD, Tile, project, unproject  # noqa: E402
 
 POINTS, FASTER, ROUNDS = 10_000, 10, 9
 TILE = Tile(10, 226, 436)  # Monterrey
