@@ -16,6 +16,8 @@ from django.db import connection, transaction
 from django.urls import resolve
 
 from tequio.config.given import logs
+from tequio.config.ops.checks.database import check_database
+from tequio.config.ops.finding import Level
 from tequio.config.probes import health
 from tequio.config.probes.answering import may_read_metrics
 from tequio.config.probes.counts import Counts
@@ -61,6 +63,8 @@ def test_a_database_that_only_reads_is_told(monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setitem(connection.settings_dict["OPTIONS"], *only_read[connection.vendor])
 
     assert list(health.find_troubles()) == ["database"]
+    monkeypatch.setattr(health, "PATIENCE", HANG)
+    assert health.ask_in_time(lambda: next(check_database())).level is Level.FAULT
 
 
 @pytest.mark.django_db(transaction=True)

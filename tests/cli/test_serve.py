@@ -212,16 +212,18 @@ print(bool(beat and beat.timestamp() > {at}))
 """
 
 
-@pytest.mark.soak
-def test_when_the_web_dies_everything_ends_and_says_so(place: Installation) -> None:
-    with serving(place) as (process, address):
-        pids = children(process)
-        os.kill(pids["web"], signal.SIGKILL)
+def test_a_dead_web_is_started_again_and_answers(served: Served) -> None:
+    _place, process, address = served
+    first = children(process)["web"]
+    os.kill(first, signal.SIGKILL)
 
-        assert process.wait(HANG) == 1
-    assert is_gone(pids["worker"])
-    with pytest.raises(urllib.error.URLError):
-        urllib.request.urlopen(address, timeout=HANG)
+    def answers() -> bool:
+        with suppress(OSError), urllib.request.urlopen(f"{address}/salud", timeout=HANG) as answer:
+            return answer.status == 200
+        return False
+
+    until(lambda: children(process).get("web") not in (None, first))
+    assert until(answers)
 
 
 @pytest.mark.soak

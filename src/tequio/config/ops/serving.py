@@ -8,6 +8,7 @@ from __future__ import annotations
 import ctypes
 import fcntl
 import gc
+import logging
 import multiprocessing
 import os
 import runpy
@@ -40,9 +41,11 @@ from tequio.kit.memory import limit_spare_memory, release_memory
 from tequio.kit.policy import Refused
 from tequio.record import cli as record
 
+log = logging.getLogger(__name__)
+
 HEALTH = "/salud"  # where the web says whether it is well
 GRACE = 30.0  # seconds that a child has to finish what it is at
-SHORTEST, LONGEST = 1.0, 30.0  # seconds before a dead helper is started again
+SHORTEST, LONGEST = 1.0, 30.0  # seconds before a dead child is started again
 STEADY = 60.0  # one that lived this long starts again at once
 _PR_SET_PDEATHSIG, _PR_SET_NAME = 1, 15
 _STOPS = (signal.SIGTERM, signal.SIGINT)
@@ -94,9 +97,9 @@ def serve(site: Site, *, ready: Callable[[], None], beside: Iterable[tuple[str, 
     """
     _require_free_port(site)
     helpers = [
-        _Beside("worker", partial(worker.run, with_parent=True, grace=GRACE / 2)),
-        _Beside("keeper", partial(record.keep, with_parent=True)),
-        *(_Beside(name, partial(become_command, *words)) for name, words in beside),
+        _Child("worker", partial(worker.run, with_parent=True, grace=GRACE / 2)),
+        _Child("keeper", partial(record.keep, with_parent=True)),
+        *(_Child(name, partial(become_command, *words)) for name, words in beside),
     ]
     with lock_installation():
         _load_site()
@@ -167,8 +170,8 @@ def _require_free_port(site: Site) -> None:
 
 
 @dataclass
-class _Beside:
-    """A helper beside the web, and when it may be started again."""
+class _Child:
+    """A process of the site, and when it may be started again."""
 
     name: str
     work: Callable[[], object]
@@ -179,11 +182,11 @@ class _Beside:
 
 @dataclass
 class _Group:
-    """The web, and beside it helpers that are started again when they die: the worker, the log's keeper."""
+    """The web and its helpers. Once the web has answered, each is started again when it dies."""
 
     site: Site
     ready: Callable[[], None]
-    beside: list[_Beside]
+    beside: list[_Child]
     stopping: bool = False
     children: dict[str, BaseProcess] = field(default_factory=dict)
 
@@ -191,13 +194,13 @@ class _Group:
         for number in _STOPS:
             signal.signal(number, self.stop)
         try:
-            self.start("web", partial(_run_web, self.site))
-            for one in self.beside:
-                self.start_helper(one)
-            self.wait_for_web()
-            while not self.stopping and self.children["web"].is_alive():
-                for one in self.beside:
-                    self.watch_helper(one)
+            everyone = [_Child("web", partial(_run_web, self.site)), *self.beside]
+            for one in everyone:
+                self.start_child(one)
+            has_answered = self.wait_for_web()
+            while has_answered and not self.stopping:
+                for one in everyone:
+                    self.watch_child(one)
                 time.sleep(0.2)
             return 0 if self.stopping else 1
         finally:
@@ -226,11 +229,11 @@ class _Group:
         finally:
             connections.close_all()
 
-    def start_helper(self, one: _Beside) -> None:
+    def start_child(self, one: _Child) -> None:
         self.start(one.name, one.work)
         one.since = time.monotonic()
 
-    def wait_for_web(self) -> None:
+    def wait_for_web(self) -> bool:
         while not self.stopping and self.children["web"].is_alive():
             try:
                 _ask_health(self.site)
@@ -238,19 +241,22 @@ class _Group:
                 time.sleep(0.05)
             else:
                 self.ready()
-                return
+                return True
+        return False
 
-    def watch_helper(self, one: _Beside) -> None:
-        """Start a dead helper again, each time later if it keeps dying."""
-        moment = time.monotonic()
-        if self.children[one.name].is_alive():
+    def watch_child(self, one: _Child) -> None:
+        """Start a dead child again, each time later if it keeps dying."""
+        moment, child = time.monotonic(), self.children[one.name]
+        if child.is_alive():
             return
         if not one.again_at:
             one.wait = SHORTEST if moment - one.since > STEADY else min(LONGEST, one.wait * 2)
             one.again_at = moment + one.wait
+            log.error("the %s ended with code %s, and starts again in %d s", one.name, child.exitcode, one.wait)
+            _kill_group(child)
         elif moment >= one.again_at:
             one.again_at = 0.0
-            self.start_helper(one)
+            self.start_child(one)
 
     def end_children(self) -> None:
         for child in self.children.values():
@@ -260,9 +266,14 @@ class _Group:
             time.sleep(0.05)
         for child in self.children.values():
             child.kill()
-            with suppress(ProcessLookupError):  # what a child that was killed left behind would keep the port
-                os.killpg(cast(int, child.pid), signal.SIGKILL)
+            _kill_group(child)
             child.join()
+
+
+def _kill_group(child: BaseProcess) -> None:
+    """End what a child left behind, which would keep the port."""
+    with suppress(ProcessLookupError):
+        os.killpg(cast(int, child.pid), signal.SIGKILL)
 
 
 def _ask_health(site: Site) -> None:

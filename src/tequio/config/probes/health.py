@@ -24,7 +24,7 @@ _ASKERS = threading.BoundedSemaphore(4)
 def find_troubles() -> Iterator[str]:
     """Yield the name of whatever keeps the site from working."""
     try:
-        ask_in_time(_try_to_write)
+        ask_in_time(try_to_write)
     except (DatabaseError, TimeoutError):
         yield "database"
     if not all(map(has_room, storage_folders())):
@@ -66,16 +66,20 @@ def has_room(name: str) -> bool:
     return disk.f_bavail * disk.f_frsize > ROOM and not disk.f_flag & os.ST_RDONLY
 
 
-def _try_to_write() -> None:
+def try_to_write() -> None:
     """Write nothing, as only a database that can be written allows. Another writer is no trouble until it is stuck."""
     with connection.cursor() as cursor:
         if connection.vendor == "sqlite":
+            (usual,) = cursor.execute("PRAGMA busy_timeout").fetchone()
             cursor.execute("PRAGMA busy_timeout=500")
         try:
             cursor.execute("DELETE FROM django_migrations WHERE 1 = 0")
         except OperationalError as error:
             if getattr(error.__cause__, "sqlite_errorcode", None) != sqlite3.SQLITE_BUSY or _is_stuck():
                 raise
+        finally:
+            if connection.vendor == "sqlite":
+                cursor.execute(f"PRAGMA busy_timeout={usual}")
 
 
 def _is_stuck() -> bool:

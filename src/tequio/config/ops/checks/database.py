@@ -13,6 +13,7 @@ from django.utils.translation import ngettext
 from tequio.config.given.trouble import Trouble
 from tequio.config.ops import explaining, migrating
 from tequio.config.ops.finding import Finding, fault, fine, warning
+from tequio.config.probes.health import try_to_write
 from tequio.kit.journal import has_reset_fault
 from tequio.kit.policy import Refused
 from tequio.record import queries as record
@@ -30,6 +31,8 @@ def check_database() -> Iterator[Finding]:
                     do = _("Stop the site and restore the last backup: `tequio restore FILE --force`.")
                     yield fault("database", _("The database file is damaged: %(what)s") % {"what": said}, do)
                     return
+        if "django_migrations" in connection.introspection.table_names():
+            try_to_write()
     except DatabaseError as error:
         do = _("Check DATABASE_URL and TEQUIO_HOME, and that the database runs.")
         trouble = explaining.explain(error)
