@@ -180,7 +180,8 @@ def test_a_lazy_queryset_in_a_result_is_a_dependency(db):
 
 def test_an_edit_by_hand_is_noticed_within_a_minute_where_that_is_asked(db):
     add("a")
-    read = Counted(lambda _at: cache.watch_edits_by_hand() or list_names())
+    read_names = Counted(lambda _at: list_names())  # a part, which did not ask
+    read = Counted(lambda _at: cache.watch_edits_by_hand() or cached(read_names, _at))
     cached(read, NOON)
     assert (cached(read, NOON + HOUR), read.calls) == (["a"], 1)
 

@@ -109,7 +109,9 @@ def unless_empty(rows: QuerySet[M]) -> QuerySet[M]:
 
 def watch_edits_by_hand() -> None:
     """Let the result that is being made run all its queries again once a minute: such an edit changes no version."""
-    dependencies.depend_on([dependencies.Read(b"", frozenset([_BY_HAND]), b"")])
+    if found := dependencies.current.get():
+        found.reads.append(dependencies.Read(b"", frozenset([_BY_HAND]), b""))
+        found.shared[_BY_HAND] = True  # its parts too
 
 
 def compare_in_sql(at: datetime, rows: QuerySet[Any], *columns: str, after: timedelta = timedelta()) -> datetime:
@@ -147,7 +149,9 @@ class Results:
         value, versions, reads, since, until = kept
         if not since <= self._time < until:
             return None
-        is_due = _BY_HAND in versions and self._time >= since + RECHECK
+        if _BY_HAND in versions:
+            self._shared[_BY_HAND] = True
+        is_due = _BY_HAND in self._shared and self._time >= since + RECHECK
         changed = {name for name, version in versions.items() if is_due or self._versions.get(name) != version}
         if changed:
             if not all(self._is_unchanged(one) for one in reads if one.query and one.tables & changed):

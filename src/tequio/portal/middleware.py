@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.utils.cache import get_conditional_response, patch_vary_headers
 
 from tequio.kit import dependencies
-from tequio.kit.cache import LONGEST, Results
+from tequio.kit.cache import LONGEST, Results, watch_edits_by_hand
 from tequio.web.head import TRACKERS, is_for_everybody
 from tequio.web.page import let_frame
 from tequio.web.rate import FROM_WITHIN
@@ -62,6 +62,8 @@ class RecordCacheMiddleware:
         if not is_public or any(one in request.META for one in _PARTICULAR):
             dependencies.forbid_caching()
             return None
+        if request.path_info.startswith("/api/"):  # monitors hold it against the log
+            watch_edits_by_hand()
         results, key = request.cache_entry = Results(), _make_key(request)
         if (kept := results.get(key)) is None:
             return None

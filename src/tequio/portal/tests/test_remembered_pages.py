@@ -203,3 +203,12 @@ def test_an_unused_app_is_not_asked_and_had_nothing_to_say(world, memory, client
 
     assert [apps & unused for _text, apps in sparing] == [set()] * len(addresses)
     assert [text for text, _apps in sparing] == [ask(client, one)[0] for one in addresses]
+
+
+def test_a_monitor_sees_an_edit_by_hand_after_a_minute(world, memory, client, at) -> None:
+    assert world.lab.title in str(client.get("/api/v1/commitments").json())
+
+    connection.connection.execute("UPDATE plans_commitment SET title = 'Reescrito'")
+
+    with clock.frozen(at + timedelta(minutes=1)):
+        assert "Reescrito" in client.get("/api/v1/commitments").text

@@ -17,6 +17,7 @@ from tequio.files.queries import Anybody
 from tequio.kit import urn
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.cache import is_empty
 from tequio.kit.prepared import prepared
 from tequio.kit.text import fold
 from tequio.people.models import Institution, Jurisdiction
@@ -268,6 +269,8 @@ _select_due = prepared(lambda key: _find_due(key, Visitor()))
 
 def format_aspect(commitment: Commitment, actor: Actor, at: datetime) -> Aspect | None:
     """Tell on an axis' page which indicator formats it filled, and how many are owed; one query."""
+    if is_empty("questionnaires"):
+        return None
     states = list(_find_due(commitment.pk, actor)) if isinstance(actor, Officer) else _select_due(commitment.pk)
     if not states:
         return None
