@@ -92,6 +92,7 @@ class Desk:
     abouts: Sequence[str]
     counts: dict[str, int]
     is_beginning: bool = False  # the place has no plan yet, not even a draft
+    overdue: int = 0  # in whichever group
 
 
 def kind_word(kind: str) -> Any:
@@ -119,6 +120,7 @@ def desk_of(officer: Officer, at: datetime, most: int | None = None) -> Desk:
         kinds=list(dict.fromkeys([one[3] for one in steps] + [one.kind for one in others])),
         abouts=sorted({one[1] for one in steps} | {str(one.about) for one in others if one.about}),
         counts={code: counts[code] for code in GROUPS},
+        overdue=bisect_left(steps, (today,)) + sum(one.is_late(today) for one in others),
         is_beginning=not owed and not ActionPlan.objects.filter(jurisdiction=place).exists(),
     )
 

@@ -43,6 +43,7 @@ def test_what_is_awaited_comes_first_and_what_is_over_thirty_days_late_is_folded
         ("draft", 0),
     ]
     assert (desk.abouts, desk.counts["late"], desk.counts["week"]) == (["Agua", "Luz"], 1, 0)
+    assert (desk.overdue, queries.desk_of(world.liaison, at.replace(year=2024)).overdue) == (2, 3)
     listed, (folded,) = queries.fold_lines(desk.lines)
     assert (listed, folded.lines) == ([awaited, overdue, draft], [old])
     for asked, lines in (
