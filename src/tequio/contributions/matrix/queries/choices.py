@@ -13,6 +13,7 @@ from tequio.contributions.matrix.vocab import MOST_PER_FACT
 from tequio.contributions.models import Answer, Point, Thread
 from tequio.contributions.vocab import Kind, Passage, Purpose, State
 from tequio.kit import urn
+from tequio.kit.cache import cached_in_pages
 from tequio.people.models import Institution, Jurisdiction, Office
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
@@ -99,6 +100,7 @@ def list_facets(thread: Thread, assignees: Iterable[int]) -> dict[str, list[tupl
     }
 
 
+@cached_in_pages
 def passages_of(thread: Thread) -> list[Passage]:
     """Return the parts of its thing that people may speak about, in their order."""
     return [one for answer in queries.passages.ask(thread.thing) for one in answer]

@@ -14,6 +14,7 @@ from tequio.contributions.matrix.queries.filters import WAITING, match_late
 from tequio.contributions.models import Thread
 from tequio.contributions.queries import match_own
 from tequio.contributions.vocab import REVIEW_RULINGS, State
+from tequio.kit.cache import cached_in_pages
 
 
 @dataclass(frozen=True)
@@ -37,6 +38,7 @@ class Summary:
         return self.answered + self.waiting
 
 
+@cached_in_pages
 def summary_of(thread: Thread, *, at: datetime) -> Summary:
     """Count the points of a matrix; one query."""
     late = Count("pk", filter=match_late(thread.jurisdiction.day_of(at)))
