@@ -19,7 +19,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from io import BytesIO
 from pathlib import Path
 from typing import Any
@@ -27,6 +27,7 @@ from typing import Any
 import pikepdf
 
 from benchmarks import SETTINGS, seed
+from tequio.kit.clock import frozen
 from tests.debian import find_package
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -51,6 +52,7 @@ def main() -> int:
     return int(not (is_quick and is_linear))
 
 
+@frozen(datetime(2026, 12, 1, 18, tzinfo=UTC))  # in January a plan has too little to tell
 def measure() -> int:
     """Make the report of each plan, and say what it cost."""
     seed.main(0)
