@@ -131,7 +131,7 @@ class Reader:
         return found[:width]
 
     def _read_rows(self, level: int, index: int) -> list[bytes]:
-        return _rows_over(self.tile(level, index))
+        return _recall_rows(self.tile(level, index))
 
     def tile(self, level: int, index: int) -> bytes:
         """Return the hashes of one tile that are in the tree; raise Broken if the file is not what it is called."""
@@ -278,6 +278,8 @@ def _rows_over(tile: bytes) -> list[bytes]:
     return rows
 
 
+# By their content, for all readers: every proof passes through the same few upper tiles.
+_recall_rows = lru_cache(maxsize=64)(_rows_over)
 # A hash that has taken in its prefix: to copy one costs less than to begin one, and an audit needs two for each entry.
 _leaf, _node = sha256(b"\x00").copy, sha256(b"\x01").copy
 
