@@ -34,7 +34,7 @@ from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
 _SPACES = "CASE WHEN {0} >= '!' AND {0} < '\u00a0' THEN false ELSE {0} IS NULL OR trim({0}) = '' END"  # trim is slow
 _LINE = 2_000_000  # bytes of a line that DuckDB reads by itself
-_PIECE = 8_000_000  # bytes that a thread reads at once: of smaller pieces DuckDB copies more rows together
+_PIECE = 16_000_000  # bytes of a buffer. A thread reads a quarter, and copies its rows again if they fill no group
 
 
 @dataclass
