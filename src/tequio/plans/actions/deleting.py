@@ -72,16 +72,16 @@ def undo_import(*, document: ImportedDocument, actor: Actor, at: datetime) -> Im
     """
     rows = ImportedDocument.objects.select_for_update(of=("self",)).select_related("jurisdiction")
     document = rows.get(pk=document.pk)
+    list(document.commitments.select_for_update(of=("self",)))
     require(policies.can_undo_import(actor, document))
     brought = queries.import_of(document)
     if document.account.get("template") == "roadmap" and brought.edited:
         raise Refused(None, _("Its roadmap is part of a draft that somebody wrote: take the phases out there."))
-    for commitment in brought.drafts:
-        delete_draft(commitment=commitment, actor=actor, at=at)
+    _delete_drafts(document.jurisdiction, brought.drafts, actor=actor, at=at)
     ImportedDocument.objects.filter(pk=document.pk).update(**_WAITING)
     document.refresh_from_db()
-    place = document.jurisdiction.urn
-    audit(events.ImportUndone(tenant=place, subject=place, commitments=len(brought.drafts)), actor=actor, at=at)
+    place, titles = document.jurisdiction.urn, {one.urn: one.title for one in brought.drafts}
+    audit(events.ImportUndone(tenant=place, subject=place, before=titles, commitments=len(titles)), actor=actor, at=at)
     return document
 
 

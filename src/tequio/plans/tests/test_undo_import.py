@@ -13,6 +13,7 @@ from tequio.contributions.models import Contribution, Thread
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.models import Contact, Institution, Post
+from tequio.people.tests.facts import trace_row
 from tequio.planreader.tests.documents import HERE
 from tequio.plans import actions, queries
 from tequio.plans.models import Commitment, ImportedDocument, Leftover, Milestone, Party
@@ -46,9 +47,11 @@ def test_all_that_a_document_became_goes_and_the_document_waits_again(world: Sim
     before = count_rows()
     document = bring(world, name)
     assert count_rows() != before
+    titles = {one.urn: one.title for one in document.commitments.all()}
 
     actions.undo_import(document=document, **world.by)
 
+    assert trace_row(world.jurisdiction).before == titles
     assert count_rows() == before
     assert document in queries.documents_waiting(world.jurisdiction, world.coordination)
     actions.confirm_document(document=document, plan=world.plan, **world.by)
