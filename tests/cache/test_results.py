@@ -200,3 +200,21 @@ def test_a_fragment_and_a_fixed_text_follow_the_language_and_the_arguments(db):
 
 def test_no_two_readers_get_the_same_secret(db):
     assert cached(secret.make) != cached(secret.make)
+
+
+@pytest.mark.postgres
+def test_what_is_read_ahead_is_read_again_only_if_its_rows_changed(db):
+    add("a")
+    read = Counted(list_names)
+    confirm = versions.read_ahead(read)
+
+    add("aside")
+    assert (confirm(), read.calls) == (["a"], 1)
+    add("b")
+    assert (sorted(confirm()), read.calls) == (["a", "b"], 2)
+
+
+def test_what_is_read_ahead_of_a_table_without_versions_is_always_read_again(db):
+    read = Counted(Pulse.objects.count)
+
+    assert (versions.read_ahead(read)(), read.calls) == (0, 2)

@@ -8,7 +8,7 @@ from collections import OrderedDict
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from datetime import datetime, timedelta
-from functools import lru_cache, wraps
+from functools import wraps
 from hashlib import blake2b
 from io import BytesIO
 from threading import Lock
@@ -24,7 +24,7 @@ from django.utils.translation import get_language
 
 from tequio.kit import clock, dependencies
 from tequio.kit.slot import Slot
-from tequio.kit.versions import read_again, read_versions
+from tequio.kit.versions import list_apps, read_again, read_versions
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -133,7 +133,7 @@ class Results:
         self._cache = caches["pages"]
         if "versions" not in self._shared:
             self._shared["versions"] = {} if isinstance(self._cache, DummyCache) else read_versions()
-            self._shared["apps"] = _list_apps(tuple(self._shared["versions"]))
+            self._shared["apps"] = list_apps(tuple(self._shared["versions"]))
         # Those of which a table was ever written; none is known without a cache.
         self.apps_with_rows: frozenset[str] = self._shared["apps"]
         self._versions: Mapping[str, int] = self._shared["versions"]
@@ -174,11 +174,6 @@ class Results:
 
     def _name(self, key: object) -> str:
         return blake2b(f"{self._reader}{key!a}".encode(), digest_size=20).hexdigest()
-
-
-@lru_cache(maxsize=1)
-def _list_apps(tables: tuple[str, ...]) -> frozenset[str]:
-    return frozenset(one.partition("_")[0] for one in tables)
 
 
 class BoundedCache(BaseCache):

@@ -6,16 +6,19 @@ import marshal
 import pickle
 import re
 import zlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache
 from hashlib import blake2b
 from itertools import chain, islice
+from math import inf
 from secrets import token_bytes
-from typing import Any
+from typing import Any, TypeVar
 
 from django.db import DEFAULT_DB_ALIAS, connections
 
 from tequio.kit import dependencies
+
+T = TypeVar("T")
 
 MOST_ROWS = 20_000
 _LONG = 16_000  # characters of SQL
@@ -40,6 +43,28 @@ def read_versions() -> Mapping[str, int]:
             _known = sum(found.values()), found
     own = {name: found.get(name, 0) + mark for name, mark in connection.uncommitted.items()}
     return {**found, **own} if own else found
+
+
+def read_ahead(read: Callable[[], T]) -> Callable[[], T]:
+    """Do a slow read before a transaction. In it, call what this returns: it reads again only if those rows changed."""
+    before = read_versions()
+    with dependencies.collect() as found:
+        value = read()
+
+    def confirm() -> T:
+        changed = {name for name, _version in read_versions().items() - before.items()}
+        # An app that had no rows was not asked at all.
+        is_known = found.until > -inf and list_apps(tuple(changed)) <= list_apps(tuple(before))
+        is_same = is_known and all(read_again(one.query) == one.digest for one in found.reads if one.tables & changed)
+        return value if is_same else read()
+
+    return confirm
+
+
+@lru_cache(maxsize=1)
+def list_apps(tables: tuple[str, ...]) -> frozenset[str]:
+    """Return the apps that some tables are of."""
+    return frozenset(one.partition("_")[0] for one in tables)
 
 
 def note_read(sql: str, params: Any, cursor: Any) -> dependencies.Read:

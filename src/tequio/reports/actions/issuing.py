@@ -11,6 +11,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
+from tequio.kit.versions import read_ahead
 from tequio.people.vocab import Publicity
 from tequio.record.actions import audit, record
 from tequio.reports import events, policies
@@ -24,33 +25,32 @@ from tequio.reports.queries.reports import find_edition
 from tequio.reports.queries.signed import read_signed
 
 
-@transaction.atomic
 def publish_report(*, report: Report, reason: str = "", seen: str = "", actor: Actor, at: datetime) -> Report:
     """Publish the draft as it is; again, with a reason, as the next version. One that says the same is none.
 
     Raises Refused if it is no longer the draft that `seen` names, if the site tells something else by now, or if
-    nobody read the words whose figures moved.
+    nobody read the words whose figures moved. The draft is judged before the transaction.
     """
-    report = lock_report(report)
     require(policies.can_write_report(actor, report))
-    draft, today = report.draft, report.jurisdiction.day_of(at)
-    if not is_news(draft, find_edition(report)):
-        return report
-    if seen and seen != mark_draft(draft):
-        raise Refused(None, _("The draft changed since you read it. Go back to it, read it, and publish from there."))
-    _check_ready(draft, today)
-    report.reason = take_reason(reason) if report.version else ""
-    last = max(report.version, read_signed(report).newest)  # after a restore, the record may know later ones
-    report.state, report.version, report.issued_on = Publicity.PUBLISHED, last + 1, today
-    show_details(report)
-    report.save()
-    issued = {"version": report.version, "issued_on": today.isoformat(), "reason": report.reason}
-    text, digest = encode_document(write_document(draft) | issued)
-    Edition.objects.create(report=report, number=report.version, issued_on=today, reason=report.reason, text=text)
-    why = hash_text(report.reason) if report.reason else ""
-    under = (report.commitment or report.plan or report).urn
-    fact = events.ReportPublished(**report.envelope, number=report.version, under=under, text=digest, why=why)
-    record(fact, actor=actor, at=at)
+    is_ready = read_ahead(lambda: _is_ready(report.pk, seen, at))
+    with transaction.atomic():
+        report = lock_report(report)
+        require(policies.can_write_report(actor, report))
+        if not is_ready():
+            return report
+        draft, today = report.draft, report.jurisdiction.day_of(at)
+        report.reason = take_reason(reason) if report.version else ""
+        last = max(report.version, read_signed(report).newest)  # after a restore, the record may know later ones
+        report.state, report.version, report.issued_on = Publicity.PUBLISHED, last + 1, today
+        show_details(report)
+        report.save()
+        issued = {"version": report.version, "issued_on": today.isoformat(), "reason": report.reason}
+        text, digest = encode_document(write_document(draft) | issued)
+        Edition.objects.create(report=report, number=report.version, issued_on=today, reason=report.reason, text=text)
+        why = hash_text(report.reason) if report.reason else ""
+        under = (report.commitment or report.plan or report).urn
+        fact = events.ReportPublished(**report.envelope, number=report.version, under=under, text=digest, why=why)
+        record(fact, actor=actor, at=at)
     return report
 
 
@@ -83,7 +83,14 @@ def delete_report(*, report: Report, actor: Actor, at: datetime) -> None:
     audit(trace, actor=actor, at=at)
 
 
-def _check_ready(draft: Draft, today: date) -> None:
+def _is_ready(report: int, seen: str, at: datetime) -> bool:
+    """Tell whether a report has a draft that says something new; raise Refused if that cannot be published."""
+    draft = Draft.objects.select_related("report__jurisdiction").filter(report=report).first()
+    if not draft or not is_news(draft, find_edition(draft.report)):
+        return False
+    if seen and seen != mark_draft(draft):
+        raise Refused(None, _("The draft changed since you read it. Go back to it, read it, and publish from there."))
+    today = draft.report.jurisdiction.day_of(at)
     is_fresh = (draft.data_on, draft.record_size) == (today, count_facts())
     if not draft.data_on or not (is_fresh or _tells_the_same(draft, today)):
         raise Refused(None, _("The data have changed. Go back to the draft, choose “Update the data”, and read it."))
@@ -93,6 +100,7 @@ def _check_ready(draft: Draft, today: date) -> None:
         raise Refused(None, _("Figures moved under these words: %(list)s. Read them first.") % {"list": headings})
     if not write_document(draft)["parts"]:
         raise Refused(None, _("This report says nothing yet. Write a chapter first."))
+    return True
 
 
 def _tells_the_same(draft: Draft, today: date) -> bool:

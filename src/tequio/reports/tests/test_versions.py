@@ -9,6 +9,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from django.db import connection
 from django.test import Client
 
 from tequio.kit.actor import SYSTEM
@@ -23,7 +24,7 @@ from tequio.reports.imports import compare_passages
 from tequio.reports.models import Draft, Edition
 from tequio.reports.queries import documents, passages
 from tequio.reports.queries import reports as queries
-from tequio.reports.queries.collecting import count_facts, open_part
+from tequio.reports.queries.collecting import collect_data, count_facts, open_part
 from tequio.reports.queries.phases import keep_phases
 from tequio.reports.queries.showing import link_addresses
 from tequio.reports.queries.signed import read_signed
@@ -321,3 +322,17 @@ def test_links_addresses_and_escapes_all_else(db: None, settings: Any) -> None:
         == '&lt;b&gt;<br><a href="/nl/">/nl/</a> <a href="https://example.org/a" rel="nofollow">example.org/a</a>'
     )
     assert 'href="//' not in link_addresses(f"{settings.BASE_URL}//example.org/")
+
+
+@pytest.mark.postgres
+def test_is_held_against_the_site_before_the_write_lock(by, monkeypatch):
+    def collect(*arguments):
+        depths.append(len(connection.atomic_blocks))
+        return collect_data(*arguments)
+
+    depths = []
+    monkeypatch.setattr("tequio.reports.actions.issuing.collect_data", collect)
+    Draft.objects.update(record_size=0)  # as after any fact elsewhere
+
+    assert actions.publish_report(**by).version == 1
+    assert depths == [len(connection.atomic_blocks)]

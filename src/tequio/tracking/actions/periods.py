@@ -15,6 +15,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.event import Proof
 from tequio.kit.policy import Refused, require
+from tequio.kit.versions import read_ahead
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import ActionPlan, Milestone
 from tequio.record.actions import record
@@ -94,11 +95,13 @@ def send_report(
     nothing. Raises Denied for whoever answers for nothing there or once it closed. While a milestone has no reason, the
     others are kept, in a transaction of their own, and ReasonsLacking is raised; with no reason at all, nothing is.
     """
+    require(policies.can_send_report(actor, _find_period(period), at))
+    officer = _telling.officer(actor)
+    match_reasons = read_ahead(lambda: _match_reasons(_find_period(period), reasons, officer.institution_id, at))
     with transaction.atomic():
         period = _lock_period(period)
         require(policies.can_send_report(actor, period, at))
-        officer = _telling.officer(actor)
-        explained, lacking = _match_reasons(period, reasons, officer.institution_id, at)
+        explained, lacking = match_reasons()
         summary = text.tidy(summary)
         if lacking and not explained:
             raise ReasonsLacking(lacking, 0)
@@ -150,40 +153,43 @@ def _tell_report(report: PeriodReport, explained: Mapping[int, str], *, actor: A
     record(fact, actor=actor, at=at)
 
 
-@transaction.atomic
 def close_period(*, period: Period, reason: str = "", actor: Actor, at: datetime) -> Snapshot:
     """Close a period: what is true now is kept as one document, hashed, that nobody can change.
 
     `reason` is needed where a report is missing or does not explain enough: the snapshot names those gaps. Raises
     Denied for whoever may not, and Refused, naming who is missing, without that reason.
+    The plan is read before the transaction, and in it only if it changed meanwhile.
     """
-    period = _lock_period(period)
-    require(policies.can_close_period(actor, period, at))
     reason = text.tidy(reason)
-    missing = queries.missing_reports(queries.owed_in(period, at=at))
-    if missing and not reason:
-        said = {"who": "; ".join(one.gap for one in missing)}
-        raise Refused("reason", _("It cannot close yet: %(who)s. Wait, or say why it closes with these gaps.") % said)
-    document, sha256 = encode_document(queries.snapshot_of(period, at=at) | {"reason": reason})
-    # A crash before the commit leaves the period open and no snapshot; both are written, or neither.
-    snapshot = Snapshot.objects.create(
-        period=period,
-        document=document,
-        sha256=sha256,
-        reason=reason,
-        office=_telling.officer(actor).office,
-        at=at,
-    )
-    period.closed_at = at
-    period.save(update_fields=["closed_at"])
-    fact = PeriodClosed(
-        **_event_fields(period),
-        document=sha256,
-        missing=tuple(one.institution.urn for one in missing[:MOST]),
-        why=hash_text(reason) if reason else None,
-        evidence=(Proof(sha256, len(document.encode()), "application/json"),),
-    )
-    record(fact, actor=actor, at=at)
+    require(policies.can_close_period(actor, _find_period(period), at))
+    read_closing = read_ahead(lambda: queries.read_closing(_find_period(period), at=at))
+    with transaction.atomic():
+        period = _lock_period(period)
+        require(policies.can_close_period(actor, period, at))
+        told, missing = read_closing()
+        if missing and not reason:
+            says = _("It cannot close yet: %(who)s. Wait, or say why it closes with these gaps.")
+            raise Refused("reason", says % {"who": "; ".join(one.gap for one in missing)})
+        document, sha256 = encode_document(told | {"reason": reason})
+        # A crash before the commit leaves the period open and no snapshot; both are written, or neither.
+        snapshot = Snapshot.objects.create(
+            period=period,
+            document=document,
+            sha256=sha256,
+            reason=reason,
+            office=_telling.officer(actor).office,
+            at=at,
+        )
+        period.closed_at = at
+        period.save(update_fields=["closed_at"])
+        fact = PeriodClosed(
+            **_event_fields(period),
+            document=sha256,
+            missing=tuple(one.institution.urn for one in missing[:MOST]),
+            why=hash_text(reason) if reason else None,
+            evidence=(Proof(sha256, len(document.encode()), "application/json"),),
+        )
+        record(fact, actor=actor, at=at)
     return snapshot
 
 
@@ -258,6 +264,10 @@ def change_answerers(*, jurisdiction: Jurisdiction, answerers: Collection[str], 
     fact = AnswerersChanged(tenant=jurisdiction.urn, subject=jurisdiction.urn, answerers=tuple(chosen))
     record(fact, actor=actor, at=at)
     return rules
+
+
+def _find_period(period: Period) -> Period:
+    return Period.objects.select_related("plan__jurisdiction").get(pk=period.pk)
 
 
 def _lock_period(period: Period) -> Period:

@@ -114,7 +114,14 @@ from tequio.tracking.queries.sides import (
     plan_workload_aspect,
     workload_aspect,
 )
-from tequio.tracking.queries.snapshots import Comparison, compare_snapshots, link_gaps, list_closed_steps, snapshot_of
+from tequio.tracking.queries.snapshots import (
+    Comparison,
+    compare_snapshots,
+    link_gaps,
+    list_closed_steps,
+    read_closing,
+    snapshot_of,
+)
 from tequio.tracking.queries.steps import Objection, find_objections, list_steps
 from tequio.tracking.queries.talk import origins_aspect, plan_questions_aspect, plan_review_aspect, questions_aspect
 from tequio.tracking.queries.tracks import (

@@ -120,6 +120,11 @@ def owed_in(period: Period, *, at: datetime, institution: int | None = None) -> 
     return _gather_owed(period, leaves(public_leaves(period.plan), at=at), institution, reports_of(period))
 
 
+def owed_for(period: Period, rows: Iterable[LeafRow]) -> list[Owed]:
+    """Return the same of every institution, from the rows of the plan that were read already."""
+    return _gather_owed(period, rows, None, reports_of(period))
+
+
 def _gather_owed(
     period: Period, rows: Iterable[LeafRow], institution: int | None, reports: Mapping[int, PeriodReport]
 ) -> list[Owed]:

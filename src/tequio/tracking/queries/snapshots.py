@@ -15,7 +15,7 @@ from tequio.kit.event import json_value
 from tequio.record import queries as record
 from tequio.tracking.models import Period
 from tequio.tracking.queries.figures import CommitmentProgress, plan_progress
-from tequio.tracking.queries.periods import Owed, missing_reports, owed_in, public_leaves
+from tequio.tracking.queries.periods import Owed, missing_reports, owed_for, public_leaves
 from tequio.tracking.queries.rows import LeafRow, leaves
 from tequio.tracking.queries.tracks import Tracks, tracks_from
 from tequio.tracking.verdict import is_late_unreported
@@ -79,10 +79,16 @@ class Comparison:
 
 def snapshot_of(period: Period, *, at: datetime) -> dict[str, Any]:
     """Gather all that is public of a period's plan as one document, to be hashed and kept."""
+    return read_closing(period, at=at)[0]
+
+
+def read_closing(period: Period, *, at: datetime) -> tuple[dict[str, Any], list[Owed]]:
+    """Return that document, and whose reports are missing in it."""
     plan = period.plan
     measured = plan_progress(plan)
     rows = leaves(public_leaves(plan), at=at)
-    owed = owed_in(period, at=at)
+    owed = owed_for(period, rows)
+    missing = missing_reports(owed)
     sides = tracks_from(measured.commitments, jurisdiction=plan.jurisdiction)
     return {
         "type": "period-snapshot",
@@ -98,8 +104,8 @@ def snapshot_of(period: Period, *, at: datetime) -> dict[str, Any]:
         "commitments": [_describe_commitment(one) for one in sides],
         "milestones": [_describe_milestone(row, owed) for row in rows],
         "reports": [_describe_report(one) for one in owed if one.report],
-        "missing": [_describe_gap(one) for one in missing_reports(owed)],
-    }
+        "missing": [_describe_gap(one) for one in missing],
+    }, missing
 
 
 def compare_snapshots(before: Mapping[str, Any], after: Mapping[str, Any]) -> Comparison:

@@ -11,10 +11,12 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from django.db import connection
 from django.urls import reverse
 
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
+from tequio.kit.versions import read_ahead
 from tequio.people import actions as people
 from tequio.plans.models import Milestone, Party
 from tequio.record import queries as record
@@ -315,3 +317,40 @@ def test_its_page_says_when_it_may_close_and_that_the_deadline_is_over(world: Si
     assert all("El plazo terminó el 15/07/2023; el periodo sigue abierto." in one for one in seen[DUE][:2])
     assert "informes hasta el 15/07/2023" in seen[AFTER][2]
     assert "el plazo para informar terminó el 15/07/2023" in seen[DUE][2]
+
+
+@pytest.mark.postgres
+@pytest.mark.parametrize("is_reported_meanwhile", [False, True])
+def test_a_plan_is_read_under_the_lock_only_if_it_changed_meanwhile(world, monkeypatch, is_reported_meanwhile):
+    step, read, depths = worlds.milestone(world.lab, "Reglas"), queries.read_closing, []
+
+    def read_slowly(period, at):
+        depths.append(len(connection.atomic_blocks))
+        return read(period, at=at)
+
+    def read_and_wait(function):
+        confirm = read_ahead(function)
+        if is_reported_meanwhile:
+            worlds.report(step, "in-progress", world.liaison, DUE)
+        return confirm
+
+    monkeypatch.setattr(queries, "read_closing", read_slowly)
+    monkeypatch.setattr("tequio.tracking.actions.periods.read_ahead", read_and_wait)
+    outside = len(connection.atomic_blocks)
+    closed = actions.close_period(period=world.half, reason="Venció.", actor=world.coordination, at=DUE)
+
+    assert depths == [outside] + [outside + 1] * is_reported_meanwhile
+    assert closed.body == queries.snapshot_of(world.half, at=DUE) | {"reason": "Venció."}
+
+
+def test_what_an_institution_owes_is_read_before_the_lock(world, monkeypatch):
+    told, read, depths = reasons(world.half, world.liaison, AFTER), queries.owed_in, []
+
+    def read_owed(*args, **kwargs):
+        depths.append(len(connection.atomic_blocks))
+        return read(*args, **kwargs)
+
+    monkeypatch.setattr(queries, "owed_in", read_owed)
+    actions.send_report(period=world.half, reasons=told, actor=world.liaison, at=AFTER)
+
+    assert depths == [len(connection.atomic_blocks)]
