@@ -67,6 +67,22 @@ def test_a_database_that_only_reads_is_told(monkeypatch: pytest.MonkeyPatch) -> 
     assert health.ask_in_time(lambda: next(check_database())).level is Level.FAULT
 
 
+def test_a_file_that_takes_no_more_bytes_is_told(tmp_path: Path) -> None:
+    limited = """
+import resource
+from django.db import connection
+from tequio.config.probes import health
+connection.cursor().execute("CREATE TABLE django_migrations (id INTEGER)")
+health.PATIENCE, health._PAUSE = 300, 0
+print(list(health.find_troubles()))
+resource.setrlimit(resource.RLIMIT_FSIZE, (4096, 4096))
+print(list(health.find_troubles()))
+"""
+    site = Installation(tmp_path / "limited", f"sqlite:///{tmp_path}/limited.sqlite3")
+
+    assert site.tell(limited) == "[]\n['database']\n"
+
+
 @pytest.mark.django_db(transaction=True)
 def test_a_writer_is_told_only_once_it_is_stuck(monkeypatch: pytest.MonkeyPatch) -> None:
     if connection.vendor != "sqlite":

@@ -19,6 +19,8 @@ PATIENCE = 1.5  # seconds for the database: the whole answer takes less than two
 ROOM = 16 * 1024 * 1024  # bytes: with less, nobody can save anything
 # A database that hangs holds so many threads of ours, and none that serves visitors.
 _ASKERS = threading.BoundedSemaphore(4)
+_PAUSE = 5  # seconds between two real writes, however often anybody asks
+_next_write = 0.0
 
 
 def find_troubles() -> Iterator[str]:
@@ -67,19 +69,31 @@ def has_room(name: str) -> bool:
 
 
 def try_to_write() -> None:
-    """Write nothing, as only a database that can be written allows. Another writer is no trouble until it is stuck."""
+    """Change nothing, as only a database that can be written allows. Another writer is no trouble until it is stuck."""
     with connection.cursor() as cursor:
         if connection.vendor == "sqlite":
             (usual,) = cursor.execute("PRAGMA busy_timeout").fetchone()
             cursor.execute("PRAGMA busy_timeout=500")
         try:
             cursor.execute("DELETE FROM django_migrations WHERE 1 = 0")
+            if connection.vendor == "sqlite":
+                _rewrite_header()
         except OperationalError as error:
             if getattr(error.__cause__, "sqlite_errorcode", None) != sqlite3.SQLITE_BUSY or _is_stuck():
                 raise
         finally:
             if connection.vendor == "sqlite":
                 cursor.execute(f"PRAGMA busy_timeout={usual}")
+
+
+def _rewrite_header() -> None:
+    """Save SQLite's first page as it is: only a real write meets a quota or a failing disk."""
+    global _next_write
+    if time.monotonic() >= _next_write:
+        with connection.cursor() as cursor:
+            (mark,) = cursor.execute("PRAGMA user_version").fetchone()
+            cursor.execute(f"PRAGMA user_version={mark}")
+        _next_write = time.monotonic() + _PAUSE
 
 
 def _is_stuck() -> bool:
