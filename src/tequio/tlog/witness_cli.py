@@ -116,7 +116,7 @@ def serve(
     witness = Witness(folder)
 
     def ready(server: witness_server.Server) -> None:
-        typer.echo(_("Serving at %(url)s (Ctrl-C stops).") % {"url": server.url})
+        typer.echo(_("The witness answers at %(url)s (Ctrl-C stops).") % {"url": server.url})
 
     witness_server.serve(witness, host, port, ready=ready, say=lambda line: typer.echo(line, err=True))
 
