@@ -218,3 +218,13 @@ def test_what_is_read_ahead_of_a_table_without_versions_is_always_read_again(db)
     read = Counted(Pulse.objects.count)
 
     assert (versions.read_ahead(read)(), read.calls) == (0, 2)
+
+
+def test_a_result_that_becomes_an_argument_has_one_key(db):
+    def read():
+        return [translation.gettext_lazy("Overdue"), NOON]
+
+    judge = Counted(len)
+
+    assert [cached(judge, cache.copy_as_cached(cached(read))) for _twice in range(2)] == [2, 2]
+    assert judge.calls == 1

@@ -12,7 +12,7 @@ from functools import wraps
 from hashlib import blake2b
 from io import BytesIO
 from threading import Lock
-from typing import Any, ParamSpec, TypeVar
+from typing import Any, ParamSpec, TypeVar, cast
 
 from django.core.cache import caches
 from django.core.cache.backends.base import DEFAULT_TIMEOUT, BaseCache
@@ -78,6 +78,11 @@ class _Pickler(pickle.Pickler):
 def _pack(value: object) -> bytes:
     _Pickler(file := BytesIO()).dump(value)
     return file.getvalue()
+
+
+def copy_as_cached(value: T) -> T:
+    """Copy a result that becomes an argument: it then gives one key, whether just made or taken from the cache."""
+    return cast("T", pickle.loads(_pack(value)))  # noqa: S301
 
 
 def cached_in_pages(function: Callable[P, T]) -> Callable[P, T]:

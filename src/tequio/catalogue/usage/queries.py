@@ -16,6 +16,7 @@ from tequio.catalogue.queries.datasets import of_own_institution, published_data
 from tequio.catalogue.usage.counters import count_answer as count_answer  # for addresses that name no dataset
 from tequio.catalogue.usage.models import Reuse, UseDay
 from tequio.catalogue.usage.vocab import Use
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.duty import Duty
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
@@ -58,6 +59,7 @@ def public_reuses() -> QuerySet[Reuse]:
     return Reuse.objects.exclude(accepted_at=None)
 
 
+@cached_in_pages
 def describe_use(dataset: Dataset, at: datetime) -> dict[str, Any]:
     """Return what catalogue/usage/_use.html shows. It ends yesterday, so that caches may keep the page all day."""
     days = dataset.use_days.filter(day__lt=dataset.jurisdiction.day_of(at))

@@ -57,8 +57,8 @@ def _configure_sqlite(name: str, timeout: int, *, is_test: bool) -> dict[str, An
             # A write that starts as a read cannot wait for another writer: begin as one (never ATOMIC_REQUESTS, then).
             "transaction_mode": "IMMEDIATE",
             "timeout": timeout,
-            # Python keeps 128: fewer than one desk asks, so that each would be compiled again every time.
-            "cached_statements": 2048 if is_test else 256,
+            # Python keeps 128: fewer than the usual pages ask, so that each would be compiled again every time.
+            "cached_statements": 2048 if is_test else 512,
             "init_command": "PRAGMA journal_mode=WAL;PRAGMA synchronous=FULL;PRAGMA temp_store=MEMORY;"
             "PRAGMA cache_size=-20000;PRAGMA secure_delete=ON;",
         },

@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 
 from tequio.consultations.models import Consultation
 from tequio.kit.bounds import Bounds
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST, count_in_steps, round_count
 from tequio.questionnaires.models import Response
@@ -70,6 +71,7 @@ def bound_rate(rows: Sequence[Turnout]) -> Bounds | None:
     return Bounds(Fraction(counted, invited), Fraction(counted + waiting, invited)) if rated else None
 
 
+@cached_in_pages
 def count_turnouts(calls: Sequence[Consultation]) -> list[Turnout]:
     """Count the answers to some calls of a place, in the same queries however many; published results keep theirs."""
     asked = [one.questionnaire for one in calls if one.questionnaire and not one.is_concluded]

@@ -25,6 +25,7 @@ from tequio.people.queries import bench_of
 from tequio.people.vocab import COORDINATION, FACILITATION, LEGAL, Reach
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 
 # A place, and all that it lies within.
 _UPWARDS = """
@@ -224,6 +225,7 @@ def locate_sign_off(held: HeldItem) -> str:
     return reverse("people:sign_off", args=[held.jurisdiction.slug, held.public_id])
 
 
+@resolves_only("electoral-period", "sign-off")
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what periods and sign-offs some urns name."""
     names = list(urns)

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
+from itertools import groupby
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -78,7 +79,10 @@ def lines(entries: Iterable[Entry]) -> list[Line]:
     """Tell entries as sentences, resolving every urn in them at once."""
     rows = list(entries)
     truths = judge_entries(rows)
-    known = _recall(sorted({urn for truth in truths if truth.statement for urn in _urns_in(truth.statement)}))
+    urns = sorted({urn for truth in truths if truth.statement for urn in _urns_in(truth.statement)})
+    known: dict[str, Resolved] = {}
+    for _kind, alike in groupby(urns, lambda urn: urn.rpartition(":")[0]):  # a new entry leaves the others cached
+        known |= _recall(list(alike))
     return [
         _make_line(row, truth.state, truth.statement, known)
         if truth.statement

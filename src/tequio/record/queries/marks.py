@@ -9,9 +9,11 @@ from hashlib import sha256
 from typing import Any
 
 from django.db import connection
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, QuerySet, Subquery
 
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.ids import made_at
+from tequio.kit.prepared import prepared
 from tequio.kit.route import address_of
 from tequio.record.leaf import read_leaf
 from tequio.record.models import Checkpoint, Entry, Log, SubjectHead, Trail, Witness
@@ -145,10 +147,7 @@ def standing_of(entry: int) -> Standing:
 
 def newest_of(subjects: Iterable[str]) -> dict[str, Newest]:
     """Return the newest entry of each subject that has one, and how far it has come; three queries."""
-    last = Entry.objects.filter(subject=OuterRef("subject"), seq=OuterRef("seq"))
-    heads = SubjectHead.objects.filter(subject__in=set(subjects), seq__gt=0)
-    found = heads.values_list("subject", *(Subquery(last.values(name)[:1]) for name in ("event_id", "entry", "idx")))
-    rows = list(found)
+    rows = _select_heads(sorted(set(subjects)))
     if not rows:
         return {}
     standing = standings({idx for *_said, idx in rows if idx is not None})
@@ -159,6 +158,14 @@ def newest_of(subjects: Iterable[str]) -> dict[str, Newest]:
     }
 
 
+@prepared
+def _select_heads(subjects: list[str]) -> QuerySet[Any, tuple[Any, ...]]:
+    last = Entry.objects.filter(subject=OuterRef("subject"), seq=OuterRef("seq"))
+    heads = SubjectHead.objects.filter(subject__in=subjects, seq__gt=0)
+    return heads.values_list("subject", *(Subquery(last.values(name)[:1]) for name in ("event_id", "entry", "idx")))
+
+
+@cached_in_pages
 def standings(places: Collection[int]) -> dict[int | None, Standing]:
     """Return how far the entries in some places have come, and under None how far one that waits has."""
     witnesses = list(Witness.objects.filter(retired_at=None, is_partner=False).values_list("ends", flat=True))

@@ -42,13 +42,14 @@ recallers: Slot[[Iterable[str]], Mapping[str, Resolved]] = Slot("record.recaller
 _Resolver = Callable[[Iterable[str]], dict[str, Resolved]]
 
 
-def resolves_only(kind: str) -> Callable[[_Resolver], _Resolver]:
+def resolves_only(kind: str, *others: str) -> Callable[[_Resolver], _Resolver]:
     """Spare a resolver the urns of other kinds: even a query that is never sent takes milliseconds to build."""
+    marks = [f":{one}:" for one in (kind, *others)]
 
     def narrow(resolver: _Resolver) -> _Resolver:
         @wraps(resolver)
         def answer(urns: Iterable[str]) -> dict[str, Resolved]:
-            own = [one for one in urns if f":{kind}:" in one]
+            own = [one for one in urns for mark in marks if mark in one]
             return resolver(own) if own else {}
 
         return answer

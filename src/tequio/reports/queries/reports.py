@@ -21,6 +21,7 @@ from tequio.people.vocab import Publicity
 from tequio.plans.models import ActionPlan, Commitment, Milestone
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 from tequio.reports.models import Edition, Report
 from tequio.reports.queries.signed import read_signed
 from tequio.tracking.queries import answered_by
@@ -105,6 +106,7 @@ def offer_own_subjects(about: str, place: Jurisdiction, actor: Actor) -> QuerySe
     return offered.none()
 
 
+@resolves_only("report")
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what reports some urns name: the public ones."""
     return {

@@ -12,6 +12,7 @@ from django.utils.translation import ngettext
 
 from tequio.evidence.models import Piece
 from tequio.evidence.queries import Waiting, pieces_to_review
+from tequio.kit.cache import cached_in_pages
 from tequio.kit.duty import Duty
 from tequio.people.queries import Officer
 from tequio.people.vocab import COORDINATION
@@ -119,6 +120,7 @@ def find_change(number: int) -> StatusChange | None:
     return StatusChange.objects.select_related("jurisdiction").filter(pk=number).first()
 
 
+@cached_in_pages
 def own_commitments(actor: Officer) -> list[tuple[str, str, int]]:
     """Return the public commitments in which an office has something to say: id, title, and how many milestones."""
     rows = open_milestones_of(actor).order_by().values("commitment__public_id", "commitment__title")

@@ -68,6 +68,7 @@ class PieceRow:
     screening: Screening | None = None
 
 
+@cached_in_pages
 def reviewers_of(milestone: Milestone, at: datetime) -> dict[int, list[Office]]:
     """Return, for each piece of a milestone that waits, the offices of its place that may review it; four queries."""
     waiting = Evidence.objects.filter(milestone=milestone, state=EvidenceState.SUBMITTED)

@@ -22,6 +22,7 @@ from tequio.kit.urn import parse
 from tequio.people.policies import coordinates
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 from tequio.web.ways import Link
 
 
@@ -61,6 +62,7 @@ def _bare_pacts() -> QuerySet[Pact]:
     return Pact.objects.exclude(signed_on=None).select_related("jurisdiction")
 
 
+@resolves_only("pact", "pact-template")
 def resolve_pacts(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what agreements and templates some urns name: the public ones."""
     asked = list(urns)

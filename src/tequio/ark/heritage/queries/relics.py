@@ -63,8 +63,9 @@ def shelve_relics(relics: Iterable[Relic], slug: str) -> dict[str, list[Relic]]:
 
 def find_own_pages(things: Iterable[str]) -> dict[str, Relic]:
     """Return the page of each of some things, by their public ids."""
-    found = list_relics().filter(is_page=True, thing__in=set(things) - {""})
-    return {one.thing: one for one in found} if record.has_later_log() else {}
+    if not record.has_later_log():
+        return {}
+    return {one.thing: one for one in list_relics().filter(is_page=True, thing__in=set(things) - {""})}
 
 
 def list_kin(path: str) -> list[str]:

@@ -11,10 +11,12 @@ from tequio.kit.finding import Document, Source
 from tequio.kit.urn import parse
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.record.queries.names import resolves_only
 
 _KINDS = {"charter": (_("Rules of bodies"), 7), "reform": (_("Reforms of rules"), 7)}
 
 
+@resolves_only("charter", "reform")
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what public rules and reforms some urns name."""
     return {

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from tequio.kit.cache import cached
+from tequio.kit.cache import cached, copy_as_cached
 from tequio.kit.requirement import Standing
 from tequio.people.models import Jurisdiction
 from tequio.reports.proofs.queries import cocreation, monitoring, publishing
@@ -13,5 +13,5 @@ from tequio.reports.proofs.queries.cycle import read_cycle
 
 def read_standings(place: Jurisdiction, today: date) -> list[Standing]:
     """Say how a place stands with all that no room below proves alone."""
-    cycle = cached(read_cycle, place, today)
+    cycle = copy_as_cached(cached(read_cycle, place, today))
     return [*publishing.judge_cycle(cycle), *cached(cocreation.judge_cycle, cycle), *monitoring.judge_cycle(cycle)]
