@@ -18,12 +18,13 @@ from tequio.people.models import Institution, Invitation, Jurisdiction, Tenure
 from tequio.people.vocab import COORDINATION, LIAISON
 from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.plans.queries import Gap
-from tequio.tracking.queries.rules import find_answerers_of
+from tequio.tracking.queries.rules import Answerers, find_answerers
 from tequio.tracking.vocab import Status
 from tequio.web.ways import Link
 
 # Why nobody can report, where that is mended, and to which institution somebody can be invited.
 _Why = tuple[str, Link, Institution | None]
+_CURRENT = Coalesce("institution__merged_into", "institution")
 
 
 class _Named(NamedTuple):
@@ -37,12 +38,16 @@ class _Named(NamedTuple):
 
 def find_gaps(place: Jurisdiction, commitments: Collection[Commitment], at: datetime) -> list[Gap]:
     """Return why nobody in an office can report on the open milestones of some commitments."""
-    leaves = Milestone.objects.filter(commitment__in=commitments)
-    if not (named := _find_named(list(leaves.values_list("pk", "commitment", "key_action")))):
-        return []
-    bodies = {row.body for rows in named.values() for row in rows if row.body}
     body = Coalesce("office__institution__merged_into", "office__institution")
     held = Tenure.objects.in_force(on=place.day_of(at)).annotate(body=body)
+    answerers = find_answerers([place.pk])
+    # Where somebody can report on a whole commitment, its milestones need not be read.
+    of_whole = Party.objects.filter(answerers.parties, commitment__in=commitments, key_action=None, milestone=None)
+    covered = of_whole.alias(body=_CURRENT).filter(body__in=held.values("body")).values("commitment")
+    leaves = Milestone.objects.filter(commitment__in=commitments).exclude(commitment__in=covered).order_by()
+    if not (named := _find_named(list(leaves.values_list("pk", "commitment", "key_action")), answerers)):
+        return []
+    bodies = {row.body for rows in named.values() for row in rows if row.body}
     staffed = held.filter(Q(body__in=bodies) | Q(office__role=COORDINATION))
     offices = set(staffed.order_by().values_list("body", "office__institution__jurisdiction", "office__role"))
     people, places = {one[0] for one in offices}, {one[1] for one in offices if one[2] == COORDINATION}
@@ -75,17 +80,16 @@ def _find_invited(offered: Iterable[tuple[int, str]]) -> dict[int, bool]:
     return {body: body in reached for body, _email in waiting}
 
 
-def _find_named(leaves: Sequence[tuple[int, int, int | None]]) -> dict[int, list[_Named]]:
+def _find_named(leaves: Sequence[tuple[int, int, int | None]], answerers: Answerers) -> dict[int, list[_Named]]:
     """Return who answers for each of some milestones: first whoever does for the most, whom to look for first."""
     commitments = {one[1] for one in leaves}
-    answerers, current = find_answerers_of(commitments), Coalesce("institution__merged_into", "institution")
     parties = Party.objects.filter(answerers.parties, commitment__in=commitments)
     by_place: dict[tuple[int | None, ...], list[_Named]] = defaultdict(list)
-    for key, body, *where in parties.values_list("pk", current, "commitment", "key_action", "milestone"):
+    for key, body, *where in parties.values_list("pk", _CURRENT, "commitment", "key_action", "milestone"):
         by_place[tuple(where)].append(_Named(Party, key, body))
     shares = Share.objects.filter(answerers.shares, commitment__in=commitments)
     joined: dict[int | None, list[_Named]] = defaultdict(list)
-    for key, body, place, leaf in shares.values_list("pk", current, "jurisdiction", "milestones"):
+    for key, body, place, leaf in shares.values_list("pk", _CURRENT, "jurisdiction", "milestones"):
         joined[leaf].append(_Named(Share, key, body, place))
     return {
         leaf: [
