@@ -29,6 +29,15 @@ FORMS = {
 IN_THE_CHECK = ("tracking:report_status", "plans:withdraw_commitment", "contributions:erase")
 DESK = next(row for row in ROWS if row["name"] == "portal:desk")
 DESK_QUERIES = 40
+DAILY = (
+    *("tracking:report_status", "tracking:review_evidence", "tracking:milestone_dates", "tracking:decide_move"),
+    *("plans:remove_node", "plans:publish_commitment", "plans:publish_plan", "contributions:answer"),
+)
+# After these the desk misses its bound (docs/scaling.md): most sources of duties read what they change.
+OVER = (
+    *("people:choose_parts", "people:state_line", "people:set_term_day"),
+    *("portal:launch_rules", "portal:membership", "plans:withdraw_commitment"),
+)
 
 
 @pytest.fixture(autouse=True)
@@ -106,10 +115,15 @@ def test_nine_in_ten_public_pages_are_cached_and_none_is_stale_after_midnight(wo
 
 
 @pytest.mark.postgres
-@pytest.mark.parametrize("name", ["tracking:report_status", "tracking:review_evidence", "contributions:answer"])
-def test_a_desk_asks_little_right_after_its_owner_s_change(name, world):
-    form = next(one for one in FORMS[name.split(":")[0]] if one["name"] == name and one["coordination"] == "302>")
-    send(DESK, "coordination", world)
+@pytest.mark.parametrize("app", FORMS if IS_SOAK else ["tracking", "plans", "contributions"])
+def test_a_desk_asks_little_right_after_its_owner_s_change(app, world):
+    counts = {}
+    for form in (one for one in FORMS[app] if one["coordination"] == "302>" and (IS_SOAK or one["name"] in DAILY)):
+        send(DESK, "coordination", world)
+        with transaction.atomic():
+            assert send(form, "coordination", world).status_code == 302
+            counts[form["name"]] = answer(DESK, "coordination", world, "es")[1]
+            transaction.set_rollback(True)
 
-    assert send(form, "coordination", world).status_code == 302
-    assert answer(DESK, "coordination", world, "es")[1] <= DESK_QUERIES
+    assert counts or IS_SOAK
+    assert {name: count for name, count in counts.items() if count > DESK_QUERIES and name not in OVER} == {}

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from tequio.evidence import policies, queries
 from tequio.files import queries as files
+from tequio.kit.cache import cached
 from tequio.kit.duty import Duty
 from tequio.people import queries as people
 from tequio.people.queries import Ability, Officer
@@ -34,7 +35,7 @@ def fill() -> None:
 
 def sharing_duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     """Say of which files with personal data an officer still has to decide who reads them."""
-    waiting = files.undecided(officer)
+    waiting = cached(files.undecided, officer)
     if asked := {file.pk for file in waiting if file.screening.needs_answer}:
         asked &= {one.piece.file_id for one in queries.pieces_to_review(officer)}  # their review asks it
         waiting = [file for file in waiting if file.pk not in asked]

@@ -112,6 +112,11 @@ def unless_empty(rows: QuerySet[M]) -> QuerySet[M]:
     return rows.none() if is_empty(rows.model._meta.app_label) else rows
 
 
+def keep_if_any(rows: QuerySet[M]) -> QuerySet[M]:
+    """Ask first whether there are rows: if not, what is joined to them is never read, nor checked after a change."""
+    return rows if rows.exists() else rows.none()
+
+
 def watch_edits_by_hand() -> None:
     """Let the result that is being made run all its queries again once a minute: such an edit changes no version."""
     if found := dependencies.current.get():

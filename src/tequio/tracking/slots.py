@@ -53,6 +53,7 @@ from tequio.tracking.models import Evidence
 from tequio.tracking.queries import figures, rows
 from tequio.tracking.queries.citing import cite_dataset
 from tequio.tracking.queries.duties import DUTY_SOURCES
+from tequio.tracking.queries.evidence import select_addresses
 from tequio.tracking.queries.findable import findable_evidence
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.lists import public
@@ -203,7 +204,7 @@ def resolve_evidence(urns: Iterable[str]) -> dict[str, Resolved]:
     if not wanted:
         return {}
     seen = public("milestone__commitment__") & Q(state=EvidenceState.ACCEPTED, public_id__in=wanted)
-    pieces = Evidence.objects.filter(seen).select_related("milestone__commitment__plan__jurisdiction")
+    pieces = select_addresses(seen)
     return {
         wanted[one.public_id]: Resolved(
             one.title,

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from tequio.kit.cache import cached
 from tequio.kit.duty import Duty
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.people.vocab import COORDINATION
 from tequio.plans.models import ActionPlan, Commitment
@@ -23,15 +25,19 @@ def writing_duties(actor: Officer, at: datetime) -> list[Duty]:
     if actor.role != COORDINATION:
         drafts = drafts.filter(author__in=institution_and_merged(actor.institution_id))
         return [_draft_duty(one, place.slug) for one in drafts.order_by("-pk")]
+    found = cached(_list_publishing_duties, place, place.day_of(at))
+    return found + [_draft_duty(one, place.slug) for one in drafts.order_by("-pk")]
+
+
+def _list_publishing_duties(place: Jurisdiction, today: date) -> list[Duty]:
     plans = ActionPlan.objects.filter(jurisdiction=place, state=State.DRAFT).order_by("-pk")
-    today = place.day_of(at)
     over = public_reviews().filter(
         Q(commitment__plan__jurisdiction=place, commitment__state=State.DRAFT)
         | Q(plan__jurisdiction=place, plan__state=State.DRAFT),
         closes_on__lt=today,
     )
     reviewed = {one.thing.urn: one for one in reversed(over)}  # the newest of each
-    found = [
+    return [
         Duty(
             uid=f"{urn}#final",
             kind="final",
@@ -46,9 +52,7 @@ def writing_duties(actor: Officer, at: datetime) -> list[Duty]:
             is_awaited=True,
         )
         for urn, one in reviewed.items()
-    ]
-    found += [_draft_duty(one, place.slug) for one in plans]
-    return found + [_draft_duty(one, place.slug) for one in drafts.order_by("-pk")]
+    ] + [_draft_duty(one, place.slug) for one in plans]
 
 
 def _draft_duty(one: ActionPlan | Commitment, place: str) -> Duty:

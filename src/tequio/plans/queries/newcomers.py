@@ -35,7 +35,7 @@ def newcomers_of(*commitments: Commitment) -> Newcomers:
     shares = Share.objects.filter(commitment__in=commitments)
     named = Q(pk__in=parties.values("institution")) | Q(pk__in=shares.values("institution"))
     unlisted = Institution.objects.with_unlisted().filter(named, is_listed=False, merged_into=None)
-    unknown = [name for _key, name in _find_unknown(Q(commitment__in=commitments))]
+    unknown = [one.name for one in _find_unknown(Q(commitment__in=commitments))]
     posts = Post.objects.with_unlisted().filter(pk__in=parties.values("posts"), is_listed=False, merged_into=None)
     return Newcomers(
         list(unlisted.select_related("jurisdiction")),
@@ -50,24 +50,25 @@ def newcomer_duties(actor: Officer, at: datetime) -> list[Duty]:
     if actor.role != COORDINATION:
         return []
     place = actor.office.institution.jurisdiction
-    drafts: dict[int, dict[str, bool]] = defaultdict(dict)
-    for key, name in _find_unknown(Q(commitment__plan__jurisdiction=place, commitment__state=State.DRAFT)):
-        drafts[key][name] = True
+    drafts: dict[Commitment, dict[str, bool]] = defaultdict(dict)
+    for party in _find_unknown(Q(commitment__plan__jurisdiction=place, commitment__state=State.DRAFT)):
+        drafts[party.commitment][party.name] = True
     return [
         Duty(
             uid=f"{one.urn}#names",
             kind=_("Directory"),
             what=_("The directory does not have “%(name)s” yet: add it, or say who it is.")
-            % {"name": "”, “".join(drafts[one.pk])},
+            % {"name": "”, “".join(names)},
             url=reverse("plans:publish_commitment", args=[place.slug, one.public_id]) + "#newcomers",
             about=one.title,
             step=_("Add it to the directory"),
         )
-        for one in (Commitment.objects.filter(pk__in=drafts) if drafts else ())
+        for one, names in drafts.items()
     ]
 
 
-def _find_unknown(where: Q) -> list[tuple[int, str]]:
+def _find_unknown(where: Q) -> list[Party]:
     """Return who answers or joins only in words; whoever is only among the other actors is not asked about."""
     rows = Party.objects.filter(where, institution=None).exclude(section=Section.OTHER).order_by("pk")
-    return [(key, name) for key, name in rows.values_list("commitment", "name") if not names_person(name)]
+    rows = rows.select_related("commitment").only("name", "commitment__public_id", "commitment__title")
+    return [one for one in rows if not names_person(one.name)]

@@ -94,10 +94,12 @@ def resolve_published_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     public = {"state": State.PUBLISHED, "plan__state": State.PUBLISHED}
     if ids := wanted["commitment"]:
         commitments = Commitment.objects.filter(public_id__in=ids, **public).select_related("plan__jurisdiction")
+        commitments = commitments.only("public_id", "title", "plan__jurisdiction")
         found |= {ids[one.public_id]: _describe_thing(one.title, one, one) for one in commitments}
     if ids := wanted["milestone"]:
         below = {f"commitment__{key}": value for key, value in public.items()}
         leaves = Milestone.objects.filter(public_id__in=ids, **below).select_related("commitment__plan__jurisdiction")
+        leaves = leaves.only("public_id", "title", "commitment__public_id", "commitment__plan__jurisdiction")
         found |= {ids[leaf.public_id]: _describe_thing(leaf.short, leaf, leaf.commitment) for leaf in leaves}
     return found
 

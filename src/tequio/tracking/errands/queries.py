@@ -8,6 +8,7 @@ from django.db.models import F, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from tequio.kit.cache import keep_if_any
 from tequio.kit.duty import Duty
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.plans.models import Milestone
@@ -32,13 +33,10 @@ def shares_errand(actor: Officer, errand: Errand) -> bool:
 
 
 def errand_duties(actor: Officer, at: datetime) -> list[Duty]:
-    """Return the tasks that wait for an office's institution; one query."""
+    """Return the tasks that wait for an office's institution."""
     del at
-    found = Errand.objects.filter(
-        public("milestone__commitment__"),
-        institutions__in=institution_and_merged(actor.institution_id),
-        closed_at=None,
-    )
+    own = Errand.objects.filter(institutions__in=institution_and_merged(actor.institution_id), closed_at=None)
+    found = keep_if_any(own).filter(public("milestone__commitment__"))
     rows = found.select_related("milestone__commitment__plan__jurisdiction", "asked_by__institution")
     return [
         Duty(

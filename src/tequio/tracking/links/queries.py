@@ -171,7 +171,10 @@ def link_duties(actor: Officer, at: datetime) -> list[Duty]:
         own = Party.objects.filter(find_answerers().parties, institution__in=bodies, milestone=None, key_action=None)
         which = Q(pk__in=own.values("commitment")) | Q(author__in=bodies)
     rows = list(_read_links(list(_select_public(which).values_list("pk", flat=True))))
-    whole = _select_public(Q()).in_bulk({row[1] for row in rows})  # of hundreds, few may have a link
+    checked = CheckedLink.objects.filter(url__in={row[3].strip() for row in rows})
+    failed = set(checked.filter(outcome__in=(Outcome.FAILED, Outcome.MALFORMED)).values_list("url", flat=True))
+    rows = [row for row in rows if link.slip(row[3]) or row[3].strip() in failed]
+    whole = _select_public(Q()).in_bulk({row[1] for row in rows})
     found = [Link(kind, whole[key], *rest) for kind, key, *rest in rows if key in whole]
     if not found:
         return []

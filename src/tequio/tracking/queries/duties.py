@@ -12,7 +12,7 @@ from django.utils.translation import ngettext
 
 from tequio.evidence.models import Piece
 from tequio.evidence.queries import Waiting, pieces_to_review
-from tequio.kit.cache import cached_in_pages
+from tequio.kit.cache import cached_in_pages, keep_if_any
 from tequio.kit.duty import Duty
 from tequio.people.queries import Officer
 from tequio.people.vocab import COORDINATION
@@ -36,7 +36,7 @@ def duties(actor: Officer, at: datetime) -> list[Duty]:
 def _list_returned(actor: Officer, _at: datetime) -> list[Duty]:
     return [
         mend_piece(piece, piece.milestone.commitment, f"{piece.milestone.get_absolute_url()}#evidence")
-        for piece in returned_to(actor)
+        for piece in keep_if_any(returned_to(actor))
         if piece.milestone.commitment.is_published
     ]
 

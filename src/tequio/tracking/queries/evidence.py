@@ -176,9 +176,15 @@ def files_judged(files: Collection[int], actor: Actor) -> set[int]:
     return judged_files(Evidence.objects.filter(_known_to_actor(actor)), actor, _PLACE, files)
 
 
+def select_addresses(which: Q) -> QuerySet[Evidence]:
+    """Return some pieces with only what names them and leads to them."""
+    above = (f"milestone__{one}" for one in ("public_id", "title", "commitment__public_id"))
+    return Evidence.objects.filter(which).select_related(_PLACE).only("public_id", "title", "file", _PLACE, *above)
+
+
 def milestones_of_files(files: Collection[int]) -> dict[int, Use]:
     """Return which milestone each of some files proves."""
-    found = Evidence.objects.filter(file__in=set(files)).select_related(*_LOADED)
+    found = select_addresses(Q(file__in=set(files)))
     return {one.file_id: Use(one.milestone.title, one.get_absolute_url()) for one in found if one.file_id is not None}
 
 

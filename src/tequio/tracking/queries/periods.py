@@ -218,12 +218,13 @@ def periods_due(institution: int, *, on: date, jurisdiction: int) -> QuerySet[Pe
     if not opened.exists():
         return opened.none()
     mine = Milestone.objects.filter(answering(institution), commitment__state=State.PUBLISHED)
-    found = opened.filter(Exists(mine.filter(commitment__plan=OuterRef("plan")))).order_by("closes_on", "pk")
+    found = opened.filter(Exists(mine.filter(commitment__plan=OuterRef("plan"))))
     sent = PeriodReport.objects.filter(
         Q(institution__in=institution_and_merged(institution)) | Q(institution__ended_on__isnull=False)
     )
-    told = found.filter(pk__in=sent.values("period"))
-    return found.exclude(pk__in=[one.pk for one in told if _is_settled(one, mine, institution, on)])
+    rows = found.annotate(is_told=Exists(sent.filter(period=OuterRef("pk"))))
+    due = [one.pk for one in rows if not (one.is_told and _is_settled(one, mine, institution, on))]
+    return opened.filter(pk__in=due).order_by("closes_on", "pk")
 
 
 def _is_settled(period: Period, mine: QuerySet[Milestone], institution: int, on: date) -> bool:

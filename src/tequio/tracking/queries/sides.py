@@ -11,6 +11,7 @@ from django.utils.translation import ngettext
 
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.cache import cached
 from tequio.kit.duty import Duty
 from tequio.kit.prepared import prepared
 from tequio.people.policies import coordinates
@@ -113,7 +114,11 @@ def _select_periods(plan: int) -> QuerySet[Period]:
 
 
 def period_duties(officer: Officer, at: datetime) -> list[Duty]:
-    """Say which reports an office owes, which periods it must close and which dates it must decide; three queries."""
+    """Say which reports an office owes, which periods it must close and which dates it must decide."""
+    return cached(_list_period_duties, officer, at) + [_decision_duty(one) for one in proposals_to_decide(officer)]
+
+
+def _list_period_duties(officer: Officer, at: datetime) -> list[Duty]:
     today = officer.office.institution.jurisdiction.day_of(at)
     place = officer.jurisdiction_id
     found = [
@@ -130,7 +135,7 @@ def period_duties(officer: Officer, at: datetime) -> list[Duty]:
     ]
     if not coordinates(officer, place):
         return found
-    found += [
+    return found + [
         Duty(
             uid=f"{one.urn}#close",
             kind=CLOSE,
@@ -141,7 +146,6 @@ def period_duties(officer: Officer, at: datetime) -> list[Duty]:
         )
         for one in periods_to_close(place, on=today)
     ]
-    return found + [_decision_duty(one) for one in proposals_to_decide(officer)]
 
 
 def _decision_duty(one: MoveProposal) -> Duty:

@@ -15,6 +15,7 @@ from tequio.evidence.vocab import EvidenceKind
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
+from tequio.kit.cache import keep_if_any
 from tequio.kit.duty import Duty
 from tequio.kit.prepared import prepared
 from tequio.kit.route import address_of
@@ -40,7 +41,7 @@ def list_handover_duties(officer: Officer, _at: datetime) -> list[Duty]:
         .filter(Handover.answered_by([officer.office.institution]))
         .exclude(answer=Answer.DECLINED)
     )
-    return [_describe_duty(one) for one in own if one.pilot.is_running and not one.is_promised]
+    return [_describe_duty(one) for one in keep_if_any(own) if one.pilot.is_running and not one.is_promised]
 
 
 def _describe_duty(one: Handover) -> Duty:

@@ -12,9 +12,9 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from tequio.forum.standards.queries import add_months
-from tequio.kit.cache import cached_each
+from tequio.kit.cache import cached
 from tequio.kit.requirement import MOST_SHOWN, Light, Showing, Standing
-from tequio.people.models import Institution, Tenure
+from tequio.people.models import Institution, Jurisdiction, Tenure
 from tequio.people.vocab import MONITORING, Sector
 from tequio.plans.models import Commitment, Milestone, Share
 from tequio.plans.vocab import State
@@ -41,19 +41,19 @@ class _Ending:
 
 def judge_cycle(cycle: Cycle) -> list[Standing]:
     """Say how a place stands with its monitoring body and with the two assessments of OGP Local."""
-    return cached_each((_judge_monitor, _judge_inception, _judge_endings), cycle)
+    return [cached(_judge_monitor, cycle.place, cycle.today), _judge_inception(cycle), cached(_judge_endings, cycle)]
 
 
-def _judge_monitor(cycle: Cycle) -> Standing:
-    held = Tenure.objects.in_force(on=cycle.today).filter(office__role=MONITORING).values("office__institution")
-    found = Institution.objects.listed().filter(pk__in=held, jurisdiction=cycle.place).order_by("name", "pk")
+def _judge_monitor(place: Jurisdiction, today: date) -> Standing:
+    held = Tenure.objects.in_force(on=today).filter(office__role=MONITORING).values("office__institution")
+    found = Institution.objects.listed().filter(pk__in=held, jurisdiction=place).order_by("name", "pk")
     if not (bodies := list(found.select_related("jurisdiction"))):
         return Standing(vocab.MONITOR, Light.UNMET, _("Nobody holds the office of monitoring body here."))
     if outside := [one for one in bodies if one.sector != Sector.GOVERNMENT]:
         light, says = Light.MET, _("The office of monitoring body is held outside the government.")
     else:
         light, says = Light.UNMET, _("The office of monitoring body is held within the government.")
-    shown = [Showing(one.name, one.get_absolute_url(), cycle.today) for one in outside or bodies]
+    shown = [Showing(one.name, one.get_absolute_url(), today) for one in outside or bodies]
     return Standing(vocab.MONITOR, light, says, shown[:MOST_SHOWN])
 
 
@@ -76,7 +76,7 @@ def _list_endings(cycle: Cycle) -> list[_Ending]:
     shared = Share.objects.filter(commitment=OuterRef("pk"))  # its parties may keep it without finishing every step
     promised = promised.filter(~Exists(unfinished) | Exists(shared))
     verdicts = verdicts_of(promised, at=datetime.combine(cycle.today, time(12), ZoneInfo(cycle.place.time_zone)))
-    said = Assessment.objects.filter(commitment__plan=cycle.plan, track=Track.SOCIETY, office__role=MONITORING)
+    said = Assessment.objects.filter(commitment__in=list(verdicts), track=Track.SOCIETY, office__role=MONITORING)
     days = defaultdict(list)
     for key, at in said.values_list("commitment", "at"):
         days[key].append(cycle.place.day_of(at))

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time
-from functools import partial
+from functools import cached_property, partial
+from itertools import chain
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -44,8 +45,8 @@ from tequio.web.templatetags.tequio import day
 
 _EACH = 3  # the newest of each kind that may be shown
 _OF_STEP = "milestone__commitment__plan__jurisdiction"
-# The days on which something was published, and the newest of each kind.
-_Published = tuple[list[date], list[Showing]]
+# Rows, and how one is shown with its day.
+_Kind = tuple[QuerySet[Any], Callable[[Any, date], Showing]]
 
 
 @dataclass(frozen=True)
@@ -58,18 +59,34 @@ class _Shelf:
     part: str = ""
 
 
+@dataclass
+class _LazyProofs(Sequence[Showing]):
+    """Proofs that are read when somebody looks at them: a desk does not."""
+
+    read: Callable[[], Sequence[Showing]]
+
+    @cached_property
+    def _rows(self) -> Sequence[Showing]:
+        return self.read()
+
+    def __getitem__(self, key: Any) -> Any:
+        return self._rows[key]
+
+    def __len__(self) -> int:
+        return len(self._rows)
+
+
 def judge_cycle(cycle: Cycle) -> list[Standing]:
     """Say how a place stands with 2.1, 2.2 and the news of its website."""
-    found = cached_each((_read_reviews, _read_reports, _read_documents), cycle.place, cycle.today)
-    days, newest = list({on for days, _shown in found for on in days}), (one for _days, shown in found for one in shown)
-    shown = sorted(dict.fromkeys(newest), key=lambda one: one.on, reverse=True)[:MOST_SHOWN]
+    days = list({*chain(*cached_each((_date_work, _date_documents), cycle.place, cycle.today))})
+    shown = _LazyProofs(partial(_show_newest, cycle.place, cycle.today))
     kept, told = (judge_days(days, asked, cycle.today) for asked in (vocab.REPOSITORY, vocab.UPDATED))
     last = _("It was last updated on %(day)s.") % {"day": day(max(days))} if days else _("Nothing is published yet.")
     count = _("Days with an update in the last twelve months: %(n)s.") % {"n": kept.count}
     return [
         _judge_website(cycle),
         Standing(vocab.REPOSITORY, kept.light, f"{last} {count}", shown, kept.due),
-        Standing(vocab.UPDATED, told.light, last, shown[:3], told.due),
+        Standing(vocab.UPDATED, told.light, last, _LazyProofs(partial(shown.__getitem__, slice(3))), told.due),
     ]
 
 
@@ -80,35 +97,50 @@ def _judge_website(cycle: Cycle) -> Standing:
     return Standing(vocab.WEBSITE, Light.UNMET, _("No plan and no draft of one is public on this site."))
 
 
-def _read_documents(place: Jurisdiction, today: date) -> _Published:
+def _show_newest(place: Jurisdiction, today: date) -> list[Showing]:
+    found = chain(*cached_each((_show_work, _show_documents), place, today))
+    return sorted(dict.fromkeys(found), key=lambda one: one.on, reverse=True)[:MOST_SHOWN]
+
+
+def _date_documents(place: Jurisdiction, today: date) -> list[date]:
+    first, *others = (rows.order_by().values_list("day", flat=True) for rows, _show in _select_documents(place, today))
+    return list(first.union(*others))
+
+
+def _show_documents(place: Jurisdiction, today: date) -> list[Showing]:
+    found = _select_documents(place, today)
+    return [show(row, row.day) for rows, show in found for row in rows.order_by("-day", "-pk")[:_EACH]]
+
+
+def _select_documents(place: Jurisdiction, today: date) -> list[_Kind]:
     off = list_off(place.unused_parts)
     shelves = [one for one in _list_documents(place) if not one.part or not (one.part in off or is_empty(one.part))]
-    dated = [one.rows.annotate(day=one.dated).filter(day__lte=today) for one in shelves]
-    first, *others = (rows.order_by().values_list("day", flat=True) for rows in dated)
-    return list(first.union(*others)), [
-        one.show(row, row.day)
-        for one, rows in zip(shelves, dated, strict=True)
-        for row in rows.order_by("-day", "-pk")[:_EACH]
-    ]
+    return [(one.rows.annotate(day=one.dated).filter(day__lte=today), one.show) for one in shelves]
 
 
-def _read_reviews(place: Jurisdiction, today: date) -> _Published:
-    pieces = Evidence.objects.filter(accepted_and_public("milestone__commitment__"), **{_OF_STEP: place})
-    reviews = Review.objects.filter(evidence__in=pieces, decision=ReviewDecision.ACCEPTED)
-    return _read_many(place, today, reviews.select_related(f"evidence__{_OF_STEP}", "evidence__file"), _show_piece)
-
-
-def _read_reports(place: Jurisdiction, today: date) -> _Published:
-    changes = StatusChange.objects.filter(public("milestone__commitment__"), jurisdiction=place, cause=Cause.REPORT)
-    return _read_many(place, today, changes.select_related(_OF_STEP), _show_progress)
-
-
-def _read_many(place: Jurisdiction, today: date, rows: QuerySet[Any], show: Callable[..., Showing]) -> _Published:
+def _date_work(place: Jurisdiction, today: date) -> list[date]:
     """Find the local days by the first and last instant of each day in UTC: SQLite asks Python for a row's own."""
-    rows = rows.filter(at__lte=datetime.combine(today, time.max, ZoneInfo(place.time_zone))).order_by()
-    newest = [show(row, place.day_of(row.at)) for row in rows.order_by("-at", "-pk")[:_EACH]]
-    spans = rows.values(day=Cast("at", DateField())).annotate(first=Min("at"), last=Max("at")) if newest else []
-    return [place.day_of(span[end]) for span in spans for end in ("first", "last")], newest
+    first, second = (
+        rows.values(day=Cast("at", DateField())).annotate(first=Min("at"), last=Max("at")).values_list("first", "last")
+        for rows, _show in _select_work(place, today)
+    )
+    return [place.day_of(at) for at in chain(*first.union(second, all=True))]
+
+
+def _show_work(place: Jurisdiction, today: date) -> list[Showing]:
+    found = _select_work(place, today)
+    return [show(row, place.day_of(row.at)) for rows, show in found for row in rows.order_by("-at", "-pk")[:_EACH]]
+
+
+def _select_work(place: Jurisdiction, today: date) -> list[_Kind]:
+    until = Q(at__lte=datetime.combine(today, time.max, ZoneInfo(place.time_zone)))
+    pieces = Evidence.objects.filter(accepted_and_public("milestone__commitment__"), **{_OF_STEP: place})
+    reviews = Review.objects.filter(until, evidence__in=pieces, decision=ReviewDecision.ACCEPTED).order_by()
+    changes = StatusChange.objects.filter(until, public("milestone__commitment__"), jurisdiction=place).order_by()
+    return [
+        (reviews.select_related(f"evidence__{_OF_STEP}", "evidence__file"), _show_piece),
+        (changes.filter(cause=Cause.REPORT).select_related(_OF_STEP), _show_progress),
+    ]
 
 
 def _list_documents(place: Jurisdiction) -> Iterator[_Shelf]:

@@ -7,7 +7,7 @@ from datetime import datetime
 from django.utils.translation import gettext as _
 
 from tequio.contributions.models import Contribution
-from tequio.kit.cache import is_empty
+from tequio.kit.cache import is_empty, keep_if_any
 from tequio.kit.duty import Duty
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.plans.vocab import State
@@ -22,11 +22,9 @@ def format_duties(actor: Officer, at: datetime) -> list[Duty]:
     """Return the formats that an office has to fill, those it may still observe, and the evidence that came back."""
     if is_empty("questionnaires"):  # each format is one
         return []
-    owed = FilledFormat.objects.filter(
-        institution__in=institution_and_merged(actor.institution_id),
-        response__state=ResponseState.DRAFT,
-        commitment__state=State.PUBLISHED,
-    ).select_related("commitment__plan__jurisdiction", "response")
+    own = FilledFormat.objects.filter(institution__in=institution_and_merged(actor.institution_id))
+    drafts = keep_if_any(own.filter(response__state=ResponseState.DRAFT))
+    owed = drafts.filter(commitment__state=State.PUBLISHED).select_related("commitment__plan__jurisdiction", "response")
     found = [
         Duty(
             uid=f"{one.urn}#fill",
@@ -44,8 +42,8 @@ def format_duties(actor: Officer, at: datetime) -> list[Duty]:
         invited__in=institution_and_merged(actor.institution_id),
         format__state=FormatState.PROPOSED,
         closes_on__gte=today,
-    ).select_related("format__plan__jurisdiction", "format__questionnaire")
-    listed = list(windows.distinct())
+    )
+    listed = list(keep_if_any(windows).select_related("format__plan__jurisdiction", "format__questionnaire").distinct())
     said = Contribution.objects.filter(
         office__institution=actor.institution_id, thread__thing__in=[one.format.urn for one in listed]
     )

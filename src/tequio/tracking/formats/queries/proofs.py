@@ -15,7 +15,7 @@ from tequio.evidence.vocab import EvidenceState
 from tequio.files.queries import Use
 from tequio.kit import urn
 from tequio.kit.actor import Actor
-from tequio.kit.cache import is_empty
+from tequio.kit.cache import is_empty, keep_if_any
 from tequio.people.models import Office, User
 from tequio.people.queries import Officer
 from tequio.questionnaires import queries as questionnaires
@@ -171,8 +171,8 @@ def find_unmended(institution: int) -> QuerySet[FormatEvidence]:
         submitted_at__gte=OuterRef("reviewed_at"),
         pk__gt=OuterRef("pk"),
     )
-    back = FormatEvidence.objects.filter(~Exists(since), state=EvidenceState.RETURNED)
-    own = back.filter(public("filled__commitment__"), match_holder(institution))
+    back = FormatEvidence.objects.filter(~Exists(since), match_holder(institution), state=EvidenceState.RETURNED)
+    own = keep_if_any(back).filter(public("filled__commitment__"))
     return own.select_related(*_LOADED).order_by("-submitted_at", "-pk")
 
 
