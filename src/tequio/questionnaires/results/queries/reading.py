@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from functools import partial
 
-from django.db.models import Count, Max, Q, QuerySet
+from django.db.models import Count, Max, Min, Q, QuerySet
 
 from tequio.kit.actor import Actor, System
 from tequio.kit.suppression import count_in_steps, round_count
@@ -140,8 +140,11 @@ def _count_all(snapshot: Snapshot) -> Counts:
     asked = snapshot.questionnaire
     standing, before = standing_responses(asked), _up_to(snapshot.through_at, snapshot.through_key)
     held = snapshot.shown.get("responses", 0) - snapshot.erased.get("responses", 0)
-    if snapshot.shown and snapshot.revision == snapshot.shown_revision and standing.filter(before).count() == held:
-        return add_counts(snapshot.shown, count_responses(asked, standing.exclude(before)))
+    if snapshot.shown and snapshot.revision == snapshot.shown_revision:
+        found = standing.aggregate(before=Count("pk", filter=before), next=Min("pk", filter=~before))
+        if found["before"] == held:  # from the next one's key on, an index finds the rest
+            later = standing.exclude(before).filter(pk__gte=found["next"]) if found["next"] else standing.filter(pk=0)
+            return add_counts(snapshot.shown, count_responses(asked, later))
     return add_counts(snapshot.erased, count_responses(asked, standing))
 
 
