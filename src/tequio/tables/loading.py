@@ -14,6 +14,7 @@ import csv
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from math import ceil
 from pathlib import Path
 from typing import TextIO
 
@@ -273,10 +274,13 @@ def _load_rows(
         # With both in its line break, the writer quotes cells that hold either.
         single = fit.write_runs(rows, file) if isinstance(rows, Runs) else rows
         csv.writer(file, lineterminator="\r\n").writerows(fit.fit_rows(single))
-    scan = _read_csv(clean, columns, ends="\r\n", longest=fit.longest)
-    connection.execute(f"CREATE TABLE data AS SELECT * FROM {scan}")
+    for is_parallel in (True, False):  # a thread may take a line break inside a cell for the start of its first row
+        scan = _read_csv(clean, columns, ends="\r\n", longest=fit.longest, is_parallel=is_parallel)
+        connection.execute(f"CREATE OR REPLACE TABLE data AS SELECT * FROM {scan}")
+        if (read := _count_rows(connection)) == fit.kept:
+            break
     clean.unlink()
-    if (read := _count_rows(connection)) != fit.kept:
+    if read != fit.kept:
         raise RuntimeError(f"{fit.kept} rows were written and {read} were read")
     return _Read(Loaded(connection, columns, fit.kept, fit.first or 1, fit.gaps), fit.blank, fit.aside, fit.short)
 
@@ -333,18 +337,26 @@ class _Fit:
 
 
 def _read_csv(
-    path: Path, columns: Sequence[str], *, ends: str, delimiter: str = ",", skip: int = 0, longest: int = 0
+    path: Path,
+    columns: Sequence[str],
+    *,
+    ends: str,
+    delimiter: str = ",",
+    skip: int = 0,
+    longest: int = 0,
+    is_parallel: bool = True,
 ) -> str:
     typed = ", ".join(f"{engine.quote_text(one)}: 'VARCHAR'" for one in columns)
-    line = max(_LINE, 8 * longest + 8 * len(columns))  # four bytes a letter, and each may be a quote
-    piece = max(2 * line, min(_PIECE, path.stat().st_size // 4))
+    line = max(_LINE, 16 * ceil((longest + len(columns)) / 2))  # four bytes a letter, and each may be a quote
+    # Threads share a buffer by lines or by sixteenths. If a few bytes are left over, DuckDB loses a row there.
+    piece = line * max(2, min(_PIECE, path.stat().st_size // 4) // line)
     # Left to itself, it takes a line break inside the first cells for the one between the rows.
     new_line = ends.replace("\r", "\\r").replace("\n", "\\n")
     return (
         f"read_csv({engine.quote_text(str(path))}, auto_detect=false, header=false, skip={skip}, "
         f"delim={engine.quote_text(delimiter)}, quote='\"', escape='\"', new_line='{new_line}', columns={{{typed}}}, "
         f"encoding='utf-8', store_rejects=true, rejects_limit={_MOST_ASIDE + 1}, max_line_size={line}, "
-        f"buffer_size={piece})"
+        f"buffer_size={piece}, parallel={is_parallel})"
     )
 
 

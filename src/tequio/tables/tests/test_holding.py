@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from random import Random
 
 import duckdb
 import pytest
@@ -18,9 +19,20 @@ from tequio.tables.rules.checking import check
 from tequio.tables.rules.local import Local
 from tequio.tables.rules.rule import Listed, Readable, Rule
 from tequio.tables.store.publishing import publish
-from tequio.tables.tests import planted
+from tequio.tables.tests import planted, reading_text
 
 WHERE = "SELECT path IS NOT NULL FROM duckdb_databases() WHERE database_name = current_database()"
+
+
+@pytest.mark.parametrize("inside", [" ", "\n", "\r\n"])
+def test_no_row_is_lost_or_added_between_two_pieces_of_a_file(inside: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(loading, "_LINE", 320)
+    dice = Random(5)
+    for count in range(200, 800, 50):
+        rows = [(str(row), f"obra{inside}{row},{'a' * dice.randint(1, 20)}") for row in range(count)]
+        text = "folio,tema\n" + "".join(f'{key},"{words}"\n' for key, words in rows)
+
+        assert reading_text.read(text.encode()).rows == rows
 
 
 @pytest.mark.slow
