@@ -30,13 +30,23 @@ IN_THE_CHECK = ("tracking:report_status", "plans:withdraw_commitment", "contribu
 DESK = next(row for row in ROWS if row["name"] == "portal:desk")
 DESK_QUERIES = 40
 DAILY = (
-    *("tracking:report_status", "tracking:review_evidence", "tracking:milestone_dates", "tracking:decide_move"),
-    *("plans:remove_node", "plans:publish_commitment", "plans:publish_plan", "contributions:answer"),
+    "tracking:report_status",
+    "tracking:review_evidence",
+    "tracking:milestone_dates",
+    "tracking:decide_move",
+    "plans:remove_node",
+    "plans:publish_commitment",
+    "plans:publish_plan",
+    "contributions:answer",
 )
 # After these the desk misses its bound (docs/scaling.md): most sources of duties read what they change.
 OVER = (
-    *("people:choose_parts", "people:state_line", "people:set_term_day"),
-    *("portal:launch_rules", "portal:membership", "plans:withdraw_commitment"),
+    "people:choose_parts",
+    "people:state_line",
+    "people:set_term_day",
+    "portal:launch_rules",
+    "portal:membership",
+    "plans:withdraw_commitment",
 )
 
 

@@ -33,7 +33,7 @@ def list_duties(officer: people.Officer, at: datetime) -> list[Duty]:
             about=_("Requirement %(code)s") % {"code": asked.code},
             step=_("See what counts"),
         )
-        for one in queries.list_standings(place, today)
+        for one in queries.judge_requirements(place, today)
         for asked in [one.requirement]
         if one.due and (one.due - today).days <= WARNING_DAYS
     ]

@@ -106,6 +106,11 @@ class Board:
 
 def list_standings(place: Jurisdiction, today: date) -> list[Standing]:
     """Return what all rooms say, by the numbers of the requirements; those of OGP Local last, and not of a country."""
+    return [replace(one, evidence=list(one.evidence)) for one in judge_requirements(place, today)]
+
+
+def judge_requirements(place: Jurisdiction, today: date) -> list[Standing]:
+    """Return the same, but leave unread the proofs that no verdict needs."""
     if not place.follows_ogp:
         return []
     off, elsewhere = (

@@ -24,7 +24,7 @@ from tequio.forum.standards.queries import judge_days, show_gathering
 from tequio.gatherings.events import GatheringReported
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import State as GatheringState
-from tequio.kit.cache import cached_each, is_empty, unless_empty
+from tequio.kit.cache import cached_each, is_empty
 from tequio.kit.part import list_off
 from tequio.kit.requirement import MOST_SHOWN, Light, Showing, Standing
 from tequio.people.models import Jurisdiction
@@ -159,9 +159,9 @@ def _list_documents(place: Jurisdiction) -> Iterator[_Shelf]:
     yield _Shelf(reported.select_related("jurisdiction"), by(Subquery(told)), show_gathering, "gatherings")
     calls = Consultation.objects.only_public().filter(jurisdiction=place).select_related("jurisdiction")
     yield _Shelf(calls, F("concluded_on"), _show_results, "consultations")
-    by_urn = {one.urn: one for one in unless_empty(calls)}
-    called = record.of_types(CallPublished.name, tenant=place.urn).filter(subject__in=by_urn)
-    yield _Shelf(called, by("at"), lambda entry, on: replace(show_call(by_urn[entry.subject]), on=on), "consultations")
+    its_urn = Concat(Value(record.urn("consultation", "")), OuterRef("public_id"))
+    called = record.of_types(CallPublished.name, tenant=place.urn).filter(subject=its_urn).values("at")[:1]
+    yield _Shelf(calls, by(Subquery(called)), lambda call, on: replace(show_call(call), on=on), "consultations")
     editions = Edition.objects.filter(report__in=published_reports().filter(jurisdiction=place)).defer("text")
     yield _Shelf(editions.select_related("report__jurisdiction"), F("issued_on"), _show_edition, PART_CODE)
 
