@@ -231,6 +231,7 @@ class _Loop:
         self.interrupt_at = math.inf
         self.threads: dict[str, threading.Thread] = {}
         self.next_upkeep = 0.0
+        self.job_ended = threading.Event()  # in another thread: something may follow from it
         self.is_alone = False  # without a database
 
     def run(self) -> None:
@@ -241,11 +242,13 @@ class _Loop:
         heart.start()
         log.info("worker %s is ready", self.worker)
         while not self.stopping:
-            busy = self.round()
+            self.job_ended.clear()
+            if busy := self.round():
+                heart.woken.set()
             if self.parent is not None and os.getppid() != self.parent:
                 self.stop()
             if not busy and not self.stopping:
-                time.sleep(ROUND)
+                self.job_ended.wait(ROUND)
         with heart.starting:
             begun = [one for one in self.threads.values() if one.is_alive()]
         for thread in begun:
@@ -280,6 +283,7 @@ class _Loop:
             try:
                 while not self.stopping and (task := _claim(self.worker, Q(queue_name=queue))):
                     _attempt(task)
+                    self.job_ended.set()
                     close_old_connections()
             except DatabaseError as error:
                 log.info("the queue %s waits for the database: %s", queue, error)
@@ -303,11 +307,12 @@ class _Heart(threading.Thread):
         super().__init__(name="heart", daemon=True)
         self.loop = loop
         self.starting = threading.Lock()
-        self.stopped = threading.Event()
+        self.stopped, self.woken = threading.Event(), threading.Event()
 
     def run(self) -> None:
         started, next_beat = now(), 0.0
         while not self.stopped.is_set():
+            self.woken.clear()
             try:
                 if time.monotonic() >= next_beat:
                     next_beat = time.monotonic() + BEAT.total_seconds()
@@ -318,7 +323,7 @@ class _Heart(threading.Thread):
             except (Error, RuntimeError) as error:  # no database, or no room for a thread
                 log.debug("a beat or a look at the queues was missed: %s", error)
                 connection.close()
-            self.stopped.wait(ROUND)
+            self.woken.wait(ROUND)
         connection.close()
 
     def start_queues(self) -> None:
@@ -330,6 +335,7 @@ class _Heart(threading.Thread):
 
     def stop(self) -> None:
         self.stopped.set()
+        self.woken.set()
         self.join(timeout=BEAT.total_seconds())
 
 
