@@ -35,7 +35,8 @@ from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
 _SPACES = "CASE WHEN {0} >= '!' AND {0} < '\u00a0' THEN false ELSE {0} IS NULL OR trim({0}) = '' END"  # trim is slow
 _LINE = 2_000_000  # bytes of a line that DuckDB reads by itself
-_PIECE = 16_000_000  # bytes of a buffer. A thread reads a quarter, and copies its rows again if they fill no group
+_PIECE = 16_000_000  # bytes of a buffer, at most
+_PIECE_ROWS = 50_000  # a thread reads a quarter of them, and copies these again if they fill no group
 
 
 @dataclass
@@ -348,8 +349,10 @@ def _read_csv(
 ) -> str:
     typed = ", ".join(f"{engine.quote_text(one)}: 'VARCHAR'" for one in columns)
     line = max(_LINE, 16 * ceil((longest + len(columns)) / 2))  # four bytes a letter, and each may be a quote
+    with path.open("rb") as file:
+        enough = _PIECE_ROWS * len(start := file.read(1 << 16)) // (start.count(ends[-1:].encode()) + 1)
     # Threads share a buffer by lines or by sixteenths. If a few bytes are left over, DuckDB loses a row there.
-    piece = line * max(2, min(_PIECE, path.stat().st_size // 4) // line)
+    piece = line * max(2, min(_PIECE, enough, path.stat().st_size // 4) // line)
     # Left to itself, it takes a line break inside the first cells for the one between the rows.
     new_line = ends.replace("\r", "\\r").replace("\n", "\\n")
     return (

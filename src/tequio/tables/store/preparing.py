@@ -7,6 +7,7 @@ cells, though none of a column that is suspected of personal data and not to be 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -18,7 +19,7 @@ import duckdb
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import checked, engine, quality
 from tequio.tables.finding import Finding, Severity
-from tequio.tables.limits import SPARING, Limits, Unreadable
+from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.masking import drop_text
 from tequio.tables.personal import findings as personal
 from tequio.tables.personal.decisions import Decisions, Do
@@ -34,6 +35,7 @@ from tequio.tables.store.screening import Screened
 from tequio.tables.store.summary import summarise_columns
 
 _FEW_CELLS = 20_000
+_SORTING = Limits(held=96_000_000)  # with less, sorting long texts fails, and begins again with all that is allowed
 _PREVIEW, _EXAMPLES, _LONGEST = 6, 5, 120  # rows; changed cells of a column; letters of a cell
 
 
@@ -92,7 +94,7 @@ def prepare_version(
     before: Path | None = None,
     asked: Asked = USUAL,
     tell: Callable[[str], object] = str,
-    limits: Limits = SPARING,
+    limits: Limits = _SORTING,
 ) -> Prepared:
     """Make a version of a file; `before` is the database of the last one. Raises Unreadable, also for personal data.
 
@@ -122,14 +124,16 @@ def prepare_version(
             repeated = find_repeated_key(opened, [one["name"] for one in columns])
             version = replace(version, findings=(*version.findings, *repeated))
         preview = [list(map(_cell_text, row)) for row in opened.execute(f"FROM data LIMIT {_PREVIEW}").fetchall()]
-        hashes = _finish_files(version, opened, into)
+        as_csv(opened, into / "version.csv", has_t=True)
     key = list(asked.key) or [one["name"] for one in columns if one["role"] == KEY]
     tell("comparing")
-    changes, examples = compare_versions(before, version.database, key) if before else ({}, [])
+    with ThreadPoolExecutor(1) as beside:
+        hashes = beside.submit(_finish_files, version, into)
+        changes, examples = compare_versions(before, version.database, key) if before else ({}, [])
     report |= _tell_findings(findings, screened, version.findings)
     report |= {"preview": preview, "changes": changes, "changed": examples}
     told = _tell_quality(screened, version, decided, len(held.table.columns))
-    return Prepared(into, version.id, source, version.rows, hashes, columns, told, changes, report)
+    return Prepared(into, version.id, source, version.rows, hashes.result(), columns, told, changes, report)
 
 
 def list_sheets(file: Path) -> dict[str, int]:
@@ -197,9 +201,8 @@ def _open_version(version: Version, held: checked.Held, stack: ExitStack) -> duc
     return opened.execute(f"ATTACH {engine.quote_text(str(database))} AS finished (READ_ONLY); USE finished")
 
 
-def _finish_files(version: Version, opened: engine.Readable, into: Path) -> dict[str, str]:
-    """Write the CSV of a version; return the hashes of its files."""
-    as_csv(opened, into / "version.csv", has_t=True)
+def _finish_files(version: Version, into: Path) -> dict[str, str]:
+    """Give the CSV of a version its name; return the hashes of its files."""
     files.place_file(into / "version.csv", into / f"{version.id}.csv")
     hashes = {one: files.hash_file(into / f"{version.id}.{one}") for one in ("csv", "rows.parquet", "cells.parquet")}
     return {"parquet": version.id, **hashes}
