@@ -21,7 +21,6 @@ from tequio.tables.limits import Limits
 
 _GROWTH = 2.5  # bytes in memory for each of a file of short cells
 _GROUP = 8_192  # rows: many groups of long texts fit in what is held, and each thread finds some to work on
-_SHARED = 4_000_000  # bytes of a file from which a second thread is worth having
 _BEGUN = 0.04  # seconds after which a statement has chosen its threads
 _LACK = (duckdb.OutOfMemoryException, duckdb.TransactionException)  # of memory; the second, at a commit
 _COLUMN = 400_000  # bytes that a statement over all columns needs for each
@@ -30,13 +29,11 @@ _COLUMN = 400_000  # bytes that a statement over all columns needs for each
 @contextmanager
 def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Iterator[duckdb.DuckDBPyConnection]:
     """Open an empty database for a file of so many bytes and columns, for as long as the block lasts."""
-    rows = min(_GROUP, engine.group_rows(width))
     if limits.held is None or size * _GROWTH <= limits.held:
         with engine.open_database(scratch=scratch, limits=limits, width=width) as connection:
-            if limits.held is not None and size > _SHARED:
-                connection.execute(f"ATTACH ':memory:' AS held (ROW_GROUP_SIZE {rows}); USE held; DETACH memory")
             yield connection
         return
+    rows = min(_GROUP, engine.group_rows(width))
     scratch.mkdir(parents=True, exist_ok=True)
     with (
         TemporaryDirectory(dir=scratch) as folder,
