@@ -46,6 +46,13 @@ def take_turn(diary: str, turn: int) -> None:
     write(diary, str(turn))
 
 
+@job()
+def pass_on(diary: str, queues: list[str]) -> None:
+    write(diary, "passed")
+    if queues:
+        pass_on.using(queue_name=queues[0]).enqueue(diary=diary, queues=queues[1:])
+
+
 def write(diary: str, word: str) -> None:
     with open(diary, "a") as page:
         page.write(word + "\n")
@@ -100,6 +107,17 @@ print(list(queries.Row.objects.exclude(status="SUCCESSFUL").values_list("queue_n
             0,
         )
     assert words(diary) == ["began"] * 5 + ["ended"] * 4
+
+
+@pytest.mark.one_database
+def test_what_follows_from_a_job_waits_for_no_look_at_the_queues(installation: Installation, tmp_path: Path) -> None:
+    diary = tmp_path / "diary"
+    enqueue(installation, f"pass_on.enqueue(diary={str(diary)!r}, queues=['checks', 'default', 'mail'])")
+    with installation.start("from tequio.jobs import worker; worker.ROUND = 3600; worker.run()") as worker:
+        until(lambda: len(words(diary)) == 4)
+        worker.kill()
+
+    assert words(diary) == ["passed"] * 4
 
 
 def test_a_kill_in_the_middle_of_a_task_loses_nothing(installation: Installation, tmp_path: Path) -> None:
