@@ -20,7 +20,8 @@ from tequio.tables import engine
 from tequio.tables.limits import Limits
 
 _GROWTH = 2.5  # bytes in memory for each of a file of short cells
-_GROUP = 8_192  # rows: many groups of long texts fit in what is held, and each thread finds some to work on
+# Rows of a group: each thread finds some groups to work on, and many of long texts fit in what is held.
+_GROUP_IN_MEMORY, _GROUP_ON_DISK = 4_096, 8_192
 _BEGUN = 0.04  # seconds after which a statement has chosen its threads
 _LACK = (duckdb.OutOfMemoryException, duckdb.TransactionException)  # of memory; the second, at a commit
 _COLUMN = 400_000  # bytes that a statement over all columns needs for each
@@ -29,11 +30,12 @@ _COLUMN = 400_000  # bytes that a statement over all columns needs for each
 @contextmanager
 def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Iterator[duckdb.DuckDBPyConnection]:
     """Open an empty database for a file of so many bytes and columns, for as long as the block lasts."""
-    if limits.held is None or size * _GROWTH <= limits.held:
+    if limits.held is None:
         with engine.open_database(scratch=scratch, limits=limits, width=width) as connection:
             yield connection
         return
-    rows = min(_GROUP, engine.group_rows(width))
+    fits = size * _GROWTH <= limits.held
+    rows = min(_GROUP_IN_MEMORY if fits else _GROUP_ON_DISK, engine.group_rows(width))
     scratch.mkdir(parents=True, exist_ok=True)
     with (
         TemporaryDirectory(dir=scratch) as folder,
@@ -43,12 +45,18 @@ def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Itera
         connection.execute(
             # A checkpoint would close the gaps of deleted rows, and `rowid` tells where a row stood in its file.
             "SET checkpoint_threshold = '1000TB'; PRAGMA disable_checkpoint_on_shutdown; "
+            f"ATTACH {path} AS held (RECOVERY_MODE no_wal_writes, ROW_GROUP_SIZE {rows}); "
+            "USE held; DETACH memory"  # cursors begin in the first database that there is
+        )
+        if fits:  # no row goes to the file: it is there because without one DuckDB ignores ROW_GROUP_SIZE
+            connection.execute("SET enable_optimistic_write = false")
+            yield connection
+            return
+        connection.execute(
             # Nothing is packed, and each group of rows is written as soon as it is full.
             "SET force_compression = 'uncompressed'; SET write_buffer_row_group_count = 1; "
             # Blocks come and go all the time: those of a pool need not be asked of the system again.
-            f"SET block_allocator_memory = '{min(limits.held, limits.memory) // 2}B'; "
-            f"ATTACH {path} AS held (RECOVERY_MODE no_wal_writes, ROW_GROUP_SIZE {rows}); "
-            "USE held; DETACH memory"  # cursors begin in the first database that there is
+            f"SET block_allocator_memory = '{min(limits.held, limits.memory) // 2}B'"
         )
         yield spare_memory(connection, width=width, limits=limits)
 

@@ -105,8 +105,9 @@ def _scan(path: Path) -> str:
 @contextmanager
 def attach_database(connection: duckdb.DuckDBPyConnection, path: Path, *, width: int = 1) -> Iterator[None]:
     """Write a database, called `published` as long as the block lasts."""
+    connection.execute("RESET force_compression; RESET enable_optimistic_write")  # as holding.py may have set them
     # Long texts as zstd, the others by dictionary: trying fsst on all of them takes longer than all else.
-    connection.execute("RESET force_compression; SET disabled_compression_methods = 'fsst,dict_fsst'")
+    connection.execute("SET disabled_compression_methods = 'fsst,dict_fsst'")
     connection.execute(f"SET zstd_min_string_length = {_LONG}")
     shape = f"BLOCK_SIZE {engine.block_bytes(width)}, ROW_GROUP_SIZE {min(GROUP, engine.group_rows(width))}"
     # Later formats know no dictionary but that of fsst, and would leave short texts as they are: slow to group by.

@@ -41,20 +41,20 @@ def test_a_table_on_disk_gives_the_same_findings_and_the_same_version(tmp_path: 
     rows[10], rows[20] = ",,", "1,2,3,4"
     (tmp_path / "x.csv").write_text("\n".join(["folio,tema,monto", *rows, "Total,,17000"]))
     told = {}
-    for limits in (DEFAULT, Limits(held=10_000)):
+    for limits in (DEFAULT, SPARING, Limits(held=10_000)):
         with loading.load_table(
             open_table(tmp_path / "x.csv", scratch=tmp_path), scratch=tmp_path, limits=limits
         ) as table:
-            ((is_on_disk,),) = table.connection.cursor().execute(WHERE).fetchall()
+            assert table.connection.cursor().execute(WHERE).fetchall() == [(limits is not DEFAULT,)]
             found = assess(table, is_personal=False)
-            version = publish(table, found, tmp_path / str(is_on_disk), source="0" * 64)
+            version = publish(table, found, tmp_path / str(limits.held), source="0" * 64)
         with duckdb.connect(version.database, read_only=True) as published:
             packed = published.execute("SELECT DISTINCT compression FROM pragma_storage_info('data') ORDER BY 1")
             ways = packed.fetchall()
-            told[is_on_disk] = (version.id, found.findings, published.execute("FROM data").fetchall(), ways)
+            told[limits.held] = (version.id, found.findings, published.execute("FROM data").fetchall(), ways)
 
-    assert told[True] == told[False]
-    assert len(told[True][2]) == version.rows > 390
+    assert told[10_000] == told[SPARING.held] == told[None]
+    assert len(told[None][2]) == version.rows > 390
     assert not list(tmp_path.rglob("held.duckdb*"))
 
 
@@ -67,6 +67,14 @@ def test_rows_keep_their_numbers_when_others_are_deleted(tmp_path: Path, size: i
         connection.execute("CREATE TABLE more AS SELECT hash(range) FROM range(3_000_000)")
 
         assert connection.execute("SELECT count(*), bool_and(rowid = n) FROM data").fetchall() == [(90_000, True)]
+
+
+def test_a_table_that_fits_has_groups_for_all_threads_and_is_not_written(tmp_path: Path) -> None:
+    with hold_table(size=10**7, width=1, scratch=tmp_path, limits=SPARING) as connection:
+        fill_table(connection, "CREATE TABLE data AS SELECT range::VARCHAR AS n FROM range(50_000)")
+        asked = "SELECT count(DISTINCT row_group_id) > 10, bool_or(persistent) FROM pragma_storage_info('data')"
+
+        assert connection.execute(asked).fetchall() == [(True, False)]
 
 
 def test_a_statement_that_needs_more_memory_gets_it(tmp_path: Path) -> None:
