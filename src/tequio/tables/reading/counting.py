@@ -26,6 +26,11 @@ class Count:
     has_break_in_quotes: bool = False
 
 
+def _count_byte(data: bytes, byte: bytes) -> int:
+    """Count a rare byte: `bytes.count` looks at each one, and takes several times as long."""
+    return len(data) - len(data.replace(byte, b""))
+
+
 class Counter:
     """Counts block by block; each block but the last ends with a line feed, wherever that stands."""
 
@@ -50,7 +55,7 @@ class Counter:
         if not count.is_plain:
             return
         outside = self._outside_quotes(block)
-        feeds = outside.count(b"\n") - 1  # but for the one that was put before it
+        feeds = _count_byte(outside, b"\n") - 1  # but for the one that was put before it
         if _QUOTE in outside and self._stray.search(outside):  # `in` is many times faster than any other search
             self._refuse("a quote in the middle of a cell")
         elif b"\0" in block:
@@ -95,7 +100,7 @@ class Counter:
 
     def _is_mixed(self, outside: bytes, feeds: int) -> bool:
         kind = b"\r\n" if b"\r" in outside else b"\n"
-        if kind == b"\r\n" and not outside.count(b"\r") == outside.count(kind) == feeds:
+        if kind == b"\r\n" and not _count_byte(outside, b"\r") == outside.count(kind) == feeds:
             return True
         if feeds == 0:
             return False

@@ -76,9 +76,10 @@ def _choose_delimiter(sample: str, quote: str, escape: str) -> Dialect:
     if told := TOLD.match(sample):
         return Dialect(told[1], quote, escape, _skips(sample, told[1], quote))
     found = [Dialect(one, quote, escape, _skips(sample, one, quote)) for one in DELIMITERS]
-    best = max(found, key=lambda one: _regularity(rows_of(sample, one)))
+    regularity = {one: _regularity(rows_of(sample, one)) for one in found}
+    best = max(found, key=regularity.__getitem__)
     # A column of sentences, some of which hold a comma, is one column.
-    return best if _regularity(rows_of(sample, best)) >= _LEAST else Dialect(_NONE, quote, escape)
+    return best if regularity[best] >= _LEAST else Dialect(_NONE, quote, escape)
 
 
 def _count_uneven(sample: str, dialect: Dialect) -> int:
