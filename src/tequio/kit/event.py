@@ -115,10 +115,10 @@ def json_value(value: Any) -> Any:
         return value
     if isinstance(value, str):
         return str(value)
-    if isinstance(value, Fraction):
-        return f"{value.numerator}/{value.denominator}"
     if isinstance(value, Decimal):
         return format(value.normalize(), "f")
+    if isinstance(value, Fraction):
+        return f"{value.numerator}/{value.denominator}"
     if isinstance(value, datetime | date):
         return value.isoformat()
     if isinstance(value, Mapping):

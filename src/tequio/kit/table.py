@@ -16,6 +16,7 @@ from tequio.kit.text import cell
 
 # The byte order mark: without it Excel reads UTF-8 in the code page of its machine, and every accent breaks.
 MARK = "\ufeff"
+_LISTS = (list, tuple)
 
 
 def as_csv(names: Sequence[str], records: Iterable[Mapping[str, Any]]) -> str:
@@ -36,8 +37,7 @@ def cell_value(value: Any) -> Any:
     """Return a value as its cell shows it, where words that look like a formula would be one."""
     if isinstance(value, str):
         return cell(str(value))
-    plain = plain_value(value)
-    return cell(plain) if isinstance(value, list | tuple) else plain
+    return cell(plain_value(value)) if isinstance(value, _LISTS) else plain_value(value)
 
 
 def plain_value(value: Any) -> Any:
@@ -46,6 +46,6 @@ def plain_value(value: Any) -> Any:
         return ""
     if isinstance(value, bool):
         return "true" if value else "false"
-    if isinstance(value, list | tuple):
-        return "|".join(str(json_value(part)) for part in value)
+    if isinstance(value, _LISTS):
+        return "|".join([str(part if isinstance(part, str) else json_value(part)) for part in value])
     return value if isinstance(value, float) else json_value(value)
