@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Timer
@@ -22,6 +23,7 @@ from tequio.tables.limits import Limits
 _GROWTH = 2.5  # bytes in memory for each of a file of short cells
 # Rows of a group: each thread finds some groups to work on, and many of long texts fit in what is held.
 _GROUP_IN_MEMORY, _GROUP_ON_DISK = 4_096, 8_192
+_BLOCKS = 0.85  # of what is held, for a table on disk: the reader's buffers take the rest
 _BEGUN = 0.04  # seconds after which a statement has chosen its threads
 _LACK = (duckdb.OutOfMemoryException, duckdb.TransactionException)  # of memory; the second, at a commit
 _COLUMN = 400_000  # bytes that a statement over all columns needs for each
@@ -58,7 +60,7 @@ def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Itera
             # Blocks come and go all the time: those of a pool need not be asked of the system again.
             f"SET block_allocator_memory = '{min(limits.held, limits.memory) // 2}B'"
         )
-        yield spare_memory(connection, width=width, limits=limits)
+        yield spare_memory(connection, width=width, limits=replace(limits, held=int(limits.held * _BLOCKS)))
 
 
 def spare_memory(connection: duckdb.DuckDBPyConnection, *, width: int, limits: Limits) -> duckdb.DuckDBPyConnection:

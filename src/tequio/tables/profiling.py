@@ -27,7 +27,8 @@ _SLIPS = 0.01  # of the values: fewer, written in another way, are no format
 _FAR = 3.0  # times the middle half beyond which a number is far away
 _NUMERIC = (Kind.INTEGER, Kind.NUMBER)
 _LETTERS, _FIGURE = re.compile(r"[^\W\d_]+"), re.compile("9[9., ]*")
-_BROKEN = ("Ã", "â€", "\ufffd")  # UTF-8 that was read as something else, and letters that were lost
+# UTF-8 that was read as something else, and letters that were lost. “€” is sought much faster than “â€”.
+_BROKEN = "contains({0}, 'Ã') OR contains({0}, '\ufffd') OR (contains({0}, '€') AND contains({0}, 'â€'))"
 
 
 @dataclass(frozen=True)
@@ -85,8 +86,8 @@ class Profile:
             "spaced": scan.count(f"{cell} < '!' OR suffix({cell}, ' ')"),
         }
         if kind is Kind.STRING:
-            mangled = " OR ".join(f"contains({cell}, {language.literal(one)})" for one in _BROKEN)
-            return found | {"least": f"min({cell})", "most": f"max({cell})", "mangled": scan.count(mangled)}
+            mangled = scan.count(_BROKEN.format(cell))
+            return found | {"least": f"min({cell})", "most": f"max({cell})", "mangled": mangled}
         value = language.value(column)
         found |= {"least": f"min({value})", "most": f"max({value})"}
         if kind in _NUMERIC:
