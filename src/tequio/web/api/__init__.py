@@ -9,7 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from http import HTTPStatus
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, Self, TypeVar
 
 from django.db.models import Choices, Model, QuerySet
 from django.http import HttpRequest, HttpResponse
@@ -20,7 +20,7 @@ from ninja import Field, NinjaAPI, Schema
 from ninja.errors import Throttled, ValidationError
 from ninja.operation import Operation
 from ninja.throttling import BaseThrottle
-from pydantic import WithJsonSchema
+from pydantic import ModelWrapValidatorHandler, WithJsonSchema, model_validator
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.web import cors, problems, rate
@@ -46,7 +46,16 @@ class Problem(Schema):
     errors: list[dict[str, Any]] = []
 
 
-class Logged(Schema):
+class Checked(Schema):
+    """Is validated when it is made, and not again as a part of something else, as ninja would."""
+
+    @model_validator(mode="wrap")
+    @classmethod
+    def _keep_instance(cls, values: Any, handler: ModelWrapValidatorHandler[Self]) -> Self:
+        return values if type(values) is cls else handler(values)
+
+
+class Logged(Checked):
     """How far an entry has come on its way out of the government's hands."""
 
     index: int | None = Field(None, description="Its number in the public log; null while it waits for one")
@@ -75,7 +84,7 @@ class Newest(Logged):
     at: str = Field(description="When it happened, as its office said (UTC)")
 
 
-class Thing(Schema):
+class Thing(Checked):
     """What every public thing says of itself."""
 
     id: str = Field(description="Permanent identifier in this site")
