@@ -83,8 +83,9 @@ class VersioningDatabase(BaseDatabaseWrapper):
                 dependencies.forbid_caching()
             elif dependencies.is_cacheable():
                 execute(sql, params, many, context)
-                found.reads.append(read := note_read(text, params, cursor))
-                if read.tables & UNVERSIONED:
+                _query, tables, _digest = read = note_read(text, params, cursor)
+                found.reads.append(read)
+                if tables & UNVERSIONED:
                     dependencies.forbid_caching()
                 return cursor.cursor
         if not (written := written - UNVERSIONED):

@@ -120,7 +120,7 @@ def keep_if_any(rows: QuerySet[M]) -> QuerySet[M]:
 def watch_edits_by_hand() -> None:
     """Let the result that is being made run all its queries again once a minute: such an edit changes no version."""
     if found := dependencies.current.get():
-        found.reads.append(dependencies.Read(b"", frozenset([_BY_HAND]), b""))
+        found.reads.append((b"", frozenset([_BY_HAND]), b""))
         found.shared[_BY_HAND] = True  # its parts too
 
 
@@ -164,7 +164,9 @@ class Results:
         is_due = _BY_HAND in self._shared and self._time >= since + RECHECK
         changed = {name for name, version in versions.items() if is_due or self._versions.get(name) != version}
         if changed:
-            if not all(self._is_unchanged(one) for one in reads if one.query and one.tables & changed):
+            if not all(
+                self._hash_now(query) == digest for query, tables, digest in reads if query and tables & changed
+            ):
                 return None
             self.store(key, value, dependencies.Dependencies(reads, until), since=None if is_due else since)
         dependencies.depend_on(reads, until=until)
@@ -173,14 +175,14 @@ class Results:
     def store(self, key: object, value: object, found: dependencies.Dependencies, since: float | None = None) -> None:
         """Keep a value for as long as what it was made from holds."""
         if found.until > self._time:
-            versions = {name: self._versions.get(name) for one in found.reads for name in one.tables}
+            versions = {name: self._versions.get(name) for _query, tables, _digest in found.reads for name in tables}
             kept = value, versions, found.reads, since or self._time, found.until
             self._cache.set(self._name(key), kept, LONGEST)
 
-    def _is_unchanged(self, read: dependencies.Read) -> bool:
-        if read.query not in self._shared:
-            self._shared[read.query] = read_again(read.query)
-        return bool(self._shared[read.query] == read.digest)
+    def _hash_now(self, query: bytes) -> object:
+        if query not in self._shared:
+            self._shared[query] = read_again(query)
+        return self._shared[query]
 
     def _name(self, key: object) -> str:
         return blake2b(f"{self._reader}{key!a}".encode(), digest_size=20).hexdigest()

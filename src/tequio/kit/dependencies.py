@@ -7,15 +7,11 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from math import inf
-from typing import Any, NamedTuple
+from typing import Any
 
-
-class Read(NamedTuple):
-    """A query with its parameters, packed; the tables that it names; and the hash of the rows that it brought."""
-
-    query: bytes
-    tables: frozenset[str]
-    digest: bytes
+# A query with its parameters, packed; the tables that it names; and the hash of the rows that it brought.
+# A page pickles and unpickles hundreds, which takes a named tuple several times as long.
+Read = tuple[bytes, frozenset[str], bytes]
 
 
 @dataclass

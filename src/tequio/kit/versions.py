@@ -55,8 +55,8 @@ def read_ahead(read: Callable[[], T]) -> Callable[[], T]:
         changed = {name for name, _version in read_versions().items() - before.items()}
         # An app that had no rows was not asked at all.
         is_known = found.until > -inf and list_apps(tuple(changed)) <= list_apps(tuple(before))
-        is_same = is_known and all(read_again(one.query) == one.digest for one in found.reads if one.tables & changed)
-        return value if is_same else read()
+        same = (read_again(query) == digest for query, tables, digest in found.reads if tables & changed)
+        return value if is_known and all(same) else read()
 
     return confirm
 
@@ -72,7 +72,7 @@ def note_read(sql: str, params: Any, cursor: Any) -> dependencies.Read:
     if isinstance(params, list | tuple):
         params = [bytes(one) if type(one) is memoryview else one for one in params]
     packed, tables = _pack_sql(sql) if len(sql) < _LONG else _pack_sql.__wrapped__(sql)
-    return dependencies.Read(pickle.dumps((packed, params)), tables, _hash_rows(cursor))
+    return pickle.dumps((packed, params)), tables, _hash_rows(cursor)
 
 
 @lru_cache(maxsize=512)

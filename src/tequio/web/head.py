@@ -52,7 +52,9 @@ def describe_page(request: HttpRequest, html: str, context: Mapping[str, Any]) -
     own = _OWN.search(head)
     stop = "" if title.endswith((".", "?", "!")) else "."
     said = context.get("description") or (own and unescape(own[1])) or f"{title}{stop} {_read_opening(body)}"
-    description = shorten(str(said)[: 2 * LONGEST], LONGEST, placeholder="…")
+    description = " ".join(str(said)[: 2 * LONGEST].split())
+    if len(description) > LONGEST:
+        description = shorten(description, LONGEST, placeholder="…")
     address, is_english = write_canonical(request, context), find_language() == "en"
     picture = context.get("share_picture") or static(f"tequio/built/share-{'en' if is_english else 'es-mx'}.png")
     graph = {

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from datetime import date
+from functools import lru_cache
 from typing import Any
 
 from csp.constants import NONE
@@ -15,6 +16,7 @@ from django.shortcuts import redirect
 from django.template.base import Origin
 from django.template.loader import render_to_string
 from django.template.loaders import cached
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.views.decorators.clickjacking import xframe_options_exempt
 
@@ -121,11 +123,18 @@ def demo_notice() -> str:
     return _("Demonstration. This is not an official document: some of what it says is invented.")
 
 
+@lru_cache(maxsize=8)
+def _shorten_title(title: str) -> str:
+    return Truncator(title).chars(16, truncate="…")  # all that OpenSearch allows
+
+
 def everywhere(request: HttpRequest) -> dict[str, Any]:
     """Return what base.html needs on every page."""
     return {
-        "site_title": settings.SITE_TITLE,
+        "site_title": (title := str(settings.SITE_TITLE)),
+        "search_title": _shorten_title(title),
         "is_demo": settings.IS_DEMO,
+        "demo_progress": getattr(request, "demo_progress", ""),
         "site_bands": [one for answer in bands.ask(request) for one in answer],
         "menu": [entry for answer in menu.ask(request) for entry in answer],
         "foot": [entry for answer in footer.ask(request) for entry in answer],

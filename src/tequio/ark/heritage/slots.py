@@ -49,8 +49,9 @@ def name_keeper(request: HttpRequest) -> list[Link]:
 def lead_to_relic(request: HttpRequest) -> list[Link]:
     """Lead from a page that begins again to what it held."""
     relic = find_relic(request.path)
-    says = _("This page may lack what came before. Read it as it was in the ark.")
-    return [Link(says, relic.get_absolute_url())] if relic and relic.is_covered else []
+    if not relic or not relic.is_covered:
+        return []
+    return [Link(_("This page may lack what came before. Read it as it was in the ark."), relic.get_absolute_url())]
 
 
 def lead_to_rest(request: HttpRequest) -> list[Link]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextvars import ContextVar
 from datetime import date, datetime, timedelta
+from functools import lru_cache
 from typing import Any
 
 from django.db import models
@@ -22,6 +23,11 @@ from tequio.people.models.accounts import User
 from tequio.people.vocab import GUARANTOR, Branch, ContactKind, Level, Sector
 from tequio.record import queries as record
 from tequio.web.ways import Link
+
+
+@lru_cache(maxsize=1024)  # a page links to the same institutions many times
+def _slugify(name: str) -> str:
+    return slugify(name)
 
 
 class Jurisdiction(models.Model):
@@ -171,7 +177,7 @@ class Institution(models.Model):
 
     @property
     def slug(self) -> str:
-        return slugify(self.name)
+        return _slugify(self.name)
 
     @property
     def name_url(self) -> str:

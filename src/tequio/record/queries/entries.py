@@ -5,9 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from django.db import connection
-from django.db.models import Count, Max, QuerySet
+from django.db.models import Count, Max, QuerySet, Value
 
 from tequio.kit.event import BY_NAME, Fact
+from tequio.kit.prepared import prepared
 from tequio.kit.topic import Topic
 from tequio.record import leaf
 from tequio.record.models import Delivery, Entry, Trail
@@ -100,7 +101,12 @@ def feed(*, tenant: str = "", type: str = "") -> QuerySet[Entry]:
 
 def has_unheard(reaction: str) -> bool:
     """Tell whether a reaction has still to hear of some fact."""
-    return Delivery.objects.filter(reaction=reaction, entry__isnull=False).exists()
+    return bool(_select_unheard(reaction))
+
+
+@prepared
+def _select_unheard(reaction: str) -> QuerySet[Delivery, tuple[bool]]:
+    return Delivery.objects.filter(reaction=reaction, entry__isnull=False).order_by().values_list(Value(True))[:1]
 
 
 def list_unheard(reaction: str) -> set[str]:

@@ -56,6 +56,8 @@ class Line:
     fact: str = ""  # the sentence of what was signed, without a word on what became of it here
     actor_url: str = ""  # the page of the institution for which it acted
 
+    link = ""  # a timeline then has its usual words for the address
+
     @property
     def headline(self) -> str:
         """What became of the entry in this site's database; empty where it stands as it was signed."""

@@ -147,6 +147,7 @@ def test_only_public_news_of_the_place_keep_it_up_to_date(world: SimpleNamespace
 
     assert len(news()) == 9, "a piece, three reports of progress, three texts, a gathering and a consultation"
     assert news(cycle_of(world, days=-1)) == news(replace(cycle_of(world), place=elsewhere())) == []
+    assert publishing.judge_cycle(cycle_of(world, days=-1))[2].says == "Nothing is published yet."
     assert set(supposing(world.plan, news, state="withdrawn")) == {"Foro", world.call.title}
     assert "Foro" not in supposing(world.met, news, state="cancelled") + news(without(cycle_of(world), "gatherings"))
     assert world.call.title not in supposing(world.call, news, state="draft")

@@ -10,7 +10,7 @@ from decimal import Decimal
 from fractions import Fraction
 from itertools import chain
 
-from django.db.models import Max, Prefetch, QuerySet
+from django.db.models import Max, QuerySet
 from django.utils.translation import gettext as _
 
 from tequio.evidence.vocab import STANDING_PIECES, EvidenceState
@@ -223,18 +223,31 @@ def lacking_kinds(announced: Iterable[str], pieces: Pieces, states: Iterable[str
 
 def leaves(milestones: QuerySet[Milestone], *, at: datetime) -> list[LeafRow]:
     """Return some milestones as rows, in the order that was asked, else in that of their tree."""
-    return _read_leaves(milestones, milestones.select_related("commitment__plan__jurisdiction", *_WITH), at)
+    found = milestones.select_related("commitment__plan__jurisdiction", *_WITH)
+    is_ordered = found.query.order_by or found.query.is_sliced
+    return _read_leaves(milestones, list(found if is_ordered else found.order_by(*_TREE_ORDER)), at)
 
 
 def read_leaves(keys: Collection[int], *, at: datetime) -> list[LeafRow]:
     """Do the same for a page of milestones, in the order of their tree: one more query reads each commitment once."""
-    whole = Prefetch("commitment", Commitment.objects.select_related("plan__jurisdiction"))
-    milestones = Milestone.objects.filter(pk__in=keys)
-    return _read_leaves(milestones, milestones.select_related(*_WITH).prefetch_related(whole), at)
+    rows = _select_milestones(list(keys))
+    whole = {one.pk: one for one in _select_commitments(list({row.commitment_id for row in rows}))}
+    for row in rows:
+        row.commitment = whole[row.commitment_id]
+    return _read_leaves(Milestone.objects.filter(pk__in=keys), rows, at)
 
 
-def _read_leaves(milestones: QuerySet[Milestone], found: QuerySet[Milestone], at: datetime) -> list[LeafRow]:
-    rows = list(found if found.query.order_by or found.query.is_sliced else found.order_by(*_TREE_ORDER))
+@prepared
+def _select_milestones(keys: list[int]) -> QuerySet[Milestone]:
+    return Milestone.objects.filter(pk__in=keys).select_related(*_WITH).order_by(*_TREE_ORDER)
+
+
+@prepared
+def _select_commitments(keys: list[int]) -> QuerySet[Commitment]:
+    return Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction")
+
+
+def _read_leaves(milestones: QuerySet[Milestone], rows: list[Milestone], at: datetime) -> list[LeafRow]:
     if not rows:
         return []
     if milestones.query.is_sliced or len(rows) <= _FEW:  # name the few, instead of finding them again

@@ -30,6 +30,8 @@ def constant(parser: Parser, _token: Token) -> template.Node:
 
 
 class _ConstantNode(template.Node):
+    child_nodelists = ()  # Django need not look for blocks in it
+
     def __init__(self, nodes: template.NodeList) -> None:
         self.nodelist = nodes
         self._rendered: dict[str, str] = {}

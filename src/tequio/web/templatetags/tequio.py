@@ -118,6 +118,12 @@ register.filter(is_prose)
 
 
 @register.filter
+def is_optional(field: Any) -> bool:
+    """Tell whether a field may stay empty. One that `is_needed` is asked for by its form's own rules."""
+    return not field.field.required and not getattr(field.field, "is_needed", False)
+
+
+@register.filter
 def readability(value: str) -> Readability:
     """Hand a text to the components `readability` and `marked`."""
     return Readability(value)

@@ -169,6 +169,8 @@ def _find_mapped() -> set[int]:
 
 
 def _read_words(keys: Sequence[int]) -> dict[int, Words]:
+    if not keys:
+        return {}
     found = Dataset.objects.filter(**{"pk__in": keys} if len(keys) <= _FEW else {"state": State.PUBLISHED}).order_by()
     names: dict[int, list[str]] = defaultdict(list)
     columns = Column.objects.filter(version__in=found.values("current")).values_list("version", "name", "title")

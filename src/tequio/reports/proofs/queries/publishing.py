@@ -26,6 +26,7 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import State as GatheringState
 from tequio.kit.cache import cached_each, is_empty
 from tequio.kit.part import list_off
+from tequio.kit.prepared import prepared
 from tequio.kit.requirement import MOST_SHOWN, Light, Showing, Standing
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Publication
@@ -120,23 +121,28 @@ def _select_documents(place: Jurisdiction, today: date) -> list[_Kind]:
 
 def _date_work(place: Jurisdiction, today: date) -> list[date]:
     """Find the local days by the first and last instant of each day in UTC: SQLite asks Python for a row's own."""
+    return [on for on in map(place.day_of, chain(*_select_instants(place.pk))) if on <= today]
+
+
+@prepared
+def _select_instants(place: int) -> Any:
     first, second = (
         rows.values(day=Cast("at", DateField())).annotate(first=Min("at"), last=Max("at")).values_list("first", "last")
-        for rows, _show in _select_work(place, today)
+        for rows, _show in _select_work(place)
     )
-    return [place.day_of(at) for at in chain(*first.union(second, all=True))]
+    return first.union(second, all=True)
 
 
 def _show_work(place: Jurisdiction, today: date) -> list[Showing]:
-    found = _select_work(place, today)
-    return [show(row, place.day_of(row.at)) for rows, show in found for row in rows.order_by("-at", "-pk")[:_EACH]]
+    until = datetime.combine(today, time.max, ZoneInfo(place.time_zone))
+    found = ((rows.filter(at__lte=until).order_by("-at", "-pk"), show) for rows, show in _select_work(place.pk))
+    return [show(row, place.day_of(row.at)) for rows, show in found for row in rows[:_EACH]]
 
 
-def _select_work(place: Jurisdiction, today: date) -> list[_Kind]:
-    until = Q(at__lte=datetime.combine(today, time.max, ZoneInfo(place.time_zone)))
+def _select_work(place: int) -> list[_Kind]:
     pieces = Evidence.objects.filter(accepted_and_public("milestone__commitment__"), **{_OF_STEP: place})
-    reviews = Review.objects.filter(until, evidence__in=pieces, decision=ReviewDecision.ACCEPTED).order_by()
-    changes = StatusChange.objects.filter(until, public("milestone__commitment__"), jurisdiction=place).order_by()
+    reviews = Review.objects.filter(evidence__in=pieces, decision=ReviewDecision.ACCEPTED).order_by()
+    changes = StatusChange.objects.filter(public("milestone__commitment__"), jurisdiction=place).order_by()
     return [
         (reviews.select_related(f"evidence__{_OF_STEP}", "evidence__file"), _show_piece),
         (changes.filter(cause=Cause.REPORT).select_related(_OF_STEP), _show_progress),
