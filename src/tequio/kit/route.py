@@ -20,6 +20,11 @@ def _find_address(_resolver: URLResolver, _prefix: str, name: str, arguments: tu
 
 
 @lru_cache(maxsize=1024)
+def slugify_name(name: str) -> str:
+    """Return what Django's `slugify` does."""
+    return slugify(name)
+
+
 def make_slug(title: str) -> str:
     """Return the words by which a title stands in an address."""
-    return slugify(title)[:60].strip("-")
+    return slugify_name(title)[:60].strip("-")

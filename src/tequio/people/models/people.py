@@ -4,30 +4,23 @@ from __future__ import annotations
 
 from contextvars import ContextVar
 from datetime import date, datetime, timedelta
-from functools import lru_cache
 from typing import Any
 
 from django.db import models
 from django.db.models import Q
-from django.utils.text import slugify
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files.models import File
 from tequio.kit import clock, ids
 from tequio.kit.language import choose_words
 from tequio.kit.part import note_unused
-from tequio.kit.route import address_of
+from tequio.kit.route import address_of, slugify_name
 from tequio.kit.term import Term
 from tequio.kit.text import fold
 from tequio.people.models.accounts import User
 from tequio.people.vocab import GUARANTOR, Branch, ContactKind, Level, Sector
 from tequio.record import queries as record
 from tequio.web.ways import Link
-
-
-@lru_cache(maxsize=1024)  # a page links to the same institutions many times
-def _slugify(name: str) -> str:
-    return slugify(name)
 
 
 class Jurisdiction(models.Model):
@@ -177,7 +170,7 @@ class Institution(models.Model):
 
     @property
     def slug(self) -> str:
-        return _slugify(self.name)
+        return slugify_name(self.name)
 
     @property
     def name_url(self) -> str:

@@ -23,6 +23,7 @@ from tequio.tracking.models import Evidence, Standing, StatusChange
 from tequio.tracking.queries.answering import Answerer, find_parties
 from tequio.tracking.queries.inherited import Turn, find_credited, find_inheritances, find_turns
 from tequio.tracking.queries.lateness import DatedRow
+from tequio.tracking.queries.loading import load_milestones, load_page
 from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind, read_proof
 from tequio.tracking.vocab import LATE_UNREPORTED, SEVERITY, STANDING_WORDS, UNREPORTED, Alert, Cause, Severity, Status
 from tequio.web.ways import Link
@@ -31,18 +32,6 @@ from tequio.web.ways import Link
 ANY_KIND = ""
 
 _FEW = 200
-_WITH = ("key_action", "objective", "group", "standing")
-_TREE_ORDER = (
-    "commitment__plan",
-    "commitment__order",
-    "commitment",
-    "key_action__order",
-    "key_action",
-    "objective__order",
-    "objective",
-    "order",
-    "pk",
-)
 
 
 @dataclass(frozen=True)
@@ -223,28 +212,12 @@ def lacking_kinds(announced: Iterable[str], pieces: Pieces, states: Iterable[str
 
 def leaves(milestones: QuerySet[Milestone], *, at: datetime) -> list[LeafRow]:
     """Return some milestones as rows, in the order that was asked, else in that of their tree."""
-    found = milestones.select_related("commitment__plan__jurisdiction", *_WITH)
-    is_ordered = found.query.order_by or found.query.is_sliced
-    return _read_leaves(milestones, list(found if is_ordered else found.order_by(*_TREE_ORDER)), at)
+    return _read_leaves(milestones, load_milestones(milestones), at)
 
 
 def read_leaves(keys: Collection[int], *, at: datetime) -> list[LeafRow]:
-    """Do the same for a page of milestones, in the order of their tree: one more query reads each commitment once."""
-    rows = _select_milestones(list(keys))
-    whole = {one.pk: one for one in _select_commitments(list({row.commitment_id for row in rows}))}
-    for row in rows:
-        row.commitment = whole[row.commitment_id]
-    return _read_leaves(Milestone.objects.filter(pk__in=keys), rows, at)
-
-
-@prepared
-def _select_milestones(keys: list[int]) -> QuerySet[Milestone]:
-    return Milestone.objects.filter(pk__in=keys).select_related(*_WITH).order_by(*_TREE_ORDER)
-
-
-@prepared
-def _select_commitments(keys: list[int]) -> QuerySet[Commitment]:
-    return Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction")
+    """Do the same for a page of milestones, in the order of their tree."""
+    return _read_leaves(Milestone.objects.filter(pk__in=keys), load_page(keys), at)
 
 
 def _read_leaves(milestones: QuerySet[Milestone], rows: list[Milestone], at: datetime) -> list[LeafRow]:
