@@ -23,7 +23,7 @@ from tequio.tracking.models import Evidence, Standing, StatusChange
 from tequio.tracking.queries.answering import Answerer, find_parties
 from tequio.tracking.queries.inherited import Turn, find_credited, find_inheritances, find_turns
 from tequio.tracking.queries.lateness import DatedRow
-from tequio.tracking.queries.loading import load_milestones, load_page
+from tequio.tracking.queries.milestones import load_milestones, load_page
 from tequio.tracking.queries.proof import Pieces, announced_kinds, pieces_by_kind, read_proof
 from tequio.tracking.vocab import LATE_UNREPORTED, SEVERITY, STANDING_WORDS, UNREPORTED, Alert, Cause, Severity, Status
 from tequio.web.ways import Link
