@@ -146,6 +146,7 @@ def evidence_that_does_not_stand(world: SimpleNamespace) -> None:
     taken = worlds.hand_in(world.under_way, world.liaison, TUESDAY, kind="agreement")
     worlds.report(world.under_way, "finished", world.liaison, TUESDAY + timedelta(hours=1))
     following.withdraw_evidence(evidence=taken, actor=world.liaison, at=TUESDAY)
+    following.resubmit_evidence(evidence=taken, finished_on=MONDAY.date(), actor=world.liaison, at=TUESDAY)
 
 
 def names_that_change(world: SimpleNamespace) -> None:

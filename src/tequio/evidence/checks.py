@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from copy import copy
 from datetime import datetime
 
 from django.core.exceptions import ValidationError
@@ -10,11 +11,11 @@ from django.core.validators import URLValidator
 from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence.models import P, Piece, PieceQuerySet
-from tequio.evidence.vocab import EvidenceKind, ReviewDecision
+from tequio.evidence.vocab import EvidenceKind, EvidenceState, ReviewDecision
 from tequio.files import actions as files
 from tequio.files.queries import list_unanswered_scans
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Licence
-from tequio.kit import text
+from tequio.kit import ids, text
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused
 from tequio.people.models import Jurisdiction
@@ -40,8 +41,7 @@ def take(
     `consent` is that of the people in a picture, as `files.keep_file` takes it.
     """
     piece.title, piece.credit, piece.url = text.tidy(piece.title), text.tidy(piece.credit), piece.url.strip()
-    piece.office, piece.submitted_by = actor.office, actor.user
-    piece.submitted_at, piece.submitted_on = at, place.day_of(at)
+    _sign_piece(piece, place, actor, at)
     _check_words(piece)
     if (upload is None) == (not piece.url):
         raise Refused("upload", _("Hand in either a file or a link, but not both."))
@@ -68,6 +68,18 @@ def take(
         raise Refused("upload", _("This file is already here as evidence of this kind."))
 
 
+def take_again(withdrawn: P, *, place: Jurisdiction, actor: Officer, at: datetime) -> P:
+    """Return a new piece, not yet saved, with the file or link and the words of a withdrawn one, which stays as it is.
+
+    It is signed now, and waits for its review like any other. Ask `policies.can_take_again` first.
+    """
+    piece = copy(withdrawn)
+    piece.pk, piece._state.adding = None, True
+    piece.public_id, piece.state = ids.public_id(), EvidenceState.SUBMITTED
+    _sign_piece(piece, place, actor, at)
+    return piece
+
+
 def ruling(decision: str, reason: str) -> tuple[bool, str]:
     """Return whether a review accepts, and its reason; raise Refused for any other word, or a return without reason."""
     if decision not in ReviewDecision.values:
@@ -85,6 +97,11 @@ def review_file(piece: Piece, shows_personal_data: bool | None, *, tenant: str, 
         piece.file = files.review_scans(
             file=piece.file, shows_personal_data=shows_personal_data, tenant=tenant, actor=actor, at=at
         )
+
+
+def _sign_piece(piece: Piece, place: Jurisdiction, actor: Officer, at: datetime) -> None:
+    piece.office, piece.submitted_by = actor.office, actor.user
+    piece.submitted_at, piece.submitted_on = at, place.day_of(at)
 
 
 def _check_words(piece: Piece) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence import queries
-from tequio.evidence.models import Piece
+from tequio.evidence.models import P, Piece, PieceQuerySet
 from tequio.evidence.vocab import EvidenceState
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
@@ -39,4 +39,14 @@ def can_review_work_of(actor: Actor, place: Jurisdiction, role: str = "") -> Dec
         return no(_("Other roles review this evidence here."))
     if actor.role != CIVIL_SOCIETY and actor.jurisdiction_id != place.pk:
         return no(_("Only those who review evidence here can do that."))
+    return YES
+
+
+def can_take_again(piece: P, beside: PieceQuerySet[P]) -> Decision:
+    """Hand in a piece again as it was: a withdrawn one, unless the same came later to the thing of those `beside`."""
+    if piece.state != EvidenceState.WITHDRAWN:
+        return no(_("Only evidence that was withdrawn can be handed in again as it was."))
+    same = beside.filter(file__original=piece.file.original_id) if piece.file else beside.filter(url=piece.url)
+    if same.filter(kind=piece.kind, pk__gt=piece.pk).exists():
+        return no(_("It was already handed in again."))
     return YES

@@ -73,6 +73,7 @@ urlpatterns: list[URLPattern] = [
     route_page("hitos", milestones.submit, "submit_evidence", "evidencia/"),
     route_page("hitos", milestones.review, "review_evidence", rf"{_PIECE}/revisar/"),
     route_page("hitos", milestones.withdraw, "withdraw_evidence", rf"{_PIECE}/retirar/"),
+    route_page("hitos", milestones.resubmit, "resubmit_evidence", rf"{_PIECE}/entregar-de-nuevo/"),
     route_page("hitos", moves.dates, "milestone_dates", "fechas/"),
     route_page("hitos", moves.decide, "decide_move", rf"fechas/(?P<proposal_id>{PUBLIC_ID})/"),
     route_page("compromisos", moves.commitment_moves, "commitment_moves", "reprogramaciones/"),

@@ -1,7 +1,13 @@
 """Every change in following a commitment, by noun."""
 
 from tequio.tracking.actions.assessments import answer_assessment, assess_commitment
-from tequio.tracking.actions.evidence import review_evidence, state_copy, submit_evidence, withdraw_evidence
+from tequio.tracking.actions.evidence import (
+    resubmit_evidence,
+    review_evidence,
+    state_copy,
+    submit_evidence,
+    withdraw_evidence,
+)
 from tequio.tracking.actions.moves import decide_move, propose_move, withdraw_move
 from tequio.tracking.actions.passing import pass_on_evidence
 from tequio.tracking.actions.periods import (

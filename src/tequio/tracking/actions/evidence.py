@@ -73,19 +73,7 @@ def submit_evidence(
         _cite_version(piece, version, has_other=bool(upload or url))
     checks.take(piece, upload, beside=beside, place=place, actor=officer, at=at, consent=consent)
     piece.save()
-    record(
-        EvidenceSubmitted(
-            **_telling.event_fields(milestone),
-            institution=officer.office.institution.urn,
-            piece=piece.urn,
-            kind=kind,
-            value=value,
-            supersedes=supersedes.urn if supersedes else None,
-            evidence=piece.proofs,
-        ),
-        actor=actor,
-        at=at,
-    )
+    record(_state_piece(piece), actor=actor, at=at)
     return piece
 
 
@@ -158,6 +146,25 @@ def withdraw_evidence(*, evidence: Evidence, actor: Actor, at: datetime) -> None
 
 
 @transaction.atomic
+def resubmit_evidence(*, evidence: Evidence, finished_on: date | None = None, actor: Actor, at: datetime) -> Evidence:
+    """Hand in again, as it was, a piece that was withdrawn; the withdrawal stays in the record and on the page.
+
+    With `finished_on`, the milestone is reported again as finished on that day.
+    """
+    milestone = _telling.lock_milestone(evidence.milestone)
+    evidence = _lock_piece(evidence, milestone)
+    require(policies.can_resubmit_evidence(actor, evidence))
+    place = milestone.commitment.plan.jurisdiction
+    piece = checks.take_again(evidence, place=place, actor=_telling.officer(actor), at=at)
+    piece.heir = None
+    piece.save()
+    record(_state_piece(piece), actor=actor, at=at)
+    if finished_on:
+        report_status(milestone=milestone, status=Status.FINISHED, happened_on=finished_on, actor=actor, at=at)
+    return piece
+
+
+@transaction.atomic
 def state_copy(*, evidence: Evidence, actor: Actor, at: datetime) -> None:
     """Tell the record of the public copy that accepted evidence has, if the last fact about it cites another one."""
     require(policies.can_state_copy(actor))
@@ -168,6 +175,18 @@ def state_copy(*, evidence: Evidence, actor: Actor, at: datetime) -> None:
     about = _telling.event_fields(milestone)
     record(
         EvidenceCopied(**about, piece=evidence.urn, kind=evidence.kind, evidence=evidence.proofs), actor=actor, at=at
+    )
+
+
+def _state_piece(piece: Evidence) -> EvidenceSubmitted:
+    return EvidenceSubmitted(
+        **_telling.event_fields(piece.milestone),
+        institution=piece.office.institution.urn,
+        piece=piece.urn,
+        kind=piece.kind,
+        value=piece.value,
+        supersedes=piece.supersedes.urn if piece.supersedes else None,
+        evidence=piece.proofs,
     )
 
 

@@ -10,7 +10,7 @@ from tequio.tracking.forms.periods import (
     RulesForm,
     SpanForm,
 )
-from tequio.tracking.forms.reports import EvidenceForm, QuickReportForm, ReportForm, ReviewForm
+from tequio.tracking.forms.reports import EvidenceForm, QuickReportForm, ReportForm, ResubmissionForm, ReviewForm
 from tequio.tracking.forms.searches import (
     AlertSearch,
     CommitmentSearch,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
 from django import forms
@@ -129,6 +130,22 @@ class EvidenceForm(PieceForm):
         if not title:
             raise forms.ValidationError(self.fields["title"].error_messages["required"], code="required")
         return title
+
+
+class ResubmissionForm(RefusableForm):
+    """Whether the report of “finished” that fell with a withdrawn piece comes back with it."""
+
+    def __init__(self, data: Any, *, finished_on: date | None) -> None:
+        super().__init__(data)
+        self.finished_on = finished_on
+        if finished_on:
+            label = _("Report the milestone again as finished on %(day)s") % {"day": write_day(finished_on)}
+            self.fields["is_finished"] = forms.BooleanField(label=label, required=False, initial=True)
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The day that is reported again, if any."""
+        return {"finished_on": self.finished_on if self.cleaned_data.get("is_finished") else None}
 
 
 class ReviewForm(RefusableForm):

@@ -10,6 +10,7 @@ from tequio.tracking.policies.evidence import (
     can_report_on_everything,
     can_report_status,
     can_report_together,
+    can_resubmit_evidence,
     can_review_evidence,
     can_state_copy,
     can_submit_evidence,

@@ -31,10 +31,12 @@ def build(world: SimpleNamespace, at: datetime) -> None:
 
 
 def _add_evidence(world: SimpleNamespace, at: datetime) -> None:
-    """Add a piece that was accepted and one that waits for its review."""
+    """Add a piece that was accepted, one that was withdrawn, and one that waits for its review."""
     finished = worlds.milestone(world.lab, "Reglas")
     world.accepted = worlds.hand_in(finished, world.liaison, at, kind="agreement", upload=worlds.text_file())
     worlds.accept(world.accepted, world.coordination, at)
+    world.taken_back = worlds.hand_in(finished, world.liaison, at, kind="agreement")
+    actions.withdraw_evidence(evidence=world.taken_back, actor=world.liaison, at=at)
     signed = worlds.text_file(f"Convenio con la persona de CURP {made_up.a_curp(1)}.\n")  # so it is private
     world.pending = worlds.hand_in(world.milestone, world.liaison, at, kind="agreement", upload=signed)
 

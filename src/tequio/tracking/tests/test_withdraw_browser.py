@@ -25,13 +25,13 @@ def test_evidence_and_proposed_dates_go_at_the_second_step(at: datetime, client_
     cookies = {name: one.value for name, one in client_of(world.liaison).cookies.items() if "session" in name}
     dates = reverse("tracking:milestone_dates", args=["nl", leaf.public_id, leaf.slug])
 
-    for thing, path, first, second in (
-        (piece, leaf.get_absolute_url(), "Retirar la evidencia", "Retirar la evidencia"),
-        (proposal, dates, "Retirar la propuesta", "Sí, retirar la propuesta"),
+    for thing, path, first, warning, second in (
+        (piece, leaf.get_absolute_url(), "Retirar la evidencia", "Nadie la revisará", "Retirar la evidencia"),
+        (proposal, dates, "Retirar la propuesta", "No se puede deshacer", "Sí, retirar la propuesta"),
     ):
         page = visit(path, look=Look(NARROW), cookies=cookies, javascript=False)
         page.get_by_text(first, exact=True).press("Enter")
-        expect(page.get_by_text("No se puede deshacer")).to_be_visible()
+        expect(page.get_by_text(warning)).to_be_visible()
         thing.refresh_from_db()
         assert thing.state != "withdrawn"
         with page.expect_navigation():

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -80,3 +80,41 @@ def test_its_button_says_so_in_spanish_and_asks_first(world, client_of, at) -> N
 
     again = worlds.hand_in(leaf, world.liaison, at, kind="agreement", title=piece.title)
     assert again.state == "submitted"
+
+
+def test_it_is_handed_in_again_as_it_was_with_the_claim_that_fell(world, client_of, at) -> None:
+    leaf, day = worlds.milestone(world.lab, "Convenios"), world.lab.plan.jurisdiction.day_of(at) - timedelta(days=2)
+    piece = worlds.hand_in(leaf, world.liaison, at, kind="agreement", title="Convenio firmado")
+    actions.report_status(milestone=leaf, status="finished", happened_on=day, actor=world.liaison, at=at)
+    actions.withdraw_evidence(evidence=piece, actor=world.liaison, at=at)
+    url = reverse("tracking:resubmit_evidence", args=["nl", leaf.public_id, leaf.slug, piece.public_id])
+    client = client_of(world.liaison)
+
+    assert url in client.get(leaf.get_absolute_url()).text
+    assert url not in client_of(world.coordination).get(leaf.get_absolute_url()).text
+    assert 'name="is_finished"' in client.get(url).text
+    assert client.post(url, {"is_finished": "on"}).status_code == 302
+
+    old, new = leaf.evidence.order_by("pk")
+    assert (old.state, new.state) == ("withdrawn", "submitted")
+    assert (new.proofs, new.title, new.credit, new.kind) == (old.proofs, old.title, old.credit, old.kind)
+    assert (worlds.standing(leaf).is_claim, worlds.standing(leaf).finished_day) == (True, day)
+    assert url not in client.get(leaf.get_absolute_url()).text
+    assert client.post(url).status_code == 403
+
+
+def test_a_file_that_comes_again_is_public_only_once_it_is_accepted(world, client, at) -> None:
+    upload = worlds.text_file("Convenio de colaboración.\n")
+    piece = worlds.hand_in(worlds.milestone(world.lab, "Convenios"), world.liaison, at, upload=upload)
+    with pytest.raises(Denied):
+        actions.resubmit_evidence(evidence=piece, actor=world.liaison, at=at)
+    actions.withdraw_evidence(evidence=piece, actor=world.liaison, at=at)
+    with pytest.raises(Denied):
+        actions.resubmit_evidence(evidence=piece, actor=world.other_liaison, at=at)
+
+    again = actions.resubmit_evidence(evidence=piece, actor=world.liaison, at=at)
+
+    assert again.file == piece.file
+    assert client.get(again.address).status_code != 200
+    worlds.accept(again, world.coordination, at)
+    assert client.get(again.address).getvalue().decode() == "Convenio de colaboración.\n"

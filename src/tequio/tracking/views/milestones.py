@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -15,7 +16,7 @@ from django.views.decorators.http import require_POST
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import offer_versions
 from tequio.contributions import queries as contributions
-from tequio.evidence.vocab import EvidenceKind
+from tequio.evidence.vocab import EvidenceKind, EvidenceState
 from tequio.files import actions as files
 from tequio.files import queries as stored
 from tequio.kit import clock
@@ -26,13 +27,14 @@ from tequio.people.queries import Officer, Request
 from tequio.plans.models import Milestone
 from tequio.record import queries as record
 from tequio.tracking import actions, policies, queries
-from tequio.tracking.forms import EvidenceForm, ReportForm, ReviewForm
+from tequio.tracking.forms import EvidenceForm, ReportForm, ResubmissionForm, ReviewForm
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.counts import list_counted
 from tequio.tracking.views.asked import milestone_of, warn_of_personal_data
 from tequio.tracking.vocab import Left, Status
-from tequio.web.forms import RefusableForm, showing_refusals
+from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import canonical, page
+from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
 
@@ -132,12 +134,34 @@ def withdraw(request: Request, public_id: str, slug: str, evidence_id: str) -> H
         title=_("Withdraw the evidence “%(title)s”?") % {"title": piece.title},
         lede=_(
             "Nobody will review it, and a report of “finished” that depends on it no longer counts. "
-            "The public record will say that it was withdrawn. This cannot be undone: "
-            "you would have to hand it in again."
+            "The public record will say that it was withdrawn. Afterwards you can hand it in again as it was, "
+            "with that day's date."
         ),
         button=_("Withdraw the evidence"),
         is_danger=True,
         back=back,
+    )
+
+
+def resubmit(request: Request, public_id: str, slug: str, evidence_id: str) -> HttpResponse:
+    """Hand in a withdrawn piece again, as it was."""
+    found = milestone_of(request, public_id)
+    piece = get_object_or_404(Evidence, milestone=found, public_id=evidence_id)
+    require(policies.can_resubmit_evidence(request.actor, piece))
+    completes = set(queries.evidence_lacking(found)) <= {piece.kind, queries.ANY_KIND}
+    return answer_form(
+        request,
+        ResubmissionForm(posted(request), finished_on=queries.day_of_undone_end(found) if completes else None),
+        partial(actions.resubmit_evidence, evidence=piece),
+        title=_("Hand in “%(title)s” again?") % {"title": piece.title},
+        lede=_(
+            "The same file or link, with the same words, is handed in today and waits for its review. "
+            "The page and the public record still show that it was withdrawn."
+        ),
+        links=[Link(_("See what you handed in"), piece.address)],
+        button=_("Hand it in again"),
+        back=Link(str(found), found.get_absolute_url() + "#evidence"),
+        done=_("The evidence was handed in. Somebody of another institution will review it."),
     )
 
 
@@ -168,6 +192,8 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
     }
     if may_report and isinstance(request.actor, Officer):
         context |= _reporting_forms(milestone, row, request.actor)
+        gone = [one.evidence for one, *_more in context["pieces"] if one.evidence.state == EvidenceState.WITHDRAWN]
+        context["to_resubmit"] = [one for one in gone if policies.can_resubmit_evidence(request.actor, one)]
         context["counted"] = list_counted(milestone.commitment) if milestone.target else []
     return page(request, "tracking/milestone.html", **(context | bound))
 
