@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import ast
 from collections.abc import Iterator
 from textwrap import dedent
 
 import pytest
 
-from tests.house.actions_law import broken, exported, is_imperative, private_functions, public_actions
+from tests.house.actions_law import broken, called, exported, is_imperative, private_functions, public_actions
 from tests.house.sources import SRC, Module, address_of, floors, nobody, own_modules, place, sample
 from tests.house.test_writes import is_excused
 
@@ -75,6 +76,18 @@ def test_actions_are_only_in_actions() -> None:
 
     assert (SRC / "record" / "actions.py").exists()
     nobody(found)
+
+
+def test_no_action_takes_for_granted_that_its_row_is_still_there() -> None:
+    """`get(pk=…)` is a 500 if somebody deleted the row meanwhile; `kit/locking.py` refuses in words."""
+    nobody(
+        place(module, node, "must use lock_row or reload_row")
+        for module in own_modules()
+        if floors().get(module.room, 0) > floors()["record"]
+        for node in module.nodes
+        if isinstance(node, ast.Call) and called(node) == "get" and "pk" in {one.arg for one in node.keywords}
+        if module.step == "actions" or "select_for_update" in ast.unparse(node)
+    )
 
 
 GOOD = '''

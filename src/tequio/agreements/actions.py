@@ -17,6 +17,7 @@ from tequio.agreements.models import Pledge, Practice
 from tequio.agreements.vocab import LONGEST_LINE, MOST_PRACTICES, State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.proactive import Progress
 from tequio.kit.reason import take_reason
@@ -165,8 +166,8 @@ def report_practice(
 
 
 def _lock_pledge(pledge: Pledge) -> Pledge:
-    found = Pledge.objects.select_for_update(of=("self",))
-    return found.select_related("jurisdiction", "institution", "commitment").get(pk=pledge.pk)
+    found = Pledge.objects.select_related("jurisdiction", "institution", "commitment")
+    return lock_row(found, pledge.pk)
 
 
 def _fill_pledge(pledge: Pledge, values: Mapping[str, Any], at: datetime) -> list[str]:

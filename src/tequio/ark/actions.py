@@ -16,6 +16,7 @@ from tequio.ark.queries.offered import find_offer
 from tequio.ark.vocab import Stage
 from tequio.files.actions import drop_bytes, keep_bytes
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import require
 from tequio.people.models import Jurisdiction
 from tequio.record.actions import audit, record
@@ -31,7 +32,7 @@ def promise_ark(*, place: Jurisdiction, actor: Actor, at: datetime) -> None:
 @transaction.atomic
 def ask_for_ark(*, place: Jurisdiction, actor: Actor, at: datetime) -> None:
     """Have an ark written, unless one is being written."""
-    Jurisdiction.objects.select_for_update().get(pk=place.pk)
+    lock_row(Jurisdiction.objects, place.pk)
     offer = find_offer(place, at)
     require(policies.can_ask_for_ark(actor, place, offer))
     if offer.stage == Stage.WRITING:
@@ -52,7 +53,7 @@ def seal_ark(*, place: Jurisdiction, ark: str, manifest: str, files: int, size: 
 @transaction.atomic
 def offer_ark(*, ark: Ark, path: Path, sha256: str, values: Mapping[str, Any], actor: Actor, at: datetime) -> None:
     """Offer a zip that was written, instead of the one before."""
-    ark = Ark.objects.select_for_update().get(pk=ark.pk)
+    ark = lock_row(Ark.objects, ark.pk)
     require(policies.can_keep_arks(actor, ark.jurisdiction))
     if ark.stage != Stage.WRITING:
         return
@@ -67,7 +68,7 @@ def offer_ark(*, ark: Ark, path: Path, sha256: str, values: Mapping[str, Any], a
 @transaction.atomic
 def end_ark(*, ark: Ark, stage: Stage, trouble: str = "", actor: Actor, at: datetime) -> None:
     """Stop writing or offering an ark, and delete its zip. Its seal stays, and so do the copies that others took."""
-    ark = Ark.objects.select_for_update().get(pk=ark.pk)
+    ark = lock_row(Ark.objects, ark.pk)
     require(policies.can_keep_arks(actor, ark.jurisdiction))
     if ark.stage not in (Stage.WRITING, Stage.READY):
         return

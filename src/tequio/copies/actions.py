@@ -18,6 +18,7 @@ from tequio.files.queries import Cleaned, open_incoming
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.event import Proof
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.record.actions import audit, record
@@ -209,7 +210,7 @@ def _plan_visit(copy: LinkCopy, at: datetime) -> None:
 
 
 def _lock_copy(copy: LinkCopy) -> LinkCopy:
-    return LinkCopy.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=copy.pk)
+    return lock_row(LinkCopy.objects.select_related("jurisdiction"), copy.pk)
 
 
 def _name_subject(copy: LinkCopy) -> dict[str, Any]:

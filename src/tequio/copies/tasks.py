@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 from zlib import crc32
 
 from django.conf import settings
+from django.core.exceptions import ObjectDoesNotExist
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -67,7 +68,7 @@ def settle_copies(at: datetime) -> dict[Cited, tuple[int, int | None]]:
             wanted.update({link: (place, office) for link, place, office in one.list_links(one.handed)})
     wanted |= public
     for pk, state, is_listed, was_listed, *link in known:
-        with suppress(LinkCopy.DoesNotExist):
+        with suppress(ObjectDoesNotExist):
             if not wanted.pop(Cited(*link), None) and not was_listed:
                 actions.forget_copy(copy=LinkCopy(pk=pk), actor=SYSTEM, at=at)
             elif is_listed != (state in LISTED and Cited(*link) in public):

@@ -32,6 +32,7 @@ from tequio.files.sniff import names
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Cause, Consent, Licence, Sharing
 from tequio.kit import ids, text
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.record import queries as record
 from tequio.record.actions import audit, forget_traces
@@ -214,7 +215,7 @@ def decide_sharing(*, file: File, sharing: str, reason: str, actor: Actor, at: d
     Its copy is made before the transaction, and in it only if the file changed meanwhile.
     """
     require(policies.can_decide_sharing(actor, file))
-    file = File.objects.select_related("original").get(pk=file.pk)
+    file = reload_row(File.objects.select_related("original"), file.pk)
     before = file.left_out, _choose_left_out(file, sharing, reason)
     copy = _copy_without(file, before[1])
     storage.send_bytes_ahead(copy or b"")
@@ -306,7 +307,7 @@ def renew_copy(*, file: File, copy: bytes | None, actor: Actor, at: datetime, te
 
 
 def _lock_file(file: File) -> File:
-    return File.objects.select_for_update(of=("self",)).select_related("original").get(pk=file.pk)
+    return lock_row(File.objects.select_related("original"), file.pk)
 
 
 def _about(file: File, tenant: str) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from tequio.files import queries as stored
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.paper.photos import measure_picture
 from tequio.people.electoral.queries import periods_ahead
@@ -53,7 +54,7 @@ def take_handover(*, tenure: Tenure, form: str, actor: Actor, at: datetime) -> b
 @transaction.atomic
 def set_cover(*, place: Jurisdiction, subject: str, values: Mapping[str, Any], actor: Actor, at: datetime) -> Cover:
     """Put an `upload` that has been through `shrink_picture` on a public page, with `alt`, `credit` and `consent`."""
-    place = Jurisdiction.objects.select_for_update().get(pk=place.pk)
+    place = lock_row(Jurisdiction.objects, place.pk)
     require(policies.can_change_cover(actor, place))
     if not find_covered(place, subject):
         raise Refused(None, _("Only the page of a public event, consultation or call takes a picture."))
@@ -90,7 +91,7 @@ def remove_cover(*, place: Jurisdiction, subject: str, actor: Actor, at: datetim
 def change_synonyms(*, place: Jurisdiction, lines: str, actor: Actor, at: datetime) -> None:
     """Put some lines like "camión, micro = transporte" in the place of all the synonyms that a place added."""
     require(policies.can_change_synonyms(actor, place))
-    Jurisdiction.objects.select_for_update().get(pk=place.pk)
+    lock_row(Jurisdiction.objects, place.pk)
     rows: list[Synonym] = []
     for number, line in enumerate(filter(str.strip, lines.splitlines())):
         if not (pairs := split_line(line)):

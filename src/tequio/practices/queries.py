@@ -19,6 +19,7 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.clock import now
 from tequio.kit.event import json_value
 from tequio.kit.finding import Document, Source
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Denied
 from tequio.kit.slot import Slot
 from tequio.kit.urn import parse
@@ -79,7 +80,7 @@ def find_signed_call(request: Request, public_id: str) -> Call:
 
 def lock_call(call: Call) -> Call:
     """Lock a call and return it with its signed term. Whatever is judged by its phase takes this lock first."""
-    return refuse_altered(hold_to_record(calls().select_for_update(of=("self",)).get(pk=call.pk)))
+    return refuse_altered(hold_to_record(lock_row(calls(), call.pk)))
 
 
 def refuse_altered(call: Call) -> Call:

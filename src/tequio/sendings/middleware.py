@@ -337,7 +337,7 @@ def _let_wait(
     try:
         storage.keep_request(name, request, content, whose=whose, owner=owner, repeats=first)
     except Refused as refusal:
-        return page(request, "403.html", status=422, reason=refusal.reason)
+        return page(request, "409.html", status=422, reason=refusal.reason)
     return answer(request, name)
 
 

@@ -17,7 +17,7 @@ from django.utils.cache import patch_vary_headers
 from django.utils.text import compress_string
 from django.utils.translation import gettext as _
 
-from tequio.kit.policy import Denied, Held
+from tequio.kit.policy import Denied, Held, Refused
 from tequio.web import excel
 from tequio.web.cors import share_answer
 from tequio.web.page import page
@@ -57,7 +57,7 @@ class RefusalMiddleware:
         return share_answer(response) if request.resolver_match and find_readers(request) else response
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        """Turn a Denied into a 403, what is Gone into a 410, and what is Unavailable into a 503."""
+        """Turn Denied into a 403, Refused that no form showed into a 409, Gone into a 410, Unavailable into a 503."""
         if isinstance(exception, Unavailable):
             return _answer_unavailable(request, exception)
         if isinstance(exception, Gone):
@@ -68,6 +68,10 @@ class RefusalMiddleware:
             exception.note()
         if isinstance(exception, Denied | Held):
             return page(request, "403.html", status=403, reason=exception.reason)
+        if isinstance(exception, Refused):
+            if wants_problem(request):
+                return answer_problem(409, _("This could not be done"), str(exception.reason))
+            return page(request, "409.html", status=409, reason=exception.reason)
         return None
 
 

@@ -17,17 +17,18 @@ from tequio.catalogue.vocab import Standing, State
 from tequio.files import actions as files
 from tequio.files.models import Blob
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 
 
 def lock_dataset(pk: int) -> Dataset:
     """Return a dataset as it is now; nobody else changes it or its versions until the transaction ends."""
     # Alone: whoever waited for the lock would find a join to a current version that changed meanwhile empty.
-    return Dataset.objects.select_for_update().get(pk=pk)
+    return lock_row(Dataset.objects, pk)
 
 
 def lock_version(version: Version) -> Version:
     """Return a version as it is now, under the lock of its dataset."""
-    return lock_dataset(version.dataset_id).versions.get(pk=version.pk)
+    return reload_row(lock_dataset(version.dataset_id).versions, version.pk)
 
 
 def settle_current(dataset: Dataset) -> None:

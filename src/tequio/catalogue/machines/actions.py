@@ -20,6 +20,7 @@ from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.vocab import Origin
 from tequio.kit import secret
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit
 
@@ -27,7 +28,7 @@ from tequio.record.actions import audit
 @transaction.atomic
 def make_token(*, dataset: Dataset, name: str, publishes: bool = False, actor: Actor, at: datetime) -> str:
     """Let a program send files for a dataset; return its secret, which is kept nowhere."""
-    dataset = Dataset.objects.select_for_update().get(pk=dataset.pk)
+    dataset = lock_row(Dataset.objects, dataset.pk)
     require(can_set_machine(actor, dataset))
     if dataset.tokens.count() >= MOST_TOKENS:
         raise Refused(None, _("A dataset has at most %(count)s tokens. Revoke one first.") % {"count": MOST_TOKENS})
@@ -65,7 +66,7 @@ def set_source(
     *, dataset: Dataset, url: str, hours: int, publishes: bool = False, actor: Actor, at: datetime
 ) -> Source:
     """Say from where a dataset is fetched and how often, beginning now. Without `url`, the address stays."""
-    dataset = Dataset.objects.select_for_update().get(pk=dataset.pk)
+    dataset = lock_row(Dataset.objects, dataset.pk)
     require(can_set_machine(actor, dataset))
     source = Source.objects.filter(dataset=dataset).first()
     if url and (source is None or source.url != url):
@@ -112,7 +113,7 @@ def remove_source(*, source: Source, actor: Actor, at: datetime) -> None:
 @transaction.atomic
 def keep_fetch(*, source: Source, fetched: Fetched, actor: Actor, at: datetime) -> None:
     """Keep what came of an address, hand in its file if that is new, and set its next turn or pause it."""
-    dataset = Dataset.objects.select_for_update().get(pk=source.dataset_id)
+    dataset = lock_row(Dataset.objects, source.dataset_id)
     require(can_stop_machine(actor, dataset))
     found = Source.objects.select_for_update().filter(pk=source.pk).exclude(next_at=None).first()
     if found is None:

@@ -20,6 +20,7 @@ from tequio.catalogue.queries.datasets import of_institution
 from tequio.catalogue.vocab import Frequency, State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import fold, tidy
@@ -34,7 +35,7 @@ def draft_plan(
     *, institution: Institution, year: int, start: str = Start.EMPTY, actor: Actor, at: datetime
 ) -> PublicationPlan:
     """Begin an institution's plan for a year, private until it is published; `start` says with which lines."""
-    institution = Institution.objects.with_unlisted().select_for_update().get(pk=institution.current_id)
+    institution = lock_row(Institution.objects.with_unlisted(), institution.current_id)
     require(can_open_data(actor, institution))
     place = institution.jurisdiction
     today = place.day_of(at)
@@ -102,7 +103,7 @@ def begin_dataset(*, plan: PublicationPlan, line: PlanLine, actor: Actor, at: da
     line = _find_line(plan, line)
     if line.dataset:
         return line.dataset
-    body = Institution.objects.with_unlisted().get(pk=plan.answerer.current_id)
+    body = reload_row(Institution.objects.with_unlisted(), plan.answerer.current_id)
     values = {"title": line.title, "frequency": line.frequency}
     dataset = line.dataset = draft_dataset(institution=body, values=values, actor=actor, at=at)
     line.revision += 1
@@ -183,8 +184,8 @@ def set_deadline(*, jurisdiction: Jurisdiction, month: int, day: int, actor: Act
 
 
 def _lock_plan(plan: PublicationPlan) -> PublicationPlan:
-    found = PublicationPlan.objects.select_for_update(of=("self",))
-    return found.select_related("jurisdiction", "institution").get(pk=plan.pk)
+    found = PublicationPlan.objects.select_related("jurisdiction", "institution")
+    return lock_row(found, plan.pk)
 
 
 def _find_line(plan: PublicationPlan, line: PlanLine) -> PlanLine:

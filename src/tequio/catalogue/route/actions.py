@@ -19,6 +19,7 @@ from tequio.catalogue.route.queries.routes import find_route, steps_of
 from tequio.catalogue.route.vocab import CRITERIA, MOST_OWN_STEPS, Seen
 from tequio.kit.actor import Actor
 from tequio.kit.event import json_value
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold, tidy
 from tequio.people.models import Jurisdiction
@@ -37,7 +38,7 @@ def save_step(
 
     `values` has any of title, criteria, responsible, is_binding and, for a step of the place, is_repeated, is_reserved.
     """
-    jurisdiction = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    jurisdiction = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_shape_route(actor, jurisdiction))
     steps = {one.code: one for one in steps_of(jurisdiction)}
     if code and code not in steps:
@@ -61,7 +62,7 @@ def save_step(
 @transaction.atomic
 def remove_step(*, jurisdiction: Jurisdiction, code: str, actor: Actor, at: datetime) -> None:
     """Remove a step of the place, with what was noted of it; one that the site sees goes back to its default."""
-    jurisdiction = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    jurisdiction = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_shape_route(actor, jurisdiction))
     step = RouteStep.objects.filter(jurisdiction=jurisdiction, code=code).first()
     if step is None:

@@ -104,7 +104,7 @@ def test_a_line_of_the_inventory_needs_a_title_and_is_not_published_once_deleted
         draft_line(world, Holding, at, title=" ")
     line = draft_line(world, Holding, at)
     inventory.delete_line(line=line, **world.by)
-    with refused("deleted this draft meanwhile"):
+    with refused("removed it meanwhile"):
         inventory.publish_line(line=line, **world.by)
 
 

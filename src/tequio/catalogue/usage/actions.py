@@ -15,6 +15,7 @@ from tequio.catalogue.vocab import LONGEST_LINE
 from tequio.kit import link
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
 from tequio.record.actions import audit, record
@@ -23,7 +24,7 @@ from tequio.record.actions import audit, record
 @transaction.atomic
 def propose_reuse(*, dataset: Dataset, kind: str, title: str, url: str, actor: Actor, at: datetime) -> Reuse:
     """Tell of something that was made with a dataset; it waits for its institution. Raises Refused."""
-    dataset = Dataset.objects.select_for_update().get(pk=dataset.pk)
+    dataset = lock_row(Dataset.objects, dataset.pk)
     require(policies.can_propose_reuse(actor, dataset))
     title, url = " ".join(tidy(title).split()), tidy(url)
     if kind not in Kind.values:
@@ -45,7 +46,7 @@ def propose_reuse(*, dataset: Dataset, kind: str, title: str, url: str, actor: A
 @transaction.atomic
 def accept_reuse(*, reuse: Reuse, actor: Actor, at: datetime) -> None:
     """Show a reuse to everybody. Once more changes nothing, nor after somebody removed it."""
-    dataset = Dataset.objects.select_for_update().get(pk=reuse.dataset_id)
+    dataset = lock_row(Dataset.objects, reuse.dataset_id)
     require(policies.can_keep_reuses(actor, dataset))
     if not dataset.reuses.filter(pk=reuse.pk, accepted_at=None).update(accepted_at=at):
         return
@@ -57,7 +58,7 @@ def accept_reuse(*, reuse: Reuse, actor: Actor, at: datetime) -> None:
 @transaction.atomic
 def remove_reuse(*, reuse: Reuse, actor: Actor, at: datetime) -> None:
     """Delete a reuse, whether it waits or is public. Once more changes nothing."""
-    dataset = Dataset.objects.select_for_update().get(pk=reuse.dataset_id)
+    dataset = lock_row(Dataset.objects, reuse.dataset_id)
     require(policies.can_keep_reuses(actor, dataset))
     found = dataset.reuses.filter(pk=reuse.pk).first()
     if found is None:

@@ -8,13 +8,14 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations import queries
 from tequio.consultations.models import Consultation
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
 from tequio.kit.text import tidy
 
 
 def lock_call(consultation: Consultation) -> Consultation:
     """Read a call again, and keep others from changing it meanwhile."""
-    return queries.consultations().select_for_update(of=("self",)).get(pk=consultation.pk)
+    return lock_row(queries.consultations(), consultation.pk)
 
 
 def name_call(consultation: Consultation) -> dict[str, Any]:

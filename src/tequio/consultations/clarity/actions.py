@@ -16,6 +16,7 @@ from tequio.consultations.clarity.models import ClaritySurvey
 from tequio.consultations.clarity.vocab import Channel, Quality, Rating
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
@@ -83,4 +84,4 @@ def rate_clarity(
 
 def _lock_survey(survey: ClaritySurvey) -> ClaritySurvey:
     related = ClaritySurvey.objects.select_related("jurisdiction", "institution")
-    return related.select_for_update(of=("self",)).get(pk=survey.pk)
+    return lock_row(related, survey.pk)

@@ -14,6 +14,7 @@ from tequio.consultations.models import Consultation
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.tables.models import Table
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Institution
 from tequio.plans import actions as plans
@@ -52,7 +53,7 @@ def link_origin(
     *, commitment: Commitment, gathering: Gathering, table: Table | None = None, actor: Actor, at: datetime
 ) -> Origin:
     """Say that a commitment comes from a gathering, or from one of its tables. The same again changes nothing."""
-    gathering, commitment = _lock_gathering(gathering), Commitment.objects.get(pk=commitment.pk)
+    gathering, commitment = _lock_gathering(gathering), reload_row(Commitment.objects, commitment.pk)
     require(policies.can_follow_up(actor, gathering))
     require(can_edit_commitment(actor, commitment))
     table = _find_table(gathering, table) if table else None
@@ -69,7 +70,7 @@ def link_origin(
 @transaction.atomic
 def unlink_origin(*, origin: Origin, actor: Actor, at: datetime) -> None:
     """Take back that a commitment comes from a gathering. Its text stays as it is."""
-    commitment = Commitment.objects.get(pk=origin.commitment_id)
+    commitment = reload_row(Commitment.objects, origin.commitment_id)
     require(can_edit_commitment(actor, commitment))
     if not Origin.objects.filter(pk=origin.pk).delete()[0]:
         return
@@ -115,7 +116,7 @@ def note_consolidation(*, gathering: Gathering, document: str, actor: Actor, at:
 
 
 def _lock_gathering(gathering: Gathering) -> Gathering:
-    return Gathering.objects.select_related("jurisdiction").select_for_update(of=("self",)).get(pk=gathering.pk)
+    return lock_row(Gathering.objects.select_related("jurisdiction"), gathering.pk)
 
 
 def _find_table(gathering: Gathering, table: Table) -> Table:

@@ -23,6 +23,7 @@ from tequio.consultations.deliveries.vocab import Outcome
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.ids import CROCKFORD
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
@@ -104,7 +105,7 @@ def confirm_delivery(
     require(policies.can_confirm_delivery(actor, programme, on=programme.jurisdiction.day_of(at)))
     if outcome not in dict(vocab.ANSWERS):
         raise Refused("outcome", _("Choose one of the options."))
-    delivery = programme.deliveries.get(pk=delivery.pk)
+    delivery = reload_row(programme.deliveries, delivery.pk)
     before, comment = delivery.outcome, tidy(comment)
     delivery.outcome = outcome if before in ("", outcome) else Outcome.DISPUTED
     if comment or wants_review:
@@ -141,4 +142,4 @@ def _make_code() -> str:
 
 def _lock_programme(key: int) -> Programme:
     related = Programme.objects.select_related("jurisdiction", "institution")
-    return related.select_for_update(of=("self",)).get(pk=key)
+    return lock_row(related, key)

@@ -30,6 +30,7 @@ from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.vocab import LONGEST_TEXT, LONGEST_TITLE, Mechanism
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import fold
@@ -54,7 +55,7 @@ def draft_ranking(
     _fill_ranking(ranking, title, purpose, weights)
     if copy_of:
         require(policies.can_keep_rankings(actor, copy_of.jurisdiction_id))
-        for one in queries.rank_topics(queries.rankings().get(pk=copy_of.pk)):
+        for one in queries.rank_topics(reload_row(queries.rankings(), copy_of.pk)):
             same = ("title", "consultation", "need", "proposal", "scores", "reasons")
             copy = ranking.candidates.create(**{name: getattr(one.topic, name) for name in same})
             copy.datasets.set(one.public_datasets)
@@ -192,7 +193,7 @@ def withdraw_ranking(*, ranking: Ranking, reason: str, actor: Actor, at: datetim
 
 
 def _lock_ranking(ranking: Ranking) -> Ranking:
-    return queries.rankings().select_for_update(of=("self",)).get(pk=ranking.pk)
+    return lock_row(queries.rankings(), ranking.pk)
 
 
 def _name_ranking(ranking: Ranking) -> dict[str, Any]:

@@ -20,6 +20,7 @@ from tequio.contributions.vocab import Kind, Purpose, Ruling
 from tequio.files.queries import examine_first
 from tequio.gatherings.models import Gathering
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import length, tidy
 from tequio.people.models import Institution
@@ -202,7 +203,7 @@ def forget_supporters(*, consultation: Consultation, actor: Actor, at: datetime)
 
 
 def _lock_consultation(consultation: Consultation) -> Consultation:
-    return Consultation.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=consultation.pk)
+    return lock_row(Consultation.objects.select_related("jurisdiction"), consultation.pk)
 
 
 def _lock_proposal(proposal: Proposal) -> Proposal:
@@ -211,7 +212,7 @@ def _lock_proposal(proposal: Proposal) -> Proposal:
 
 
 def _read_again(proposal: Proposal) -> Proposal:
-    return Proposal.objects.select_related("consultation__jurisdiction", "contribution").get(pk=proposal.pk)
+    return reload_row(Proposal.objects.select_related("consultation__jurisdiction", "contribution"), proposal.pk)
 
 
 def _name_chain(consultation: Consultation) -> dict[str, Any]:

@@ -18,6 +18,7 @@ from tequio.contributions.models import Contribution
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.criteria import take_criteria
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import length, tidy
 from tequio.people.models import Office
@@ -142,7 +143,7 @@ def publish_ruling(*, committee: Committee, reasons: str, seen: str = "", actor:
 
 
 def _lock_committee(consultation: Consultation) -> Committee | None:
-    return queries.committee_of(Consultation.objects.select_for_update().get(pk=consultation.pk))
+    return queries.committee_of(lock_row(Consultation.objects, consultation.pk))
 
 
 def _lock_candidate(proposal: Proposal) -> tuple[Committee, Proposal]:
@@ -150,8 +151,8 @@ def _lock_candidate(proposal: Proposal) -> tuple[Committee, Proposal]:
     committee = _lock_committee(proposal.consultation)
     if committee is None:
         raise Refused(None, _("This consultation has no selection committee."))
-    Contribution.objects.select_for_update().get(pk=proposal.words.pk)
-    return committee, proposals.proposals().get(pk=proposal.pk)
+    lock_row(Contribution.objects, proposal.words.pk)
+    return committee, reload_row(proposals.proposals(), proposal.pk)
 
 
 def _name_call(consultation: Consultation) -> dict[str, Any]:

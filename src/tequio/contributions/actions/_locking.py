@@ -7,14 +7,14 @@ from typing import Any, cast
 
 from tequio.contributions.models import Contribution, Thread
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
 
 
 def lock_thread(thread: Thread) -> Thread:
     """Lock a thread, so that whoever speaks and whoever closes take turns."""
-    rows = Thread.objects.select_related("jurisdiction").select_for_update(of=("self",))
-    return rows.get(pk=thread.pk)
+    return lock_row(Thread.objects.select_related("jurisdiction"), thread.pk)
 
 
 def ensure_thread(*, thing: str, subject: str, purpose: str, jurisdiction: Jurisdiction, at: datetime) -> Thread:
@@ -28,7 +28,7 @@ def ensure_thread(*, thing: str, subject: str, purpose: str, jurisdiction: Juris
 def lock_contribution(contribution: Contribution) -> Contribution:
     """Lock a contribution's thread and return it as it stands now."""
     thread = lock_thread(contribution.thread)
-    found = Contribution.objects.select_for_update().get(pk=contribution.pk)
+    found = lock_row(Contribution.objects, contribution.pk)
     found.thread = thread
     return found
 

@@ -14,6 +14,7 @@ from tequio.diagnostics.models import Area, Diagnosis, Recipient
 from tequio.jobs.actions import queue_letter
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -23,23 +24,16 @@ from tequio.web.letters import write_letter
 
 def _lock_diagnosis(key: int) -> Diagnosis:
     """Every change of a diagnosis, and every answer, waits for the one before it."""
-    found = Diagnosis.objects.select_for_update(of=("self",))
-    return found.select_related("jurisdiction", "questionnaire__jurisdiction").get(pk=key)
+    found = Diagnosis.objects.select_related("jurisdiction", "questionnaire__jurisdiction")
+    return lock_row(found, key)
 
 
 def _lock_area(area: Area) -> Area:
-    diagnosis = _lock_diagnosis(area.diagnosis_id)
-    found = diagnosis.areas.select_related("comptroller").filter(pk=area.pk).first()
-    if found is None:
-        raise Refused(None, _("Somebody removed it meanwhile."))
-    return found
+    return reload_row(_lock_diagnosis(area.diagnosis_id).areas.select_related("comptroller"), area.pk)
 
 
 def _lock_recipient(recipient: Recipient) -> Recipient:
-    found = _lock_area(recipient.area).recipients.select_related("institution").filter(pk=recipient.pk).first()
-    if found is None:
-        raise Refused(None, _("Somebody removed it meanwhile."))
-    return found
+    return reload_row(_lock_area(recipient.area).recipients.select_related("institution"), recipient.pk)
 
 
 def _name_subject(diagnosis: Diagnosis) -> dict[str, Any]:

@@ -17,6 +17,7 @@ from tequio.diagnostics import events
 from tequio.diagnostics.models import B, Brief
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.people.models import Jurisdiction
@@ -67,17 +68,15 @@ def _lock_brief(brief: B, revision: int | None = None) -> B:
 
     Raises Refused if somebody deleted it, or saved it since `revision`.
     """
-    Jurisdiction.objects.select_for_update(no_key=True).get(pk=brief.jurisdiction_id)
-    found: B | None = type(brief).objects.filter(pk=brief.pk).first() if brief.pk else copy(brief)
-    if found is None:
-        raise Refused(None, _("Somebody deleted this draft meanwhile."))
+    lock_row(Jurisdiction.objects, brief.jurisdiction_id, no_key=True)
+    found: B = reload_row(type(brief).objects, brief.pk) if brief.pk else copy(brief)
     if revision not in (None, found.revision):
         raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
     return found
 
 
 def _is_unchanged(brief: Brief) -> bool:
-    return bool(brief.pk) and type(brief).objects.get(pk=brief.pk).public_data == brief.public_data
+    return bool(brief.pk) and reload_row(type(brief).objects, brief.pk).public_data == brief.public_data
 
 
 def _save_brief(brief: B, reason: str, *, actor: Actor, at: datetime) -> B:

@@ -16,6 +16,7 @@ from tequio.diagnostics.actions._stating import _lock_diagnosis, _name_subject, 
 from tequio.diagnostics.models import Diagnosis, Recipient
 from tequio.diagnostics.vocab import REASON_KINDS, TOPIC_KINDS, DiagnosisState
 from tequio.kit.actor import Actor
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
 from tequio.questionnaires import actions as questionnaires
@@ -128,7 +129,7 @@ def publish_diagnosis(*, diagnosis: Diagnosis, actor: Actor, at: datetime) -> Di
     require(policies.can_keep_diagnoses(actor, diagnosis.jurisdiction))
     if diagnosis.is_published:
         return diagnosis
-    whole = queries.diagnoses().get(pk=diagnosis.pk)
+    whole = reload_row(queries.diagnoses(), diagnosis.pk)
     progress = queries.count_progress(whole)
     if not progress.answered:
         raise Refused(None, _("No institution has answered yet."))

@@ -150,7 +150,7 @@ def test_an_edition_or_an_index_that_somebody_removed_changes_no_more(world, at,
     client.force_login(world.coordination.user)
     assert client.get(reverse("diagnostics:change_edition", args=["nl", made.public_id, 1])).status_code == 404
     briefs.delete_brief(brief=made, **world.by)
-    with refused("deleted this draft meanwhile"):
+    with refused("removed it meanwhile"):
         briefs.publish_brief(brief=made, **world.by)
 
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.drafting.models import Document, Draft
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
 
 
 def lock_document(document: Document) -> Document:
     """Return a document as it stands, locked. Rows that only point at it are still written meanwhile."""
-    rows = Document.objects.select_for_update(of=("self",), no_key=True)
-    return rows.select_related("jurisdiction", "commitment").get(pk=document.pk)
+    return lock_row(Document.objects.select_related("jurisdiction", "commitment"), document.pk, no_key=True)
 
 
 def take_working_copy(document: Document, revision: int | None) -> Draft:

@@ -16,6 +16,7 @@ from tequio.drafting.margins import actions as margins
 from tequio.drafting.margins.policies import can_enter_comment
 from tequio.drafting.models import Document, Draft
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import require
 from tequio.record.actions import audit
 
@@ -28,8 +29,7 @@ def bring_copy(
 
     What was brought before is passed over. Raises Refused as `enter_comment` does.
     """
-    rows = Document.objects.select_for_update(of=("self",), no_key=True).select_related("jurisdiction")
-    document = rows.get(pk=draft.document_id)
+    document = lock_row(Document.objects.select_related("jurisdiction"), draft.document_id, no_key=True)
     require(can_enter_comment(actor, document))
     known = queries.find_brought(document)
     fresh = {one.digest: one for one in said if one.digest not in known}

@@ -16,6 +16,7 @@ from tequio.drafting.exercises.vocab import LONGEST_SOLUTION
 from tequio.drafting.models import Document, Draft
 from tequio.kit import text as words
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.queries import Officer
 from tequio.record.actions import audit
@@ -30,7 +31,7 @@ def save_solutions(
     An empty answer deletes the one that there was. `seen` has the fingerprints of the answers that were shown: what was
     left as shown undoes no colleague's work. Raises Refused where both changed the same answer, or one is too long.
     """
-    document = Document.objects.select_for_update().get(pk=draft.document_id)
+    document = lock_row(Document.objects, draft.document_id)
     require(policies.can_solve_exercises(actor, document))
     asked = {one.anchor: one.text for one in queries.exercises_of(draft)} if draft.is_issued else {}
     if answers.keys() - asked.keys():

@@ -21,6 +21,7 @@ from tequio.gatherings.models import Gathering
 from tequio.kit import secret
 from tequio.kit import text as words
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit, record
 
@@ -80,7 +81,7 @@ def remove_group(*, group: FocusGroup, actor: Actor, at: datetime) -> None:
 
 
 def _lock_document(document: Document) -> Document:
-    return Document.objects.select_related("jurisdiction").select_for_update(of=("self",)).get(pk=document.pk)
+    return lock_row(Document.objects.select_related("jurisdiction"), document.pk)
 
 
 def _find_group(document: Document, group: FocusGroup) -> FocusGroup:

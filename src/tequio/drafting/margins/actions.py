@@ -18,6 +18,7 @@ from tequio.drafting.margins.models import Remark
 from tequio.drafting.models import Document, Draft
 from tequio.drafting.queries import issued_drafts
 from tequio.kit.actor import Actor
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit
 
@@ -115,7 +116,7 @@ def enter_comment(
 
 def _read_again(document: Document) -> Document:
     """Return it in its present phase. Speaking and closing take turns at its thread, so this row is not locked."""
-    return Document.objects.select_related("jurisdiction").get(pk=document.pk)
+    return reload_row(Document.objects.select_related("jurisdiction"), document.pk)
 
 
 def _find_passage(document: Document, draft: Draft | None, anchor: str, quote: str) -> tuple[Draft, str, str]:

@@ -28,6 +28,7 @@ from tequio.formalities.signing.vocab import (
     LineState,
 )
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -222,11 +223,11 @@ def _make_line(instrument: Instrument, order: int, told: Mapping[str, Any]) -> S
 
 def _lock_instrument(pk: int) -> Instrument:
     # Without joins: after waiting for a lock, PostgreSQL would join the new row to what it read before.
-    return Instrument.objects.select_for_update().get(pk=pk)
+    return lock_row(Instrument.objects, pk)
 
 
 def _lock_line(line: Signatory) -> Signatory:
-    return _lock_instrument(line.instrument_id).signatories.get(pk=line.pk)
+    return reload_row(_lock_instrument(line.instrument_id).signatories, line.pk)
 
 
 def _check_shown(line: Signatory, sha256: str) -> None:

@@ -16,6 +16,7 @@ from tequio.forum.models import Body, Holder, Seat
 from tequio.forum.queries.text import write_text
 from tequio.kit.actor import Actor
 from tequio.kit.event import Fact
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -25,8 +26,7 @@ from tequio.record.actions import audit, record
 
 def lock_body(key: int, revision: int | None = None) -> Body:
     """Lock a body, and judge that nobody else saved since a revision."""
-    found = Body.objects.select_for_update(of=("self",), no_key=True).select_related("jurisdiction")
-    body = found.get(pk=key)
+    body = lock_row(Body.objects.select_related("jurisdiction"), key, no_key=True)
     if revision not in (None, body.revision):
         raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
     return body
@@ -34,12 +34,12 @@ def lock_body(key: int, revision: int | None = None) -> Body:
 
 def lock_seat(seat: Seat) -> Seat:
     """Return a seat as it is now, with its body locked."""
-    return lock_body(seat.body_id).seats.get(pk=seat.pk)
+    return reload_row(lock_body(seat.body_id).seats, seat.pk)
 
 
 def lock_holder(holder: Holder) -> Holder:
     """Return a holder as it is now, with its body locked."""
-    return lock_seat(holder.seat).holders.get(pk=holder.pk)
+    return reload_row(lock_seat(holder.seat).holders, holder.pk)
 
 
 def fill_columns(row: models.Model, values: Mapping[str, Any], names: Iterable[str]) -> set[str]:

@@ -25,6 +25,7 @@ from tequio.forum.floor.queries import read_floor
 from tequio.forum.sessions.models import Session
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import encode_document
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import length, tidy
 from tequio.kit.versions import read_versions
@@ -109,7 +110,7 @@ def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) 
     It is typeset before the transaction, and in it only if it changed meanwhile.
     """
     versions = read_versions()
-    act = queries.find_act(Session.objects.select_related("body__jurisdiction").get(pk=session.pk))
+    act = queries.find_act(reload_row(Session.objects.select_related("body__jurisdiction"), session.pk))
     require(policies.can_freeze_act(actor, act))
     draft = _assemble_final(act)
     document, pdf = draft.document, printing.write_pdf(draft.document)
@@ -187,7 +188,7 @@ def add_addendum(
 
 
 def _lock_act(session: Session) -> Act:
-    locked = Session.objects.select_for_update(of=("self",)).select_related("body__jurisdiction").get(pk=session.pk)
+    locked = lock_row(Session.objects.select_related("body__jurisdiction"), session.pk)
     return queries.find_act(locked)
 
 

@@ -18,6 +18,7 @@ from tequio.forum.models import Seat
 from tequio.forum.policies import can_keep_body
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.queries import Officer
 from tequio.record.actions import record
@@ -105,8 +106,8 @@ def reopen_agreement(*, agreement: Agreement, decision: Agreement, actor: Actor,
 
 
 def _lock_agreement(agreement: Agreement) -> tuple[Agreement, str]:
-    found = Agreement.objects.select_for_update(of=("self",)).select_related("session__body__jurisdiction")
-    return found.get(pk=agreement.pk), queries.state_of(agreement)
+    found = Agreement.objects.select_related("session__body__jurisdiction")
+    return lock_row(found, agreement.pk), queries.state_of(agreement)
 
 
 def _add_note(agreement: Agreement, kind: str, text: str, actor: Actor, at: datetime, **more: Any) -> Note:

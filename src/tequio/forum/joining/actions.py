@@ -18,6 +18,7 @@ from tequio.forum.models import Body
 from tequio.forum.policies import can_keep_body
 from tequio.jobs.actions import queue_letter
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -197,12 +198,12 @@ def remove_interest(*, interest: Interest, actor: Actor, at: datetime) -> None:
 
 
 def _lock_appeal(appeal: Appeal) -> Appeal:
-    return Appeal.objects.select_for_update(of=("self",)).select_related("body__jurisdiction").get(pk=appeal.pk)
+    return lock_row(Appeal.objects.select_related("body__jurisdiction"), appeal.pk)
 
 
 def _lock_interest(interest: Interest) -> Interest:
-    found = Interest.objects.select_for_update(of=("self",))
-    return found.select_related("appeal__body__jurisdiction", "answer").get(pk=interest.pk)
+    found = Interest.objects.select_related("appeal__body__jurisdiction", "answer")
+    return lock_row(found, interest.pk)
 
 
 def _leave_trace(appeal: Appeal, subject: str, what: str, actor: Actor, at: datetime) -> None:

@@ -16,6 +16,7 @@ from tequio.forum.sessions.models import Session
 from tequio.jobs.actions import queue_letter
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.record.actions import record
@@ -61,7 +62,7 @@ def notice_absences(*, seat: Seat, actor: Actor, at: datetime) -> None:
 
 
 def _lock_roll(seat: Seat) -> queries.Roll:
-    return queries.read_roll(Seat.objects.select_for_update(no_key=True).get(pk=seat.pk))
+    return queries.read_roll(lock_row(Seat.objects, seat.pk, no_key=True))
 
 
 def _name_absence(session: Session, seat: Seat) -> dict[str, Any]:

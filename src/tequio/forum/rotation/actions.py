@@ -22,6 +22,7 @@ from tequio.forum.rotation.vocab import DEFAULT_MONTHS, MOST_MONTHS, MOST_TURNS,
 from tequio.kit import month
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.row import has_changes
@@ -52,7 +53,7 @@ def plan_rotation(
 
     What was planned before the first day stays, and the rest gives way: that needs a reason, which is published.
     """
-    body = Body.objects.select_for_update().get(pk=body.pk)
+    body = lock_row(Body.objects, body.pk)
     require(can_change_body(actor, body))
     _check_plan(body, seats, starts_on, ends_on, months)
     rotation, is_new = Rotation.objects.get_or_create(body=body, defaults={"changed_at": at})
@@ -79,7 +80,7 @@ def hand_over(
     *, body: Body, on: date, reason: str, revision: int | None = None, actor: Actor, at: datetime
 ) -> Rotation:
     """End the present turn early: the next begins on a day and ends when it was going to. The reason is published."""
-    body = Body.objects.select_for_update().get(pk=body.pk)
+    body = lock_row(Body.objects, body.pk)
     require(can_change_body(actor, body))
     rotation = Rotation.objects.get(body=body)
     _check_revision(rotation, revision)
@@ -98,7 +99,7 @@ def hand_over(
 @transaction.atomic
 def pass_on_turns(*, seat: Seat, bequest: Bequest, actor: Actor, at: datetime) -> None:
     """Give what is left of the turns of a seat that passed on to its successor's; the days gone by stay its own."""
-    body = Body.objects.select_for_update().get(pk=seat.body_id)
+    body = lock_row(Body.objects, seat.body_id)
     require(can_manage_institutions(actor, bequest.ended.jurisdiction))
     heir, last = seat.passed_to, seat.ends_on
     if not (heir and last and seat.turns.filter(ends_on__gt=last).exists()):
@@ -125,7 +126,7 @@ def save_contact_point(
     """
     require(policies.can_name_contact(actor, seat))
     place = seat.body.jurisdiction
-    point = seat.contact_points.select_for_update().get(pk=point.pk) if point else ContactPoint(seat=seat)
+    point = lock_row(seat.contact_points, point.pk) if point else ContactPoint(seat=seat)
     point.role, point.channel, point.value = tidy(values["role"]), values["channel"], tidy(values["value"])
     point.starts_on, point.ends_on = values.get("starts_on") or place.day_of(at), values.get("ends_on")
     point.is_public = bool(values.get("is_public"))

@@ -11,6 +11,7 @@ from tequio.gatherings import events, queries
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import Kind, Presence
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
 from tequio.kit.text import tidy
 
@@ -35,8 +36,7 @@ COLUMNS = (
 
 def lock_gathering(gathering: Gathering, revision: int | None) -> Gathering:
     """Lock a gathering and judge that nobody else saved meanwhile."""
-    found = Gathering.objects.select_for_update(of=("self",)).select_related("jurisdiction", "convener")
-    held = found.get(pk=gathering.pk)
+    held = lock_row(Gathering.objects.select_related("jurisdiction", "convener"), gathering.pk)
     if revision is not None and held.revision != revision:
         raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
     return held

@@ -14,6 +14,7 @@ from tequio.gatherings.models import Lesson
 from tequio.gatherings.vocab import LessonKind
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
@@ -88,5 +89,4 @@ def settle_recommendation(*, lesson: Lesson, outcome: str, actor: Actor, at: dat
 
 
 def _lock_lesson(lesson: Lesson) -> Lesson:
-    found = Lesson.objects.select_for_update(of=("self",)).select_related("jurisdiction", "gathering")
-    return found.get(pk=lesson.pk)
+    return lock_row(Lesson.objects.select_related("jurisdiction", "gathering"), lesson.pk)

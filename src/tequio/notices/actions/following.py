@@ -16,6 +16,7 @@ from tequio.jobs.actions import forget_mails
 from tequio.jobs.queries import suspended_since
 from tequio.kit import secret
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.notices import policies
 from tequio.notices.events import (
@@ -155,7 +156,7 @@ def pass_followers(*, ended: Institution, successor: Institution, actor: Actor, 
 @transaction.atomic
 def choose_rhythm(*, reader: Reader, rhythm: str, actor: Actor, at: datetime, has_link: bool = False) -> Reader:
     """Choose how often mails come."""
-    reader = Reader.objects.select_for_update(of=("self",)).select_related("user").get(pk=reader.pk)
+    reader = lock_row(Reader.objects.select_related("user"), reader.pk)
     require(policies.can_manage_reader(actor, reader, has_link=has_link))
     reader.rhythm = _check_rhythm(rhythm)
     reader.save(update_fields=["rhythm"])
@@ -203,7 +204,7 @@ def _forget_confirmations(address: str) -> None:
 
 
 def _lock_follow(follow: Follow) -> Follow:
-    return Follow.objects.select_for_update(of=("self",)).select_related("reader__user").get(pk=follow.pk)
+    return lock_row(Follow.objects.select_related("reader__user"), follow.pk)
 
 
 def _event_fields(reader: Reader) -> dict[str, Any]:

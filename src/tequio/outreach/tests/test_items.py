@@ -42,7 +42,7 @@ def test_a_draft_that_was_deleted_cannot_be_published(world, at):
     with denied("It is a draft"):
         withdraw_item(item=item, reason="Sobra.", **world.by)
     manage(world, delete_item, item=item)
-    with refused("deleted this draft meanwhile"):
+    with refused("removed it meanwhile"):
         publish_item(item=item, **world.by)
     assert (Outing.objects.count(), feed().count()) == (0, before)
     assert traces(item, "outreach.item-deleted") == [{"item": item.title}]

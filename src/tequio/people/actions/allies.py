@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
@@ -63,7 +64,7 @@ def keep_ally(
     Raises Denied for whoever is not coordination, and Refused for data or a post that are missing or wrong.
     """
     require(policies.can_keep_allies(actor, institution.jurisdiction))
-    kept = Ally.objects.select_for_update().get(pk=ally.pk) if ally else Ally()
+    kept = lock_row(Ally.objects, ally.pk) if ally else Ally()
     was = _public_words(kept) if ally else ()
     if not tidy(shares):
         raise Refused("shares", _("Write which data it could share."))
@@ -110,8 +111,7 @@ def remove_ally(*, ally: Ally, actor: Actor, at: datetime) -> None:
 
 
 def _lock_ally(ally: Ally) -> Ally:
-    rows = Ally.objects.select_for_update(of=("self",)).select_related("institution__jurisdiction")
-    return rows.get(pk=ally.pk)
+    return lock_row(Ally.objects.select_related("institution__jurisdiction"), ally.pk)
 
 
 def _event_fields(ally: Ally) -> dict[str, Any]:

@@ -9,6 +9,7 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
 from tequio.people import policies, queries
@@ -57,8 +58,8 @@ def add_post(
 @transaction.atomic
 def list_post(*, post: Post, actor: Actor, at: datetime) -> Post:
     """Let everybody know of a post that only drafts named; its contacts stay private."""
-    rows = Post.objects.with_unlisted().select_for_update(of=("self",)).select_related("institution__jurisdiction")
-    listed = rows.get(pk=post.pk)
+    rows = Post.objects.with_unlisted().select_related("institution__jurisdiction")
+    listed = lock_row(rows, post.pk)
     place = listed.institution.jurisdiction
     require(policies.can_list_institution(actor, place))
     if listed.is_listed:
@@ -146,8 +147,8 @@ def change_post(
     at: datetime,
 ) -> Post:
     """Correct the level, the dates and the other names of a post."""
-    rows = Post.objects.with_unlisted().select_for_update(of=("self",)).select_related("institution__jurisdiction")
-    changed = rows.get(pk=post.pk)
+    rows = Post.objects.with_unlisted().select_related("institution__jurisdiction")
+    changed = lock_row(rows, post.pk)
     place = changed.institution.jurisdiction
     require(policies.can_manage_institutions(actor, place))
     if starts_on and ends_on and ends_on < starts_on:

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.articles import fill_sentence
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people import policies, queries
 from tequio.people.actions.institutions import _lock_institution
@@ -60,7 +61,7 @@ def continue_post(*, post: Post, successor: Institution, day: date, actor: Actor
     Its contacts end with it: they were those of whoever held it.
     """
     require(policies.can_manage_institutions(actor, successor.jurisdiction))
-    old, eve = Post.objects.with_unlisted().select_for_update().get(pk=post.current.pk), day - timedelta(days=1)
+    old, eve = lock_row(Post.objects.with_unlisted(), post.current.pk), day - timedelta(days=1)
     twin = queries.post_called(successor, unit=old.unit, title=old.title) or Post(
         institution=successor, unit=old.unit, title=old.title, level=old.level, starts_on=day, is_listed=False
     )

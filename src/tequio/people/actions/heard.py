@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
@@ -34,7 +35,7 @@ def publish_population(
 ) -> Population:
     """Publish the figures of a population, or correct them. Raises Refused for parts that exceed the whole."""
     require(policies.can_keep_populations(actor, jurisdiction))
-    kept = Population.objects.select_for_update().get(pk=population.pk) if population else Population()
+    kept = lock_row(Population.objects, population.pk) if population else Population()
     kept.jurisdiction, kept.name, kept.source, kept.total = jurisdiction, tidy(name), tidy(source), total
     kept.counts = {trait: dict(counted) for trait, counted in counts.items() if counted}
     for field in ("name", "source", "total"):

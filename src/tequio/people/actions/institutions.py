@@ -9,6 +9,7 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import fold, tidy
@@ -130,8 +131,8 @@ def _find_drafted(jurisdiction: Jurisdiction, *called: str) -> Institution | Non
 
 
 def _lock_institution(institution: Institution) -> Institution:
-    rows = Institution.objects.with_unlisted().select_for_update(of=("self",)).select_related("jurisdiction")
-    return rows.get(pk=institution.pk)
+    rows = Institution.objects.with_unlisted().select_related("jurisdiction")
+    return lock_row(rows, institution.pk)
 
 
 def _addition_event(institution: Institution) -> InstitutionAdded:

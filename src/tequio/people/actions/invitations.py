@@ -8,6 +8,7 @@ from django.db import transaction
 
 from tequio.kit import secret
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import require
 from tequio.people import policies, queries
 from tequio.people.actions.accounts import _claim_account
@@ -86,5 +87,5 @@ def accept_invitation(*, invitation: Invitation, password: str | None, actor: Ac
 
 
 def _lock_invitation(invitation: Invitation) -> Invitation:
-    rows = Invitation.objects.select_for_update(of=("self",)).select_related("office__institution__jurisdiction")
-    return rows.get(pk=invitation.pk)
+    rows = Invitation.objects.select_related("office__institution__jurisdiction")
+    return lock_row(rows, invitation.pk)

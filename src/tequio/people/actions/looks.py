@@ -13,6 +13,7 @@ from tequio.files import actions as files
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
@@ -41,7 +42,7 @@ def change_look(
 
     The picture has been through `files.queries.shrink_picture`. Raises Denied for whoever is not the coordination.
     """
-    place = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    place = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_jurisdiction(actor, place))
     place.accent, place.introduction = _read_colour(accent), tidy(introduction)
     if len(place.introduction) > INTRODUCTION_LENGTH:

@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold
 from tequio.people import policies, queries
@@ -55,7 +56,7 @@ def merge_posts(*, kept: Post, merged: Post, actor: Actor, at: datetime) -> Post
 @transaction.atomic
 def part_posts(*, merge: Merge, actor: Actor, at: datetime) -> Post:
     """Make two posts again of what was taken for one; each gets back the contacts that it had."""
-    merge = Merge.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=merge.pk)
+    merge = lock_row(Merge.objects.select_related("jurisdiction"), merge.pk)
     require(policies.can_manage_institutions(actor, merge.jurisdiction))
     kept, merged = merge.kept_post, merge.merged_post
     if merge.undone_at is not None or kept is None or merged is None or merged.merged_into_id != kept.pk:
@@ -119,7 +120,7 @@ def merge_institutions(*, kept: Institution, merged: Institution, actor: Actor, 
 @transaction.atomic
 def part_institutions(*, merge: Merge, actor: Actor, at: datetime) -> Institution:
     """Make two institutions again of what was taken for one; each gets back its names and posts."""
-    merge = Merge.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=merge.pk)
+    merge = lock_row(Merge.objects.select_related("jurisdiction"), merge.pk)
     require(policies.can_manage_institutions(actor, merge.jurisdiction))
     kept, merged = merge.kept_institution, merge.merged_institution
     if merge.undone_at is not None or kept is None or merged is None or merged.merged_into_id != kept.pk:
@@ -127,7 +128,7 @@ def part_institutions(*, merge: Merge, actor: Actor, at: datetime) -> Institutio
     if kept.ended_on and merged.is_listed:
         raise Refused(None, _("They ended as one institution, and what they held has passed on."))
     for pk, joined in merge.moved["posts"]:
-        post = Post.objects.with_unlisted().get(pk=pk)
+        post = reload_row(Post.objects.with_unlisted(), pk)
         if joined is None:
             Post.objects.with_unlisted().filter(pk=pk, institution=kept).update(institution=merged)
         elif post.merged_into is not None:

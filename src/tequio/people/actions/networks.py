@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import fold, tidy
@@ -34,7 +35,7 @@ def publish_network(
     Raises Denied for whoever is not coordination, and Refused for a name that is taken or a missing text.
     """
     require(policies.can_keep_networks(actor, jurisdiction))
-    kept = AgentNetwork.objects.select_for_update().get(pk=network.pk) if network else AgentNetwork()
+    kept = lock_row(AgentNetwork.objects, network.pk) if network else AgentNetwork()
     kept.jurisdiction, kept.name, kept.strategy = jurisdiction, tidy(name), tidy(strategy)
     for field in ("name", "strategy"):
         if not getattr(kept, field):
@@ -76,7 +77,7 @@ def note_approach(
     Raises Denied for whoever is not coordination, and Refused without role, state, organisation or result.
     """
     require(policies.can_keep_networks(actor, network.jurisdiction))
-    kept = Approach.objects.select_for_update().get(pk=approach.pk) if approach else Approach()
+    kept = lock_row(Approach.objects, approach.pk) if approach else Approach()
     kept.network, kept.role, kept.state, kept.name = network, tidy(role), tidy(state), tidy(name)
     for field in ("role", "state", "name"):
         if not getattr(kept, field):

@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.articles import fill_sentence
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
 from tequio.people import policies, queries
@@ -90,9 +91,9 @@ def end_office(*, tenure: Tenure, reason: str, successor: str = "", actor: Actor
     holder, and Refused for the last coordination of a place. Where the invitation is refused, the office does not end.
     """
     # Two coordinations that end each other wait here, so that one of them stays.
-    Jurisdiction.objects.select_for_update().get(pk=tenure.office.institution.jurisdiction_id)
-    ended = Tenure.objects.select_for_update(of=("self",)).select_related("office__institution__jurisdiction", "user")
-    tenure = ended.get(pk=tenure.pk)
+    lock_row(Jurisdiction.objects, tenure.office.institution.jurisdiction_id)
+    ended = Tenure.objects.select_related("office__institution__jurisdiction", "user")
+    tenure = lock_row(ended, tenure.pk)
     require(policies.can_end_office(actor, tenure))
     jurisdiction = tenure.office.institution.jurisdiction
     day = jurisdiction.day_of(at)

@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import length, tidy
 from tequio.people import policies
@@ -200,8 +201,7 @@ def _check_values(told: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _lock_organisation(organisation: Organisation) -> Organisation:
-    rows = Organisation.objects.select_for_update(of=("self",)).select_related("jurisdiction")
-    return rows.get(pk=organisation.pk)
+    return lock_row(Organisation.objects.select_related("jurisdiction"), organisation.pk)
 
 
 def _event_fields(organisation: Organisation) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from tequio.files import actions as files
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.part import every_part
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
@@ -92,7 +93,7 @@ def change_jurisdiction(
 
     Raises Denied for whoever is not its coordination, and Refused for a rule that cannot be kept.
     """
-    changed = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    changed = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_jurisdiction(actor, changed))
     changed.name = _check_name(name)
     changed.time_zone = _check_zone(time_zone)
@@ -127,7 +128,7 @@ def choose_parts(*, jurisdiction: Jurisdiction, used: Iterable[str], actor: Acto
 
     Raises Denied for whoever is not its coordination, and Refused for a part without the one that it needs.
     """
-    changed = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    changed = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_jurisdiction(actor, changed))
     chosen, known = set(used), {one.code: one for one in every_part()}
     if lacking := [one for one in known.values() if one.needs and one.code in chosen and one.needs not in chosen]:
@@ -145,7 +146,7 @@ def choose_parts(*, jurisdiction: Jurisdiction, used: Iterable[str], actor: Acto
 @transaction.atomic
 def set_ogp_membership(*, jurisdiction: Jurisdiction, is_member: bool, actor: Actor, at: datetime) -> Jurisdiction:
     """Say whether a place belongs to the Open Government Partnership; if not, its requirements do not score it."""
-    changed = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    changed = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_jurisdiction(actor, changed))
     if changed.is_ogp_member == is_member:
         return changed
@@ -173,7 +174,7 @@ def change_image(
     Raises Denied for whoever is not its coordination, and Refused for a file that is no picture or says nothing to
     whoever cannot see it.
     """
-    changed = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    changed = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_jurisdiction(actor, changed))
     changed.motto, changed.official_url = tidy(motto), official_url.strip()
     if forget_logo:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import length, tidy
 from tequio.people import policies
@@ -105,5 +106,4 @@ def _check_message(text: str) -> str:
 
 
 def _lock_relay(relay: Relay) -> Relay:
-    rows = Relay.objects.select_for_update(of=("self",)).select_related("organisation__jurisdiction")
-    return rows.get(pk=relay.pk)
+    return lock_row(Relay.objects.select_related("organisation__jurisdiction"), relay.pk)

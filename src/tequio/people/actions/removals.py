@@ -8,6 +8,7 @@ from django.db import connection, transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people import policies, queries
 from tequio.people.actions.institutions import _lock_institution
@@ -45,8 +46,8 @@ def remove_post(*, post: Post, actor: Actor, at: datetime) -> None:
 
     Raises Denied for whoever is not coordination, and Refused if something names it.
     """
-    rows = Post.objects.with_unlisted().select_for_update(of=("self",)).select_related("institution__jurisdiction")
-    gone = rows.get(pk=post.pk)
+    rows = Post.objects.with_unlisted().select_related("institution__jurisdiction")
+    gone = lock_row(rows, post.pk)
     body = gone.institution
     place = body.jurisdiction.urn
     require(policies.can_manage_institutions(actor, body.jurisdiction))

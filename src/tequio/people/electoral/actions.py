@@ -13,6 +13,7 @@ from tequio.jobs.actions import wake_postponed
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.event import json_value
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -52,7 +53,7 @@ def correct_period(
     at: datetime,
 ) -> ElectoralPeriod:
     """Correct, lengthen or shorten a period, with a reason that is published. A reason alone changes nothing."""
-    period = queries.periods().select_for_update(of=("self",)).get(pk=period.pk)
+    period = lock_row(queries.periods(), period.pk)
     require(policies.can_change_period(actor, period))
     before, change = _tell_terms(period), _describe_change(period, reason, at)
     _fill_period(period, values)
@@ -70,7 +71,7 @@ def correct_period(
 @transaction.atomic
 def cancel_period(*, period: ElectoralPeriod, reason: str, actor: Actor, at: datetime) -> ElectoralPeriod:
     """Cancel a period, with a reason that is published; the mails that it held leave."""
-    period = queries.periods().select_for_update(of=("self",)).get(pk=period.pk)
+    period = lock_row(queries.periods(), period.pk)
     require(policies.can_change_period(actor, period))
     period.changes.append(change := _describe_change(period, reason, at))
     period.is_cancelled = True
@@ -188,7 +189,7 @@ def _describe_change(period: ElectoralPeriod, reason: str, at: datetime) -> dict
 
 
 def _lock_held(held: HeldItem) -> HeldItem:
-    return queries.held_items().select_for_update(of=("self",)).get(pk=held.pk)
+    return lock_row(queries.held_items(), held.pk)
 
 
 def _keep_decision(held: HeldItem, state: str, reason: str, actor: Any, at: datetime) -> str:

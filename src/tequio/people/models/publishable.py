@@ -16,6 +16,7 @@ from django.utils.translation import gettext as _
 from tequio.kit import ids
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import YES, Decision, Refused, no
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -100,9 +101,7 @@ class Publishable(models.Model):
 
     def lock_row(self) -> Self:
         """Return it as it is now, and make others wait for this transaction."""
-        found: Self | None = type(self).objects.select_for_update().filter(pk=self.pk).first()
-        if not found:
-            raise Refused(None, _("Somebody deleted this draft meanwhile."))
+        found: Self = lock_row(type(self).objects, self.pk, of=())
         return found
 
     def narrow_offer(self, table: Any) -> Q:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason, take_source
 from tequio.people import policies
@@ -27,7 +28,7 @@ def state_line(
     *, institution: Institution, kind: str, other: Institution, values: Mapping[str, Any], actor: Actor, at: datetime
 ) -> OversightLine:
     """Publish how an institution stands to another. `values` has starts_on and source, perhaps ends_on, source_url."""
-    place = Jurisdiction.objects.select_for_update().get(pk=institution.jurisdiction_id)
+    place = lock_row(Jurisdiction.objects, institution.jurisdiction_id)
     require(policies.can_manage_institutions(actor, place))
     both = Institution.objects.listed().filter(jurisdiction=place).in_bulk([institution.pk, other.pk])
     if len({one.current_id for one in both.values()}) < 2:
@@ -52,9 +53,9 @@ def correct_oversight_line(
     at: datetime,
 ) -> OversightLine:
     """Correct, end, withdraw or restore a line, with a reason that is published. A reason alone changes nothing."""
-    place = Jurisdiction.objects.select_for_update().get(pk=line.jurisdiction_id)
+    place = lock_row(Jurisdiction.objects, line.jurisdiction_id)
     require(policies.can_manage_institutions(actor, place))
-    line = oversight_lines().get(pk=line.pk)
+    line = reload_row(oversight_lines(), line.pk)
     line.jurisdiction = place
     before, cited = _tell_line(line), {"source": line.source, "source_url": line.source_url}
     _save_line(line, values, at)
@@ -74,7 +75,7 @@ def set_judging_rule(
     *, jurisdiction: Jurisdiction, reach: str, reason: str, actor: Actor, at: datetime
 ) -> JudgingRule | None:
     """Say who is no second person in a place, with a reason that is published; None if that was its rule already."""
-    place = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    place = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_jurisdiction(actor, place))
     if reach not in Reach.values:
         raise Refused("reach", _("Choose one of the list."))

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.event import json_value
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_source
 from tequio.people import policies
@@ -32,7 +33,7 @@ def set_term_day(
     at: datetime,
 ) -> TermDay:
     """Publish the first day of a new word in a place; without a day, that the old one goes on."""
-    place = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    place = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_jurisdiction(actor, place))
     if term not in TERMS or not TERMS[term].is_local:
         raise Refused("term", _("Choose one of the list."))

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused
 from tequio.kit.reason import take_reason
 from tequio.plans import document, events
@@ -67,16 +68,14 @@ def _write_text(thing: ActionPlan | Commitment) -> tuple[str, str]:
     if isinstance(thing, ActionPlan):
         return encode_document(document.plan_document(thing))
     # As another request would read it now: nothing that was prefetched before the change.
-    fresh = Commitment.objects.select_related("plan__jurisdiction", "template").get(pk=thing.pk)
+    fresh = reload_row(Commitment.objects.select_related("plan__jurisdiction", "template"), thing.pk)
     return encode_document(document.commitment_document(fresh))
 
 
 def lock_commitment(commitment: Commitment, revision: int | None) -> Commitment:
     """Lock a commitment's row and refuse to go on if somebody else saved it since `revision`."""
-    found = (
-        Commitment.objects.select_for_update(of=("self",))
-        .select_related("plan__jurisdiction__form_rules", "template", "author")
-        .get(pk=commitment.pk)
+    found = lock_row(
+        Commitment.objects.select_related("plan__jurisdiction__form_rules", "template", "author"), commitment.pk
     )
     if revision is not None and found.revision != revision:
         raise Refused(

@@ -9,6 +9,7 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold
 from tequio.planreader.draft import DraftPhase, DraftRoadmap
@@ -41,7 +42,7 @@ def store_roadmap(route: DraftRoadmap, *, plan: ActionPlan, actor: Actor, at: da
     if found is None:
         commitment = _open_commitment(route, title, plan)
     else:
-        commitment = Commitment.objects.select_for_update(of=("self",)).get(pk=found.pk)
+        commitment = lock_row(Commitment.objects, found.pk)
         require(policies.can_edit_commitment(actor, commitment))
         if commitment.is_published or commitment.phases.exists() or commitment.deliverables.exists():
             raise Refused(None, _("This commitment is public or has a roadmap already: change it there, by hand."))

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.contributions import actions as contributions
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people import actions as people
 from tequio.people import policies as people_policies
@@ -46,7 +47,7 @@ def delete_plan(*, plan: ActionPlan, actor: Actor, at: datetime) -> None:
     Raises Denied once any of it was public, and Refused while something else needs it: an indicator format, a period,
     the plan that follows it.
     """
-    plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=plan.pk)
+    plan = lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk)
     drafts = list(plan.commitments.select_for_update(of=("self",)))
     require(policies.can_delete_plan(actor, plan))
     if plan.original_id:
@@ -73,8 +74,8 @@ def undo_import(*, document: ImportedDocument, actor: Actor, at: datetime) -> Im
     The document waits again, to be confirmed or discarded. Raises Denied once any of it was public, and Refused if it
     was written into a draft that was there before, or as delete_draft does.
     """
-    rows = ImportedDocument.objects.select_for_update(of=("self",)).select_related("jurisdiction")
-    document = rows.defer("body", "extracted").get(pk=document.pk)
+    rows = ImportedDocument.objects.select_related("jurisdiction").defer("body", "extracted")
+    document = lock_row(rows, document.pk)
     list(document.commitments.select_for_update(of=("self",)))
     require(policies.can_undo_import(actor, document))
     brought = queries.import_of(document)

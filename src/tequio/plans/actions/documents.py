@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.contributions import actions as contributions
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.paper.package import REASONS, Unreadable
 from tequio.paper.pdfs import reader as pdfs
@@ -56,7 +57,7 @@ def keep_document(
     account = _describe_pdf(body, name, extracted) if pdfs.is_pdf(body) else _describe_upload(body, name)
     with transaction.atomic():
         # The lock on the place makes two uploads of the same bytes take turns.
-        Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+        lock_row(Jurisdiction.objects, jurisdiction.pk)
         digest = hashlib.sha256(body).hexdigest()
         twins = ImportedDocument.objects.select_for_update().filter(jurisdiction=jurisdiction, sha256=digest)
         if kept := twins.defer("body").first():
@@ -200,8 +201,8 @@ def drop_document(*, document: ImportedDocument, actor: Actor, at: datetime) -> 
 
 
 def _lock_document(document: ImportedDocument) -> ImportedDocument:
-    rows = ImportedDocument.objects.select_for_update(of=("self",)).select_related("jurisdiction")
-    return rows.defer("body", "extracted").get(pk=document.pk)
+    rows = ImportedDocument.objects.select_related("jurisdiction").defer("body", "extracted")
+    return lock_row(rows, document.pk)
 
 
 def _read_formats(

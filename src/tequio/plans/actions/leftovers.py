@@ -11,6 +11,7 @@ from django.db.models import Model
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
 from tequio.people.queries import names_person
@@ -189,8 +190,8 @@ def _add_milestones(commitment: Commitment, words: str, actor: Actor, at: dateti
 
 
 def _lock_leftover(leftover: Leftover) -> Leftover:
-    rows = Leftover.objects.select_for_update(of=("self",))
-    return rows.select_related("commitment__plan__jurisdiction", "commitment__template").get(pk=leftover.pk)
+    rows = Leftover.objects.select_related("commitment__plan__jurisdiction", "commitment__template")
+    return lock_row(rows, leftover.pk)
 
 
 def _name_subject(piece: Leftover) -> dict[str, Any]:
@@ -221,7 +222,7 @@ def _copy_rows(commitment: Commitment, listed: sections.Listed) -> list[dict[str
 
 def _words_of_rows(commitment: Commitment, listed: sections.Listed) -> list[str]:
     words = queries.WORDS[listed.related]
-    fresh = Commitment.objects.get(pk=commitment.pk)
+    fresh = reload_row(Commitment.objects, commitment.pk)
     return [getattr(row, words) for row in sections.rows_of(fresh, listed)]
 
 

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from tequio.kit import text as words
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.queries import Officer
 from tequio.plans import policies, queries
@@ -72,7 +73,7 @@ def accept_dates(
 
 def _lock_milestone(milestone: Milestone) -> Milestone:
     commitment = lock_commitment(milestone.commitment, None)
-    milestone = Milestone.objects.select_for_update(of=("self",)).select_related("key_action").get(pk=milestone.pk)
+    milestone = lock_row(Milestone.objects.select_related("key_action"), milestone.pk)
     milestone.commitment = commitment
     return milestone
 

@@ -14,6 +14,7 @@ from tequio.files.models import File
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.plans import events, policies
 from tequio.plans.actions.plans import change_plan
@@ -57,4 +58,4 @@ def detach_original(*, plan: ActionPlan, reason: str = "", actor: Actor, at: dat
 
 
 def _lock_plan(plan: ActionPlan) -> ActionPlan:
-    return ActionPlan.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=plan.pk)
+    return lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk)

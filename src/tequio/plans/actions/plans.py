@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit import text as words
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.people.models import Jurisdiction
@@ -51,7 +52,7 @@ def change_plan(
 
     Raises Refused if somebody else saved since `revision`, or without a reason where one is needed.
     """
-    plan = ActionPlan.objects.select_for_update().select_related("jurisdiction").get(pk=plan.pk)
+    plan = lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk, of=())
     require(policies.can_manage_plans(actor, plan.jurisdiction))
     if plan.revision != revision:
         raise Refused("revision", _("Somebody else saved this plan while you were editing it. Look at it again first."))
@@ -93,7 +94,7 @@ def publish_plan(
 
     Raises Refused if it is public already, or without a reason when it was withdrawn before.
     """
-    plan = ActionPlan.objects.select_for_update().select_related("jurisdiction").get(pk=plan.pk)
+    plan = lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk, of=())
     require(policies.can_manage_plans(actor, plan.jurisdiction))
     if plan.state == State.PUBLISHED:
         raise Refused(None, _("This plan is public already."))
@@ -125,7 +126,7 @@ def withdraw_plan(*, plan: ActionPlan, reason: str, actor: Actor, at: datetime) 
 
     Raises Refused if it is not public, or without a reason.
     """
-    plan = ActionPlan.objects.select_for_update().select_related("jurisdiction").get(pk=plan.pk)
+    plan = lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk, of=())
     require(policies.can_manage_plans(actor, plan.jurisdiction))
     if plan.state != State.PUBLISHED:
         raise Refused(None, _("This plan is not public."))

@@ -11,6 +11,7 @@ from tequio.contributions import actions as contributions
 from tequio.contributions.vocab import Purpose
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.people.models import Jurisdiction
@@ -57,7 +58,7 @@ def extend_review(*, review: PublicReview, closes_on: date, reason: str, actor: 
 
     Raises Refused for an earlier day, or without a reason.
     """
-    review = PublicReview.objects.select_for_update().get(pk=review.pk)
+    review = lock_row(PublicReview.objects, review.pk)
     thing = _lock_thing(review.thing)
     require(policies.can_change_review(actor, review))
     if closes_on <= review.closes_on or closes_on < queries.place_of(thing).day_of(at):
@@ -82,7 +83,7 @@ def withdraw_review(*, review: PublicReview, reason: str, actor: Actor, at: date
 
     Raises Refused without a reason, or once its final version is public.
     """
-    review = PublicReview.objects.select_for_update().get(pk=review.pk)
+    review = lock_row(PublicReview.objects, review.pk)
     thing = _lock_thing(review.thing)
     require(policies.can_change_review(actor, review))
     review.withdrawn_at, review.reason = at, take_reason(reason)
@@ -131,4 +132,4 @@ def _open_thread(review: PublicReview, *, actor: Actor, at: datetime) -> None:
 def _lock_thing(thing: ActionPlan | Commitment) -> ActionPlan | Commitment:
     if isinstance(thing, Commitment):
         return lock_commitment(thing, None)
-    return ActionPlan.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=thing.pk)
+    return lock_row(ActionPlan.objects.select_related("jurisdiction"), thing.pk)

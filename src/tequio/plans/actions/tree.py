@@ -16,6 +16,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit import text as words
 from tequio.kit.actor import Actor
 from tequio.kit.event import json_value
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.plans import checks, policies
 from tequio.plans.actions._publication import lock_commitment, record_change
@@ -289,7 +290,7 @@ def _prepare_node(model: type[Node], given: Node | None, commitment: Commitment)
     if given is None:
         last = model._default_manager.filter(commitment=commitment).aggregate(last=models.Max("order"))["last"] or 0
         return model(commitment=commitment, order=last + 1)
-    return model._default_manager.select_for_update().get(pk=given.pk, commitment=commitment)
+    return lock_row(model._default_manager.filter(commitment=commitment), given.pk)
 
 
 def _apply_values(node: Node, names: Sequence[str], values: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:

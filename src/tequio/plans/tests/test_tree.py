@@ -9,9 +9,10 @@ from typing import Any
 
 import pytest
 
+from tequio.kit.locking import RowGone
 from tequio.kit.policy import Denied, Refused
 from tequio.plans import actions
-from tequio.plans.models import Commitment, KeyAction, Milestone, Objective
+from tequio.plans.models import Commitment, KeyAction, Objective
 from tequio.plans.tests import worlds
 
 pytestmark = pytest.mark.postgres
@@ -92,7 +93,7 @@ def test_nothing_of_another_commitment_can_be_hung_here(drafts: SimpleNamespace,
     with pytest.raises(Refused) as refused:
         actions.save_milestone(commitment=drafts.lab, milestone=leaf, values={"key_action": theirs}, **by(drafts, at))
     assert refused.value.field == "key_action"
-    with pytest.raises(Milestone.DoesNotExist):
+    with pytest.raises(RowGone):
         actions.save_milestone(commitment=drafts.sheet, milestone=leaf, values={}, **by(drafts, at))
 
 

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from tequio.evidence.queries import reviewing_roles
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.people import actions as people
 from tequio.people.models import Institution, Jurisdiction
@@ -39,7 +40,9 @@ def save_institutions(
     require(policies.can_launch_plan(actor, plan))
     launch = _lock_launch(plan)
     for pair in duplicates:
-        kept, merged = (Institution.objects.with_unlisted().get(pk=one.pk).current for one in (pair.kept, pair.merged))
+        kept, merged = (
+            reload_row(Institution.objects.with_unlisted(), one.pk).current for one in (pair.kept, pair.merged)
+        )
         if kept != merged:
             people.merge_institutions(kept=kept, merged=merged, actor=actor, at=at)
     for draft, name in leads.items():
@@ -128,8 +131,7 @@ def launch_plan(*, plan: ActionPlan, commitments: Sequence[Commitment], actor: A
 
 
 def _lock_launch(plan: ActionPlan) -> Launch:
-    rows = ActionPlan.objects.select_for_update(of=("self",)).select_related("jurisdiction")
-    return queries.get_launch(rows.get(pk=plan.pk))
+    return queries.get_launch(lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk))
 
 
 def _save_step(launch: Launch, step: Step, actor: Actor, at: datetime, *, is_done: bool = True) -> None:

@@ -16,6 +16,7 @@ from tequio.files import actions as files
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
 from tequio.people.actions import erase_entry
@@ -245,7 +246,7 @@ def erase_copies(*, application: Application, names: Collection[str], actor: Act
 def _lock_application(application: Application) -> Application:
     """Read it again under the lock of its call, which folios and the jury's round take too."""
     call = lock_call(application.call)
-    found = Application.objects.select_related("institution").get(pk=application.pk)
+    found = reload_row(Application.objects.select_related("institution"), application.pk)
     found.call = call
     return found
 

@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.formalities.signing import actions as signing
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.paper import typeset
@@ -61,7 +62,7 @@ def freeze_ruling(*, call: Call, city: str, actor: Actor, at: datetime) -> Rulin
 def publish_ruling(*, ruling: Ruling, actor: Actor, at: datetime) -> Ruling:
     """Make public at once the results, the signed act, every score, and the practices that enter the bank."""
     call = lock_call(ruling.call)
-    ruling = queries.rulings().get(pk=ruling.pk)
+    ruling = reload_row(queries.rulings(), ruling.pk)
     require(policies.can_publish_ruling(actor, ruling))
     _refuse_altered(call)
     ranking = queries.read_final(call)
@@ -85,7 +86,7 @@ def publish_ruling(*, ruling: Ruling, actor: Actor, at: datetime) -> Ruling:
 def set_ceremony(*, ruling: Ruling, ceremony: str, ceremony_on: date, venue: str, actor: Actor, at: datetime) -> Ruling:
     """Say in which event, when and where the diplomas are handed over; the same again changes nothing."""
     lock_call(ruling.call)
-    ruling = queries.rulings().get(pk=ruling.pk)
+    ruling = reload_row(queries.rulings(), ruling.pk)
     require(policies.can_set_ceremony(actor, ruling))
     if ceremony_on < date.fromisoformat(ruling.document["ruled_on"]):
         raise Refused("ceremony_on", _("Choose a day that is not before the ruling."))

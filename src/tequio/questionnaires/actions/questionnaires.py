@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import text as words
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
 from tequio.questionnaires import policies, queries
@@ -141,8 +142,7 @@ def reopen_questionnaire(*, questionnaire: Questionnaire, actor: Actor, at: date
 
 
 def _lock_questionnaire(questionnaire: Questionnaire) -> Questionnaire:
-    related = Questionnaire.objects.select_related("jurisdiction").select_for_update(of=("self",))
-    return related.get(pk=questionnaire.pk)
+    return lock_row(Questionnaire.objects.select_related("jurisdiction"), questionnaire.pk)
 
 
 def _fill_questionnaire(questionnaire: Questionnaire, values: Mapping[str, Any]) -> None:

@@ -12,6 +12,7 @@ from django.db.models import Max, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.questionnaires import policies
 from tequio.questionnaires.actions import _conditions, _laying
@@ -30,7 +31,7 @@ def save_section(
     if section is None:
         section = Section(version=version, order=_next_order(version.sections.all()))
     else:
-        section = Section.objects.get(pk=section.pk, version=version)
+        section = reload_row(Section.objects.filter(version=version), section.pk)
     section.version = version
     _laying.fill_section(section, values)
     section.save()
@@ -71,10 +72,10 @@ def save_question(
     if question is None:
         question = Question(version=version, order=_next_order(section.questions.all()))
     else:
-        question = Question.objects.get(pk=question.pk, version=version)
+        question = reload_row(Question.objects.filter(version=version), question.pk)
         before = copy(question)
     question.version = version
-    question.section = Section.objects.get(pk=section.pk, version=version)
+    question.section = reload_row(Section.objects.filter(version=version), section.pk)
     _laying.fill_question(question, values)
     question.save()
     if before is not None or question.shown_if:
@@ -105,10 +106,9 @@ def move_question(*, question: Question, place: int, actor: Actor, at: datetime)
 
 def lock_version(version: Version) -> Version:
     """Lock a version and its questionnaire, so that nobody publishes what somebody else is changing."""
-    related = Version.objects.select_related("questionnaire__jurisdiction").select_for_update(
-        of=("self", "questionnaire")
+    return lock_row(
+        Version.objects.select_related("questionnaire__jurisdiction"), version.pk, of=("self", "questionnaire")
     )
-    return related.get(pk=version.pk)
 
 
 def _next_order(rows: QuerySet[Any]) -> int:

@@ -16,6 +16,7 @@ from tequio.kit import secret
 from tequio.kit import text as words
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.events import DraftInherited
 from tequio.people.models import Institution
@@ -184,14 +185,13 @@ def pass_on_response(*, response: Response, successor: Institution, actor: Actor
 
 
 def _lock_questionnaire_of(version: Version) -> Questionnaire:
-    related = Questionnaire.objects.select_related("jurisdiction").select_for_update(of=("self",))
-    version.questionnaire = related.get(pk=version.questionnaire_id)
+    version.questionnaire = lock_row(Questionnaire.objects.select_related("jurisdiction"), version.questionnaire_id)
     return version.questionnaire
 
 
 def _lock_response(response: Response) -> Response:
     related = Response.objects.select_related("version__questionnaire__jurisdiction", "institution")
-    return related.select_for_update(of=("self",)).get(pk=response.pk)
+    return lock_row(related, response.pk)
 
 
 def _require_dates(response: Response, at: datetime) -> None:

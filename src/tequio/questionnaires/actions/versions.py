@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.questionnaires import document, policies, queries
 from tequio.questionnaires.actions import _laying
@@ -25,8 +26,7 @@ def draft_version(*, questionnaire: Questionnaire, actor: Actor, at: datetime) -
 
     Raises Refused while another is being written.
     """
-    related = Questionnaire.objects.select_related("jurisdiction").select_for_update(of=("self",))
-    questionnaire = related.get(pk=questionnaire.pk)
+    questionnaire = lock_row(Questionnaire.objects.select_related("jurisdiction"), questionnaire.pk)
     require(policies.can_manage_questionnaires(actor, questionnaire.jurisdiction))
     last = Version.objects.filter(questionnaire=questionnaire).order_by("-number").first()
     if last is None or not last.is_published:

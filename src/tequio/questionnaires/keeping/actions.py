@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.files import actions as files
 from tequio.files.models import File
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.questionnaires.keeping import policies, queries
 from tequio.questionnaires.keeping.events import (
@@ -166,7 +167,7 @@ def _merge_groups(
 
 
 def _hold_questionnaire(key: int) -> Questionnaire:
-    return Questionnaire.objects.select_related("jurisdiction").select_for_update(of=("self",)).get(pk=key)
+    return lock_row(Questionnaire.objects.select_related("jurisdiction"), key)
 
 
 def _name_questionnaire(questionnaire: Questionnaire) -> dict[str, Any]:

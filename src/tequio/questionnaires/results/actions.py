@@ -8,6 +8,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import require
 from tequio.questionnaires.models import Questionnaire, Response
 from tequio.questionnaires.policies import can_manage_questionnaires
@@ -50,7 +51,7 @@ def store_snapshot(*, snapshot: Snapshot, actor: Actor, at: datetime) -> None:
 
 def _lock_questionnaire(questionnaire: Questionnaire) -> Questionnaire:
     related = Questionnaire.objects.select_related("jurisdiction")
-    return related.select_for_update(of=("self",)).get(pk=questionnaire.pk)
+    return lock_row(related, questionnaire.pk)
 
 
 def _tell_of(snapshot: Snapshot) -> ResultsKept:

@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-from django.utils.translation import gettext as _
-
-from tequio.kit.policy import Refused
+from tequio.kit.locking import lock_row
 from tequio.reports.models import Report
 from tequio.reports.queries.documents import DETAILS
 
 
 def lock_report(report: Report) -> Report:
     """Return it as it is now, and make others wait for this transaction; its draft is read after that."""
-    found = Report.objects.select_for_update(of=("self",)).select_related("jurisdiction").filter(pk=report.pk).first()
-    if not found:
-        raise Refused(None, _("Somebody deleted this draft meanwhile."))
-    return found
+    return lock_row(Report.objects.select_related("jurisdiction"), report.pk)
 
 
 def show_details(report: Report) -> None:

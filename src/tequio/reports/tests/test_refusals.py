@@ -52,7 +52,7 @@ def test_a_draft_is_not_withdrawn_but_deleted_and_then_is_gone(draft):
     with denied("delete it instead"):
         actions.withdraw_report(reason="Sobra.", **draft)
     actions.delete_report(**draft)
-    with refused("deleted this draft"):
+    with refused("removed it meanwhile"):
         actions.publish_report(**draft)
 
 

@@ -14,6 +14,7 @@ from tequio.files.vocab import TITLE_LENGTH, Licence
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.articles import fill_sentence
 from tequio.kit.link import slip
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused
 from tequio.kit.text import tidy
 from tequio.people.models import Institution, Jurisdiction
@@ -24,15 +25,12 @@ from tequio.succession.vocab import CITATION, EARLIEST_YEAR, MOST_SUCCESSORS, Su
 
 def _lock_place(place: int) -> None:
     """Let the successions of a place wait for each other: each is judged by the others."""
-    Jurisdiction.objects.select_for_update().get(pk=place)
+    lock_row(Jurisdiction.objects, place)
 
 
 def _lock_succession(succession: Succession) -> Succession:
     _lock_place(succession.jurisdiction_id)
-    found = queries.successions().filter(pk=succession.pk).first()
-    if found is None:
-        raise Refused(None, _("Somebody deleted this draft meanwhile."))
-    return found
+    return reload_row(queries.successions(), succession.pk)
 
 
 def _cite_decree(succession: Succession, values: Mapping[str, Any], actor: Actor, at: datetime) -> None:

@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from tequio.files.queries import examine_first
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.notices.actions import pass_followers
@@ -118,7 +119,7 @@ def correct_citation(
 
 def _take_effect(succession: Succession, actor: Actor, at: datetime) -> None:
     """End the institution and pass on what it holds at this instant. What is written is in the site's language."""
-    Institution.objects.with_unlisted().select_for_update().get(pk=succession.institution_id)
+    lock_row(Institution.objects.with_unlisted(), succession.institution_id)
     succession.after_entry = newest_number()
     _list_successors(succession, actor, at)
     with translation.override(settings.LANGUAGE_CODE):

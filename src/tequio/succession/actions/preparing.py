@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from tequio.files.actions import forget_file
 from tequio.files.queries import examine_first
 from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.people.actions import add_institution
 from tequio.people.models import Institution
@@ -43,7 +44,7 @@ def draft_succession(
     the succession. `decree` has the fields of vocab.CITATION, and may have an `upload` or `drops_file`.
     """
     _lock_place(institution.jurisdiction_id)
-    ended = Institution.objects.with_unlisted().get(pk=institution.pk)
+    ended = reload_row(Institution.objects.with_unlisted(), institution.pk)
     place = ended.jurisdiction
     require(policies.can_end_institution(actor, ended))
     begun = Succession.objects.filter(institution=ended).exclude(state=SuccessionState.CALLED_OFF).first()
@@ -61,7 +62,7 @@ def draft_succession(
     if file and file != draft.decree_file:
         forget_file(file=file, tenant=place.urn, actor=SYSTEM, at=at)
     audit(SuccessionDrafted(tenant=place.urn, subject=draft.urn), actor=actor, at=at)
-    return queries.successions().get(pk=draft.pk)
+    return reload_row(queries.successions(), draft.pk)
 
 
 @transaction.atomic
@@ -92,7 +93,7 @@ def _take_successor(
     draft: Succession, named: Institution | str, sector: str, actor: Actor, at: datetime
 ) -> Institution:
     if isinstance(named, Institution):
-        return Institution.objects.with_unlisted().get(pk=named.pk).current
+        return reload_row(Institution.objects.with_unlisted(), named.pk).current
     return institution_called(draft.jurisdiction, named) or add_institution(
         jurisdiction=draft.jurisdiction, name=named, sector=sector, is_listed=False, actor=actor, at=at
     )

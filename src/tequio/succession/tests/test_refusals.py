@@ -37,7 +37,7 @@ def test_what_it_holds_goes_to_a_successor_that_its_draft_names(world, at):
     with refused("among the successors"):
         actions.allot_holdings(succession=draft, choices={"post": bodies.monitoring.public_id}, **by)
     actions.delete_succession(succession=draft, **by)
-    with refused("deleted this draft"):
+    with refused("removed it meanwhile"):
         actions.allot_holdings(succession=draft, choices={}, **by)
 
 

@@ -9,6 +9,7 @@ from typing import Any, cast
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
 from tequio.people.models import Institution
 from tequio.people.queries import Officer
@@ -23,7 +24,7 @@ MOST = Decimal(10) ** 12  # what the column holds: twelve digits before the poin
 def lock_milestone(milestone: Milestone) -> Milestone:
     """Lock a milestone and its commitment, so that two reviewers, or a publication, cannot judge the same state."""
     related = Milestone.objects.select_related("commitment__plan__jurisdiction", "key_action")
-    return related.select_for_update(of=("self", "commitment")).get(pk=milestone.pk)
+    return lock_row(related, milestone.pk, of=("self", "commitment"))
 
 
 def event_fields(milestone: Milestone) -> dict[str, Any]:

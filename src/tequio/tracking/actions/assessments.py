@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit import text
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.plans.models import Commitment
 from tequio.record.actions import record
@@ -98,7 +99,7 @@ def answer_assessment(*, assessment: Assessment, words: str, actor: Actor, at: d
     Raises Denied for anybody else, for the second reply and for an assessment that another replaced.
     """
     commitment = _lock_commitment(assessment.commitment)
-    assessment = Assessment.objects.select_for_update(of=("self",)).get(pk=assessment.pk)
+    assessment = lock_row(Assessment.objects, assessment.pk)
     assessment.commitment = commitment
     require(policies.can_answer_assessment(actor, assessment))
     words = text.tidy(words)
@@ -123,7 +124,7 @@ def answer_assessment(*, assessment: Assessment, words: str, actor: Actor, at: d
 
 def _lock_commitment(commitment: Commitment) -> Commitment:
     found = Commitment.objects.select_related("plan__jurisdiction")
-    return found.select_for_update(of=("self",)).get(pk=commitment.pk)
+    return lock_row(found, commitment.pk)
 
 
 def _check_assessment(commitment: Commitment, track: str, said: dict[str, Any], today: date) -> None:

@@ -15,6 +15,7 @@ from tequio.evidence import checks
 from tequio.evidence.vocab import EvidenceState
 from tequio.files.queries import examine_first
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.plans.models import Milestone
 from tequio.record.actions import record
@@ -204,7 +205,7 @@ def _lock_piece(evidence: Evidence, milestone: Milestone) -> Evidence:
     related = Evidence.objects.select_related(
         "office__institution", "office__role", "file__original", "file__public_copy", "file__screening", "cited"
     )
-    found = related.select_for_update(of=("self",)).get(pk=evidence.pk)
+    found = lock_row(related, evidence.pk)
     found.milestone = milestone
     return found
 

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit import text
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.plans import actions as plans
 from tequio.plans import queries as plan_queries
@@ -112,8 +113,7 @@ def withdraw_move(*, proposal: MoveProposal, actor: Actor, at: datetime) -> None
 
 def _lock_proposal(proposal: MoveProposal) -> MoveProposal:
     milestone = _telling.lock_milestone(proposal.milestone)
-    found = MoveProposal.objects.select_related("office__institution").select_for_update(of=("self",))
-    again = found.get(pk=proposal.pk)
+    again = lock_row(MoveProposal.objects.select_related("office__institution"), proposal.pk)
     again.milestone = milestone
     return again
 

@@ -15,6 +15,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.days import write_day
 from tequio.kit.event import Proof
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.versions import read_ahead
 from tequio.people.models import Jurisdiction
@@ -46,7 +47,7 @@ def lay_periods(*, plan: ActionPlan, spans: Sequence[Span], actor: Actor, at: da
     They may be of the past: institutions still get the place's days to report, from the day on which it is fixed.
     Raises Denied for whoever is not its coordination, and Refused for a period that cannot stand.
     """
-    plan = ActionPlan.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=plan.pk)
+    plan = lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk)
     require(policies.can_lay_periods(actor, plan))
     if not 0 < len(spans) <= MOST:
         raise Refused(None, _("Set between 1 and %(most)s periods at a time.") % {"most": MOST})
@@ -209,7 +210,7 @@ def change_rules(
     at: datetime,
 ) -> Rules:
     """Set the rules by which a place follows its plans; they are public, and so is their change."""
-    jurisdiction = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    jurisdiction = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_rules(actor, jurisdiction))
     if not 1 <= substantial_from <= complete_from <= 100:
         raise Refused("substantial_from", _("Write two percentages from 1 to 100, the first not above the second."))
@@ -238,7 +239,7 @@ def change_link_rules(
     *, jurisdiction: Jurisdiction, failing_days: int, recheck_days: int, actor: Actor, at: datetime
 ) -> Rules:
     """Set after how many days of failing a link is broken, and how often one that works is followed."""
-    jurisdiction = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    jurisdiction = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_rules(actor, jurisdiction))
     if not 1 <= failing_days <= 30:
         raise Refused("failing_days", _("Write a number of days from 1 to 30."))
@@ -255,7 +256,7 @@ def change_link_rules(
 @transaction.atomic
 def change_answerers(*, jurisdiction: Jurisdiction, answerers: Collection[str], actor: Actor, at: datetime) -> Rules:
     """Set who answers for milestones, and so reports on them, by codes of vocab.ANSWERERS; what was reported stays."""
-    jurisdiction = Jurisdiction.objects.select_for_update().get(pk=jurisdiction.pk)
+    jurisdiction = lock_row(Jurisdiction.objects, jurisdiction.pk)
     require(policies.can_change_rules(actor, jurisdiction))
     chosen = [code for code in ANSWERERS if code in answerers]
     if not chosen or len(chosen) != len(set(answerers)):
@@ -270,11 +271,11 @@ def change_answerers(*, jurisdiction: Jurisdiction, answerers: Collection[str], 
 
 
 def _find_period(period: Period) -> Period:
-    return Period.objects.select_related("plan__jurisdiction").get(pk=period.pk)
+    return reload_row(Period.objects.select_related("plan__jurisdiction"), period.pk)
 
 
 def _lock_period(period: Period) -> Period:
-    return Period.objects.select_related("plan__jurisdiction").select_for_update(of=("self",)).get(pk=period.pk)
+    return lock_row(Period.objects.select_related("plan__jurisdiction"), period.pk)
 
 
 def _event_fields(period: Period) -> dict[str, Any]:

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import text as words
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Institution
 from tequio.people.policies import can_manage_institutions
@@ -79,7 +80,7 @@ def withdraw_errand(*, errand: Errand, actor: Actor, at: datetime) -> Errand:
 
 def _lock_errand(errand: Errand) -> Errand:
     related = ("milestone__commitment__plan__jurisdiction", "asked_by")
-    return Errand.objects.select_for_update(of=("self",)).select_related(*related).get(pk=errand.pk)
+    return lock_row(Errand.objects.select_related(*related), errand.pk)
 
 
 def _close_errand(errand: Errand, actor: Actor, at: datetime) -> Errand:
@@ -109,7 +110,7 @@ def pass_on_errand(
     at: datetime,
 ) -> None:
     """Put an open task on the desk of a successor, for the same day."""
-    errand = Errand.objects.select_for_update().get(pk=errand.pk)
+    errand = lock_row(Errand.objects, errand.pk)
     require(can_manage_institutions(actor, ended.jurisdiction))
     gone = [one for one in errand.institutions.all() if one.current_id == ended.pk]
     if errand.closed_at or not gone:

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
 from tequio.kit.text import tidy
 from tequio.training.models import Workshop
@@ -14,7 +15,7 @@ from tequio.training.queries import all_workshops
 
 def hold_workshop(workshop: Workshop) -> Workshop:
     """Lock its gathering, as the door does, and read it anew."""
-    return all_workshops().select_for_update(of=("gathering",)).get(pk=workshop.pk)
+    return lock_row(all_workshops(), workshop.pk, of=("gathering",))
 
 
 def name_workshop(workshop: Workshop) -> dict[str, Any]:

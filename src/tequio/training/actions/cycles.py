@@ -13,6 +13,7 @@ from tequio.gatherings.policies import can_manage_gatherings
 from tequio.gatherings.vocab import LONGEST_TITLE
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import fold, split_points, tidy
@@ -33,7 +34,7 @@ def save_cycle(
     `values` has title, year and stages (one on each line), and may have purpose, publish, revision and reason.
     """
     require(can_manage_gatherings(actor, jurisdiction))
-    held = jurisdiction.cycles.select_for_update().get(pk=cycle.pk) if cycle else Cycle(jurisdiction=jurisdiction)
+    held = lock_row(jurisdiction.cycles, cycle.pk) if cycle else Cycle(jurisdiction=jurisdiction)
     if values.get("revision", held.revision) != held.revision:
         raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
     cited = write_cycle(held)[1] if held.is_public else ""
@@ -61,7 +62,7 @@ def save_cycle(
 @transaction.atomic
 def delete_cycle(*, cycle: Cycle, actor: Actor, at: datetime) -> None:
     """Delete a cycle that was never public. Raises Refused while it has workshops."""
-    cycle = Cycle.objects.select_for_update().get(pk=cycle.pk)
+    cycle = lock_row(Cycle.objects, cycle.pk)
     require(policies.can_delete_cycle(actor, cycle))
     _remove_stages(list(cycle.stages.all()))
     cycle.delete()

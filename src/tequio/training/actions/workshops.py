@@ -17,6 +17,7 @@ from tequio.gatherings.policies import can_edit_gathering, can_manage_gatherings
 from tequio.gatherings.queries import gathering_document
 from tequio.gatherings.vocab import Kind
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
 from tequio.people.models import Jurisdiction
@@ -54,7 +55,7 @@ def change_workshop(
     *, gathering: Gathering, values: Mapping[str, Any], revision: int, reason: str = "", actor: Actor, at: datetime
 ) -> Workshop:
     """Change a workshop, or make one of a plain gathering; once it is public, with a reason."""
-    met = Gathering.objects.select_for_update().get(pk=gathering.pk)
+    met = lock_row(Gathering.objects, gathering.pk)
     require(can_edit_gathering(actor, met))
     before = gathering_document(met)
     workshop = workshop_of(met) or Workshop(gathering=met, public_id=met.public_id)
@@ -81,7 +82,7 @@ def save_programme(
     at: datetime,
 ) -> Workshop:
     """Write the programme anew, in the order of its rows; once it is public, with a reason."""
-    met = Gathering.objects.select_for_update().get(pk=workshop.gathering_id)
+    met = lock_row(Gathering.objects, workshop.gathering_id)
     require(can_edit_gathering(actor, met))
     if len(rows) > MOST_SEGMENTS:
         raise Refused(None, _("A programme has at most %(most)s parts.") % {"most": MOST_SEGMENTS})

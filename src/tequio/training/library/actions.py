@@ -15,6 +15,7 @@ from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -103,7 +104,7 @@ def withdraw_material(*, material: Material, reason: str, actor: Actor, at: date
 
 
 def _lock_material(material: Material) -> Material:
-    return Material.objects.select_for_update().get(pk=material.pk)
+    return lock_row(Material.objects, material.pk)
 
 
 def _name_material(material: Material) -> dict[str, Any]:

@@ -113,6 +113,16 @@ def test_who_is_refused_is_told_why(client: Client, site: str) -> None:
 
 
 @pytest.mark.django_db
+def test_a_refusal_that_no_form_shows_is_a_page_with_what_was_typed(client: Client, site: str) -> None:
+    typed = "Un párrafo entero que costó mucho escribir, y que nadie quiere escribir otra vez."
+    answer = client.post("/refused/", {"text": typed})
+
+    assert answer.status_code == 409
+    assert "Somebody removed it meanwhile." in answer.content.decode()
+    assert typed in answer.content.decode()
+
+
+@pytest.mark.django_db
 def test_who_sends_too_much_finds_the_way_back_and_nobody_elses(client: Client, site: str) -> None:
     form = "http://testserver/nl/hitos/abc/"
 

@@ -6,13 +6,17 @@ from django.core.exceptions import RequestDataTooBig
 from django.http import HttpRequest, HttpResponse
 from django.urls import include, path
 
-from tequio.kit.policy import Denied
+from tequio.kit.policy import Denied, Refused
 from tequio.web import views
 from tequio.web.page import page
 
 
 def denied(request: HttpRequest) -> HttpResponse:
     raise Denied("Only coordination may do this.")
+
+
+def refused(request: HttpRequest) -> HttpResponse:
+    raise Refused(None, "Somebody removed it meanwhile.")
 
 
 def too_large(request: HttpRequest) -> HttpResponse:
@@ -29,6 +33,7 @@ urlpatterns = [
     path("", include("tequio.web.urls")),
     path("", views.accessibility, name="home"),
     path("denied/", denied),
+    path("refused/", refused),
     path("stale/", views.csrf_failure),
     path("large/", too_large),
     path("many/", too_many),

@@ -11,19 +11,20 @@ from tequio.agreements.pacts.models import Pact, PactTemplate
 from tequio.agreements.pacts.queries.reading import pacts
 from tequio.agreements.vocab import LONGEST_LINE
 from tequio.formalities.correspondence.queries import tidy_pasted
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused
 from tequio.people.models import Jurisdiction
 
 
 def lock_pact(key: int) -> Pact:
     """Wait for an agreement, and then read it whole."""
-    Pact.objects.select_for_update().get(pk=key)
-    return pacts().get(pk=key)
+    lock_row(Pact.objects, key)
+    return reload_row(pacts(), key)
 
 
 def lock_numbers(place: Jurisdiction) -> None:
     """Let those who number something in a place take turns."""
-    Jurisdiction.objects.select_for_update(no_key=True).get(pk=place.pk)
+    lock_row(Jurisdiction.objects, place.pk, no_key=True)
 
 
 def take_words(field: str, typed: str, most: int = LONGEST_LINE) -> str:

@@ -23,6 +23,7 @@ from tequio.formalities.signing.models import Instrument
 from tequio.formalities.signing.vocab import InstrumentState
 from tequio.jobs.actions import queue_letter
 from tequio.kit.actor import Actor
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.record.actions import audit, record
@@ -81,7 +82,7 @@ def enact_pact(*, pact: Pact, actor: Actor, at: datetime) -> Pact:
     """Publish an agreement that every party signed, with its sheet: it is in force since the last signature."""
     pact = lock_pact(pact.pk)
     require(policies.can_enact_pact(actor, pact))
-    paper = Instrument.objects.get(pk=pact.instrument_id or 0)
+    paper = reload_row(Instrument.objects, pact.instrument_id or 0)
     days = [one.signed_on or pact.jurisdiction.day_of(one.settled_at or at) for one in paper.signatories.all()]
     if max(days) > pact.ends_on:
         raise Refused(None, _("It was signed after its term ended. Withdraw it from signature and set a new term."))

@@ -14,6 +14,7 @@ from tequio.agreements.pacts.queries.telling import write_template_text
 from tequio.agreements.pacts.vocab import LONGEST_TEXT, NEEDED, PLACEHOLDERS
 from tequio.formalities.correspondence.queries import find_placeholders, find_stray_brace
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
 from tequio.record.actions import audit, record
@@ -47,7 +48,7 @@ def approve_template(
     *, template: PactTemplate, approved_by: str, approved_on: date, actor: Actor, at: datetime
 ) -> PactTemplate:
     """Note who approved a template, and publish it: what goes to signature from now on has its words."""
-    template = PactTemplate.objects.select_for_update().get(pk=template.pk)
+    template = lock_row(PactTemplate.objects, template.pk)
     require(policies.can_settle_template(actor, template))
     place = template.jurisdiction
     if approved_on > place.day_of(at):
@@ -62,7 +63,7 @@ def approve_template(
 @transaction.atomic
 def delete_template(*, template: PactTemplate, actor: Actor, at: datetime) -> None:
     """Delete the draft of a template."""
-    template = PactTemplate.objects.select_for_update().get(pk=template.pk)
+    template = lock_row(PactTemplate.objects, template.pk)
     require(policies.can_settle_template(actor, template))
     template.delete()
     audit(events.PactDeleted(tenant=template.jurisdiction.urn, subject=template.urn), actor=actor, at=at)

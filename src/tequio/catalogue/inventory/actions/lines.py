@@ -17,6 +17,7 @@ from tequio.catalogue.inventory.vocab import CHECKS, DEFAULT_ATTRIBUTES, LONGEST
 from tequio.catalogue.vocab import State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import fold, tidy
@@ -169,13 +170,11 @@ def withdraw_line(*, line: L, reason: str, actor: Actor, at: datetime) -> L:
 
 def _lock_place(jurisdiction: Jurisdiction) -> Jurisdiction:
     """Make those who write new lines in a place take turns, so that none is written twice."""
-    return Jurisdiction.objects.select_for_update(no_key=True).get(pk=jurisdiction.pk)
+    return lock_row(Jurisdiction.objects, jurisdiction.pk, no_key=True)
 
 
 def _lock_line(line: L) -> L:
-    found: L | None = type(line).objects.select_for_update().filter(pk=line.pk).first()
-    if found is None:
-        raise Refused(None, _("Somebody deleted this draft meanwhile."))
+    found: L = lock_row(type(line).objects, line.pk)
     return found
 
 

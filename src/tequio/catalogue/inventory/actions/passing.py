@@ -12,6 +12,7 @@ from tequio.catalogue.inventory.models import Holding, Phase, Strategy, Want
 from tequio.catalogue.vocab import LONGEST_LINE, State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import require
 from tequio.people.policies import can_manage_institutions
 from tequio.people.queries import Bequest
@@ -43,7 +44,7 @@ def pass_on_line(*, line: Holding | Strategy | Phase, bequest: Bequest, actor: A
 @transaction.atomic
 def pass_on_want(*, want: Want, bequest: Bequest, actor: Actor, at: datetime) -> None:
     """Address to a successor what was asked of an institution, or what that promised unasked."""
-    want = Want.objects.select_for_update().get(pk=want.pk)
+    want = lock_row(Want.objects, want.pk)
     require(can_manage_institutions(actor, want.jurisdiction))
     if not bequest.takes_from(want.institution or (want.office.institution if want.office else None)):
         return

@@ -19,6 +19,7 @@ from tequio.contributions import actions as contributions
 from tequio.contributions.vocab import Kind
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import length, tidy
 from tequio.people.models import Institution, Jurisdiction
@@ -108,7 +109,7 @@ def answer_want(
     line of an inventory learns of its dataset.
     """
     if want.holding_id:  # before the want, as whoever corrects it locks them
-        Holding.objects.select_for_update().get(pk=want.holding_id)
+        lock_row(Holding.objects, want.holding_id)
     want = _lock_want(want)
     require(policies.can_answer_want(actor, want))
     said = (outcome, tidy(text), promised_on, dataset)
@@ -136,7 +137,7 @@ def answer_want(
 
 
 def _lock_want(want: Want) -> Want:
-    return Want.objects.select_for_update().get(pk=want.pk)
+    return lock_row(Want.objects, want.pk)
 
 
 def _check_institution(institution: Institution | None, place: Jurisdiction) -> None:

@@ -7,6 +7,7 @@ from tequio.contributions.models import Voice, VoiceLink
 from tequio.contributions.voices import queries
 from tequio.jobs.actions import deliver_letter, mail_job
 from tequio.kit import secret
+from tequio.kit.locking import reload_row
 from tequio.web.letters import write_letter
 
 MOST_IN_MAIL = 50  # answers; the page has all
@@ -15,7 +16,7 @@ MOST_IN_MAIL = 50  # answers; the page has all
 @mail_job
 def send_answers(voice_id: int, after: int, until: int) -> None:
     """Send a voice the answers that lie between two, with a private link of its own."""
-    voice = Voice.objects.select_related("thread__jurisdiction").get(pk=voice_id)
+    voice = reload_row(Voice.objects.select_related("thread__jurisdiction"), voice_id)
     address = queries.address_of_voice(voice)
     points = queries.points_answered(voice, after=after, until=until)
     if not (address and points):

@@ -11,6 +11,7 @@ from tequio.contributions.voices import policies
 from tequio.contributions.voices.actions import _letters
 from tequio.contributions.voices.events import AnswersMailed
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import require
 from tequio.record.actions import audit
 
@@ -18,7 +19,7 @@ from tequio.record.actions import audit
 @transaction.atomic
 def mail_answers(*, voice: Voice, until: int, actor: Actor, at: datetime) -> None:
     """Send a voice its answers up to the one of a key, in one mail; those that it was told already, never again."""
-    voice = Voice.objects.select_related("thread__jurisdiction").select_for_update(of=("self",)).get(pk=voice.pk)
+    voice = lock_row(Voice.objects.select_related("thread__jurisdiction"), voice.pk)
     require(policies.can_mail_answers(actor))
     if voice.told >= until:
         return

@@ -16,6 +16,7 @@ from tequio.diagnostics.requests.queries.counting import list_terms
 from tequio.diagnostics.requests.vocab import AT_ONCE, MOST_PLACES, Cause, Failure, Stage
 from tequio.files import actions as files
 from tequio.kit.actor import Actor
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import require
 from tequio.people.models import Jurisdiction
 from tequio.record.actions import audit
@@ -127,7 +128,7 @@ def clear_rows(*, batch: RequestImport, actor: Actor, at: datetime) -> int:
 def _lock_import(batch: RequestImport) -> RequestImport:
     """Lock the rules of its place, for all its imports share their addressees."""
     RequestRules.objects.select_for_update().get(jurisdiction=batch.jurisdiction_id)
-    return RequestImport.objects.select_related("jurisdiction").get(pk=batch.pk)
+    return reload_row(RequestImport.objects.select_related("jurisdiction"), batch.pk)
 
 
 def _save_import(batch: RequestImport, actor: Actor, at: datetime) -> RequestImport:

@@ -16,6 +16,7 @@ from tequio.diagnostics.requests.queries.reports import every_report, write_text
 from tequio.diagnostics.requests.vocab import ReportState
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -109,7 +110,7 @@ def delete_report(*, report: RequestReport, actor: Actor, at: datetime) -> None:
 
 
 def _lock_report(report: RequestReport) -> RequestReport:
-    return every_report().select_for_update(of=("self",)).get(pk=report.pk)
+    return lock_row(every_report(), report.pk)
 
 
 def _replace_tallies(report: RequestReport, counted: PeriodCount) -> None:

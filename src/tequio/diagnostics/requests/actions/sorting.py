@@ -17,6 +17,7 @@ from tequio.diagnostics.requests.queries.counting import list_groups, list_topic
 from tequio.diagnostics.requests.words import SMALL, make_term
 from tequio.diagnostics.words import holds_identity
 from tequio.kit.actor import Actor
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold, tidy
 from tequio.kit.words import EMPTY, split_words
@@ -45,7 +46,7 @@ def save_topic(
     require(policies.can_keep_requests(actor, jurisdiction))
     _lock_rules(jurisdiction)
     topic = (
-        list_topics(jurisdiction).get(pk=topic.pk)
+        reload_row(list_topics(jurisdiction), topic.pk)
         if topic
         else RequestTopic(jurisdiction=jurisdiction, is_suggested=is_suggested)
     )

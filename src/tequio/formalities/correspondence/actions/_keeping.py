@@ -13,13 +13,14 @@ from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.vocab import WORDS
 from tequio.formalities.correspondence.words import tidy_pasted
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
 from tequio.record.actions import audit, record
 
 
 def _lock_letter(letter: Letter) -> Letter:
-    found = Letter.objects.select_for_update(of=("self",))
-    return found.select_related("jurisdiction", "office", "unit__institution").get(pk=letter.pk)
+    found = Letter.objects.select_related("jurisdiction", "office", "unit__institution")
+    return lock_row(found, letter.pk)
 
 
 def _take_words(values: Mapping[str, Any], name: str, longest: int, *, is_needed: bool = False) -> str:

@@ -17,6 +17,7 @@ from tequio.formalities.correspondence.vocab import LONGEST_LINE, LONGEST_NOTE, 
 from tequio.kit.actor import Actor
 from tequio.kit.articles import fill_sentence
 from tequio.kit.days import write_day
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit
 
@@ -75,7 +76,7 @@ def route_letter(
 def settle_routing(*, routing: Routing, outcome: str, actor: Actor, at: datetime) -> Routing:
     """Say how a letter was seen to, which takes it off the desk. Once more changes nothing."""
     letter = _lock_letter(routing.letter)
-    routing = letter.routings.get(pk=routing.pk)
+    routing = reload_row(letter.routings, routing.pk)
     require(policies.can_settle_routing(actor, routing))
     if routing.seen_on:
         return routing

@@ -23,6 +23,7 @@ from tequio.formalities.correspondence.vocab import (
     YEAR,
 )
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold
 from tequio.people.models import Institution, Jurisdiction
@@ -114,7 +115,7 @@ def delete_template(*, template: LetterTemplate, actor: Actor, at: datetime) -> 
 
 
 def _lock_unit(unit: Unit) -> Unit:
-    return Unit.objects.select_for_update(of=("self",)).select_related("institution__jurisdiction").get(pk=unit.pk)
+    return lock_row(Unit.objects.select_related("institution__jurisdiction"), unit.pk)
 
 
 def _check_braces(name: str, text: str) -> None:

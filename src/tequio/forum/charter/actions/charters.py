@@ -25,6 +25,7 @@ from tequio.forum.policies import can_change_body
 from tequio.forum.vocab import Capacity
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.row import has_changes
@@ -40,7 +41,7 @@ def draft_charter(*, body: Body, values: Mapping[str, Any], actor: Actor, at: da
     `values` has title, clauses or an upload (PDF), and may have changes and reform. Raises Refused while another
     version is under way.
     """
-    body = Body.objects.select_for_update().get(pk=body.pk)
+    body = lock_row(Body.objects, body.pk)
     require(can_change_body(actor, body))
     newest = body.charters.first()
     if newest and newest.state in UNDER_WAY:
@@ -168,8 +169,8 @@ def withdraw_charter(*, charter: Charter, reason: str, actor: Actor, at: datetim
 
 def _lock_charter(charter: Charter) -> Charter:
     """Lock the body, since one version is judged against the others, and read the version again."""
-    Body.objects.select_for_update().get(pk=charter.body_id)
-    return queries.charters().get(pk=charter.pk)
+    lock_row(Body.objects, charter.body_id)
+    return reload_row(queries.charters(), charter.pk)
 
 
 def _name_charter(charter: Charter) -> dict[str, Any]:

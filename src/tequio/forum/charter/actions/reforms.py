@@ -17,6 +17,7 @@ from tequio.forum.models import Body
 from tequio.forum.policies import can_change_body
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold, split_points, tidy
 from tequio.record.actions import audit, record
@@ -96,7 +97,7 @@ def delete_reform(*, reform: Reform, actor: Actor, at: datetime) -> None:
 
 
 def _lock_reform(reform: Reform, revision: int | None = None) -> Reform:
-    held = Reform.objects.select_for_update(of=("self",)).select_related("body__jurisdiction").get(pk=reform.pk)
+    held = lock_row(Reform.objects.select_related("body__jurisdiction"), reform.pk)
     if revision not in (None, held.revision):
         raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
     return held

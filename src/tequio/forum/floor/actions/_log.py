@@ -17,6 +17,7 @@ from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.forum.vocab import LONGEST_TEXT
 from tequio.kit import ids
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
 
 Row = TypeVar("Row")
@@ -97,7 +98,7 @@ def take_pen(session: Session, key: str, when: datetime | None, at: datetime) ->
     """Lock a session. Hours never run backwards in its log, nor ahead of the site's clock."""
     if key and not _KEY.fullmatch(key):
         raise Refused(None, _("This form was used for another note: load the page again."))
-    locked = Session.objects.select_for_update(of=("self",)).select_related("body__jurisdiction").get(pk=session.pk)
+    locked = lock_row(Session.objects.select_related("body__jurisdiction"), session.pk)
     floor = Floor(locked)
     floor.moment = hour = max([min(when or at, at), *(one.when for one in floor.steps[-1:])])
     return Pen(locked, floor, key or ids.public_id(), hour, at)

@@ -18,6 +18,7 @@ from tequio.forum.sessions.models import Paper, Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit import ordinal
 from tequio.kit.actor import Actor
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import record
 
@@ -77,7 +78,7 @@ def correct_agreement(
     if done := pen.find_repeat(StepKind.CORRECTION):
         return done
     pen.expect(SessionState.OPEN, SessionState.SUSPENDED, SessionState.CLOSED)
-    agreement = Agreement.objects.get(pk=pen.own("agreement", agreement).pk)
+    agreement = reload_row(Agreement.objects, pen.own("agreement", agreement).pk)
     if agreement.is_struck:
         raise Refused(None, _("This agreement was struck out."))
     words, before = agreement.text, (_cite_agreement(agreement), agreement.item_id)

@@ -19,6 +19,7 @@ from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.forum.vocab import LONGEST_TITLE, SEATED, Capacity
 from tequio.kit.actor import Actor
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit
 
@@ -47,7 +48,7 @@ def note_arrival(
         return done
     pen.expect(*_GATHERED)
     if holder:
-        holder = Holder.objects.select_related("seat__institution").get(pk=holder.pk)
+        holder = reload_row(Holder.objects.select_related("seat__institution"), holder.pk)
         attendee = _seat_attendee(pen, holder)
     else:
         attendee = _admit_guest(pen, capacity, title, name, institution)

@@ -18,6 +18,7 @@ from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit, record
 
@@ -70,7 +71,7 @@ def close_vote(
     if done := pen.find_repeat(StepKind.RESULT):
         return done
     pen.expect(SessionState.OPEN)
-    vote = Vote.objects.select_related("item").get(pk=pen.own("vote", vote).pk)
+    vote = reload_row(Vote.objects.select_related("item"), pen.own("vote", vote).pk)
     quorum = _check_voters(pen, vote, seen)
     _count_ballots(vote, quorum.voters, ballots or {}, totals)
     _judge_vote(vote, pen.floor.rules, quorum, casting)

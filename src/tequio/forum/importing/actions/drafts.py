@@ -20,6 +20,7 @@ from tequio.forum.importing.vocab import SECONDS_WAITED
 from tequio.forum.models import Body
 from tequio.forum.sessions.models import Session
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy, visible
 from tequio.planreader.acts.reading import read_act
@@ -36,7 +37,7 @@ def bring_act(*, body: Body, data: bytes, name: str, actor: Actor, at: datetime)
     require(policies.can_bring_acts(actor, body))
     kind, extracted = _read_briefly(data)
     with transaction.atomic():
-        Body.objects.select_for_update().get(pk=body.pk)
+        lock_row(Body.objects, body.pk)
         digest = hashlib.sha256(data).hexdigest()
         twins = queries.brought_acts().filter(body=body, sha256=digest)
         twins.exclude(failure="").delete()  # Tesseract may have come since

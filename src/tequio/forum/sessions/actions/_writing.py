@@ -29,6 +29,7 @@ from tequio.forum.sessions.vocab import (
 from tequio.forum.vocab import LONGEST_TITLE
 from tequio.kit import link, when
 from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.ordinal import MOST
 from tequio.kit.policy import Refused
 from tequio.kit.text import tidy
@@ -75,7 +76,7 @@ def fill_session(session: Session, values: Mapping[str, Any]) -> None:
 
 def _number_session(session: Session) -> None:
     """Give a session the next number, or see that its own is free that year: some bodies count anew in January."""
-    Body.objects.select_for_update().get(pk=session.body_id)
+    lock_row(Body.objects, session.body_id)
     session.number = session.number or queries.offer_number(session.body, session.kind)
     if not 0 < session.number <= MOST:
         raise Refused("number", _("Write a number from 1 to %(most)s.") % {"most": MOST})

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit import link
 from tequio.kit.actor import Actor
 from tequio.kit.address import find_site
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.observatory.actions._revising import revise_observatory
@@ -183,7 +184,7 @@ def _make_site(place: int, named: Named, at: datetime, **more: object) -> Observ
 
 def _lock_site(site: ObservedSite) -> ObservedSite:
     revise_observatory(site.jurisdiction_id)
-    return ObservedSite.objects.select_for_update().get(pk=site.pk)
+    return lock_row(ObservedSite.objects, site.pk)
 
 
 def _set_standing(site: ObservedSite, standing: str, reason: str, at: datetime) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.observatory.witnessing import queries
 from tequio.observatory.witnessing.events import PartnershipChanged
 from tequio.observatory.witnessing.models import Partnership
@@ -14,7 +15,7 @@ from tequio.record.queries import urn
 
 def hold_partnership(partnership: Partnership) -> Partnership:
     """Read it anew, and keep every other process and machine from it until the transaction ends."""
-    return Partnership.objects.select_for_update().get(pk=partnership.pk)
+    return lock_row(Partnership.objects, partnership.pk)
 
 
 def save_change(row: Partnership, actor: Actor, at: datetime) -> None:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.row import has_changes
@@ -218,7 +219,7 @@ def erase_copy(*, copy: PracticeCopy, actor: Actor, at: datetime) -> None:
 
 
 def _lock_sheet(sheet: PracticeSheet) -> PracticeSheet:
-    return PracticeSheet.objects.select_for_update().get(pk=sheet.pk)
+    return lock_row(PracticeSheet.objects, sheet.pk)
 
 
 def _save_revision(sheet: PracticeSheet, revision: int | None, at: datetime) -> str:

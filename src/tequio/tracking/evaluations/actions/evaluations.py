@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
@@ -197,7 +198,7 @@ def publish_evaluation(*, evaluation: Evaluation, findings: str, actor: Actor, a
 
 def _lock_evaluation(evaluation: Evaluation) -> Evaluation:
     found = Evaluation.objects.select_related("commitment__plan__jurisdiction")
-    return found.select_for_update(of=("self",)).get(pk=evaluation.pk)
+    return lock_row(found, evaluation.pk)
 
 
 def _event_fields(evaluation: Evaluation) -> dict[str, Any]:

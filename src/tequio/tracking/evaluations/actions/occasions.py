@@ -13,6 +13,7 @@ from tequio.gatherings import actions as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import Kind
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment
@@ -90,7 +91,7 @@ def change_evaluation_rules(
 
 def _lock_commitment(commitment: Commitment) -> Commitment:
     found = Commitment.objects.select_related("plan__jurisdiction")
-    return found.select_for_update(of=("self",)).get(pk=commitment.pk)
+    return lock_row(found, commitment.pk)
 
 
 def _create_occasion(commitment: Commitment, gathering: Gathering, at: datetime) -> Occasion:

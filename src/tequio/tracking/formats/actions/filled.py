@@ -14,6 +14,7 @@ from tequio.evidence.vocab import EvidenceState
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.questionnaires import actions as questionnaires
 from tequio.record.actions import record
@@ -89,9 +90,12 @@ def review_indicator(
 ) -> FormatEvidence:
     """Accept a piece of evidence of an indicator, or return it with a reason."""
     filled = _lock_filled_format(piece.filled)
-    piece = FormatEvidence.objects.select_related(
-        "office__institution", "file__original", "file__public_copy", "file__screening"
-    ).get(pk=piece.pk)
+    piece = reload_row(
+        FormatEvidence.objects.select_related(
+            "office__institution", "file__original", "file__public_copy", "file__screening"
+        ),
+        piece.pk,
+    )
     piece.filled = filled
     require(policies.can_review_indicator(actor, piece))
     is_accepted, piece.reason = checks.ruling(decision, reason)
@@ -115,7 +119,7 @@ def state_indicator_copy(*, piece: FormatEvidence, actor: Actor, at: datetime) -
     """Tell the record of the public copy that accepted evidence has, if the last fact about it cites another one."""
     require(can_state_copy(actor))
     filled = _lock_filled_format(piece.filled)
-    piece = FormatEvidence.objects.select_related("file__original", "file__public_copy").get(pk=piece.pk)
+    piece = reload_row(FormatEvidence.objects.select_related("file__original", "file__public_copy"), piece.pk)
     if not piece.is_accepted or is_copy_cited(piece, filled.commitment.urn):
         return
     about = _event_fields(filled) | {"indicator": piece.indicator, "piece": piece.urn}
@@ -126,7 +130,7 @@ def _lock_filled_format(filled: FilledFormat) -> FilledFormat:
     related = FilledFormat.objects.select_related(
         "commitment__plan__jurisdiction", "institution", "response__version__questionnaire"
     )
-    return related.select_for_update(of=("self",)).get(pk=filled.pk)
+    return lock_row(related, filled.pk)
 
 
 def _event_fields(filled: FilledFormat) -> dict[str, Any]:

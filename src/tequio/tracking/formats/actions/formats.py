@@ -17,6 +17,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.articles import fill_sentence
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.days import write_day
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Institution
 from tequio.plans.models import ActionPlan, Commitment
@@ -277,7 +278,7 @@ def _create_format(
 
 def _lock_format(format: IndicatorFormat) -> IndicatorFormat:
     related = IndicatorFormat.objects.select_related("plan__jurisdiction", "questionnaire__jurisdiction", "version")
-    return related.select_for_update(of=("self",)).get(pk=format.pk)
+    return lock_row(related, format.pk)
 
 
 def _freeze_questions(format: IndicatorFormat, *, actor: Actor, at: datetime) -> Version:

@@ -14,6 +14,7 @@ from tequio.gatherings.registration.models import Registration
 from tequio.gatherings.registration.vocab import LONGEST_NAME
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold
 from tequio.record.actions import audit, record
@@ -97,7 +98,7 @@ def erase_holders(*, people: QuerySet[Registration], actor: Actor, at: datetime)
 
 
 def _lock_certificate(certificate: Certificate) -> Certificate:
-    return hold_workshop(certificate.workshop).certificates.get(pk=certificate.pk)
+    return reload_row(hold_workshop(certificate.workshop).certificates, certificate.pk)
 
 
 def _describe_certificates(workshop: Workshop, made: Sequence[Certificate], at: datetime) -> dict[str, Any]:

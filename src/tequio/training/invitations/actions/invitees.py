@@ -16,6 +16,7 @@ from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.policies import can_cancel_registration, can_keep_list
 from tequio.gatherings.registration.queries import seating_of
 from tequio.kit.actor import Actor
+from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold
 from tequio.people.models import Jurisdiction
@@ -122,7 +123,7 @@ def erase_invitees(
 
 def _lock_invitees(seating: Seating) -> Seating:
     """Lock the gathering, as its list does, and read its terms anew."""
-    held = Gathering.objects.select_for_update(of=("self",)).select_related("jurisdiction").get(pk=seating.gathering_id)
+    held = lock_row(Gathering.objects.select_related("jurisdiction"), seating.gathering_id)
     return seating_of(held) or seating
 
 
