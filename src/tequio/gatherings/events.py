@@ -131,6 +131,18 @@ class GatheringCancelled(Fact):
     why: str
 
 
+class GatheringRestored(Fact):
+    """A cancellation is taken back: what was announced holds again. `why` is the SHA-256 of the reason."""
+
+    name = "gatherings.gathering-restored"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s took back the cancellation of the event of %(on)s.")
+    shown = (Shown("gatherings", says={"on": "on", "state": just("announced")}),)
+
+    on: date
+    why: str
+
+
 class LessonAdded(Fact):
     """Something learned outside of any gathering; its words by SHA-256."""
 

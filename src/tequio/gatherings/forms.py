@@ -13,7 +13,7 @@ from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering, Lesson
-from tequio.gatherings.queries import Host
+from tequio.gatherings.queries import Host, describe_move
 from tequio.gatherings.vocab import (
     COUNTED_SECTORS,
     COUNTS,
@@ -28,6 +28,7 @@ from tequio.gatherings.vocab import (
     LessonKind,
     Presence,
 )
+from tequio.kit.clock import now
 from tequio.kit.when import when
 from tequio.people.models import Institution, Jurisdiction
 from tequio.web.fields import NumberField, WhenField, list_box
@@ -82,6 +83,7 @@ class GatheringForm(RefusableForm):
                 "on": when(gathering.on, gathering.precision)
             }
         super().__init__(*args, **kwargs)
+        self.gathering = gathering
         field = self.fields["convener"]
         assert isinstance(field, forms.ModelChoiceField)  # noqa: S101 - declared above
         field.queryset = Institution.objects.listed().filter(jurisdiction=jurisdiction).order_by("name")
@@ -89,6 +91,13 @@ class GatheringForm(RefusableForm):
             self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=gathering.revision)
         if gathering is not None and gathering.is_public:
             self.fields["reason"] = reason_field()
+
+    def clean(self) -> dict[str, Any]:
+        """Ask before people are told of another day."""
+        day = self.cleaned_data.get("on")
+        if self.gathering and day and (question := describe_move(self.gathering, day, now())):
+            self.ask_first(question, _("Yes, change the date"))
+        return self.cleaned_data
 
     @property
     def arguments(self) -> dict[str, Any]:

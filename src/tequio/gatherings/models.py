@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, datetime
+from typing import Any
 
 from django.db import models
 from django.db.models import Q
@@ -71,6 +72,9 @@ class Gathering(Inheritable):
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     # Why it was cancelled or last corrected: public.
     reason = models.TextField(blank=True)
+    # Each correction, oldest first: its `day` and `why`; the day that it `was` (with its `precision`) if it moved,
+    # or what it was `cancelled_for` if that was taken back. Public.
+    changes = models.JSONField(default=list, blank=True)
     revision = models.PositiveIntegerField(default=0)
     changed_at = models.DateTimeField()
 
@@ -122,6 +126,18 @@ class Gathering(Inheritable):
         if self.is_full:
             return Status.FULL
         return Status.REGISTERING if self.registers_until and today <= self.registers_until else Status.COMING
+
+    def is_coming(self, at: datetime) -> bool:
+        """Tell whether it is still to take place, or was until it was cancelled."""
+        return not self.is_reported and month.end_of(self.on, self.precision) >= self.jurisdiction.day_of(at)
+
+    @property
+    def history(self) -> list[dict[str, Any]]:
+        """Its `changes` with their days as dates, the newest first."""
+        return [
+            one | {name: date.fromisoformat(one[name]) for name in ("day", "was") if name in one}
+            for one in reversed(self.changes)
+        ]
 
     @property
     def addresses(self) -> list[str]:

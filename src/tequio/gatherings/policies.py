@@ -26,7 +26,7 @@ def can_manage_gatherings(actor: Actor, jurisdiction: Jurisdiction | int) -> Dec
 def can_edit_gathering(actor: Actor, gathering: Gathering) -> Decision:
     """Change it: whoever manages gatherings, unless it was cancelled."""
     if gathering.state == State.CANCELLED:
-        return no(_("The event was cancelled: add another one."))
+        return no(_("The event was cancelled: take back the cancellation first."))
     return can_manage_gatherings(actor, gathering.jurisdiction_id)
 
 
@@ -55,6 +55,13 @@ def can_cancel_gathering(actor: Actor, gathering: Gathering) -> Decision:
     """Say that it does not take place."""
     if gathering.state != State.ANNOUNCED:
         return no(_("Only what was announced and has not been reported can be cancelled."))
+    return can_manage_gatherings(actor, gathering.jurisdiction_id)
+
+
+def can_restore_gathering(actor: Actor, gathering: Gathering) -> Decision:
+    """Take back its cancellation."""
+    if gathering.state != State.CANCELLED:
+        return no(_("The event is not cancelled."))
     return can_manage_gatherings(actor, gathering.jurisdiction_id)
 
 

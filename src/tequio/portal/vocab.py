@@ -38,6 +38,7 @@ GROUPS = {
         pgettext_lazy("news", "Participation"),
         """consultations.call-published consultations.results-published consultations.ranking-published
         consultations.committee-ruled consultations.programme-published gatherings.gathering-announced
+        gatherings.gathering-restored
         gatherings.gathering-reported gatherings.gathering-cancelled plans.review-opened drafting.draft-issued
         drafting.final-version-issued forum.appeal-published practices.call-published practices.call-cancelled
         practices.ruling-published training.cycle-published lab.work-published""",

@@ -9,7 +9,9 @@ from django.forms import BaseFormSet, formset_factory
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering
+from tequio.gatherings.queries import describe_move
 from tequio.gatherings.vocab import FOR_SERVANTS, LONGEST_LINE, LONGEST_TITLE, Presence
+from tequio.kit.clock import now
 from tequio.kit.when import when
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.vocab import Sector
@@ -100,6 +102,7 @@ class WorkshopForm(RefusableForm):
 
     def __init__(self, data: Any, *, place: Jurisdiction, gathering: Gathering | None = None, **kwargs: Any) -> None:
         super().__init__(data, **kwargs)
+        self.gathering = gathering
         fields: Any = self.fields
         stages = Stage.objects.filter(cycle__jurisdiction=place).select_related("cycle")
         fields["stage"].queryset = stages.order_by("-cycle__year", "cycle_id", "order")
@@ -118,6 +121,13 @@ class WorkshopForm(RefusableForm):
         }
         if workshop := workshop_of(met):
             self.initial |= {name: getattr(workshop, name) for name in COLUMNS} | {"duration": workshop.hours}
+
+    def clean(self) -> dict[str, Any]:
+        """Ask before people are told of another day."""
+        day = self.cleaned_data.get("on")
+        if self.gathering and day and (question := describe_move(self.gathering, day, now())):
+            self.ask_first(question, _("Yes, change the date"))
+        return self.cleaned_data
 
     @property
     def arguments(self) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.gatherings.policies import can_edit_gathering, can_manage_gatherings
-from tequio.gatherings.queries import find_gathering
+from tequio.gatherings.queries import find_gathering, warn_of_mails
 from tequio.gatherings.vocab import Kind
 from tequio.kit import clock
 from tequio.kit.policy import require
@@ -65,7 +65,10 @@ def edit_workshop(request: Request, public_id: str) -> HttpResponse:
     require(can_edit_gathering(request.actor, met))
     form = forms.WorkshopForm(posted(request), place=request.jurisdiction, gathering=met)
     save, back = partial(actions.change_workshop, gathering=met), Link(met, met.get_absolute_url())
-    return answer_form(request, form, save, title=met.title, back=back, done=_("It was saved."), then=redirect)
+    told = warn_of_mails(met, clock.now())
+    return answer_form(
+        request, form, save, title=met.title, warnings=told, back=back, done=_("It was saved."), then=redirect
+    )
 
 
 @login_required
@@ -82,7 +85,8 @@ def edit_programme(request: Request, public_id: str) -> HttpResponse:
             actions.save_programme(workshop=found, **form.arguments, actor=request.actor, at=clock.now())
             messages.success(request, _("It was saved."))
             return redirect(found)
-    return page(request, "training/programme.html", gathering=found.gathering, form=form)
+    told = warn_of_mails(found.gathering, clock.now())
+    return page(request, "training/programme.html", gathering=found.gathering, form=form, warnings=told)
 
 
 @require_safe

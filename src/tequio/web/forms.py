@@ -13,6 +13,7 @@ from django.http import HttpRequest, QueryDict, RawPostDataException
 from django.http.multipartparser import MultiPartParserError
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Held, Refused
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.ways import Link
@@ -76,6 +77,14 @@ class RefusableForm(forms.Form):
     def refuse(self, refusal: Refused) -> None:
         """Put a refusal where it belongs."""
         self.add_error(refusal.field if refusal.field in self.fields else None, refusal.reason)
+
+    def ask_first(self, question: str, answer: str) -> None:
+        """From `clean`: keep the form until a box is ticked under what follows from it. Other words need a new tick."""
+        name = f"sure_{hash_text(question)[:8]}"
+        self.fields[name] = forms.BooleanField(label=answer, required=False)
+        if not self.data.get(name):
+            self.error_title = self.error_title if self.errors else _("Nothing was saved yet: confirm this first.")
+            self.add_error(name, question)
 
     def showing_refusals(self) -> ShownRefusals:
         """Do the action of this form: what it refuses is shown here."""

@@ -6,6 +6,7 @@ from tequio.gatherings.actions.gatherings import (
     change_gathering,
     delete_gathering,
     draft_gathering,
+    restore_gathering,
 )
 from tequio.gatherings.actions.lessons import add_lesson, assign_recommendation, settle_recommendation
 from tequio.gatherings.actions.reports import report_gathering

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import datetime
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
@@ -13,6 +14,7 @@ from tequio.gatherings.vocab import Kind, Presence
 from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
+from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
 
 # What people write about when, where and what for.
@@ -56,6 +58,12 @@ def fill_gathering(gathering: Gathering, values: Mapping[str, Any]) -> None:
         raise Refused("presence", _("Choose how people take part."))
     if gathering.convener and gathering.convener.jurisdiction_id != gathering.jurisdiction_id:
         raise Refused("convener", _("Choose an institution from this government's directory."))
+
+
+def note_change(gathering: Gathering, reason: str, at: datetime, **before: str) -> None:
+    """Keep the reason of a change beside the earlier ones, with what stood `before`."""
+    gathering.reason = take_reason(reason)
+    gathering.changes.append({"day": gathering.jurisdiction.day_of(at).isoformat(), "why": gathering.reason, **before})
 
 
 def correction_event(gathering: Gathering, reason: str) -> events.GatheringCorrected:

@@ -10,7 +10,7 @@ from django.db import models, transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings import events, policies, queries
-from tequio.gatherings.actions._writing import correction_event, fill_gathering, lock_gathering
+from tequio.gatherings.actions._writing import correction_event, fill_gathering, lock_gathering, note_change
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import Presence, State
 from tequio.kit.actor import Actor
@@ -66,7 +66,9 @@ def change_gathering(
     if gathering.state == State.ANNOUNCED:
         _check_place(gathering)
     if gathering.is_public:
-        gathering.reason = take_reason(reason)
+        has_moved = (before["on"], before["precision"]) != (gathering.on.isoformat(), gathering.precision)
+        was = {"was": before["on"], "precision": before["precision"]} if has_moved else {}
+        note_change(gathering, reason, at, **was)
     gathering.revision += 1
     gathering.changed_at = at
     gathering.save()
@@ -128,6 +130,23 @@ def cancel_gathering(*, gathering: Gathering, reason: str, actor: Actor, at: dat
     gathering.changed_at = at
     gathering.save()
     fact = events.GatheringCancelled(
+        tenant=gathering.jurisdiction.urn, subject=gathering.urn, on=gathering.on, why=hash_text(gathering.reason)
+    )
+    record(fact, actor=actor, at=at)
+    return gathering
+
+
+@transaction.atomic
+def restore_gathering(*, gathering: Gathering, reason: str, actor: Actor, at: datetime) -> Gathering:
+    """Take back a cancellation, and say why. Its page goes on saying that it was cancelled."""
+    gathering = lock_gathering(gathering, None)
+    require(policies.can_restore_gathering(actor, gathering))
+    note_change(gathering, reason, at, cancelled_for=gathering.reason)
+    gathering.state = State.ANNOUNCED
+    gathering.revision += 2  # calendars counted the cancellation as one
+    gathering.changed_at = at
+    gathering.save()
+    fact = events.GatheringRestored(
         tenant=gathering.jurisdiction.urn, subject=gathering.urn, on=gathering.on, why=hash_text(gathering.reason)
     )
     record(fact, actor=actor, at=at)

@@ -10,13 +10,12 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings import events, policies, queries
-from tequio.gatherings.actions._writing import correction_event, lock_gathering
+from tequio.gatherings.actions._writing import correction_event, lock_gathering, note_change
 from tequio.gatherings.actions.lessons import assign_recommendation
 from tequio.gatherings.models import Attendance, Gathering, Lesson, Moment
 from tequio.gatherings.vocab import COUNTED_SECTORS, COUNTS, MINUTE, MOST_PEOPLE, LessonKind, State
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
 from tequio.kit.text import split_points, tidy
 from tequio.record.actions import record
 
@@ -59,7 +58,7 @@ def report_gathering(
     if was_reported:
         if queries.gathering_document(gathering) == before:
             return gathering
-        gathering.reason = take_reason(reason)
+        note_change(gathering, reason, at)
     gathering.revision += 1
     gathering.changed_at = at
     gathering.save()

@@ -9,15 +9,19 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 from django.shortcuts import get_object_or_404
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from tequio.gatherings.models import Attendance, Gathering, Lesson
 from tequio.gatherings.vocab import COUNTS, LESSON_HEADINGS, REPORT_NAMES, LessonKind, State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
+from tequio.kit.days import write_period
 from tequio.kit.event import json_value
-from tequio.kit.month import Precision
+from tequio.kit.month import Precision, end_of
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST
+from tequio.kit.when import When
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import InstitutionNames, Officer, Request, institution_and_merged
 from tequio.people.vocab import COORDINATION, FACILITATION
@@ -51,6 +55,8 @@ panel_sets: Slot[[Gathering, Actor, datetime], Sequence[Panel]] = Slot("gatherin
 door_counts: Slot[[Gathering], Mapping[str, Mapping[str, int]]] = Slot("gatherings.door_counts")
 # The expressions of `registers_until` and `is_full`, given the way from a row to its gathering: filled by registration.
 places_left: Slot[[str], Mapping[str, Any]] = Slot("gatherings.places_left")
+# How many people got word of a gathering by mail, and are told when it changes: filled by whoever wrote to them.
+audiences: Slot[[Gathering], int] = Slot("gatherings.audiences")
 
 # The smallest count of people that a place tells, where it chose one: filled by a room above.
 least_counts: Slot[[Jurisdiction], int] = Slot("gatherings.least_counts")
@@ -116,6 +122,36 @@ def panels_of(gathering: Gathering, actor: Actor, at: datetime) -> dict[str, lis
         "before": [one for one in found if BESIDE < one.order < REPORT],
         "after": [one for one in found if one.order >= REPORT],
     }
+
+
+def count_audience(gathering: Gathering) -> int:
+    """Count who is told by mail of a change, if the gathering is still to come after it."""
+    return sum(audiences.ask(gathering)) if gathering.is_public and not gathering.is_reported else 0
+
+
+def warn_of_mails(gathering: Gathering, at: datetime) -> list[Link]:
+    """Return what a page says before a change, if people will be told of it."""
+    people = count_audience(gathering) if gathering.is_coming(at) else 0
+    return [Link(_say_audience(people), "")] if people else []
+
+
+def describe_move(gathering: Gathering, to: When, at: datetime) -> str:
+    """Return the question before a gathering gets another day; none, if nobody got word of the first."""
+    if (to.on, to.precision) == (gathering.on, gathering.precision) or not (people := count_audience(gathering)):
+        return ""
+    days = {"old": write_period(gathering.on, gathering.precision), "new": write_period(to.on, to.precision)}
+    said = _("Until now: %(old)s. New date: %(new)s.") % days
+    if end_of(to.on, to.precision) < gathering.jurisdiction.day_of(at):
+        return " ".join([said, _("That date has passed, so nobody will be told.")])
+    return f"{said} {_say_audience(people)}"
+
+
+def _say_audience(people: int) -> str:
+    return ngettext(
+        "%(n)s person will be told by email, with your reason.",
+        "%(n)s people will be told by email, with your reason.",
+        people,
+    ) % {"n": f"{people:,}"}
 
 
 def host_of(gathering: Gathering) -> Host | None:

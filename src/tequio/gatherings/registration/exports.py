@@ -16,6 +16,7 @@ from tequio.gatherings.registration.vocab import Standing
 from tequio.gatherings.vocab import State
 from tequio.kit.dictionary import column
 from tequio.kit.hours import read_hours
+from tequio.kit.month import Precision
 from tequio.paper import ical
 
 FIELDS = (
@@ -78,7 +79,8 @@ def make_meeting(gathering: Gathering) -> ical.Meeting:
         where=gathering.venue or gathering.url,
         url=page,
         revision=gathering.revision + (gathering.state == State.CANCELLED),  # RFC 5546, 2.1.4
-        is_cancelled=gathering.state == State.CANCELLED,
+        # One that was put off to some day of a month leaves calendars until it has its day.
+        is_cancelled=gathering.state == State.CANCELLED or gathering.precision != Precision.DAY,
         is_all_day=hours is None,
     )
 

@@ -26,6 +26,14 @@ def can_offer_registration(actor: Actor, gathering: Gathering) -> Decision:
     return YES
 
 
+def can_set_terms(actor: Actor, gathering: Gathering, seating: Seating | None, at: datetime) -> Decision:
+    """Do so now: a list whose names were erased begins anew only for a gathering that is to come again."""
+    allowed = can_offer_registration(actor, gathering)
+    if allowed and seating and seating.erased_at and not gathering.is_coming(at):
+        return no(_("The names were erased already."))
+    return allowed
+
+
 def can_register(seating: Seating, at: datetime) -> Decision:
     """Ask for a place: anybody, until the last day."""
     gathering = seating.gathering

@@ -40,6 +40,8 @@ list_erasers: Slot[[Seating, datetime], None] = Slot("gatherings.list_erasers")
 # What the secret of an invitation fills in, if it opens one; and who joined a list, with the secret that they brought.
 invitations: Slot[[Seating, str], Mapping[str, Any] | None] = Slot("gatherings.invitations")
 newcomers: Slot[[Registration, str, datetime], None] = Slot("gatherings.newcomers")
+# Asked when a list is told of some news, for whoever else got word of its gathering.
+heralds: Slot[[Seating, str, datetime], None] = Slot("gatherings.heralds")
 # Where people sit, in words, by the key of their registration.
 seats: Slot[[Seating], Mapping[int, str]] = Slot("gatherings.seats")
 
@@ -78,6 +80,11 @@ def count_list(seating: Seating) -> dict[str, int]:
         needing=Count("pk", filter=NARROWED["apoyos"]),
         listed=Count("pk"),
     )
+
+
+def count_reachable(gathering: Gathering) -> int:
+    """Count who is on the list of a gathering with a mail address."""
+    return Registration.objects.filter(seating__gathering=gathering).exclude(email="").count()
 
 
 def find_attendees(gathering: Gathering) -> QuerySet[Registration]:

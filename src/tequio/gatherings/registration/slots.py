@@ -30,6 +30,7 @@ def fill() -> None:
     """Speak in the slots below."""
     gatherings.panels.add(invite_to_register)
     gatherings.door_counts.add(queries.count_for_report)
+    gatherings.audiences.add(queries.count_reachable)
     tables.arrivals.add(queries.count_arrivals)
     jobs.timetables.add(tasks.timetable)
     page.place_invitations.add_if_used(list_open_registrations)
@@ -88,7 +89,8 @@ def _make_invitation(met: Gathering) -> Invitation:
 
 def invite_to_register(gathering: Gathering, actor: Actor, at: datetime) -> Panel | None:
     """Say on a gathering's page whether there are places, never how many are taken; lead its keepers to the list."""
-    seating, may_offer = queries.seating_of(gathering), policies.can_offer_registration(actor, gathering)
+    seating = queries.seating_of(gathering)
+    may_offer = policies.can_set_terms(actor, gathering, seating, at)
     may_keep = bool(seating and policies.can_keep_list(actor, seating))
     if not (may_offer or may_keep or (seating and gathering.state == State.ANNOUNCED)):
         return None

@@ -63,6 +63,7 @@ def _show_gathering(request: Request, found: Gathering) -> HttpResponse:
         may_announce=policies.can_announce_gathering(request.actor, found),
         may_delete=policies.can_delete_gathering(request.actor, found),
         may_cancel=policies.can_cancel_gathering(request.actor, found),
+        may_restore=policies.can_restore_gathering(request.actor, found),
         mark=record.about(found.urn) if found.is_public else None,
     )
 
@@ -110,7 +111,10 @@ def edit(request: Request, public_id: str) -> HttpResponse:
         return redirect(host.edit_url)
     form = forms.GatheringForm(posted(request), jurisdiction=request.jurisdiction, gathering=found)
     save, back = partial(actions.change_gathering, gathering=found), Link(found, found.get_absolute_url())
-    return answer_form(request, form, save, title=found.title, back=back, done=_("It was saved."), then=redirect)
+    told = queries.warn_of_mails(found, clock.now())
+    return answer_form(
+        request, form, save, title=found.title, warnings=told, back=back, done=_("It was saved."), then=redirect
+    )
 
 
 @login_required
@@ -169,10 +173,30 @@ def cancel(request: Request, public_id: str) -> HttpResponse:
         partial(actions.cancel_gathering, gathering=found),
         title=_("Cancel “%(title)s”") % {"title": found.title},
         lede=_("Its page stays, with the reason."),
+        warnings=queries.warn_of_mails(found, clock.now()),
         button=_("Cancel the event"),
         is_danger=True,
         back=Link(found, found.get_absolute_url()),
         done=_("It was cancelled."),
+    )
+
+
+@login_required
+def restore(request: Request, public_id: str) -> HttpResponse:
+    """Take back a cancellation."""
+    found = _find_gathering(request, public_id)
+    require(policies.can_restore_gathering(request.actor, found))
+    is_past = _("Its date has passed, so nobody is told until you give it a new one.")
+    return answer_form(
+        request,
+        forms.ReasonForm(posted(request)),
+        partial(actions.restore_gathering, gathering=found),
+        title=_("Take back the cancellation"),
+        lede=_("The event is announced again, with its date and its list. Its page will say that it was cancelled."),
+        warnings=queries.warn_of_mails(found, clock.now()) if found.is_coming(clock.now()) else [Link(is_past, "")],
+        button=_("Take back the cancellation"),
+        back=Link(found, found.get_absolute_url()),
+        done=_("The event is announced again."),
     )
 
 

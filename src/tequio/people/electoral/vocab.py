@@ -82,6 +82,7 @@ GUARDED = frozenset(
         "forum.appeal-published",
         "gatherings.gathering-announced",
         "gatherings.gathering-corrected",
+        "gatherings.gathering-restored",
         "gatherings.registration-offered",
         "lab.work-corrected",
         "lab.work-published",

@@ -33,6 +33,15 @@ class InvitationsSent(Trace):
     is_reminder: bool
 
 
+class InviteesTold(Trace):
+    """Whoever was invited and has not answered was sent a mail, because the workshop changed."""
+
+    name = "training.invitees-told"
+    sentence = _("Those who were invited were told that a workshop changed.")
+
+    people: int
+
+
 class InviteeRegistered(Trace):
     """Somebody who was mapped joined the list."""
 

@@ -15,7 +15,8 @@ from django.db.models import Q, QuerySet
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from tequio.gatherings.registration.models import Seating
+from tequio.gatherings.models import Gathering
+from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import LONGEST_NAME
 from tequio.kit.text import fold
 from tequio.people.models import Contact, Jurisdiction, Post
@@ -96,6 +97,13 @@ def find_unwritten(seating: Seating, on: date, *, is_reminder: bool) -> QuerySet
     """Return who is still to be invited; or to be reminded, which happens once and not on the day of the invitation."""
     silent = seating.invitees.exclude(email="").filter(registration=None)
     return silent.filter(invited_on__lt=on, reminded_on=None) if is_reminder else silent.filter(invited_on=None)
+
+
+def find_silent(gathering: Gathering) -> QuerySet[Invitee]:
+    """Return who was invited, and neither declined nor stands on the list with their address."""
+    listed = Registration.objects.filter(seating__gathering=gathering).values("email")
+    invited = Invitee.objects.filter(seating__gathering=gathering, registration=None, invited_on__isnull=False)
+    return invited.exclude(email="").exclude(email__in=listed)
 
 
 def count_replies(invitees: Sequence[Invitee]) -> list[tuple[str, Counter[str]]]:

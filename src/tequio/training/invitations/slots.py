@@ -7,6 +7,7 @@ from datetime import datetime
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from tequio.gatherings.queries import audiences
 from tequio.gatherings.registration import queries as registration
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.vocab import Kind
@@ -22,6 +23,10 @@ def fill() -> None:
     """Speak in the slots below."""
     training.tools.add(lambda workshop: [Link(_("Invitations"), workshop.address("invitees"))])
     registration.invitations.add(queries.prefill_registration)
+    audiences.add(lambda met: queries.find_silent(met).count() if met.kind == Kind.WORKSHOP else 0)
+    registration.heralds.add(
+        lambda seating, news, at: actions.tell_invitees(seating=seating, news=news, actor=SYSTEM, at=at)
+    )
     registration.newcomers.add(_match_invitee)
     registration.erasers.add(_erase_cancelled)
     registration.list_erasers.add(_erase_everybody)

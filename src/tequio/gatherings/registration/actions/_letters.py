@@ -28,7 +28,10 @@ def write_link(registration: Registration) -> str:
 
 @mail_job
 def send_standing(registration_id: int, news: str) -> None:
-    """Tell somebody who is still listed how they stand, after some news: registered, moved-up, changed, reminder."""
+    """Tell somebody who is still listed how they stand, after some news.
+
+    That is one of: registered, moved-up, changed, restored, reminder.
+    """
     listed = Registration.objects.exclude(email="").select_related("seating__gathering__jurisdiction", "table")
     person = listed.filter(pk=registration_id).first()
     if person is None:

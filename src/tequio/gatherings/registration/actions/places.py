@@ -61,7 +61,10 @@ def offer_registration(
     before, seating.remind_days = seating.remind_days, seating.remind_days if remind_days is None else remind_days
     if not 0 <= seating.remind_days <= MOST_REMIND_DAYS:
         raise Refused("remind_days", _BETWEEN % {"least": 0, "most": MOST_REMIND_DAYS})
-    if seating.pk and (seating.places, seating.closes_on, seating.keep_days) == (places, closes_on, keep_days):
+    if seating.erased_at and gathering.is_coming(at):  # it was cancelled or over, and is to come again
+        seating.registrations.filter(has_arrived=False).delete()
+        seating.erased_at = None
+    elif seating.pk and (seating.places, seating.closes_on, seating.keep_days) == (places, closes_on, keep_days):
         if seating.remind_days != before:
             seating.save(update_fields=["remind_days"])
             audit(events.ReminderSet(**name_gathering(seating), days=seating.remind_days), actor=actor, at=at)
@@ -130,11 +133,17 @@ def cancel_registration(*, registration: Registration, has_link: bool = False, a
 
 
 @transaction.atomic
-def tell_of_change(*, seating: Seating, actor: Actor, at: datetime) -> None:
-    """Write to everybody on the list how the gathering stands now, and why."""
+def tell_of_change(*, seating: Seating, news: str = "changed", actor: Actor, at: datetime) -> None:
+    """Write once to everybody who got word of a gathering how it stands now, and why.
+
+    Places that were given up while it was cancelled go first to whoever waits.
+    """
+    seating = lock_seating(seating)
     require(policies.can_keep_list(actor, seating))
+    _give_places(seating, at)
+    queries.heralds.ask(seating, news, at)
     for key in list(seating.registrations.exclude(email="").values_list("pk", flat=True)):
-        send_standing.enqueue(key, "changed")
+        send_standing.enqueue(key, news)
     audit(events.ChangeTold(**name_gathering(seating)), actor=actor, at=at)
 
 
@@ -194,11 +203,16 @@ def _count_free(seating: Seating) -> int:
 
 
 def _move_up(seating: Seating, at: datetime) -> None:
-    """Give the free places to the first who wait, and tell them, while the gathering is still to come."""
+    """Give the free places to the first who wait, and tell them."""
+    for key in _give_places(seating, at):
+        send_standing.enqueue(key, "moved-up")
+
+
+def _give_places(seating: Seating, at: datetime) -> list[int]:
+    """Give the free places while the gathering is still to come; return the keys of who got one."""
     gathering = seating.gathering
     if gathering.state != State.ANNOUNCED or gathering.on < gathering.jurisdiction.day_of(at):
-        return
+        return []
     first = list(queries.waiting_list(seating).values_list("pk", flat=True)[: _count_free(seating)])
     seating.registrations.filter(pk__in=first).update(standing=Standing.PLACED)
-    for key in first:
-        send_standing.enqueue(key, "moved-up")
+    return first

@@ -22,6 +22,7 @@ from tequio.gatherings.registration import actions, exports, forms, policies, qu
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import PER_PAGE
 from tequio.gatherings.tables.queries import tables_of
+from tequio.gatherings.vocab import State
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused, require
 from tequio.kit.suppression import hide_small
@@ -38,7 +39,7 @@ from tequio.web.ways import Link
 def offer_registration(request: Request, public_id: str) -> HttpResponse:
     """Open registration, or change its terms."""
     gathering = find_gathering(request, public_id)
-    require(policies.can_offer_registration(request.actor, gathering))
+    require(policies.can_set_terms(request.actor, gathering, queries.seating_of(gathering), clock.now()))
     return answer_form(
         request,
         forms.TermsForm(posted(request), gathering=gathering),
@@ -193,6 +194,7 @@ def erase_names(request: Request, public_id: str) -> HttpResponse:
     """Erase the names before their time, after asking."""
     seating = _find_seating(request, public_id)
     require(policies.can_erase_names(request.actor, seating, clock.now()))
+    unreachable = _("If you take back the cancellation later, nobody can be told, and the list begins empty.")
     return answer_form(
         request,
         RefusableForm(posted(request)),
@@ -201,6 +203,7 @@ def erase_names(request: Request, public_id: str) -> HttpResponse:
         lede=_(
             "Names, email addresses and needs cannot be recovered. The counts stay. Destroy your printed lists too."
         ),
+        warnings=[Link(unreachable, "")] if seating.gathering.state == State.CANCELLED else [],
         button=_("Erase the names now"),
         is_danger=True,
         back=_link_door(seating),

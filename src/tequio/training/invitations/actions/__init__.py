@@ -7,4 +7,5 @@ from tequio.training.invitations.actions.invitees import (
     remove_invitee,
     send_invitations,
     set_profiles,
+    tell_invitees,
 )

@@ -13,11 +13,12 @@ from tequio.web.letters import write_letter
 
 
 @mail_job
-def mail_invitee(invitee_id: int, is_reminder: bool) -> None:
-    """Invite somebody, unless they have answered meanwhile or can no longer register."""
+def mail_invitee(invitee_id: int, is_reminder: bool, news: str = "") -> None:
+    """Invite somebody, unless they have answered meanwhile or can no longer register; or tell them of some `news`."""
     silent = Invitee.objects.exclude(email="").filter(pk=invitee_id, registration=None)
     invitee = silent.select_related("seating__gathering__jurisdiction", "seating__gathering__convener").first()
-    if invitee is None or not can_register(invitee.seating, now()):
+    is_open = bool(invitee and can_register(invitee.seating, now()))
+    if invitee is None or not (is_open or news):
         return
     gathering = invitee.seating.gathering
     place = gathering.jurisdiction
@@ -26,6 +27,8 @@ def mail_invitee(invitee_id: int, is_reminder: bool) -> None:
         "gathering": gathering,
         "seating": invitee.seating,
         "is_reminder": is_reminder,
+        "news": news,
+        "is_open": is_open,
         "accept": reverse("gatherings:register_invited", args=secret),
         "decline": reverse("training:decline_invitation", args=secret),
     }
@@ -35,6 +38,6 @@ def mail_invitee(invitee_id: int, is_reminder: bool) -> None:
             template="training/mail/invitation",
             context=context,
             place=place,
-            promotes=(place.urn, gathering.urn),
+            promotes=None if news else (place.urn, gathering.urn),
         )
     )

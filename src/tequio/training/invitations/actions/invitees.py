@@ -81,6 +81,17 @@ def send_invitations(*, seating: Seating, is_reminder: bool = False, actor: Acto
 
 
 @transaction.atomic
+def tell_invitees(*, seating: Seating, news: str, actor: Actor, at: datetime) -> None:
+    """Write how a workshop stands now to whoever was invited and is not told with its list."""
+    require(can_keep_list(actor, seating))
+    if not (keys := list(queries.find_silent(seating.gathering).values_list("pk", flat=True))):
+        return
+    for key in keys:
+        mail_invitee.enqueue(key, False, news)
+    audit(events.InviteesTold(**_name_list(seating), people=len(keys)), actor=actor, at=at)
+
+
+@transaction.atomic
 def match_newcomer(*, person: Registration, token: str, actor: Actor, at: datetime) -> None:
     """Know who joined a list for somebody who was mapped: by address, else by link, else by name and institution."""
     seating = person.seating
