@@ -27,7 +27,7 @@ from tequio.people.models import Jurisdiction
 from tequio.questionnaires.models import Answer
 from tequio.questionnaires.vocab import CHOICES, TEXTS
 from tequio.web.fields import DayInput, NumberField, list_box
-from tequio.web.forms import RefusableForm, reason_field
+from tequio.web.forms import RefusableForm, question_long_period, reason_field
 
 _DAYS = ["%Y-%m-%d", "%d/%m/%Y"]
 
@@ -89,6 +89,10 @@ class CallForm(RefusableForm):
             for name in ("opens_on", "closes_on", "questionnaire", "takes_proposals"):
                 del fields[name]
             fields["reason"] = reason_field()
+
+    def clean(self) -> None:
+        """Ask about a call that is unusually long."""
+        question_long_period(self, since=self.cleaned_data.get("opens_on"))
 
     @property
     def arguments(self) -> dict[str, Any]:

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.drafting.vocab import Phase
 from tequio.kit.event import Fact, Trace
 from tequio.kit.passing import PassedOn
-from tequio.kit.shown import Shown, Text, at, just
+from tequio.kit.shown import Plus, Shown, Text, at, just
 from tequio.kit.topic import Topic
 
 _DETAILS = Text(
@@ -117,6 +117,25 @@ class PhaseChanged(Fact):
     phase: str
     closes_on: date | None
     number: int
+
+
+class PhaseShortened(Fact):
+    """A phase ends sooner than on the day that was announced, `closed_on`; `why` is the SHA-256 of the reason."""
+
+    name = "drafting.phase-shortened"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s shortened the time to comment on a document: until %(closes_on)s, not %(closed_on)s.")
+    shown = (
+        Shown(
+            "documents",
+            says={"closes_on": "closes_on", "shortenings.0.before": "closed_on", "shortenings.#": Plus(1)},
+            cites={"shortenings.0.reason": "why"},
+        ),
+    )
+
+    closed_on: date
+    closes_on: date
+    why: str
 
 
 class DocumentPassedOn(PassedOn):

@@ -201,7 +201,14 @@ class LastDayForm(RefusableForm):
 
     closes_on = forms.DateField(
         label=_("Last day to comment"),
-        help_text=_("That day included. It can be extended later, but never shortened."),
+        help_text=_("That day included. It can be extended later. Shortening it takes a public reason."),
         widget=DayInput,
         required=False,
     )
+
+
+class ShorteningForm(RefusableForm):
+    """An earlier last day, and why."""
+
+    closes_on = forms.DateField(label=_("New last day"), widget=DayInput)
+    reason = reason_field()

@@ -73,6 +73,12 @@ DOCUMENTS = PublicList(
         Column("drafts", _("Versions issued"), int, lambda one: one.issued, cell=_link_drafts),
         Column("phase", _("Phase"), Phase, cell=_show_phase),
         Column("closes_on", _("Last day to comment"), date | None, where=DATA),
+        Column(
+            "shortenings",
+            _("Each time that its last day was brought forward, the newest first: on, before, after, reason"),
+            list[dict[str, str]],
+            where=API,
+        ),
         Column("reason", _("Why it was last corrected"), where=DATA),
         Column(
             "details_url", _("The exact text (JSON), for verification"), Address, lambda one: one.details_url, where=API

@@ -37,6 +37,8 @@ class Document(models.Model):
     phase = models.CharField(max_length=12, choices=Phase.choices, default=Phase.DRAFT)
     # The last day in time of the phase that takes comments.
     closes_on = models.DateField(null=True, blank=True)
+    # Each time that a last day was brought forward, the newest first: on, before, after, reason. Public.
+    shortenings = models.JSONField(default=list, blank=True)
     # When its first draft was issued; until then it is private.
     published_at = models.DateTimeField(null=True, blank=True)
     # Counts the changes of its working copy, so that nobody undoes one without seeing it.

@@ -67,7 +67,15 @@ def can_end_phase(document: Document, *, on: date) -> Decision:
     if document.closes_on is None or on > document.closes_on:
         return YES
     day = write_day(document.closes_on)
-    return no(_("It takes comments until %(day)s, that day included: this cannot be shortened.") % {"day": day})
+    return no(_("It takes comments until %(day)s, that day included.") % {"day": day})
+
+
+def can_shorten_phase(actor: Actor, document: Document, *, on: date) -> Decision:
+    """Bring its last day forward: the coordination, while people would still have the place's usual time."""
+    allowed = can_change_phase(actor, document)
+    if allowed and not (document.closes_on and document.closes_on > queries.find_earliest_end(document, on=on)):
+        return no(_("Its time to comment cannot be any shorter than it is."))
+    return allowed
 
 
 def can_end_answering(document: Document) -> Decision:

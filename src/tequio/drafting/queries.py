@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.db.models import Count, Max, OuterRef, Prefetch, Q, QuerySet, Subquery
@@ -12,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.contributions import queries as contributed
 from tequio.contributions.models import Thread
 from tequio.contributions.vocab import Purpose
+from tequio.drafting.events import PhaseChanged
 from tequio.drafting.models import Authorship, Document, Draft, Wording
 from tequio.drafting.vocab import Line, Phase
 from tequio.kit import finding
@@ -23,6 +25,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, Request, institution_and_merged
 from tequio.people.vocab import COORDINATION
 from tequio.plain.measuring import AVERAGE
+from tequio.plans.queries import review_days
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
@@ -134,6 +137,16 @@ def count_waiting(document: Document) -> int:
     """Count the points about a document that still lack their answer."""
     thread = thread_of(document)
     return contributed.count_open_points(thread) if thread else 0
+
+
+def find_earliest_end(document: Document, *, on: date) -> date:
+    """Return the earliest last day of its phase: the place's usual days since the record says it began, or today."""
+    place, began = document.jurisdiction, on
+    for entry in record.entries_of(document.urn).filter(type=PhaseChanged.name):
+        if (stated := entry.stated) is None or stated.data["phase"] != document.phase:
+            break
+        began = place.day_of(datetime.fromisoformat(stated.at))
+    return max(on, began + timedelta(days=review_days(place)))
 
 
 def describe_document(document: Document) -> dict[str, Any]:

@@ -33,6 +33,7 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{_ONE}/version-final/$", issuing.issue_final, name="issue_final"),
     re_path(rf"{_ONE}/fase/revision/$", issuing.open_phase, {"phase": "review"}, name="open_review"),
     re_path(rf"{_ONE}/fase/grupos/$", issuing.open_phase, {"phase": "focus-group"}, name="open_focus"),
+    re_path(rf"{_ONE}/fase/acortar/$", issuing.shorten_phase, name="shorten"),
     re_path(rf"{_ONE}/fase/cerrar/$", issuing.close_comments, name="close"),
     re_path(rf"{_ONE}/borradores/$", issuing.list_drafts, name="drafts"),
     re_path(rf"{_ONE}/borradores/(?P<number>\d{{1,4}})\.json$", issuing.download_draft, name="draft_json"),

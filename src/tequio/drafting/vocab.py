@@ -56,7 +56,7 @@ LONGEST_DOCUMENT = 1_000_000  # code points: what one form can still send
 LONGEST_SUMMARY = 2000
 LONGEST_CHANGES = 6000
 MOST_ALIASES = 10
-LONGEST_PHASE = 366  # days: a last day is never taken back, so a mistyped year is refused
+LONGEST_PHASE = 366  # days: a mistyped year is refused
 
 # The phases in which the thread of a document is open.
 LISTENING = (Phase.REVIEW, Phase.FOCUS)

@@ -23,6 +23,7 @@ FOLLOWABLE = frozenset(
         "plan",
         "commitment",
         "dataset",
+        "document",
         "institution",
         "gathering",
         "consultation",

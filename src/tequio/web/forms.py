@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import date
 from typing import Any
 
 from django import forms
@@ -14,12 +15,14 @@ from django.http.multipartparser import MultiPartParserError
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.canonical import hash_text
+from tequio.kit.days import write_day
 from tequio.kit.policy import Held, Refused
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.ways import Link
 
 # The name of a field whose file may lie nowhere unsealed: where its form has to wait, the file is chosen again.
 UNKEPT = "unkept_file"
+USUAL_DAYS = 30  # of a public period, where its place has no rule; one that is twice as long as usual is asked about
 
 
 def posted(request: HttpRequest) -> QueryDict | None:
@@ -162,6 +165,36 @@ def reason_field() -> forms.CharField:
         widget=forms.Textarea(attrs={"rows": 3}),
         max_length=2000,
     )
+
+
+def question_long_period(
+    form: RefusableForm,
+    *,
+    since: date | None,
+    usual: int = USUAL_DAYS,
+    most: int | None = None,
+    name: str = "closes_on",
+) -> None:
+    """Send a form back while its last day is unusually far and not confirmed; say the day in words, and the days.
+
+    Call it once the form has all its fields, or in its `clean()`. The day that the form came with is not asked about,
+    nor one beyond the `most` days that its action takes.
+    """
+    day = form.cleaned_data.get(name) if form.is_bound and name not in form.errors else None
+    days = (day - since).days if day and since and day != form.initial.get(name) else 0
+    if not (day and since) or days <= max(2 * usual, USUAL_DAYS) or days > (most or days):
+        return
+    said = {"day": write_day(day), "n": f"{days:,}"}
+    box = f"until_{day:%Y%m%d}"  # another day is asked about again
+    form.fields[box] = forms.BooleanField(label=_("Yes, %(n)s days: until %(day)s") % said, required=False)
+    if form[box].data:
+        return
+    asked = _(
+        "That is %(n)s days, until %(day)s: much longer than usual. Correct the day or, if it is right, mark this."
+    )
+    form.add_error(box, asked % said)
+    if day.day <= 12 and since <= (swapped := date(day.year, day.day, day.month)) < day:
+        form.add_error(name, _("Did you mean %(day)s?") % {"day": write_day(swapped)})
 
 
 class PublishableForm(RefusableForm):

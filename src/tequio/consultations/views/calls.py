@@ -20,7 +20,7 @@ from tequio.kit.days import write_day
 from tequio.kit.part import keep_used
 from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.web.forms import posted, showing_refusals
+from tequio.web.forms import posted, question_long_period, showing_refusals
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
 
@@ -84,9 +84,11 @@ def extend_call(request: Request, public_id: str) -> HttpResponse:
     call = find_call(request, public_id)
     require(policies.can_extend_consultation(request.actor, call))
     title, day = _("Extend the consultation"), write_day(call.closes_on)
+    form = forms.ExtensionForm(posted(request))
+    question_long_period(form, since=request.jurisdiction.day_of(now()))
     return answer_form(
         request,
-        forms.ExtensionForm(posted(request)),
+        form,
         partial(actions.extend_consultation, consultation=call),
         title=title,
         lede=_("Its last day is %(day)s. Everybody will see both days, and your reason.") % {"day": day},

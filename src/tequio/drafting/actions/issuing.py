@@ -17,7 +17,10 @@ from tequio.drafting.marks import write_prose
 from tequio.drafting.models import Document, Draft, Wording
 from tequio.drafting.vocab import LISTENING, LONGEST_CHANGES, LONGEST_PHASE, LONGEST_TITLE, Phase
 from tequio.kit.actor import Actor
+from tequio.kit.canonical import hash_text
+from tequio.kit.days import write_day
 from tequio.kit.policy import Decision, Refused, require
+from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
 from tequio.plain.measuring import measure
 from tequio.plans.queries import review_days
@@ -104,6 +107,32 @@ def change_phase(
     return document
 
 
+@transaction.atomic
+def shorten_phase(*, document: Document, closes_on: date, reason: str, actor: Actor, at: datetime) -> Document:
+    """Bring the last day to comment forward, with a reason that is published beside both days.
+
+    Raises Refused for a day that has gone by, or that leaves less than the place's usual days since the phase began.
+    """
+    document = lock_document(document)
+    place, urn, before = document.jurisdiction, document.urn, document.closes_on
+    today = place.day_of(at)
+    require(policies.can_shorten_phase(actor, document, on=today))
+    earliest = queries.find_earliest_end(document, on=today)
+    if before is None or not earliest <= closes_on < before:
+        days = {"first": write_day(earliest), "last": write_day(before)}
+        raise Refused("closes_on", _("Choose a day from %(first)s on, and before %(last)s.") % days)
+    why = take_reason(reason)
+    moved = {"on": today.isoformat(), "before": before.isoformat(), "after": closes_on.isoformat(), "reason": why}
+    document.closes_on, document.shortenings = closes_on, [moved, *document.shortenings]
+    document.save()
+    contributions.open_thread(thing=urn, subject=urn, jurisdiction=place, deadline=closes_on, actor=actor, at=at)
+    fact = events.PhaseShortened(
+        tenant=place.urn, subject=urn, closed_on=before, closes_on=closes_on, why=hash_text(why)
+    )
+    record(fact, actor=actor, at=at)
+    return document
+
+
 def _freeze_draft(document: Document, draft: Draft, changes: str, at: datetime) -> dict[str, Any]:
     """Issue a working copy, and return what its fact says."""
     lines, before = queries.lines_of(draft), queries.lines_of(queries.newest_draft(document))
@@ -133,9 +162,9 @@ def _take_last_day(document: Document, phase: str, day: date | None, today: date
     if day is None and phase == Phase.REVIEW:
         day = max(promised, today + timedelta(days=review_days(document.jurisdiction)))
     if day and today <= day < promised:
-        raise Refused("closes_on", _("Choose a later day: the time to comment cannot be shortened."))
+        raise Refused("closes_on", _("Choose a later day. To shorten the time to comment, use its own page."))
     if day and day > today + timedelta(days=LONGEST_PHASE):
-        raise Refused("closes_on", _("Choose a day within a year: it can be extended later, but never shortened."))
+        raise Refused("closes_on", _("Choose a day within a year: check the year."))
     return day
 
 

@@ -118,7 +118,7 @@ def test_only_the_coordination_sets_phases_and_only_after_a_draft(world: SimpleN
     assert not is_done(lambda: move(world, document, "closed", at))
 
 
-def test_the_time_of_a_review_is_never_cut_short(world: SimpleNamespace, at: datetime) -> None:
+def test_the_time_of_a_review_is_not_cut_short_by_another_phase_or_day(world: SimpleNamespace, at: datetime) -> None:
     document = worlds.in_review(world, at)
     last, after = document.closes_on, worlds.after_review(document)
     assert last

@@ -11,20 +11,23 @@ from django.core.paginator import Paginator
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
 
 from tequio.drafting import actions, forms, policies, queries
-from tequio.drafting.models import Draft
+from tequio.drafting.models import Document, Draft
 from tequio.drafting.views.standing import Standing, compare_address, link_workbench
-from tequio.drafting.vocab import Phase
+from tequio.drafting.vocab import LONGEST_PHASE, Phase
 from tequio.kit.clock import now
+from tequio.kit.days import write_day
 from tequio.kit.policy import require
+from tequio.notices.queries import count_followers
 from tequio.people.queries import Request
 from tequio.plain.measuring import INFLESZ, grade_figure
 from tequio.plans.queries import review_days
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import RefusableForm, posted, question_long_period
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
@@ -115,25 +118,61 @@ def open_phase(request: Request, public_id: str, phase: str) -> HttpResponse:
     """Open a document to everybody or to its focus groups, or give them more time."""
     document = queries.find_document(request, public_id)
     require(policies.can_change_phase(request.actor, document))
-    place, is_review = request.jurisdiction, phase == Phase.REVIEW
-    usual = place.day_of(now()) + timedelta(days=review_days(place)) if is_review else None
-    form = forms.LastDayForm(posted(request), initial={"closes_on": usual})
-    if phase == document.phase:
-        form.initial["closes_on"] = document.closes_on
-    form.fields["closes_on"].required = is_review
+    is_review = phase == Phase.REVIEW
     to_all = _(
         "Anybody comments on the newest draft, without an account. What comes after the last day is marked late."
     )
     to_some = _("Only the participants of a focus group comment, by its link. Authors write down what is said aloud.")
     return answer_form(
         request,
-        form,
+        _ask_last_day(request, document, phase),
         partial(actions.change_phase, document=document, phase=phase),
         title=_("Public review") if is_review else _("Focus groups"),
         lede=to_all if is_review else to_some,
         back=link_workbench(document),
         done=_("The document takes comments now."),
     )
+
+
+def _ask_last_day(request: Request, document: Document, phase: str) -> forms.LastDayForm:
+    today, days = request.jurisdiction.day_of(now()), review_days(request.jurisdiction)
+    usual = today + timedelta(days=days) if phase == Phase.REVIEW else None
+    form = forms.LastDayForm(
+        posted(request), initial={"closes_on": document.closes_on if phase == document.phase else usual}
+    )
+    form.fields["closes_on"].required = phase == Phase.REVIEW
+    question_long_period(form, since=today, usual=days, most=LONGEST_PHASE)
+    return form
+
+
+@login_required
+def shorten_phase(request: Request, public_id: str) -> HttpResponse:
+    """Bring the last day to comment forward, with the reason."""
+    document, today = queries.find_document(request, public_id), request.jurisdiction.day_of(now())
+    require(policies.can_shorten_phase(request.actor, document, on=today))
+    earliest, followers = queries.find_earliest_end(document, on=today), _tell_followers(document)
+    days = {"day": write_day(document.closes_on), "first": write_day(earliest)}
+    return answer_form(
+        request,
+        forms.ShorteningForm(posted(request), initial={"closes_on": earliest}),
+        partial(actions.shorten_phase, document=document),
+        title=_("Shorten the time to comment"),
+        lede=_("Its last day is %(day)s. The earliest that it can be is %(first)s.") % days,
+        warnings=[Link(_("Its page will show both days, and your reason."), ""), *followers],
+        button=_("Shorten it"),
+        back=link_workbench(document),
+        done=_("The time to comment was shortened, and the reason is public."),
+    )
+
+
+def _tell_followers(document: Document) -> list[Link]:
+    count = count_followers(document.urn, document.jurisdiction.urn)
+    said = ngettext(
+        "%(n)s person follows this document or its government, and will be told by email.",
+        "%(n)s people follow this document or its government, and will be told by email.",
+        count,
+    )
+    return [Link(said % {"n": count}, "")] if count else []
 
 
 @login_required

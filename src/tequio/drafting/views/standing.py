@@ -34,7 +34,7 @@ class Standing:
     """A document as one of its authors finds it today."""
 
     def __init__(self, document: Document, actor: Actor) -> None:
-        self.document = document
+        self.document, self.actor = document, actor
         self.is_keeper = bool(policies.can_keep_documents(actor, document.jurisdiction_id))
         self.today: date = document.jurisdiction.day_of(now())
         self.copy: Draft | None = queries.working_copy(document)
@@ -167,8 +167,10 @@ class Standing:
         if not self.is_keeper or self.copy is None:
             return []
         more, is_public = _("Give more time"), self.document.is_public
+        is_long = self.has_time and policies.can_shorten_phase(self.actor, self.document, on=self.today)
         ways = [
             (more if phase == Phase.REVIEW else _("Open the public review"), "open_review", is_public),
+            (_("Shorten the time to comment"), "shorten", is_long),
             (_("Set its last day") if phase == Phase.FOCUS else _("Open it to focus groups"), "open_focus", is_public),
             (_("Close it to comments"), "close", self.is_listening),
             (_("Issue the final version"), "issue_final", self.lines),

@@ -2,6 +2,7 @@
 
 from tequio.notices.queries.news import Summary, newest_stable_entry, news_of, readers_due, summaries, within
 from tequio.notices.queries.readers import (
+    count_followers,
     follow_by_token,
     follows_of,
     is_following,

@@ -62,6 +62,11 @@ def is_following(actor: Actor, subject: str) -> bool:
     return user is not None and Follow.objects.filter(reader__user=user, subject=subject).exists()
 
 
+def count_followers(*subjects: str) -> int:
+    """Count the people who follow any of some things."""
+    return Follow.objects.filter(subject__in=subjects, confirmed_at__isnull=False).values("reader").distinct().count()
+
+
 def follows_of(reader: Reader) -> list[Followed]:
     """Return what somebody follows, in two queries and those of the resolvers."""
     rows = list(reader.follows.filter(confirmed_at__isnull=False).order_by("pk"))

@@ -25,7 +25,7 @@ from tequio.plans.models import ActionPlan, Commitment, PublicReview
 from tequio.plans.views.asked import plan_of, sheet_of
 from tequio.plans.views.workshop import link_warnings
 from tequio.record import queries as record
-from tequio.web.forms import posted
+from tequio.web.forms import posted, question_long_period
 from tequio.web.page import page
 from tequio.web.templatetags.tequio import day
 from tequio.web.views.forms import answer_form
@@ -59,9 +59,11 @@ def extend_review(request: Request, public_id: str) -> HttpResponse:
     found = _changeable_review(request, public_id)
     days = queries.review_days(request.jurisdiction)
     later = max(found.closes_on, clock.today(request.jurisdiction.time_zone)) + timedelta(days=days)
+    form = ReviewForm(posted(request), closes_on=later, is_longer=True)
+    question_long_period(form, since=clock.today(request.jurisdiction.time_zone), usual=days)
     return answer_form(
         request,
-        ReviewForm(posted(request), closes_on=later, is_longer=True),
+        form,
         partial(actions.extend_review, review=found),
         title=_("Extend the time to comment"),
         lede=_("Comments are now taken until %(day)s. The deadline can only be extended.")
@@ -139,9 +141,11 @@ def _opening_page(request: Request, thing: ActionPlan | Commitment) -> HttpRespo
     today = clock.today(request.jurisdiction.time_zone)
     days = queries.review_days(request.jurisdiction)
     rules = Link(_("How long a review lasts here"), reverse("plans:review_rules", args=[request.jurisdiction.slug]))
+    form = OpeningForm(posted(request), closes_on=today + timedelta(days=days), today=today)
+    question_long_period(form, since=today, usual=days)
     return answer_form(
         request,
-        OpeningForm(posted(request), closes_on=today + timedelta(days=days), today=today),
+        form,
         partial(actions.open_review, thing=thing),
         title=_("Show the draft “%(thing)s” to everybody?") % {"thing": thing},
         lede=_(

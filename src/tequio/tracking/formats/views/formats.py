@@ -30,7 +30,7 @@ from tequio.tracking.formats.forms import AdoptForm, ApprovalForm, AskForm, Obse
 from tequio.tracking.formats.models import IndicatorFormat
 from tequio.tracking.views.asked import plan_of
 from tequio.tracking.views.downloads import hand_over_records
-from tequio.web.forms import posted
+from tequio.web.forms import posted, question_long_period
 from tequio.web.page import page
 from tequio.web.views.forms import ask_to_delete
 from tequio.web.ways import Link
@@ -156,6 +156,7 @@ def propose(request: Request, public_id: str, slug: str, format_id: str) -> Http
     require(policies.can_word_format(request.actor, found))
     today = request.jurisdiction.day_of(clock.now())
     form = ProposalForm(posted(request), plan=found.plan, initial={"opens_on": today})
+    question_long_period(form, since=today)
     if form.is_valid():
         with form.showing_refusals():
             actions.propose_format(format=found, **form.cleaned_data, actor=request.actor, at=clock.now())

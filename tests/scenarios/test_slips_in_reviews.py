@@ -1,0 +1,45 @@
+"""Slips in a public review are put right. A stranger's monitor accuses nobody, unless a correction is hidden."""
+
+from __future__ import annotations
+
+from datetime import date
+from types import SimpleNamespace
+
+import pytest
+
+from tequio.drafting import actions
+from tequio.drafting.models import Document
+from tequio.drafting.tests import worlds
+from tequio.people.tests import worlds as places
+from tequio.record import keeper
+from tests.scenarios.test_said_otherwise import MONDAY, look, named, served  # noqa: F401
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def world(served: SimpleNamespace) -> SimpleNamespace:  # noqa: F811
+    """A place with a guide under review."""
+    made = places.nuevo_leon(MONDAY)
+    made.site, made.state, made.guide = served.site, served.state, worlds.in_review(made, MONDAY)
+    return made
+
+
+def list_accused(world: SimpleNamespace) -> set[str]:
+    """Publish the record, look at the site, and name the fields that it says otherwise."""
+    keeper.settle(at=MONDAY)
+    found = look(world, pages=0)
+    assert named(found) or found.exit_code == 0, found.lines()
+    return {one.get("field", one["code"]) for one in named(found)}
+
+
+def test_a_review_that_was_shortened_cannot_hide_it(world: SimpleNamespace) -> None:
+    by = {"document": world.guide, "actor": world.coordination, "at": MONDAY}
+    actions.change_phase(phase="review", closes_on=date(2023, 12, 7), **by)
+    for day in (date(2023, 8, 1), date(2023, 7, 12)):
+        actions.shorten_phase(closes_on=day, reason=f"Era el {day}.", **by)
+    assert list_accused(world) == set()
+
+    Document.objects.update(shortenings=[])
+
+    assert "shortenings.0.reason" in list_accused(world)
