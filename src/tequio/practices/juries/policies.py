@@ -18,6 +18,7 @@ from tequio.practices.juries.vocab import BEFORE_REVEAL, SeatState, Stage
 from tequio.practices.models import Call
 from tequio.practices.policies import can_run_call, is_unsettled
 from tequio.practices.vocab import CallPhase, CallState
+from tequio.web.templatetags.tequio import day
 
 _REVEALED = _("The ballots were opened: the first round is over.")
 
@@ -130,4 +131,26 @@ def can_note_absence(actor: Actor, seat: JurySeat, at: datetime) -> Decision:
         return no(_("No ballot is expected from this member."))
     if not is_own and jury.place.day_of(at) <= jury.scores_due:
         return no(_("Nobody is noted as absent until the last day to score has passed."))
+    return YES
+
+
+def can_spare_seat(seat: JurySeat) -> Decision:
+    """Tell whether the others are enough without the ballot of a seat, and if not, what is left to do."""
+    if queries.suffice(seat.jury, [one for one in seat.jury.seats.all() if not one.is_absent and one != seat]):
+        return YES
+    return no(_("Without this ballot there is no quorum, or too few scores. Its member has to be replaced."))
+
+
+def can_make_second_call(actor: Actor, jury: Jury, at: datetime) -> Decision:
+    """Go on with half of the ballots: the convener, who has seen none, once the others were waited for in vain."""
+    if not (allowed := can_keep_jury(actor, jury)):
+        return allowed
+    sealed = [one for one in jury.seats.all() if one.is_sealed]
+    if jury.stage != Stage.SCORING or len(sealed) == len(jury.seats.all()) or queries.suffice(jury, sealed):
+        return no(_("This jury needs no second call."))
+    if jury.place.day_of(at) <= (due := queries.find_ballots_due(jury)):
+        said = _("If too few have sealed by %(day)s, the jury can then go on with half of its ballots, on second call.")
+        return no(said % {"day": day(due)})
+    if not queries.suffice(jury, sealed, on_second_call=True):
+        return no(_("Not even half of the ballots, or of the scores, are in. Replace whoever has not sealed."))
     return YES

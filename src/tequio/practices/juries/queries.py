@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.db.models import Prefetch, QuerySet
@@ -17,13 +17,14 @@ from tequio.kit.actor import Actor
 from tequio.kit.articles import fill_sentence
 from tequio.kit.canonical import encode_document
 from tequio.kit.policy import Denied, Refused
+from tequio.kit.reason import take_reason
 from tequio.people.policies import can_act_for
 from tequio.people.queries import Request, account_of, bodies_served_by
 from tequio.practices.applications.models import Application
 from tequio.practices.applications.queries import admitted_to, applications, bodies_of
 from tequio.practices.applications.vocab import ApplicationState
 from tequio.practices.juries.models import Juror, Jury, JuryMotion, JurySeat
-from tequio.practices.juries.vocab import Stage
+from tequio.practices.juries.vocab import WAIT_DAYS, Amendment, Stage
 from tequio.practices.models import Call
 from tequio.practices.queries import lock_call
 from tequio.record import queries as record
@@ -115,6 +116,36 @@ def count_quorum(jury: Jury) -> int:
     return jury.quorum or len(jury.seats.all()) // 2 + 1
 
 
+def list_amendments(jury: Jury, *kinds: str) -> list[dict[str, str]]:
+    """Return the public changes of some kinds, the oldest first."""
+    return [one for one in jury.amendments if one["what"] in kinds]
+
+
+def write_amendment(jury: Jury, what: str, seat: JurySeat | None, reason: str, at: datetime) -> dict[str, str]:
+    """Return a public change as a jury keeps it. Raises Refused without a reason."""
+    told = {"on": jury.place.day_of(at).isoformat(), "what": what, "reason": take_reason(reason)}
+    return told | {"institution": seat.institution.urn if seat else ""}
+
+
+def count_needed(jury: Jury, *, on_second_call: bool = False) -> tuple[int, int]:
+    """Say how many ballots it takes to open them, and how many scores of each application: on second call, half."""
+    if on_second_call or list_amendments(jury, Amendment.SECOND_CALL):
+        return min(count_quorum(jury), (len(jury.seats.all()) + 1) // 2), (jury.least_scores + 1) // 2
+    return count_quorum(jury), jury.least_scores
+
+
+def find_ballots_due(jury: Jury) -> date:
+    """Return the last day on which no second call is made. Whoever was seated late is waited for as long."""
+    seated = [date.fromisoformat(one["on"]) for one in list_amendments(jury, Amendment.ADDED, Amendment.REPLACED)]
+    return max([jury.scores_due, *seated]) + timedelta(days=WAIT_DAYS)
+
+
+def suffice(jury: Jury, seats: Collection[JurySeat], *, on_second_call: bool = False) -> bool:
+    """Tell whether the ballots of some seats make a quorum, and give each application enough scores."""
+    ballots, scores = count_needed(jury, on_second_call=on_second_call)
+    return len(seats) >= ballots and not _list_short(jury, seats, scores)
+
+
 def find_own_work(jury: Jury, found: Collection[Application]) -> dict[int, set[str]]:
     """Return, for each seat, the applications of its institution, of its member, or of one that they serve."""
     call, seats = jury.call, jury.seats.all()
@@ -150,10 +181,14 @@ def list_to_admit(seat: JurySeat) -> list[Application]:
 
 def find_underscored(jury: Jury, *, without: JurySeat | None = None) -> list[str]:
     """Return the folios that too few can score, given conflicts and absences."""
+    present = [one for one in jury.seats.all() if not one.is_absent and one != without]
+    return _list_short(jury, present, count_needed(jury)[1])
+
+
+def _list_short(jury: Jury, seats: Collection[JurySeat], least: int) -> list[str]:
     found = list(admitted_to(jury.call))
     conflicts = find_conflicts(jury, found)
-    present = [conflicts[one.pk] for one in jury.seats.all() if not one.is_absent and one != without]
-    return [one.folio for one in found if sum(one.urn not in barred for barred in present) < jury.least_scores]
+    return [one.folio for one in found if sum(one.urn not in conflicts[seat.pk] for seat in seats) < least]
 
 
 def motions_in(jury: Jury) -> QuerySet[JuryMotion]:
@@ -198,10 +233,25 @@ class Poll:
         """More than half of those who may vote."""
         return len(self.voters) // 2 + 1
 
+    @property
+    def silent(self) -> list[JurySeat]:
+        """Who has not voted."""
+        return [one for one in self.voters if one not in (*self.ayes, *self.noes)]
+
+    @property
+    def due_on(self) -> date | None:
+        """The last day on which only a majority carries a closing; nothing of other motions."""
+        made = self.motion.content.get("proposed_on")
+        return date.fromisoformat(made) + timedelta(days=WAIT_DAYS) if made else None
+
+    def describe_votes(self, on: date) -> dict[str, Any]:
+        """Return the motion, with who is for it and who against."""
+        sides = {"for": [one.urn for one in self.ayes], "against": [one.urn for one in self.noes]}
+        return {**self.motion.content, **sides, "on": on.isoformat()}
+
     def describe_outcome(self, on: date) -> dict[str, Any]:
         """Return what is kept of a motion that is carried; nothing while it is not."""
-        sides = {"for": [one.urn for one in self.ayes], "against": [one.urn for one in self.noes]}
-        return {**self.motion.content, **sides, "on": on.isoformat()} if len(sides["for"]) >= self.majority else {}
+        return self.describe_votes(on) if len(self.ayes) >= self.majority else {}
 
 
 def describe_jury(jury: Jury) -> dict[str, Any]:

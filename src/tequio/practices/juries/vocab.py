@@ -42,6 +42,8 @@ class Amendment(models.TextChoices):
     REPLACED = "replaced", _("A member was replaced")
     REMOVED = "removed", _("A seat was removed")
     ABSENT = "absent", _("An absence was noted")
+    SECOND_CALL = "second-call", _("The jury goes on, on second call, without a ballot")
+    UNSIGNED = "unsigned", _("The ruling was published without a signature")
 
 
 class Matter(models.TextChoices):
@@ -68,5 +70,6 @@ MOST_SEATS = 25
 LONGEST_LINE = 160
 LONGEST_WORDS = 2000
 KEPT_DAYS = 365  # who sat in a jury, and their private words, after the last day to score
+WAIT_DAYS = 10  # for a ballot past the last day, for a vote to close and for a signature, before fewer are enough
 TIE_DAYS = 7  # that a jury has to break a tie, before any of its members may draw lots
 STALLED_DAYS = 60  # after the last day to score, from which a call whose scores are not final may be cancelled

@@ -10,6 +10,7 @@ from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
 from tequio.formalities.signing import actions as signing
+from tequio.formalities.signing.models import Instrument
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.locking import reload_row
@@ -20,6 +21,7 @@ from tequio.practices.applications.queries import admitted_to, find_altered
 from tequio.practices.bank import actions as bank
 from tequio.practices.bank.policies import can_enter_application
 from tequio.practices.checks import take_words
+from tequio.practices.juries.actions import note_missing_signatures
 from tequio.practices.models import Call
 from tequio.practices.queries import lock_call
 from tequio.practices.rulings import events, exports, policies, queries
@@ -59,8 +61,11 @@ def freeze_ruling(*, call: Call, city: str, actor: Actor, at: datetime) -> Rulin
 
 
 @transaction.atomic
-def publish_ruling(*, ruling: Ruling, actor: Actor, at: datetime) -> Ruling:
-    """Make public at once the results, the signed act, every score, and the practices that enter the bank."""
+def publish_ruling(*, ruling: Ruling, reason: str = "", actor: Actor, at: datetime) -> Ruling:
+    """Make public at once the results, the signed act, every score, and the practices that enter the bank.
+
+    It takes a `reason` if half or more did not sign.
+    """
     call = lock_call(ruling.call)
     ruling = reload_row(queries.rulings(), ruling.pk)
     require(policies.can_publish_ruling(actor, ruling))
@@ -69,6 +74,7 @@ def publish_ruling(*, ruling: Ruling, actor: Actor, at: datetime) -> Ruling:
     outcome, told = queries.describe_outcome(ranking), ruling.document
     if any(told[name] != outcome[name] for name in ("ranking", "decisions")) or not exports.is_text_of_act(ruling):
         raise Refused(None, _("The results kept here are not those that the jury signed."))
+    _note_missing(ruling, ruling.instrument, reason, actor, at)
     ruling.published_on = call.on_its_clock(at).date()
     ruling.save()
     record(events.RulingPublished(**ruling.chain, **queries.cite_ruling(ruling)), actor=actor, at=at)
@@ -101,6 +107,11 @@ def set_ceremony(*, ruling: Ruling, ceremony: str, ceremony_on: date, venue: str
     )
     record(fact, actor=actor, at=at)
     return ruling
+
+
+def _note_missing(ruling: Ruling, act: Instrument, reason: str, actor: Actor, at: datetime) -> None:
+    if seats := queries.list_missing(act, ruling.call):
+        note_missing_signatures(jury=ruling.call.jury, seats=seats, act=act.sha256, reason=reason, actor=actor, at=at)
 
 
 def _refuse_altered(call: Call) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from typing import Any
@@ -163,14 +164,45 @@ def list_decisions(told: Told) -> Iterator[str]:
         else:
             what = _("On %(day)s the jury broke a tie in this order: %(order)s.")
         votes = {name: len(one[name]) for name in ("for", "against", "abstained")}
+        counted = _("Votes when it had its majority: %(for)s for, %(against)s against. Excused: %(abstained)s.") % votes
         said = (
             what % {"day": write_digits(one["on"]), "order": _name_folios(told, one.get("order", ()))},
-            _("Votes when it had its majority: %(for)s for, %(against)s against. Excused: %(abstained)s.") % votes
-            if one["for"]
-            else "",
+            _tell_late_closing(told, one) if "silent" in one else counted if one["for"] else "",
             _("Its reason: %(reason)s") % one if one["reason"] else "",
         )
         yield " ".join(filter(None, said))
+
+
+def _tell_late_closing(told: Told, decision: Told) -> str:
+    silent = ", ".join(one["name"] for one in told["seats"] if one["id"] in decision["silent"])
+    said = _(
+        "It was proposed on %(day)s and carried after the wait, with %(for)s votes for and %(against)s against. "
+        "Did not vote: %(seats)s. Why it waited no longer: %(reason)s"
+    )
+    votes = {name: len(decision[name]) for name in ("for", "against")}
+    day = write_digits(decision["proposed_on"])
+    return said % {**votes, "day": day, "seats": silent or "–", "reason": decision["late_reason"]}
+
+
+def list_exceptions(told: Told, amendments: Iterable[Told]) -> list[str]:
+    """Say whose ballots and signatures were gone on without, when and why."""
+    sentences = {
+        Amendment.SECOND_CALL: _("On %(day)s the jury went on, on second call. Had not sealed: %(seats)s."),
+        Amendment.UNSIGNED: _("On %(day)s it was published without a majority of signatures. Did not sign: %(seats)s."),
+    }
+    names, groups = {one["institution"]: one["name"] for one in told["seats"]}, defaultdict(list)
+    for one in amendments:
+        if one["what"] in sentences:
+            groups[one["what"], one["on"], one["reason"]].append(names[one["institution"]])
+    return [
+        " ".join(
+            (
+                sentences[what] % {"day": write_digits(on), "seats": ", ".join(seats)},
+                _("Its reason: %(reason)s") % {"reason": reason},
+            )
+        )
+        for (what, on, reason), seats in groups.items()
+    ]
 
 
 def list_voids(told: Told) -> list[str]:

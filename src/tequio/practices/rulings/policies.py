@@ -28,14 +28,14 @@ def can_read_ruling(actor: Actor, ruling: Ruling) -> Decision:
 
 
 def can_publish_ruling(actor: Actor, ruling: Ruling) -> Decision:
-    """The convener, once the act is signed."""
+    """The convener, once the act is signed: by a majority, or by some after the others were waited for."""
     if not (allowed := can_run_call(actor, ruling.call)):
         return allowed
     if ruling.published_on:
         return no(_("The jury has ruled, and its results are final."))
     return (
         YES
-        if queries.is_signed(ruling)
+        if queries.is_enough(ruling.instrument)
         else no(_("The results are published once no signature is awaited and more than half have signed."))
     )
 

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
-from datetime import date
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from tequio.formalities.signing.models import Instrument, Signatory
 from tequio.formalities.signing.queries import list_lines
-from tequio.formalities.signing.vocab import InstrumentState
+from tequio.formalities.signing.vocab import InstrumentState, LineState
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.policy import Denied
 from tequio.kit.urn import parse
@@ -22,8 +23,8 @@ from tequio.practices.applications.vocab import ApplicationState
 from tequio.practices.bank.models import PracticeSheet, name_award
 from tequio.practices.bank.vocab import Award, SheetState
 from tequio.practices.juries import queries as juries
-from tequio.practices.juries.models import Jury
-from tequio.practices.juries.vocab import Stage
+from tequio.practices.juries.models import Jury, JurySeat
+from tequio.practices.juries.vocab import WAIT_DAYS, SeatState, Stage
 from tequio.practices.models import Call
 from tequio.practices.queries import write_text
 from tequio.practices.rulings.events import RulingPublished
@@ -38,7 +39,7 @@ from tequio.web.templatetags.tequio import day
 def rulings() -> QuerySet[Ruling]:
     """Return every ruling, with its call and its act."""
     return Ruling.objects.select_related(
-        "call__jurisdiction", "call__convener__jurisdiction", "instrument__jurisdiction"
+        "call__jurisdiction", "call__convener__jurisdiction", "call__jury", "instrument__jurisdiction"
     )
 
 
@@ -49,15 +50,46 @@ def public_rulings() -> QuerySet[Ruling]:
 
 def is_signed(ruling: Ruling) -> bool:
     """Tell whether the signing of an act ended with the signatures of more than half of those who scored."""
-    if ruling.instrument.state != InstrumentState.COMPLETE:
-        return False
-    lines = list_lines(ruling.instrument)
+    return ruling.instrument.state == InstrumentState.COMPLETE and _has_majority(list_lines(ruling.instrument))
+
+
+def _has_majority(lines: Sequence[Signatory]) -> bool:
     return 2 * sum(one.is_signed for one in lines) > len(lines)
+
+
+def find_signatures_due(act: Instrument) -> date:
+    """Return the last day on which a sheet has to stay open, if it is to count without a majority."""
+    return act.jurisdiction.day_of(act.frozen_at) + timedelta(days=WAIT_DAYS)
+
+
+def is_enough(act: Instrument) -> bool:
+    """Tell whether a closed sheet counts: by a majority, or because each of the others declined or had their days."""
+    if not (act.state == InstrumentState.COMPLETE and act.completed_at):
+        return False
+    lines, was_open = list_lines(act), act.jurisdiction.day_of(act.completed_at) > find_signatures_due(act)
+    return was_open or _has_majority(lines) or all(one.is_signed or one.state == LineState.DECLINED for one in lines)
+
+
+def list_missing(act: Instrument, call: Call) -> list[JurySeat]:
+    """Return the seats that did not sign an act, if they are half or more."""
+    if _has_majority(lines := list_lines(act)):
+        return []
+    seats = JurySeat.objects.filter(jury__call=call, state=SeatState.SEALED).select_related("institution")
+    return [seat for seat, line in zip(seats, lines, strict=True) if not line.is_signed]
+
+
+def was_never_signed(call: Call, _at: datetime) -> bool:
+    """Tell whether an act was voided after lying, without one signature, for as long as a jury may stall."""
+    ruling = rulings().filter(call=call, instrument__state=InstrumentState.VOID).first()
+    if not (ruling and (act := ruling.instrument).voided_at):
+        return False
+    has_lain = (act.voided_at - act.frozen_at).days > ruling.call.jury.stalled_days
+    return has_lain and not any(one.is_signed for one in list_lines(act))
 
 
 def is_standing(ruling: Ruling) -> bool:
     """Tell whether an act is signed, or may still be."""
-    return bool(ruling.published_on) or ruling.instrument.state == InstrumentState.OPEN or is_signed(ruling)
+    return bool(ruling.published_on) or ruling.instrument.state == InstrumentState.OPEN or is_enough(ruling.instrument)
 
 
 def has_ruling(call: Call) -> bool:

@@ -41,6 +41,7 @@ def fill() -> None:
     """Speak in the slots below."""
     outlets.add(lambda: OUTLET)
     calls.is_ruled.add(queries.has_ruling)
+    calls.is_stalled.add(queries.was_never_signed)
     calls.panels.add(lead_to_ruling)
     application_panels.add(give_reasons)
     signing.keepers.add(find_kept_ruling)

@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from tequio.formalities.signing.models import Instrument
 from tequio.formalities.signing.queries import read_sheet
 from tequio.kit.clock import now
 from tequio.kit.policy import require
@@ -64,6 +65,8 @@ def _describe_results(ruling: Ruling) -> dict[str, Any]:
         "voids": exports.list_voids(told),
         "counts": exports.count_applications(told),
         "decisions": list(exports.list_decisions(told)),
+        "exceptions": exports.list_exceptions(told, ruling.call.jury.amendments),
+        "signatures_due": queries.find_signatures_due(ruling.instrument),
         "ceremony": queries.describe_ceremony(ruling),
         "headings": [_("Practice"), _("Rank"), _("Points out of 100")],
         "awards": [queries.dress_row(one, sheets) | {"means": means.get(one["application"])} for one in told["awards"]],
@@ -114,10 +117,12 @@ def publish_ruling(request: Request, public_id: str) -> HttpResponse:
     """Publish the results, after asking."""
     ruling, title = _find_ruling(request, public_id), _("Publish the results")
     require(policies.can_publish_ruling(request.actor, ruling))
+    form, warnings = _ask_of_missing(request, ruling, ruling.instrument)
     return answer_form(
         request,
-        RefusableForm(posted(request)),
+        form,
         partial(actions.publish_ruling, ruling=ruling),
+        warnings=warnings,
         title=title,
         lede=_(
             "The ruling and the scores become public, the practices enter the bank, and every applicant gets an "
@@ -126,6 +131,15 @@ def publish_ruling(request: Request, public_id: str) -> HttpResponse:
         button=title,
         back=Link(ruling, ruling.get_absolute_url()),
     )
+
+
+def _ask_of_missing(request: Request, ruling: Ruling, act: Instrument) -> tuple[RefusableForm, list[Link]]:
+    if not (seats := queries.list_missing(act, ruling.call)):
+        return RefusableForm(posted(request)), []
+    said = _(
+        "It lacks a majority of signatures. Its page will say, with your reason, that these did not sign: %(seats)s."
+    )
+    return forms.FewSignaturesForm(posted(request)), [Link(said % {"seats": ", ".join(map(str, seats))}, "")]
 
 
 @login_required

@@ -142,7 +142,22 @@ def propose_closing(
         raise Refused(None, _("Only the places and mentions that the call offers can be void."))
     words = take_reason(reason) if void_prizes or void_mentions else tidy(reason)
     content = {"void_prizes": sorted(set(void_prizes)), "void_mentions": void_mentions, "reason": words}
-    return _put_to_vote(jury, Matter.CLOSE, content, actor, at)
+    return _put_to_vote(jury, Matter.CLOSE, content | {"proposed_on": jury.place.day_of(at).isoformat()}, actor, at)
+
+
+@transaction.atomic
+def close_late(*, jury: Jury, number: int, reason: str, actor: Actor, at: datetime) -> None:
+    """Carry a closing for which half voted, after waiting for the others. The decision names who stayed silent."""
+    jury = juries.lock_jury(jury)
+    require(policies.can_calibrate(actor, jury))
+    poll = juries.Poll(juries.find_motion(jury, number), queries.list_present(jury))
+    require(policies.can_close_late(actor, jury, poll, at))
+    late = {"silent": [one.urn for one in poll.silent], "late_reason": take_reason(reason), "abstained": []}
+    digest = _seal_envelope(jury, Matter.CLOSE, **poll.describe_votes(jury.place.day_of(at)), **late)
+    _drop_rivals(juries.motions_in(jury), ())
+    jury.stage = Stage.CLOSED
+    jury.save()
+    record(events.DecisionSealed(**juries.cite_jury(jury), digest=digest), actor=juries.own_seat(actor, jury), at=at)
 
 
 @transaction.atomic

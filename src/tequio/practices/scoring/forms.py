@@ -93,6 +93,14 @@ class ClosingForm(RefusableForm):
             coerce=int,
         )
         self.fields["reason"] = _ask_why(required=False)
+        self.fields["reason"].label = _("Why? It is needed if something stays void")
+        self.fields["reason"].is_needed = True  # type: ignore[attr-defined]
+
+
+class LateClosingForm(RefusableForm):
+    """Why a closing waits no longer."""
+
+    reason = _ask_why()
 
 
 class TieForm(RefusableForm):

@@ -61,7 +61,7 @@ def can_reveal_ballots(actor: Actor, jury: Jury) -> Decision:
     seats = [one for one in jury.seats.all() if not one.is_absent]
     if awaited := [str(one) for one in seats if not one.is_sealed]:
         return no(_("These ballots are still awaited: %(seats)s.") % {"seats": ", ".join(awaited)})
-    if len(seats) < juries.count_quorum(jury):
+    if len(seats) < juries.count_needed(jury)[0]:
         return no(_("There are too few ballots for a quorum: whoever is absent has to be replaced."))
     if lacking := juries.find_underscored(jury):
         return no(
@@ -82,6 +82,19 @@ def can_calibrate(actor: Actor, jury: Jury) -> Decision:
     return can_see_scores(actor, jury) and (
         YES if jury.stage == Stage.CALIBRATION else no(_("The calibration has ended: the scores are final."))
     )
+
+
+def can_close_late(actor: Actor, jury: Jury, poll: juries.Poll, at: datetime) -> Decision:
+    """Carry a closing with half of the votes, if fewer are against: one of that half, after the wait."""
+    if not (allowed := can_calibrate(actor, jury)):
+        return allowed
+    if poll.due_on is None:
+        return no(_("Only a new proposal to end the calibration can be carried with half of the votes."))
+    is_half = 2 * len(poll.ayes) >= len(poll.voters) and len(poll.ayes) > len(poll.noes)
+    if jury.place.day_of(at) > poll.due_on and is_half and juries.own_seat(actor, jury) in poll.ayes:
+        return YES
+    said = _("After %(day)s, whoever voted for it can carry it with half of the votes, if fewer are against.")
+    return no(said % {"day": day(poll.due_on)})
 
 
 def can_compare_scores(actor: Actor, jury: Jury, count: Count, application: Application) -> Decision:

@@ -19,6 +19,7 @@ urlpatterns = [
     re_path(rf"{JURY_ROUTE}/calibracion/$", deliberating.show_calibration, name="jury_calibration"),
     re_path(rf"{JURY_ROUTE}/calibracion/{_APPLICATION}/$", deliberating.compare_scores, name="jury_compare"),
     re_path(rf"{JURY_ROUTE}/cerrar/$", deliberating.propose_closing, name="jury_close"),
+    re_path(rf"{JURY_ROUTE}/cerrar/(?P<number>[0-9]{{1,9}})/$", deliberating.close_late, name="jury_close_late"),
     re_path(rf"{JURY_ROUTE}/desempate/{_APPLICATION}/$", deliberating.propose_order, name="jury_tie"),
     re_path(rf"{JURY_ROUTE}/votar/(?P<number>[0-9]{{1,9}})/$", deliberating.vote_decision, name="jury_decide"),
 ]

@@ -3,7 +3,9 @@
 from tequio.practices.juries.actions.forming import (
     add_seat,
     invite_juror,
+    make_second_call,
     note_absence,
+    note_missing_signatures,
     publish_jury,
     remove_seat,
     replace_juror,

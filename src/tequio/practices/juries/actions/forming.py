@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -12,7 +12,6 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit import secret
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
 from tequio.people.models import Institution
 from tequio.people.policies import can_write_link
@@ -22,6 +21,7 @@ from tequio.practices.juries import events, policies, queries
 from tequio.practices.juries.models import Juror, Jury, JurySeat
 from tequio.practices.juries.vocab import MOST_SEATS, Amendment, SeatState, Stage
 from tequio.practices.models import Call
+from tequio.practices.policies import can_run_call
 from tequio.practices.queries import lock_call
 from tequio.record.actions import audit, record
 
@@ -138,18 +138,40 @@ def note_absence(*, seat: JurySeat, reason: str, actor: Actor, at: datetime) -> 
     seat = _lock_seat(seat)
     require(policies.can_note_absence(actor, seat, at))
     jury = seat.jury
-    left = sum(not one.is_absent for one in jury.seats.all()) - 1
-    if left < queries.count_quorum(jury) or queries.find_underscored(jury, without=seat):
-        raise Refused(
-            None,
-            _("Without this ballot there is no quorum, or too few scores. Its member has to be replaced."),
-        )
+    if not (spared := policies.can_spare_seat(seat)):
+        raise Refused(None, spared.reason)
     seat.is_absent = True
     seat.save()
     _state_amendment(
         jury, Amendment.ABSENT, seat, reason, seat if queries.member_of(actor, jury) == seat.member else actor, at
     )
     return seat
+
+
+@transaction.atomic
+def make_second_call(*, jury: Jury, reason: str, actor: Actor, at: datetime) -> None:
+    """Let half of the ballots be enough. Whoever has not sealed is absent, and may still seal until they are opened."""
+    jury = queries.lock_jury(jury)
+    require(policies.can_make_second_call(actor, jury, at))
+    awaited = [one for one in jury.seats.all() if not one.is_sealed]
+    JurySeat.objects.filter(pk__in=[one.pk for one in awaited]).update(is_absent=True)
+    jury.amendments += [queries.write_amendment(jury, Amendment.SECOND_CALL, one, reason, at) for one in awaited]
+    jury.save()
+    record(events.JuryAmended(**queries.cite_jury(jury), what=Amendment.SECOND_CALL), actor=actor, at=at)
+
+
+@transaction.atomic
+def note_missing_signatures(
+    *, jury: Jury, seats: Collection[JurySeat], act: str, reason: str, actor: Actor, at: datetime
+) -> None:
+    """Say which seats did not sign the PDF whose SHA-256 is `act`, and why it counts; with its publication."""
+    jury = queries.lock_jury(jury)
+    require(can_run_call(actor, jury.call))
+    jury.amendments += [
+        queries.write_amendment(jury, Amendment.UNSIGNED, one, reason, at) | {"act": act} for one in seats
+    ]
+    jury.save()
+    record(events.JuryAmended(**queries.cite_jury(jury), what=Amendment.UNSIGNED), actor=actor, at=at)
 
 
 def _lock_seat(seat: JurySeat) -> JurySeat:
@@ -182,8 +204,7 @@ def _check_size(jury: Jury) -> None:
 def _state_amendment(jury: Jury, what: str, seat: JurySeat | None, reason: str, actor: Actor, at: datetime) -> None:
     if jury.is_public:
         _check_size(jury)
-        told = {"on": jury.place.day_of(at).isoformat(), "what": what, "reason": take_reason(reason)}
-        jury.amendments.append(told | {"institution": seat.institution.urn if seat else ""})
+        jury.amendments.append(queries.write_amendment(jury, what, seat, reason, at))
         jury.save()
         record(events.JuryAmended(**queries.cite_jury(jury), what=what), actor=actor, at=at)
     else:

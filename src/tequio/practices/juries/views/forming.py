@@ -119,7 +119,7 @@ def invite_again(request: Request, public_id: str, seat_id: str) -> HttpResponse
 def note_absence(request: Request, public_id: str, seat_id: str) -> HttpResponse:
     """Stop waiting for a ballot."""
     seat = _find_jury_seat(request, public_id, seat_id)
-    require(policies.can_note_absence(request.actor, seat, now()))
+    require(policies.can_note_absence(request.actor, seat, now()) and policies.can_spare_seat(seat))
     return answer_form(
         request,
         forms.AmendingForm(posted(request), seat.jury),
@@ -129,6 +129,31 @@ def note_absence(request: Request, public_id: str, seat_id: str) -> HttpResponse
         button=_("Note the absence"),
         back=seat.jury.link,
         done=Amendment.ABSENT.label,
+    )
+
+
+@login_required
+def make_second_call(request: Request, public_id: str) -> HttpResponse:
+    """Go on with half of the ballots, after saying whose are left out."""
+    jury, title = queries.find_jury(request, public_id), _("Go on, on second call")
+    require(policies.can_make_second_call(request.actor, jury, now()))
+    seats, (ballots, scores) = jury.seats.all(), queries.count_needed(jury, on_second_call=True)
+    awaited = ", ".join(str(one) for one in seats if not one.is_sealed)
+    said = (
+        _("Ballots that are enough from now on: %(ballots)s of %(seats)s. Scores of each application: %(scores)s.")
+        % {"ballots": ballots, "seats": len(seats), "scores": scores},
+        _("The jury's page and the ruling will say that these did not seal: %(seats)s.") % {"seats": awaited},
+    )
+    return answer_form(
+        request,
+        forms.AmendingForm(posted(request), jury),
+        partial(actions.make_second_call, jury=jury),
+        title=title,
+        lede=_("It cannot be undone, and it opens nothing: a ballot that is sealed before the jury opens them counts."),
+        warnings=[Link(one, "") for one in said],
+        button=title,
+        back=jury.link,
+        done=_("All ballots are in. Any juror who sealed can open them."),
     )
 
 

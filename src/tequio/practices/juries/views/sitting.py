@@ -22,7 +22,7 @@ from tequio.people.queries import Request, claimed_account
 from tequio.practices.applications.queries import admitted_to
 from tequio.practices.juries import actions, forms, policies, queries
 from tequio.practices.juries.models import Jury, JurySeat
-from tequio.practices.juries.vocab import BEFORE_REVEAL, Amendment, SeatState, Stage
+from tequio.practices.juries.vocab import BEFORE_REVEAL, WAIT_DAYS, Amendment, SeatState, Stage
 from tequio.practices.policies import can_run_call
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
@@ -60,6 +60,7 @@ def _tell_progress(jury: Jury) -> dict[str, Any]:
         "stages": Stage.labels,
         "step": Stage.values.index(jury.stage) + 1,
         "quorum": queries.count_quorum(jury),
+        "wait_days": WAIT_DAYS,
         "is_revealed": jury.stage not in BEFORE_REVEAL,
         "approved_on": jury.rubric and date.fromisoformat(jury.rubric["on"]),
         "amendments": [
@@ -86,8 +87,20 @@ def _tell_seats(actor: Actor, jury: Jury) -> dict[str, Any]:
         "seats": seats,
         "convenes": convenes,
         "keeps": keeps,
+        "second_call": _offer_second_call(actor, jury) if keeps else None,
         "underscored": queries.find_underscored(jury) if keeps and jury.is_public else [],
     }
+
+
+def _offer_second_call(actor: Actor, jury: Jury) -> Link | None:
+    """Once the last day has passed with too few ballots: the way on, or what it waits for."""
+    sealed = [one for one in jury.seats.all() if one.is_sealed]
+    if jury.stage != Stage.SCORING or jury.place.day_of(now()) <= jury.scores_due:
+        return None
+    if len(sealed) == len(jury.seats.all()) or queries.suffice(jury, sealed):
+        return None
+    may = policies.can_make_second_call(actor, jury, now())
+    return Link(_("Go on, on second call"), jury.address("second_call")) if may else Link(may.reason, "")
 
 
 def _offer_changes(actor: Actor, seat: JurySeat, *, keeps: bool) -> list[Link]:
@@ -95,7 +108,11 @@ def _offer_changes(actor: Actor, seat: JurySeat, *, keeps: bool) -> list[Link]:
         (keeps and seat.member.email, _("Invite again"), "invite"),
         (keeps and policies.is_unsealed(seat), _("Replace its member"), "replace"),
         (keeps and not seat.jury.rubric, _("Remove from the jury"), "remove"),
-        (policies.can_note_absence(actor, seat, now()), _("Note the absence"), "absence"),
+        (
+            policies.can_note_absence(actor, seat, now()) and policies.can_spare_seat(seat),
+            _("Note the absence"),
+            "absence",
+        ),
     )
     return [Link(text, seat.jury.address(name, seat.public_id)) for may, text, name in offered if may]
 

@@ -76,7 +76,10 @@ def _tell_decisions(actor: Actor, jury: Jury, count: Count, found: Mapping[str, 
             for one in count.ties
             if count.closing
         ],
-        "polls": [(one, name_all(one.motion.content.get("order", ()))) for one in queries.list_polls(jury, count)],
+        "polls": [
+            (one, name_all(one.motion.content.get("order", ())), policies.can_close_late(actor, jury, one, now()))
+            for one in queries.list_polls(jury, count)
+        ],
         "decisions": [(one, name_all(one.get("order", ()))) for one in count.of_kind(Matter.CLOSE, Matter.TIE)],
     }
 
@@ -138,6 +141,30 @@ def propose_closing(request: Request, public_id: str) -> HttpResponse:
         title=_("Propose to end the calibration"),
         lede=_("If the majority agrees, the scores are final. The call is void if every prize and mention is."),
         **_lead_to_vote(jury),
+    )
+
+
+@login_required
+def close_late(request: Request, public_id: str, number: str) -> HttpResponse:
+    """Carry a closing with half of the votes, after saying who has not voted."""
+    seat, count = _open_for_juror(request, public_id)
+    jury, title = seat.jury, _("End the calibration without waiting any longer")
+    poll = next((one for one in queries.list_polls(jury, count) if one.motion.number == int(number)), None)
+    if poll is None:
+        return redirect(jury.address("calibration"))
+    require(policies.can_close_late(request.actor, jury, poll, now()))
+    said = _(
+        "The scores become final with %(ayes)s of %(all)s votes. The ruling will name who did not vote: %(seats)s."
+    )
+    told = {"ayes": len(poll.ayes), "all": len(poll.voters), "seats": ", ".join(map(str, poll.silent)) or "–"}
+    return answer_form(
+        request,
+        forms.LateClosingForm(posted(request)),
+        partial(actions.close_late, jury=jury, number=int(number)),
+        title=title,
+        warnings=[Link(said % told, "")],
+        button=title,
+        back=Link(_("The jury's scores"), jury.address("calibration")),
     )
 
 
